@@ -69,9 +69,13 @@ impl HttpClient {
     pub fn discover<T: DeserializeOwned>(&self, issuer: &str) -> Result<T, Texts<String>> {
         let path = "/.well-known/openid-configuration";
         let text = self.get(&format!("{}{path}", issuer.trim_end_matches('/')))?;
-        let invalid = |error: serde_json::Error| t!("auth-publishes-no-addresses", issuer, error);
+        let invalid = |error: serde_json::Error| t!("auth-no-valid-discovery", issuer, error);
         let Discovery { issuer: name, offered } = serde_json::from_str(&text).map_err(invalid)?;
-        if name == issuer { Ok(offered) } else { Err(t!("auth-calls-itself", issuer, name)) }
+        if name == issuer {
+            Ok(offered)
+        } else {
+            Err(t!("auth-reports-different-issuer", issuer, name))
+        }
     }
 
     /// Fetches a URL.
@@ -122,7 +126,7 @@ fn read(mut body: Body) -> Result<String, ureq::Error> {
 /// Rejects a URL whose traffic could be read or modified in transit.
 fn check(address: &str, allow_plaintext: bool) -> Result<(), Texts<String>> {
     let is_safe = address.starts_with("https://") || (allow_plaintext && is_loopback(address));
-    if is_safe { Ok(()) } else { Err(t!("auth-https-address-needed", address)) }
+    if is_safe { Ok(()) } else { Err(t!("auth-https-url-required", address)) }
 }
 
 /// Returns whether the URL's host is localhost.
@@ -149,7 +153,7 @@ fn trusted_roots(authorities: Option<&Path>) -> Result<Vec<Certificate<'static>>
     });
     let certificates: Vec<_> = certificates.collect();
     match certificates.is_empty() {
-        true => Err(t!("auth-no-certificate-pem", file = file.display())),
+        true => Err(t!("auth-contains-no-pem", file = file.display())),
         false => Ok(certificates),
     }
 }
@@ -165,9 +169,11 @@ pub(crate) fn file(path: &Path) -> Result<String, Texts<String>> {
         .and_then(|file| file.take(RESPONSE_BYTES_MAX as u64 + 1).read_to_string(&mut text));
     match read {
         Ok(_) if text.len() <= RESPONSE_BYTES_MAX => Ok(text),
-        Ok(_) => {
-            Err(t!("auth-more-bytes", path = path.display(), answer_bytes_max = RESPONSE_BYTES_MAX))
-        }
+        Ok(_) => Err(t!(
+            "auth-larger-bytes",
+            path = path.display(),
+            answer_bytes_max = RESPONSE_BYTES_MAX
+        )),
         Err(error) => Err(file_error(path, &error)),
     }
 }

@@ -12,7 +12,7 @@ use std::time::Duration;
 #[derive(Clone, Debug, Subcommand)]
 pub enum Bench {
     /// The main benchmarks, with a summary of ratios.
-    #[command(about = localize(t!("help-bench-all-following-ratios")))]
+    #[command(about = localize(t!("help-bench-main-benchmarks-summary")))]
     All(BenchScale),
     /// One booking per call.
     #[command(about = localize(t!("help-bench-booking-per-call-compared")))]
@@ -21,7 +21,7 @@ pub enum Bench {
     #[command(about = localize(t!("help-bench-many-bookings-per-message")))]
     Bulk(BenchBulk),
     /// Ward reports.
-    #[command(about = localize(t!("help-bench-reports-beds")))]
+    #[command(about = localize(t!("help-bench-bed-reports")))]
     Reports(BenchBulk),
     /// One search per call.
     #[command(about = localize(t!("help-bench-search-per-call")))]
@@ -42,17 +42,17 @@ pub enum Bench {
     #[command(about = localize(t!("help-bench-bookings-without-encryption")))]
     Login(BenchUnary),
     /// Bookings while checkpoints of a large patient registry are written.
-    #[command(about = localize(t!("help-bench-bookings-while-large")))]
+    #[command(about = localize(t!("help-bench-bookings-without-concurrent")))]
     Checkpoint(BenchPeople),
     /// Time from killing the leader to the next booking.
-    #[command(about = localize(t!("help-bench-time-leader-death-next")))]
+    #[command(about = localize(t!("help-bench-time-killing-leader-next")))]
     Failover(BenchFailover),
     /// The baseline server, which takes calls of the same size but does no work.
-    #[command(about = localize(t!("help-bench-server-only-answers")))]
+    #[command(about = localize(t!("help-bench-echo-server")))]
     EchoServer {
         /// The listen address.
         #[arg(long, default_value = "127.0.0.1:0", value_name = "HOST:PORT",
-            help = localize(t!("help-bench-where-listen")))]
+            help = localize(t!("help-bench-address-listen")))]
         listen: SocketAddr,
     },
 }
@@ -63,11 +63,11 @@ pub struct BenchScale {
     /// Number of facilities.
     #[arg(long, default_value_t = 3_000, value_name = "N",
         value_parser = clap::value_parser!(u32).range(32..=99_999),
-        help = localize(t!("help-bench-how-many-facilities")))]
+        help = localize(t!("help-bench-number-facilities")))]
     pub facilities: u32,
     /// Duration of each measurement.
     #[arg(long = "for", default_value = "10s", value_parser = values::duration,
-        value_name = "10s", help = localize(t!("help-bench-how-long-each-measurement")))]
+        value_name = "10s", help = localize(t!("help-bench-duration-each-measurement")))]
     pub seconds: Duration,
     /// Whether to cancel each booking later, so that the number of live bookings stays constant.
     #[arg(long, help = localize(t!("help-bench-cancel-each-booking-later")))]
@@ -97,11 +97,11 @@ pub struct BenchAppointments {
     /// Number of facilities.
     #[arg(long, default_value_t = 3_000, value_name = "N",
         value_parser = clap::value_parser!(u32).range(32..=99_999),
-        help = localize(t!("help-bench-how-many-facilities")))]
+        help = localize(t!("help-bench-number-facilities")))]
     pub facilities: u32,
     /// Duration of each measurement.
     #[arg(long = "for", default_value = "10s", value_parser = values::duration,
-        value_name = "10s", help = localize(t!("help-bench-how-long-each-measurement")))]
+        value_name = "10s", help = localize(t!("help-bench-duration-each-measurement")))]
     pub seconds: Duration,
     /// How many days ahead slots are open.
     #[arg(long, default_value_t = 30, value_name = "N",
@@ -111,7 +111,7 @@ pub struct BenchAppointments {
     /// Bookings per second.
     #[arg(long, default_value_t = 330, value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=10_000),
-        help = localize(t!("help-bench-bookings-second-ten")))]
+        help = localize(t!("help-bench-bookings-per-second-ten")))]
     pub rate: u32,
 }
 
@@ -124,7 +124,7 @@ pub struct BenchPeople {
     /// Number of registered people.
     #[arg(long, default_value_t = 100_000, value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=i64::from(PEOPLE_MAX)),
-        help = localize(t!("help-bench-how-many-people")))]
+        help = localize(t!("help-bench-number-people")))]
     pub people: u32,
     /// Calls in flight.
     #[arg(long, value_delimiter = ',', default_value = "64", value_name = "N",
@@ -146,7 +146,7 @@ pub struct BenchBulk {
     /// Number of streams.
     #[arg(long, default_value_t = 8, value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=256),
-        help = localize(t!("help-bench-how-many-streams")))]
+        help = localize(t!("help-bench-number-streams")))]
     pub streams: u32,
     /// Operations per message.
     #[arg(long, default_value_t = 64, value_name = "N",
@@ -156,7 +156,7 @@ pub struct BenchBulk {
     /// Messages in flight per stream.
     #[arg(long, default_value_t = 4, value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=64),
-        help = localize(t!("help-bench-messages-sent-ahead")))]
+        help = localize(t!("help-bench-messages-flight-per-stream")))]
     pub ahead: u32,
     /// Interval for printing the servers' disk usage. If unset, it is not printed.
     #[arg(long, value_parser = values::duration, value_name = "30s",
@@ -170,11 +170,11 @@ pub struct BenchFailover {
     /// Number of facilities.
     #[arg(long, default_value_t = 3_000, value_name = "N",
         value_parser = clap::value_parser!(u32).range(32..=99_999),
-        help = localize(t!("help-bench-how-many-facilities")))]
+        help = localize(t!("help-bench-number-facilities")))]
     pub facilities: u32,
     /// Number of times to kill the leader.
     #[arg(long, default_value_t = 20, value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=10_000),
-        help = localize(t!("help-bench-how-many-deaths")))]
+        help = localize(t!("help-bench-number-times-kill-leader")))]
     pub kills: u32,
 }

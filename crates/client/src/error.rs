@@ -141,7 +141,7 @@ impl ClientError {
     /// Returns the description of a server for which no error is known.
     #[must_use]
     pub fn no_response() -> Texts<String> {
-        t!("client-not-answer").into()
+        t!("client-not-respond").into()
     }
 
     /// Describes the server at `address` as having failed with this error.
@@ -179,21 +179,21 @@ impl Explain for ClientError {
             Self::BadEndpoint { address } => Explanation::new(
                 Exit::Usage,
                 "BAD_ENDPOINT",
-                t!("client-not-address", address = format!("{address:?}")),
+                t!("client-not-valid-address", address = format!("{address:?}")),
                 Texts::default(),
                 ENDPOINTS_HINT,
             ),
             Self::BadToken => Explanation::new(
                 Exit::Usage,
                 "BAD_TOKEN",
-                t!("client-token-login-damaged"),
+                t!("client-login-token-malformed"),
                 Texts::default(),
                 SIGN_IN,
             ),
             Self::TokenOverPlaintext { address } => Explanation::new(
                 Exit::Denied,
                 "TOKEN_IN_THE_OPEN",
-                t!("client-login-not-sent", address),
+                t!("client-login-token-not-sent", address),
                 t!("client-connection-not-encrypted"),
                 t!("client-use-server-machine-sign"),
             ),
@@ -213,8 +213,8 @@ impl Explain for ClientError {
             Self::IncompleteResponse { what } => Explanation::new(
                 Exit::Other,
                 "INCOMPLETE_ANSWER",
-                t!("client-answer-misses", what),
-                t!("client-server-program-speak"),
+                t!("client-response-missing", what),
+                t!("client-versions-server-program"),
                 t!("client-compare-cupo-version-both"),
             ),
         }
@@ -236,13 +236,13 @@ fn certificates(FileError { file, problem }: &FileError) -> Explanation {
     Explanation::new(
         exit,
         reason,
-        t!("client-not-done", file),
+        t!("client-cannot-use-file", file),
         problem.texts(),
-        t!("client-correct-said"),
+        t!("client-fix-problem-above"),
     )
 }
 
-const ENDPOINTS_HINT: Message = t!("client-say-cluster-host-port");
+const ENDPOINTS_HINT: Message = t!("client-pass-cluster-host-port");
 
 fn unreachable(servers: &[UnresponsiveServer], request: Uuid) -> Explanation {
     let describe = |language| {
@@ -255,9 +255,9 @@ fn unreachable(servers: &[UnresponsiveServer], request: Uuid) -> Explanation {
     let mut explanation = Explanation::new(
         Exit::NoQuorum,
         "UNREACHABLE",
-        t!("client-no-server-answers"),
+        t!("client-no-server-responding"),
         Texts::each(describe),
-        t!("client-tell-run-cluster-say"),
+        t!("client-contact-cluster-operators"),
     );
     explanation.request = Some(request);
     explanation
@@ -267,7 +267,7 @@ fn unsecured(address: &str, why: &TlsError, request: Uuid) -> Explanation {
     let mut explanation = Explanation::new(
         Exit::Denied,
         "NOT_SECURED",
-        t!("client-no-secured-connection", address),
+        t!("client-cannot-establish-secure", address),
         why.texts(),
         t!("client-check-certificate-authority"),
     );
@@ -280,9 +280,9 @@ fn read_timeout(address: &str, timeout: Duration, no_quorum: bool, request: Uuid
     let mut explanation = Explanation::new(
         Exit::NoQuorum,
         "NO_ANSWER",
-        t!("client-no-answer-within", timeout = format!("{timeout:?}")),
-        t!("client-not-answer-time", address),
-        t!("client-repeat-command-more"),
+        t!("client-no-response-within", timeout = format!("{timeout:?}")),
+        t!("client-not-respond-time", address),
+        t!("client-retry-command-longer"),
     );
     if no_quorum {
         let entry = catalogue_entry(ErrorReason::NoQuorum);
@@ -301,8 +301,8 @@ fn ahead(revision: u64, newest: u64, request: Uuid) -> Explanation {
         ..Explanation::new(
             entry.exit,
             entry.name,
-            t!("client-revision-not-happened", revision),
-            t!("client-servers-answer", newest),
+            t!("client-revision-not-exist-yet", revision),
+            t!("client-responding-servers", newest),
             Texts::default(),
         )
     }
@@ -315,15 +315,15 @@ fn change_timeout(
     request: Uuid,
 ) -> Explanation {
     let hint = if purpose == CallKind::Membership {
-        t!("client-see-done-cupo-cluster").into()
+        t!("client-check-progress-cupo").into()
     } else {
-        t!("client-repeat-command-request-id", request)
+        t!("client-retry-command-request-id", request)
     };
     let mut explanation = Explanation::new(
         Exit::Other,
         "OUTCOME_UNKNOWN",
-        t!("client-no-answer-within", timeout = format!("{timeout:?}")),
-        t!("client-not-answer-time-whether", address),
+        t!("client-no-response-within", timeout = format!("{timeout:?}")),
+        t!("client-not-respond-time-outcome", address),
         hint,
     );
     explanation.request = Some(request);
@@ -332,7 +332,7 @@ fn change_timeout(
 
 /// Explains a change that timed out while the cluster had no quorum.
 fn without_quorum(change_timeout: Explanation) -> Explanation {
-    let description = t!("client-cluster-no-majority").into();
+    let description = t!("client-cluster-no-quorum").into();
     Explanation { exit: Exit::NoQuorum, description, ..change_timeout }
 }
 

@@ -22,7 +22,7 @@ pub(super) fn describe(status: &Status) -> Texts<String> {
         return texts;
     }
     if is_connection_refused(status) {
-        return t!("client-nobody-listens").into();
+        return t!("client-connection-refused").into();
     }
     if has_io_error(status, io::ErrorKind::TimedOut) {
         return timed_out_text();
@@ -33,7 +33,7 @@ pub(super) fn describe(status: &Status) -> Texts<String> {
 
 /// Returns the description of a server that timed out.
 pub(super) fn timed_out_text() -> Texts<String> {
-    t!("client-not-answer-time-2").into()
+    t!("client-not-respond-time-2").into()
 }
 
 /// Returns whether the deadline passed without a response.

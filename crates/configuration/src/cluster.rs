@@ -203,7 +203,7 @@ pub fn check_addresses(
             return Err(ConfigurationError::OutOfRange {
                 key: "members",
                 value: address.to_string(),
-                range: t!("config-address-others-reach").into(),
+                range: t!("config-address-other-nodes-reach").into(),
             });
         }
         let port = u32::from(address.port());

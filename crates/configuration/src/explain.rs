@@ -20,7 +20,7 @@ impl Explain for ConfigurationError {
                 "CONFIGURATION_SYNTAX",
                 t!("config-syntax-error", file),
                 problem.clone(),
-                t!("config-correct-file"),
+                t!("config-fix-file"),
             ),
             Self::UnknownKey { key, origin, nearest } => {
                 unknown("CONFIGURATION_KEY_UNKNOWN", t!("config-unknown-key", key, origin), nearest)
@@ -31,7 +31,7 @@ impl Explain for ConfigurationError {
             Self::WrongType { key, origin, found, expected } => Explanation::new(
                 Exit::Usage,
                 "CONFIGURATION_TYPE",
-                t!("config-not-take", key, origin, found = **found),
+                t!("config-not-accept", key, origin, found = **found),
                 t!("config-expected", expected = **expected),
                 FIX_VALUE_HINT,
             ),
@@ -39,7 +39,7 @@ impl Explain for ConfigurationError {
                 Exit::Usage,
                 "CONFIGURATION_OUT_OF_BOUNDS",
                 t!("config-key-cannot-value", key, value),
-                t!("config-takes-bound", bound = range),
+                t!("config-allowed-values", bound = range),
                 FIX_VALUE_HINT,
             ),
             Self::SharedAddress { first, second, address } => {
@@ -57,7 +57,7 @@ fn unknown(reason: &str, summary: Texts<String>, nearest: &str) -> Explanation {
         Exit::Usage,
         reason,
         summary,
-        t!("config-misspelt-no-effect-refused"),
+        t!("config-rejected-because-misspelt"),
         t!("config-mean-nearest", nearest),
     )
 }
@@ -66,7 +66,7 @@ fn outside_jurisdiction(here: &str, allowed: &str) -> Explanation {
     Explanation::new(
         Exit::Denied,
         "JURISDICTION_REFUSED",
-        t!("config-node-must-not-keep", here),
+        t!("config-node-must-not-store", here),
         t!("config-cluster-toml-allows-only", allowed),
         t!("config-move-node-jurisdictions"),
     )
@@ -77,8 +77,8 @@ fn shared_address(first: u64, second: u64, address: &str) -> Explanation {
         Exit::Usage,
         "MEMBERS_SHARE_ADDRESS",
         t!("config-nodes-both-need-address", one = first, other = second, address),
-        t!("config-each-node-listens-port"),
-        t!("config-give-each-ports-own"),
+        t!("config-each-node-listens-clients"),
+        t!("config-give-each-node-own"),
     )
 }
 
@@ -87,8 +87,8 @@ fn listen_mismatch(node: u64, listen: &str, member: &str) -> Explanation {
         Exit::Usage,
         "LISTEN_IS_NOT_MEMBER",
         t!("config-node-listen-not", node, listen, member),
-        t!("config-others-look-where-cluster"),
-        t!("config-make-listen-equal-node"),
+        t!("config-other-nodes-connect"),
+        t!("config-set-listen-node-address"),
     )
 }
 
@@ -97,9 +97,9 @@ fn not_loopback(address: &str, missing: &str) -> Explanation {
         Exit::Denied,
         "NOT_LOOPBACK",
         t!("config-not-loopback-address", address),
-        t!("config-missing-another-machine", missing),
+        t!("config-not-set", missing),
         t!("config-set-node-file-cluster", missing),
     )
 }
 
-const FIX_VALUE_HINT: Message = t!("config-correct-value");
+const FIX_VALUE_HINT: Message = t!("config-fix-value");

@@ -112,7 +112,7 @@ impl Contexts {
             // tokens.
             let at = error.span().map_or(0, |span| span.start.min(text.len()));
             let line = text[..at].lines().count().max(1);
-            invalid(t!("cli-line-no-context", line))
+            invalid(t!("cli-line-not-valid-contexts", line))
         })
     }
 
@@ -123,7 +123,7 @@ impl Contexts {
     pub fn update<T, E: From<LocalError>>(
         update: impl FnOnce(&mut Self) -> Result<T, E>,
     ) -> Result<T, E> {
-        let file = file().ok_or_else(|| LocalError::impossible(t!("cli-no-place-contexts")))?;
+        let file = file().ok_or_else(|| LocalError::impossible(t!("cli-no-directory-contexts")))?;
         let unwritable = |error| LocalError::Unwritable { file: file.display().to_string(), error };
         let folder = file.parent().unwrap_or(Path::new("."));
         let lock = DirBuilder::new().recursive(true).mode(0o700).create(folder).and_then(|()| {

@@ -252,14 +252,16 @@ impl Violation {
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match self {
-            Self::Lost { id } => t!("demo-bookings-acknowledged-not", id),
-            Self::Moved { id } => t!("demo-bookings-another-place", id),
-            Self::Duplicated { ids } => t!("demo-request-made-several", ids = format!("{ids:?}")),
-            Self::CreatedDespiteRejection { id } => t!("demo-bookings-came-request", id),
-            Self::CancelledButLive { id } => t!("demo-bookings-cancelled-lives", id),
-            Self::ReturnedTwice { id } => t!("demo-bookings-answer-two", id),
+            Self::Lost { id } => t!("demo-bookings-acknowledged-but", id),
+            Self::Moved { id } => t!("demo-bookings-different-place", id),
+            Self::Duplicated { ids } => {
+                t!("demo-request-created-several", ids = format!("{ids:?}"))
+            }
+            Self::CreatedDespiteRejection { id } => t!("demo-bookings-created-rejected", id),
+            Self::CancelledButLive { id } => t!("demo-bookings-cancelled-but", id),
+            Self::ReturnedTwice { id } => t!("demo-bookings-returned-two", id),
             Self::Overbooked { place, live, capacity } => {
-                t!("demo-commitments-room", place, live, room = capacity)
+                t!("demo-holds-bookings-but", place, live, room = capacity)
             }
         }
     }

@@ -98,7 +98,7 @@ pub async fn run(demo: &Demo, language: Language, now: Moment) -> Result<Exit, D
     servers.stop().await;
     if demo.keep {
         let cluster_file = layout.cluster_file().display().to_string();
-        let texts = t!("demo-data-stay-beside", kept = cluster_file);
+        let texts = t!("demo-data-kept-directory", kept = cluster_file);
         eprintln!("{}", texts.into_language(language));
     } else {
         layout.remove()?;
@@ -262,7 +262,7 @@ impl DemoRun<'_> {
                 && let Some(leader) = dashboard.leader
             {
                 killed = Instant::now();
-                screen.print(t!("demo-kill-9-leader-node", leader));
+                screen.print(t!("demo-killing-leader-node-kill", leader));
                 self.servers.kill(leader).await;
             }
         }

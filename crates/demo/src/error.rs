@@ -71,21 +71,21 @@ impl Explain for DemoError {
                 _ => Exit::Other,
             },
             "DEMO",
-            t!("demo-demo-cannot-go"),
+            t!("demo-cannot-continue"),
             cause,
-            t!("demo-look-files-node-n"),
+            t!("demo-check-node-n-log"),
         )
     }
 }
 
 fn busy(directory: &str, process: Option<u32>) -> Explanation {
     let cause = match process {
-        Some(process) => t!("demo-another-demo-uses-pid", process),
-        None => t!("demo-servers-demo-killed-still").into(),
+        Some(process) => t!("demo-another-demo-using-pid", process),
+        None => t!("demo-servers-killed-demo-still").into(),
     };
     let remedy = match process {
-        Some(process) => t!("demo-end-kill-use-another", process),
-        None => t!("demo-end-pgrep-f-shows", directory),
+        Some(process) => t!("demo-stop-kill-use-another", process),
+        None => t!("demo-stop-pgrep-f-lists", directory),
     };
     let summary = t!("demo-directory-use", directory);
     Explanation::new(Exit::Conflict, "DIRECTORY_IN_USE", summary, cause, remedy)

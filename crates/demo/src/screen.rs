@@ -151,9 +151,9 @@ fn lines(dashboard: &Dashboard, language: Language) -> Vec<String> {
         t!("demo-leader"),
         t!("demo-revision"),
         t!("demo-bookings"),
-        t!("demo-made"),
-        t!("demo-no-room"),
-        t!("demo-no-answer"),
+        t!("demo-created"),
+        t!("demo-no-capacity"),
+        t!("demo-no-response"),
     ]
     .map(|word| word.into_language(language));
     let [reports, beds] =
@@ -192,12 +192,12 @@ fn lines(dashboard: &Dashboard, language: Language) -> Vec<String> {
 
 fn describe_event(event: &ServerEvent) -> Texts<String> {
     match event {
-        ServerEvent::Exited { node, status } => t!("demo-node-ended", node, how = status),
+        ServerEvent::Exited { node, status } => t!("demo-node-exited", node, how = status),
         ServerEvent::Restarted { node, process } => {
-            t!("demo-node-started-again-pid", node, process)
+            t!("demo-node-restarted-pid", node, process)
         }
         ServerEvent::StartFailed { node, message } => {
-            t!("demo-node-not-start", node, why = message)
+            t!("demo-node-failed-start", node, why = message)
         }
     }
 }

@@ -131,22 +131,22 @@ impl LocalError {
             Self::Unwritable { file, .. } => t!("cli-cannot-written", file),
             Self::TooLong { file, bytes_max } => t!("cli-more-bytes", file, bytes_max),
             Self::InvalidFile { file, .. } => t!("cli-not-valid", file),
-            Self::InvalidCredential { .. } => t!("cli-credential-not-hold").into(),
+            Self::InvalidCredential { .. } => t!("cli-credential-not-valid").into(),
             Self::NoCredential => t!("cli-no-credential-sign").into(),
             Self::NoFacilityKey { facility } => t!("cli-published-no-key", facility),
             Self::OtherPatient { booking } => t!("cli-booking-another-person", booking),
-            Self::Impossible { .. } => t!("cli-cannot-done").into(),
+            Self::Impossible { .. } => t!("cli-operation-not-possible").into(),
             Self::NoOperator => t!("cli-policy-needs-operator").into(),
             Self::NoContext { name, .. } => t!("cli-no-context", name),
-            Self::NoProvider => t!("cli-nobody-signed-yet").into(),
-            Self::NotSignedIn(_) => t!("cli-not-signed-2").into(),
-            Self::NoRandomness(_) => t!("cli-system-gives-no-random").into(),
+            Self::NoProvider => t!("cli-no-identity-provider").into(),
+            Self::NotSignedIn(_) => t!("cli-sign-failed").into(),
+            Self::NoRandomness(_) => t!("cli-system-random-number").into(),
         }
     }
 
     fn details(&self) -> Texts<String> {
         if matches!(self, Self::NoOperator) {
-            return t!("cli-without-policy-nobody").into();
+            return t!("cli-without-policy-access").into();
         }
         let message = match self {
             Self::Unreadable { error, .. } | Self::Unwritable { error, .. } => {
@@ -177,23 +177,23 @@ impl LocalError {
             }
             Self::Unwritable { .. } => t!("cli-check-directory"),
             Self::TooLong { .. } => {
-                t!("cli-give-file-asked")
+                t!("cli-check-right-file")
             }
             Self::InvalidFile { .. } => t!("cli-correct-file"),
             Self::InvalidCredential { .. } => {
-                t!("cli-not-take")
+                t!("cli-not-accept")
             }
             Self::NoCredential => {
                 t!("cli-issue-first")
             }
-            Self::NoFacilityKey { .. } => t!("cli-ask-publish-cupo-envelope"),
+            Self::NoFacilityKey { .. } => t!("cli-ask-facility-publish-cupo"),
             Self::OtherPatient { .. } => t!("cli-check-booking-number"),
-            Self::Impossible { .. } => t!("cli-correct-said"),
-            Self::NoOperator => t!("cli-say-founds"),
-            Self::NoContext { .. } => t!("cli-give-make"),
-            Self::NoProvider => t!("cli-say-where"),
-            Self::NotSignedIn(_) => t!("cli-repeat-cupo-login"),
-            Self::NoRandomness(_) => t!("cli-repeat"),
+            Self::Impossible { .. } => t!("cli-correct-problem-shown"),
+            Self::NoOperator => t!("cli-specify-operator-author"),
+            Self::NoContext { .. } => t!("cli-use-create"),
+            Self::NoProvider => t!("cli-specify-provider"),
+            Self::NotSignedIn(_) => t!("cli-run-cupo-login-again"),
+            Self::NoRandomness(_) => t!("cli-try-again"),
         };
         remedy.into()
     }

@@ -12,7 +12,7 @@ const RUN_TIME_ARGUMENTS: [&str; 3] = ["reason-", "problem-", "reminder-text-"];
 /// Messages that quote a library's English error in English only, so their variables may differ.
 const QUOTES_ENGLISH: [&str; 6] = [
     "cli-json-invalid",
-    "identity-facility-key-file-no",
+    "identity-facility-key-file-not",
     "import-workbook-cannot-opened",
     "problem-export-events",
     "problem-export-text",

@@ -36,7 +36,7 @@ pub fn text(file: &Path, bytes_max: usize) -> Result<String, LocalError> {
         Err(other) => table::encoding::decode(other.as_bytes()).into_owned(),
     };
     match text.contains(char::REPLACEMENT_CHARACTER) {
-        true => Err(invalid_texts(file, t!("cli-damaged-letters").into())),
+        true => Err(invalid_texts(file, t!("cli-corrupt-characters").into())),
         false => Ok(table::encoding::to_nfc(text)),
     }
 }

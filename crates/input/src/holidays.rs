@@ -135,11 +135,11 @@ fn add(
         let holiday = day([&date.to_string(), row.get(Column::Name), source]);
         let holiday = holiday.map_err(|(index, error)| column_error(columns[index], &error))?;
         if days.iter().any(|existing| existing.date == holiday.date) {
-            let duplicate = invalid(t!("input-day-another-line-too"));
+            let duplicate = invalid(t!("input-day-already-another-line"));
             return Err(column_error(Column::Date, &duplicate));
         }
         if days.len() == HOLIDAYS_MAX {
-            let texts = t!("input-room-days", holidays_max = HOLIDAYS_MAX);
+            let texts = t!("input-most-days-allowed", holidays_max = HOLIDAYS_MAX);
             return Err(texts);
         }
         days.push(holiday);

@@ -8,7 +8,7 @@ use i18n::t;
 /// Parses a position in Mexico as `LAT,LON` in degrees. A decimal comma is accepted if another
 /// separator divides the two. The error for a position outside Mexico suggests a likely correction.
 pub fn position(text: &str) -> Result<Location, ValueError> {
-    const INVALID: ValueError = invalid(t!("input-position-written-19-4326"));
+    const INVALID: ValueError = invalid(t!("input-write-position-19-4326"));
     let is_separator = |part: char| part.is_whitespace() || matches!(part, ';' | '/');
     let mut parts: Vec<&str> = text.split(is_separator).filter(|part| !part.is_empty()).collect();
     if let [only] = parts[..] {
@@ -24,5 +24,5 @@ pub fn position(text: &str) -> Result<Location, ValueError> {
         return Ok(Location { latitude, longitude });
     }
     let probably = format!("{latitude},{longitude}");
-    Err(ValueError::Formatted(t!("input-not-mexico-maybe", probably)))
+    Err(ValueError::Formatted(t!("input-not-mexico-perhaps", probably)))
 }

@@ -188,7 +188,7 @@ pub fn read_shifts(
         }
     })?;
     if shifts.is_empty() && errors.texts().en.is_empty() {
-        let no_shifts = invalid(t!("input-no-shift"));
+        let no_shifts = invalid(t!("input-no-shifts"));
         errors.add(1, no_shifts.texts());
     }
     errors.into_result(shifts)

@@ -106,7 +106,7 @@ impl Explain for StartError {
                 "SIGNING_KEY",
                 t!("node-cannot-use-signing-key", file),
                 Texts::same(reason),
-                t!("node-name-another-file-node"),
+                t!("node-set-signing-key-node"),
             ),
             Self::Identity(error) => explain_identity(error),
             Self::Store(error) => explain_store(error),
@@ -116,7 +116,7 @@ impl Explain for StartError {
                 "IDENTITY_KEYS",
                 t!("node-cannot-use-keys", file),
                 problem.clone(),
-                t!("node-correct-file-let-only"),
+                t!("node-fix-file-make-readable"),
             ),
             Self::OtherIdentityKeys { mismatch, record } => mismatch.explain_at_start(record),
             Self::Callers { file, problem } => explain_callers(file, problem),
@@ -126,7 +126,7 @@ impl Explain for StartError {
             Self::Threads(error) => Explanation::new(
                 Exit::Other,
                 "THREADS",
-                t!("node-no-threads-server"),
+                t!("node-cannot-start-server"),
                 i18n::error_chain(error),
                 t!("node-check-system-limits-ulimit"),
             ),
@@ -138,9 +138,9 @@ fn explain_callers(file: &str, problem: &Texts<String>) -> Explanation {
     Explanation::new(
         Exit::Usage,
         "CALLERS",
-        t!("node-cannot-use-says-whose", file),
+        t!("node-cannot-use-lists-trusted", file),
         problem.clone(),
-        t!("node-fix-cluster-readme"),
+        t!("node-fix-file"),
     )
 }
 
@@ -151,7 +151,7 @@ fn explain_tls(error: &FileError) -> Explanation {
         "TLS_FILES",
         t!("node-cannot-use-2", file),
         error.problem.texts(),
-        t!("node-correct-tls-node-file"),
+        t!("node-fix-tls-node-file"),
     )
 }
 
@@ -169,7 +169,7 @@ fn explain_travel_times(file: &str, problem: &TableError) -> Explanation {
 fn explain_bind(address: &str, error: &io::Error) -> Explanation {
     let in_use = error.kind() == io::ErrorKind::AddrInUse;
     let hint =
-        if in_use { t!("node-another-server-uses") } else { t!("node-give-another-address") };
+        if in_use { t!("node-another-server-using") } else { t!("node-specify-another-address") };
     Explanation::new(
         if in_use { Exit::Conflict } else { Exit::Other },
         if in_use { "ADDRESS_IN_USE" } else { "ADDRESS" },
@@ -187,27 +187,27 @@ fn explain_identity(error: &IdentityError) -> Explanation {
     match error {
         IdentityError::OtherCluster { .. } => conflict(
             "OTHER_CLUSTER",
-            t!("node-data-another-cluster").into(),
+            t!("node-data-belongs-another").into(),
             t!("node-use-another-directory-data"),
         ),
         IdentityError::OtherNode { found, given } => conflict(
             "OTHER_NODE",
-            t!("node-data-node-not", found, given),
-            t!("node-each-node-own-number"),
+            t!("node-data-belongs-node-not", found, given),
+            t!("node-each-node-own-id"),
         ),
         IdentityError::OtherFingerprint { .. } => conflict(
             "OTHER_FINGERPRINT",
-            t!("node-cluster-toml-not-data").into(),
+            t!("node-cluster-toml-differs-data").into(),
             t!("node-use-same-cluster-toml"),
         ),
         IdentityError::OtherFormat { .. } => conflict(
             "OTHER_FORMAT",
-            t!("node-data-another-version").into(),
+            t!("node-data-written-another").into(),
             t!("node-use-version-wrote"),
         ),
         IdentityError::Locked { directory } => conflict(
             "LOCKED",
-            t!("node-another-process-uses", directory),
+            t!("node-another-process-using", directory),
             t!("node-stop-other-server-use"),
         ),
         IdentityError::Store(error) => explain_store(error),
@@ -217,19 +217,17 @@ fn explain_identity(error: &IdentityError) -> Explanation {
 fn explain_store(error: &StoreError) -> Explanation {
     let (reason, summary, hint) = match error {
         StoreError::Full { .. } => {
-            ("DISK_FULL", t!("node-disk-full"), t!("node-free-space-start-again"))
+            ("DISK_FULL", t!("node-disk-full"), t!("node-free-up-space-restart"))
         }
-        StoreError::ReadOnly { .. } => (
-            "DISK_READ_ONLY",
-            t!("node-disk-takes-no-writes"),
-            t!("node-mount-writable-start-again"),
-        ),
+        StoreError::ReadOnly { .. } => {
+            ("DISK_READ_ONLY", t!("node-disk-read-only"), t!("node-mount-read-write-restart"))
+        }
         StoreError::Corrupt { .. } => {
-            ("STORE_DAMAGED", t!("node-data-damaged"), t!("node-node-must-not-vote"))
+            ("STORE_DAMAGED", t!("node-data-corrupt"), t!("node-must-no-longer"))
         }
         StoreError::NewerFormat { .. } => return explain_newer_data(error),
         StoreError::SyncFailed { .. } => {
-            ("SYNC_FAILED", t!("node-disk-not-confirm-written"), t!("node-check-disk"))
+            ("SYNC_FAILED", t!("node-syncing-data-disk-failed"), t!("node-check-disk"))
         }
         StoreError::Missing { .. }
         | StoreError::Removed { .. }
@@ -247,9 +245,9 @@ fn explain_newer_data(detail: &dyn std::fmt::Display) -> Explanation {
     Explanation::new(
         Exit::Other,
         "DATA_NEWER",
-        t!("node-data-newer-program"),
+        t!("node-data-written-newer-version"),
         Texts::same(detail),
-        t!("node-start-newer-program"),
+        t!("node-start-newer-version-node"),
     )
 }
 
@@ -262,8 +260,8 @@ fn explain_consensus(error: &replica::StartError) -> Explanation {
     Explanation::new(
         Exit::Other,
         "AGREEMENT",
-        t!("node-node-cannot-return-cluster"),
+        t!("node-cannot-rejoin-cluster"),
         i18n::error_chain(error),
-        t!("node-keep-data-run-cluster"),
+        t!("node-keep-data-cluster"),
     )
 }

@@ -44,13 +44,13 @@ impl Notice {
     pub fn print(self, language: Language) {
         let texts = match self {
             Self::Listening { node, address, peers } => {
-                t!("node-node-listens", node, address, peers)
+                t!("node-listens-clients-peers", node, address, peers)
             }
-            Self::UnauthenticatedLoopback => t!("node-warning-whoever-calls").into(),
+            Self::UnauthenticatedLoopback => t!("node-warning-requests-machine").into(),
             Self::Ready { node, leader } => t!("node-node-ready", node, leader),
             Self::Stopping { node, seconds } => t!("node-node-stopping", node, seconds),
             Self::Stopped { node } => {
-                t!("node-node-stopped-2", node)
+                t!("node-stopped-2", node)
             }
         };
         print_stderr(&texts.into_language(language));

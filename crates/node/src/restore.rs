@@ -272,20 +272,20 @@ impl Explain for RestoreError {
             Self::NotEmpty { directory } => explanation(
                 Exit::Conflict,
                 "DATA_NOT_EMPTY",
-                t!("node-node-data-stay-untouched"),
-                t!("node-put-aside-mv-other", directory),
+                t!("node-already-data"),
+                t!("node-move-mv-other-pass", directory),
             ),
             Self::NoSource { .. } => explanation(
                 Exit::NotFound,
                 "NOTHING_TO_RESTORE",
-                t!("node-nothing-restore"),
-                t!("node-name-directory-copy-cupo").into(),
+                t!("node-nothing-restore-directory"),
+                t!("node-specify-directory-backup").into(),
             ),
             Self::OtherCluster { .. } => other_cluster(&detail),
             Self::SameIncarnation { found, .. } => explanation(
                 Exit::Conflict,
                 "SAME_INCARNATION",
-                t!("node-restored-cluster-another"),
+                t!("node-restored-cluster-needs-new"),
                 t!("node-set-incarnation-cluster", found = found + 1),
             ),
             Self::OtherIdentityKeys(mismatch) => mismatch.explain_at_restore(),
@@ -299,7 +299,7 @@ fn other_cluster(detail: &str) -> Explanation {
     Explanation::new(
         Exit::Conflict,
         "OTHER_CLUSTER",
-        t!("node-belongs-another-cluster"),
+        t!("node-data-belongs-another-cluster"),
         Texts::same(detail),
         t!("node-leave-out-use-cluster"),
     )
@@ -309,14 +309,18 @@ fn recovery(error: &RecoveryError) -> Explanation {
     let (reason, summary, hint) = match error {
         RecoveryError::OtherCluster { .. } => return other_cluster(&error.to_string()),
         RecoveryError::Corrupt { .. } => {
-            ("COPY_DAMAGED", t!("node-copy-damaged"), t!("node-use-another-copy-leave"))
+            ("COPY_DAMAGED", t!("node-backup-corrupt"), t!("node-use-another-backup-leave"))
         }
-        RecoveryError::Newer { .. } => {
-            ("NEWER_PROGRAM", t!("node-newer-program-wrote"), t!("node-use-program-later"))
-        }
-        RecoveryError::NoState { .. } => {
-            ("NOTHING_TO_RESTORE", t!("node-no-whole-state"), t!("node-add-copy-cupo-snapshot"))
-        }
+        RecoveryError::Newer { .. } => (
+            "NEWER_PROGRAM",
+            t!("node-data-written-newer-version-program"),
+            t!("node-use-version-later"),
+        ),
+        RecoveryError::NoState { .. } => (
+            "NOTHING_TO_RESTORE",
+            t!("node-none-sources-contains"),
+            t!("node-add-backup-cupo-snapshot"),
+        ),
     };
     let detail = error.to_string();
     Explanation::new(Exit::Other, reason, summary, Texts::same(detail), hint)

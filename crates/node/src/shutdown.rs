@@ -47,13 +47,13 @@ pub(super) fn fatal(reason: &Fatal) {
 const EXAMINE_AND_REPLACE: Message = t!("node-keep-data-examination");
 
 /// The hint for a node that lost its disk.
-const REPLACE: Message = t!("node-replace-node");
+const REPLACE: Message = t!("node-replace-node-new-id");
 
 /// The hint for a node whose identity keys differ from the majority's.
 const COPY_KEYS: Message = t!("node-copy-identity-keys-file");
 
 /// The hint for a bug in the program.
-const RESTART_AND_REPORT: Message = t!("node-start-again-report-fault");
+const RESTART_AND_REPORT: Message = t!("node-restart-node-report");
 
 fn explain(reason: &Fatal) -> Explanation {
     let (code, summary, hint) = fatal_texts(reason);
@@ -64,27 +64,23 @@ fn explain(reason: &Fatal) -> Explanation {
 const fn fatal_texts(reason: &Fatal) -> (&'static str, Message, Message) {
     match reason {
         Fatal::Disk { .. } => {
-            ("FATAL_DISK", t!("node-node-stopped"), t!("node-check-disk-space-start"))
+            ("FATAL_DISK", t!("node-node-stopped"), t!("node-check-disk-free-space"))
         }
-        Fatal::Corrupt { .. } => {
-            ("FATAL_DAMAGED", t!("node-node-stopped-disk"), EXAMINE_AND_REPLACE)
-        }
-        Fatal::Diverged { .. } => {
-            ("FATAL_DIVERGED", t!("node-node-stopped-state"), EXAMINE_AND_REPLACE)
-        }
-        Fatal::DiskLost { .. } => ("FATAL_LOST_DISK", t!("node-node-stopped-lost"), REPLACE),
+        Fatal::Corrupt { .. } => ("FATAL_DAMAGED", t!("node-stopped-data"), EXAMINE_AND_REPLACE),
+        Fatal::Diverged { .. } => ("FATAL_DIVERGED", t!("node-stopped-state"), EXAMINE_AND_REPLACE),
+        Fatal::DiskLost { .. } => ("FATAL_LOST_DISK", t!("node-stopped-lost"), REPLACE),
         Fatal::DiskRolledBack { .. } => {
-            ("FATAL_OLD_DISK", t!("node-node-stopped-disk-old"), EXAMINE_AND_REPLACE)
+            ("FATAL_OLD_DISK", t!("node-stopped-disk"), EXAMINE_AND_REPLACE)
         }
         Fatal::OtherIdentityKeys { .. } => {
-            ("FATAL_IDENTITY_KEYS", t!("node-node-stopped-identity"), COPY_KEYS)
+            ("FATAL_IDENTITY_KEYS", t!("node-stopped-identity"), COPY_KEYS)
         }
         Fatal::Apply { .. } => {
-            ("FATAL_APPLY", t!("node-node-stopped-could"), t!("node-keep-data-tell-run"))
+            ("FATAL_APPLY", t!("node-stopped-could"), t!("node-keep-data-notify-cluster"))
         }
-        Fatal::Task { .. } => ("FATAL_TASK", t!("node-node-stopped-vital"), RESTART_AND_REPORT),
+        Fatal::Task { .. } => ("FATAL_TASK", t!("node-stopped-critical"), RESTART_AND_REPORT),
         Fatal::Raft { .. } => {
-            ("FATAL_AGREEMENT", t!("node-node-stopped-agreement"), t!("node-start-again"))
+            ("FATAL_AGREEMENT", t!("node-stopped-consensus"), t!("node-restart-node"))
         }
     }
 }

@@ -56,11 +56,11 @@ fn parse(bytes: &[u8]) -> Result<MeasuredTravelTimes, TableError> {
         let problem = match parsed {
             Err(problem) => problem,
             Ok(_) if travel_times.len() >= TRAVEL_TIMES_MAX => {
-                t!("node-most-ways-read", measured_ways_max = TRAVEL_TIMES_MAX)
+                t!("node-most-travel-times-allowed", measured_ways_max = TRAVEL_TIMES_MAX)
             }
             Ok((pair, seconds)) => match travel_times.insert(pair, seconds) {
                 None => return,
-                Some(_) => t!("node-way-stands-twice", from = pair.0, to = pair.1),
+                Some(_) => t!("node-travel-time-listed-twice", from = pair.0, to = pair.1),
             },
         };
         faults.add(line.number, problem);

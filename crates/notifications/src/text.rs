@@ -192,7 +192,7 @@ impl MessageInputs<'_> {
             ("go", &part(go)),
             ("first", &part(before)),
             ("until", &until.as_deref().and_then(|until| until.get(11..16)).unwrap_or_default()),
-            ("cost", &cost.as_deref().unwrap_or(t!(language, "reminder-leaves-somebody-else"))),
+            ("cost", &cost.as_deref().unwrap_or(t!(language, "reminder-leaves-another-patient"))),
             ("call", &call),
         ];
         Some(language.localize_with(text.into(), arguments))

@@ -19,7 +19,7 @@ pub struct QuietHours {
 impl QuietHours {
     /// Parses `21:00-8:00` or `none`.
     pub fn parse(text: &str) -> Result<Self, ValueError> {
-        const INVALID: ValueError = invalid(t!("cli-written-21-00-8"));
+        const INVALID: ValueError = invalid(t!("cli-write-21-00-8"));
         if text == "none" {
             return Ok(Self::default());
         }

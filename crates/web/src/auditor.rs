@@ -45,16 +45,16 @@ async fn first_page(context: &RequestContext<'_>, error: Option<&str>) -> PageRe
     let (value, button) = (context.fields.text("what"), t!(context, "web-auditor-search"));
     let line = TextInput { name: "what", label, hint, value, error, button };
     let lists = [
-        (t!(context, "web-auditor-emergencies-owe"), "owed"),
-        (t!(context, "web-auditor-disputed-permissions"), "disputes"),
-        (t!(context, "web-auditor-permissions-withdrawn"), "journal"),
+        (t!(context, "web-auditor-emergencies-awaiting"), "owed"),
+        (t!(context, "web-auditor-disputed-consents"), "disputes"),
+        (t!(context, "web-auditor-withdrawn-consents"), "journal"),
         (t!(context, "web-verify-receipt"), "verify"),
     ];
     let body = html! {
         (forms::form(HOME, Fields::default(), html! { (line) }))
         @if let Some(person) = demo_person {
             div.actions {
-                (forms::button(HOME, with("what", person), t!(context, "web-demo-citizen")))
+                (forms::button(HOME, with("what", person), t!(context, "web-demo-patient")))
             }
         }
         (forms::choices(lists.map(|(label, to)| (label, to.to_owned()))))
@@ -90,7 +90,7 @@ async fn resolve_query(context: &RequestContext<'_>, query: &str) -> Result<Stri
     let unknown = |error: PageError| {
         PageError::InvalidInput(t!(
             context,
-            "web-auditor-no-booking-clues-clerk",
+            "web-auditor-not-booking-clues-staff",
             problem = error.message(context)
         ))
     };
@@ -103,7 +103,8 @@ async fn resolve_query(context: &RequestContext<'_>, query: &str) -> Result<Stri
 
 async fn person(context: &RequestContext<'_>) -> PageResult {
     let Some(case) = Case::from_request(context) else {
-        return first_page(context, Some(t!(context, "web-auditor-address-not-say-whom"))).await;
+        return first_page(context, Some(t!(context, "web-auditor-privacy-link-not-identify")))
+            .await;
     };
     let response = rpc!(
         context,
@@ -134,7 +135,7 @@ async fn journal(context: &RequestContext<'_>) -> PageResult {
     let author = author.transpose().map_err(|_| PageError::NotFound)?;
     let (title, filter) = match (filter_fields.text("facility"), author) {
         ("", None) => {
-            (t!(context, "web-auditor-permissions-withdrawn").to_owned(), Of::Withdrawals(true))
+            (t!(context, "web-auditor-withdrawn-consents").to_owned(), Of::Withdrawals(true))
         }
         ("", Some(author)) => (author_text(&author), Of::Staff(author)),
         (clues, _) => {
@@ -201,10 +202,11 @@ async fn unjustified(context: &RequestContext<'_>) -> PageResult {
         })
     )?;
     let body = html! {
-        @if page.justifications.is_empty() { p { (t!(context, "web-auditor-nothing-found")) } }
+        @if page.justifications.is_empty() { p { (t!(context, "web-auditor-no-results")) } }
         ul.rows { @for item in &page.justifications { li { p {
             (booking_link(context, item.commitment_id)) " · " (author_link(context, item.author)) " · "
-            (t!(context, "web-auditor-due-when", when = context.date_time(item.due_time, NO_FACILITY)))
+            (t!(context, "web-auditor-due-when",
+                when = context.date_time(item.due_time, NO_FACILITY)))
             @if item.overdue { " " span.late { (t!(context, "web-auditor-overdue")) } }
         } } } }
         @if !page.next_page_token.is_empty() {
@@ -214,7 +216,7 @@ async fn unjustified(context: &RequestContext<'_>) -> PageResult {
             }
         }
     };
-    context.page(t!(context, "web-auditor-emergencies-owe"), body)
+    context.page(t!(context, "web-auditor-emergencies-awaiting"), body)
 }
 
 /// Lists the consents that patients report they did not give.
@@ -225,11 +227,11 @@ async fn disputes(context: &RequestContext<'_>) -> PageResult {
     let directory =
         context.directory(page.consents.iter().map(|item| &item.recorded_at).collect()).await?;
     let body = html! {
-        @if page.consents.is_empty() { p { (t!(context, "web-auditor-nothing-found")) } }
+        @if page.consents.is_empty() { p { (t!(context, "web-auditor-no-results")) } }
         @for item in &page.consents { div.card {
             (consent::summary(context, item, &directory))
             p {
-                (t!(context, "web-auditor-permission-recorded", id = item.id)) " "
+                (t!(context, "web-auditor-consent-recorded", id = item.id)) " "
                 @if item.recorded_by.is_some() { (author_link(context, item.recorded_by)) }
                 @else if let Some(witness) = item.given.and_then(|given| given.witness) {
                     (t!(context, "web-auditor-witness", witness))
@@ -243,7 +245,7 @@ async fn disputes(context: &RequestContext<'_>) -> PageResult {
                 @let person = uuid::Uuid::from_slice(&item.person).unwrap_or_default();
                 (forms::button(HOME, with("what", person), t!(context, "web-auditor-see-person")))
                 (forms::button("disputes", with("id", item.id),
-                    t!(context, "web-auditor-mark-examined")))
+                    t!(context, "web-auditor-mark-reviewed")))
             }
         } }
         @if !page.next_page_token.is_empty() {
@@ -251,7 +253,7 @@ async fn disputes(context: &RequestContext<'_>) -> PageResult {
             p { a href=(to) { (t!(context, "web-auditor-see-more")) } }
         }
     };
-    context.page(t!(context, "web-auditor-disputed-permissions"), body)
+    context.page(t!(context, "web-auditor-disputed-consents"), body)
 }
 
 async fn close_dispute(context: &RequestContext<'_>) -> PageResult {
@@ -261,7 +263,9 @@ async fn close_dispute(context: &RequestContext<'_>) -> PageResult {
 }
 
 fn booking_link(context: &RequestContext<'_>, id: u64) -> Markup {
-    html! { a href=(crate::components::booking::url(id)) { (t!(context, "web-auditor-booking-id", id)) } }
+    html! {
+        a href=(crate::components::booking::url(id)) { (t!(context, "web-auditor-booking-id", id)) }
+    }
 }
 
 /// Renders an author, with a link for staff only: a citizen's ID would identify them in the URL.
@@ -290,13 +294,17 @@ async fn table(
         t!("web-auditor-proof"),
     ];
     Ok(html! {
-        @if entries.is_empty() { p { (t!(context, "web-auditor-nothing-found")) } } @else {
+        @if entries.is_empty() { p { (t!(context, "web-auditor-no-results")) } } @else {
             @let rows = html! { @for item in entries { (row(context, item, &directory)) } };
             (forms::table(t!(context, "web-auditor-newest-first"),
                 &headings.map(|text| context.translate(text)), rows))
         }
         @if let Some(older) = older {
-            p { a href=(older.to_url(&context.page)) { (t!(context, "web-auditor-see-older-ones")) } }
+            p {
+                a href=(older.to_url(&context.page)) {
+                    (t!(context, "web-auditor-see-older-events"))
+                }
+            }
         }
     })
 }

@@ -76,7 +76,7 @@ impl Explain for SettingsError {
         Explanation::new(
             Exit::Usage,
             "PAGES",
-            t!("config-pages-cannot-use", file),
+            t!("config-web-ui-cannot-use", file),
             self.problem.clone(),
             t!("config-fix-see-crates"),
         )
@@ -100,7 +100,7 @@ impl Settings {
         let mut config: SettingsFile =
             i18n::from_toml(&read_text(file)?, &[]).map_err(|problem| invalid(file, problem))?;
         if contrast(&config.colour).is_none_or(|contrast| contrast < 5.0) {
-            let texts = t!("config-colour-written-1f3a4d-dark");
+            let texts = t!("config-colour-must-dark-like");
             return Err(invalid(file, texts));
         }
         let resolve =
@@ -159,7 +159,7 @@ fn logo(file: &Path) -> Result<String, SettingsError> {
     let bytes = file.metadata().map_err(|error| invalid(file, i18n::io_error(&error)))?.len();
     let read = (bytes <= LOGO_BYTES_MAX).then(|| read_text(file).ok()).flatten();
     read.filter(|text| text.contains("<svg")).ok_or_else(|| {
-        invalid(file, t!("config-logo-svg-most-bytes", logo_bytes_max = LOGO_BYTES_MAX))
+        invalid(file, t!("config-logo-must-svg-most", logo_bytes_max = LOGO_BYTES_MAX))
     })
 }
 

@@ -42,7 +42,7 @@ impl Translation {
         if let Some((text, _)) =
             texts.iter().find(|(a, b)| placeholders(a) != placeholders(b) || b.is_empty())
         {
-            return Err(t!("config-translation-empty-other", text));
+            return Err(t!("config-translation-empty-different", text));
         }
         let bundle = bundle(to_fluent(&texts))?;
         let texts = texts.into_iter().map(|(spanish, custom)| (spanish, &*custom.leak())).collect();
@@ -77,11 +77,11 @@ impl Translation {
             || self.name.trim().is_empty()
             || Language::of_tag(&self.tag).is_some()
         {
-            return Err(t!("config-tag-bcp-47-code").into());
+            return Err(t!("config-tag-must-bcp-47").into());
         }
         let months = self.bundle.text(t!("web-january-february-march").id());
         if months.is_some_and(|months| months.split(' ').count() != 12) {
-            return Err(t!("config-months-twelve-words").into());
+            return Err(t!("config-months-must-twelve-words").into());
         }
         Ok(self)
     }

@@ -22,7 +22,7 @@ pub fn read<const MAX: usize>(field: &str, input: &str) -> Result<Text<MAX>, Fie
     if contains_identifier(input) {
         return Err(FieldError::new(
             field,
-            Problem::Identifier(t!("field-holds-looks-like-curp").into()),
+            Problem::Identifier(t!("field-appears-contain-curp-nss").into()),
         ));
     }
     Ok(text)

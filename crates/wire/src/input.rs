@@ -117,42 +117,44 @@ impl Problem {
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match self {
-            Self::Missing => t!("field-missing-give").into(),
+            Self::Missing => t!("field-required").into(),
             Self::Name { pattern } => t!("field-must-form", pattern),
-            Self::Clues(CluesError::Length { bytes }) => t!("field-characters-clues-11", bytes),
+            Self::Clues(CluesError::Length { bytes }) => t!("field-characters-but-clues-11", bytes),
             Self::Clues(CluesError::Character { position }) => {
                 let kind = if *position < 5 { t!("field-letter-z") } else { t!("field-digit") };
-                t!("field-must-character-clues", kind, position = position + 1)
+                t!("field-must-character-valid-clues", kind, position = position + 1)
             }
-            Self::Institution => t!("field-must-institution-three").into(),
+            Self::Institution => t!("field-must-three-letter").into(),
             Self::ServiceCode => t!("field-must-1-48-lower").into(),
-            Self::Uuid => t!("field-must-uuidv7-text-form").into(),
+            Self::Uuid => t!("field-must-uuidv7-36-character").into(),
             Self::Text(TextError::TooLong { bytes, bytes_max }) => {
                 t!("field-bytes-most-allowed", bytes, bytes_max)
             }
-            Self::Text(TextError::ControlCharacter) => t!("field-holds-control-character").into(),
-            Self::Range { actual, min, max } => {
-                t!("field-given-give-min", given = actual, min, max)
+            Self::Text(TextError::ControlCharacter) => {
+                t!("field-contains-control-character").into()
             }
-            Self::Count { actual, max } => t!("field-items-give-most", given = actual, max),
+            Self::Range { actual, min, max } => {
+                t!("field-given-must-min", given = actual, min, max)
+            }
+            Self::Count { actual, max } => t!("field-items-most-allowed", given = actual, max),
             Self::UndefinedEnumValue { actual } => {
-                t!("field-none-published-numbers", given = actual)
+                t!("field-not-defined-value-field", given = actual)
             }
             Self::Person { bytes } => t!("field-must-16-bytes-not", bytes),
             Self::Time => t!("field-must-time-1970-9999").into(),
-            Self::Duration => t!("field-must-length-time-0").into(),
-            Self::Date => t!("field-must-day-yyyy-mm").into(),
-            Self::Biometric => t!("field-holds-biometric-data-serve").into(),
+            Self::Duration => t!("field-must-duration-0-10").into(),
+            Self::Date => t!("field-must-date-yyyy-mm").into(),
+            Self::Biometric => t!("field-contains-biometric-data").into(),
             Self::Identifier(texts) | Self::Json(texts) | Self::Inconsistent(texts) => {
                 texts.clone()
             }
-            Self::Emergency => t!("field-holds-disclose-emergency").into(),
-            Self::Position => t!("field-must-degrees-globe").into(),
+            Self::Emergency => t!("field-includes-disclose-but").into(),
+            Self::Position => t!("field-must-valid-coordinates").into(),
             Self::Zone => t!("field-must-iana-name-time").into(),
-            Self::OtherFacility => t!("field-belongs-another-facility").into(),
-            Self::MutuallyExclusive { other } => t!("field-given-beside", other),
+            Self::OtherFacility => t!("field-belongs-facility-other").into(),
+            Self::MutuallyExclusive { other } => t!("field-cannot-set-together", other),
             Self::NotIncreasing { previous } => {
-                t!("field-must-greater-item-before", before = previous)
+                t!("field-must-greater-previous-item", before = previous)
             }
         }
     }

@@ -94,9 +94,9 @@ impl SignInError {
     pub fn texts(&self) -> Texts<String> {
         match self {
             Self::Unavailable(detail) => t!("auth-provider-unreachable", detail),
-            Self::NoDeviceFlow { issuer } => t!("auth-offers-no-sign-code", issuer),
+            Self::NoDeviceFlow { issuer } => t!("auth-not-support-device-code", issuer),
             Self::NoSignInPage { issuer } => t!("auth-offers-no-sign-page", issuer),
-            Self::Rejected { issuer, error } => t!("auth-issuer-says-error", issuer, error),
+            Self::Rejected { issuer, error } => t!("auth-issuer-responded-error", issuer, error),
             Self::Expired => t!("auth-code-not-confirmed-time").into(),
         }
     }
@@ -230,7 +230,7 @@ impl Provider {
         form.push(("client_id", &self.client));
         let text = self.web.post(address, &form).map_err(SignInError::Unavailable)?;
         // The parser's error message could contain a token.
-        let unexpected = |_| SignInError::Unavailable(t!("auth-no-answer", address));
+        let unexpected = |_| SignInError::Unavailable(t!("auth-unexpected-response", address));
         serde_json::from_str(text.reveal()).map_err(unexpected)
     }
 

@@ -138,7 +138,7 @@ impl Authority {
         let file = self.certificate_path(&certified);
         if !Self::DAYS.contains(&days) {
             let (min, max) = (Self::DAYS.start(), Self::DAYS.end());
-            let bounds = t!("auth-valid-days-not", least = min, most = max, days);
+            let bounds = t!("auth-validity-must-days-not", least = min, most = max, days);
             return Err(FileProblem::InvalidRequest(bounds).in_file(&file));
         }
         let key_file = file.with_extension("key");

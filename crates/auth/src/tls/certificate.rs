@@ -50,19 +50,19 @@ impl CertificateRejection {
     #[must_use]
     pub const fn texts(self) -> Message {
         match self {
-            Self::Malformed => t!("auth-damaged"),
+            Self::Malformed => t!("auth-malformed"),
             Self::Expired => t!("auth-expired"),
             Self::NotYetValid => t!("auth-not-valid-yet"),
             Self::Revoked => t!("auth-revoked"),
             Self::UnknownAuthority => {
-                t!("auth-unknown-authority-issued")
+                t!("auth-issued-unknown-authority")
             }
-            Self::WrongUsage => t!("auth-not-use"),
-            Self::WrongAddress => t!("auth-another-address"),
+            Self::WrongUsage => t!("auth-not-valid-use"),
+            Self::WrongAddress => t!("auth-not-valid-address"),
             Self::WrongCluster => {
-                t!("auth-names-nobody-cluster")
+                t!("auth-subject-not-belong-cluster")
             }
-            Self::Missing => t!("auth-none"),
+            Self::Missing => t!("auth-none-presented"),
         }
     }
 

@@ -69,11 +69,11 @@ impl FileProblem {
             Self::InsecurePermissions { mode } => {
                 t!("auth-mode-lets-others-read", mode = format!("{mode:o}"))
             }
-            Self::InvalidPem => t!("auth-not-hold-should-pem").into(),
-            Self::KeyMismatch => t!("auth-key-another-certificate").into(),
+            Self::InvalidPem => t!("auth-not-expected-pem-content").into(),
+            Self::KeyMismatch => t!("auth-key-not-match-certificate").into(),
             Self::InvalidCertificate(reason) => reason.texts().into(),
             Self::WrongSubject { found, expected } => {
-                t!("auth-found-should-wanted", found, wanted = expected)
+                t!("auth-issued-not", found, wanted = expected)
             }
             Self::InvalidRequest(texts) => texts.clone(),
         }

@@ -41,14 +41,16 @@ impl TlsError {
         match self {
             Self::PeerCertificateRejected(reason) => {
                 let texts = reason.texts();
-                t!("auth-certificate-refused", detail = texts)
+                t!("auth-certificate-rejected", detail = texts)
             }
             Self::OwnCertificateRejected(reason) => {
                 let texts = reason.texts();
-                t!("auth-refuses-certificate-shown", detail = texts)
+                t!("auth-rejected-presented", detail = texts)
             }
-            Self::NoTls => t!("auth-speaks-no-tls").into(),
-            Self::WrongNode { found, expected } => t!("auth-not-node", found, wanted = expected),
+            Self::NoTls => t!("auth-not-use-tls").into(),
+            Self::WrongNode { found, expected } => {
+                t!("auth-peer-not-node", found, wanted = expected)
+            }
         }
     }
 

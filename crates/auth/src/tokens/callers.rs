@@ -100,8 +100,8 @@ impl TryFrom<String> for RoleName {
     }
 }
 
-const BAD_ROLE: Message = t!("auth-role-desk-facility-citizen");
-const BAD_INSTITUTION: Message = t!("auth-institution-three-letters");
+const BAD_ROLE: Message = t!("auth-role-must-desk-facility");
+const BAD_INSTITUTION: Message = t!("auth-institution-code-must");
 const BAD_AUDIENCE: Message = t!("auth-audience-must-non-empty");
 
 fn every_algorithm() -> Vec<Algorithm> {
@@ -144,7 +144,7 @@ impl CallersConfig {
         let file: File = i18n::from_toml(text, &[BAD_ROLE, BAD_INSTITUTION, BAD_AUDIENCE])?;
         let audience = file.audience.unwrap_or_else(|| cluster.to_owned());
         if file.issuer.len() > ISSUERS_MAX {
-            return Err(t!("auth-most-issuers-taken", issuers_max = ISSUERS_MAX));
+            return Err(t!("auth-most-issuers-allowed", issuers_max = ISSUERS_MAX));
         }
         let mut issuers: Vec<(TrustedIssuer, Arc<Keyring>)> = Vec::with_capacity(file.issuer.len());
         for mut issuer in file.issuer {
@@ -156,7 +156,7 @@ impl CallersConfig {
                 t!("auth-issuer-name-problem", name = format!("{name:?}"), problem)
             };
             if issuers.iter().any(|(other, _)| other.issuer == *name) {
-                return Err(with_context(t!("auth-stands-twice").into()));
+                return Err(with_context(t!("auth-listed-twice").into()));
             }
             let source = issuer.source().map_err(with_context)?;
             let existing = previous.issuers.iter().map(|(_, existing)| existing);
@@ -186,7 +186,7 @@ impl TrustedIssuer {
         let unsupported = self.algorithms.iter().find(|algorithm| !ALGORITHMS.contains(algorithm));
         if let Some(unsupported) = unsupported {
             return Err(t!(
-                "auth-not-taken",
+                "auth-not-supported",
                 weak = format!("{unsupported:?}"),
                 algorithms = format!("{ALGORITHMS:?}")
             ));
@@ -200,7 +200,7 @@ impl TrustedIssuer {
             None if self.issuer.contains("://") && !self.is_built_in() => {
                 Source::Discovery { issuer: self.issuer.clone(), authorities }
             }
-            None => return Err(t!("auth-say-where-keys").into()),
+            None => return Err(t!("auth-set-keys-file-https").into()),
         };
         source.check()?;
         Ok(source)

@@ -70,7 +70,7 @@ impl CitizenSignIn {
                     } else {
                         ""
                     };
-                t!("auth-not-say-how", file = file.display(), said = message)
+                t!("auth-invalid-llave-mx", file = file.display(), said = message)
             };
             let llave_mx: LlaveMx =
                 toml::from_str(&secret_text(&file).map_err(|error| error.texts())?)

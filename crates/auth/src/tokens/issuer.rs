@@ -84,17 +84,17 @@ impl IssuerError {
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match self {
-            Self::Malformed { line } => t!("auth-line-issuer-key-file", line),
-            Self::Keys => t!("auth-issuer-1-keys-each", own_keys_max = BUILT_IN_KEYS_MAX),
+            Self::Malformed { line } => t!("auth-cannot-parse-line-issuer", line),
+            Self::Keys => t!("auth-issuer-needs-1-keys", own_keys_max = BUILT_IN_KEYS_MAX),
             Self::VersionsExhausted => t!("auth-version-255-last").into(),
-            Self::Cluster => t!("auth-cluster-name-1-64").into(),
+            Self::Cluster => t!("auth-cluster-name-must-1").into(),
             Self::Lifetime => {
-                t!("auth-token-holds-second-hours", hours = TOKEN_SECONDS_MAX / 3600)
+                t!("auth-token-lifetime-must-second", hours = TOKEN_SECONDS_MAX / 3600)
             }
             Self::PrincipalTooLarge => {
-                t!("auth-numbers-people-below", named_elsewhere = EXTERNAL_PRINCIPAL_MIN)
+                t!("auth-user-numbers-must-below", named_elsewhere = EXTERNAL_PRINCIPAL_MIN)
             }
-            Self::NoRandomness => t!("auth-system-gives-no-random").into(),
+            Self::NoRandomness => t!("auth-system-random-number").into(),
         }
     }
 }

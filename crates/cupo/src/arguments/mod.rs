@@ -19,7 +19,7 @@ use i18n::t;
 #[command(
     name = "cupo",
     about = localize(t!("help-find-book-beds")),
-    after_help = localize(t!("help-exit-codes-0-done")),
+    after_help = localize(t!("help-exit-codes-0-success")),
     disable_help_flag = true,
     disable_help_subcommand = true,
     disable_version_flag = true,
@@ -79,7 +79,7 @@ fn translated(command: clap::Command) -> clap::Command {
             let heading = match (argument.is_positional(), argument.is_global_set()) {
                 (true, _) => t!("help-arguments"),
                 (false, false) => t!("help-options"),
-                (false, true) => t!("help-options-every-command"),
+                (false, true) => t!("help-global-options"),
             };
             // Report `--beds -1` as an out-of-range number, not as an unknown option.
             let takes_values = argument.get_action().takes_values();

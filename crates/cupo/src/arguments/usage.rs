@@ -22,25 +22,25 @@ impl Explain for UsageError {
             Self::IneffectiveOption { option, conflicts_with } => Explanation::new(
                 Exit::Usage,
                 "ARGUMENTS_CONFLICT",
-                t!("usage-not-go", option, beside = conflicts_with),
-                t!("usage-no-effect-refused"),
-                t!("usage-leave-out-change", option, beside = conflicts_with),
+                t!("usage-cannot-used", option, beside = conflicts_with),
+                t!("usage-option-no-effect"),
+                t!("usage-remove-change", option, beside = conflicts_with),
             ),
             Self::SameNodeId { node } => Explanation::new(
                 Exit::Usage,
                 "ARGUMENTS_CONFLICT",
                 t!("usage-dead-node-same", node),
-                t!("usage-node-lost-data-voted"),
-                t!("usage-give-new-node-number"),
+                t!("usage-node-lost-data-also"),
+                t!("usage-give-new-node-id"),
             ),
             Self::Time(error) => {
                 let texts = error.texts();
                 Explanation::new(
                     Exit::Usage,
                     "INVALID_VALUE",
-                    t!("usage-time-not-clear"),
+                    t!("usage-time-until-ambiguous"),
                     texts,
-                    t!("usage-write-like-give-near"),
+                    t!("usage-write-shown-pass-near"),
                 )
             }
             Self::ReversedRange { from, until } => Explanation::new(
@@ -48,7 +48,7 @@ impl Explain for UsageError {
                 "INVALID_VALUE",
                 t!("usage-until-not-after", until, from),
                 Texts::default(),
-                t!("usage-give-later-until-none"),
+                t!("usage-pass-later-until-omit"),
             ),
         }
     }
@@ -78,7 +78,7 @@ fn explain_clap_error(error: &clap::Error) -> Explanation {
         }
         ErrorKind::ArgumentConflict => {
             let prior = context(ContextKind::PriorArg);
-            ("ARGUMENTS_CONFLICT", t!("usage-not-go-2", argument, prior))
+            ("ARGUMENTS_CONFLICT", t!("usage-cannot-used-2", argument, prior))
         }
         ErrorKind::InvalidValue if value.is_empty() => {
             ("VALUE_MISSING", t!("usage-needs-value", argument))
@@ -86,7 +86,7 @@ fn explain_clap_error(error: &clap::Error) -> Explanation {
         ErrorKind::InvalidValue | ErrorKind::ValueValidation => {
             ("INVALID_VALUE", t!("usage-not-valid", value, argument))
         }
-        _ => ("USAGE", t!("usage-command-not-written").into()),
+        _ => ("USAGE", t!("usage-invalid-command-syntax").into()),
     };
     let details = details(error, &context(ContextKind::ValidValue));
     Explanation::new(Exit::Usage, reason, summary, details, remedy(error))
@@ -96,7 +96,7 @@ fn explain_clap_error(error: &clap::Error) -> Explanation {
 fn details(error: &clap::Error, valid: &str) -> Texts<String> {
     use std::error::Error;
     if !valid.is_empty() {
-        return t!("usage-takes-valid", valid);
+        return t!("usage-possible-values", valid);
     }
     cause(&error.source().map(ToString::to_string).unwrap_or_default())
 }
@@ -108,16 +108,16 @@ fn cause(message: &str) -> Texts<String> {
         && let Some((min, max)) = bounds.split_once("..")
     {
         return match max.trim_start_matches('=') {
-            "" => t!("usage-least-more", least = min),
-            max => t!("usage-goes-least-most", least = min, most = max),
+            "" => t!("usage-must-more", least = min),
+            max => t!("usage-must-between", least = min, most = max),
         };
     }
     match message {
         "invalid digit found in string" | "cannot parse integer from empty string" => {
-            t!("usage-whole-number-expected-0").into()
+            t!("usage-expected-whole-number-0").into()
         }
         "number too large to fit in target type" => t!("usage-too-large").into(),
-        "invalid socket address syntax" => t!("usage-ip-address-port-expected").into(),
+        "invalid socket address syntax" => t!("usage-expected-ip-address-port").into(),
         message => Texts::same(message),
     }
 }
@@ -133,6 +133,6 @@ fn remedy(error: &clap::Error) -> Texts<String> {
             });
     match suggested {
         Some(text) => t!("usage-mean-text", text),
-        None => t!("usage-same-command-help-shows").into(),
+        None => t!("usage-add-help-command-see").into(),
     }
 }

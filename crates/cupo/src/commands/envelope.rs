@@ -59,7 +59,7 @@ pub enum EnvelopeCommand {
     #[command(about = localize(t!("help-envelope-attach")))]
     Attach {
         #[arg(value_parser = values::commitment, value_name = "BOOKING",
-            help = localize(t!("help-booking-number")))]
+            help = localize(t!("help-booking-booking-number")))]
         booking: u64,
         #[arg(value_name = "FILE|-", help = localize(t!("help-encrypted-envelope")))]
         file: PathBuf,
@@ -67,7 +67,7 @@ pub enum EnvelopeCommand {
     #[command(about = localize(t!("help-envelope-release")))]
     Release {
         #[arg(value_parser = values::commitment, value_name = "BOOKING",
-            help = localize(t!("help-booking-number")))]
+            help = localize(t!("help-booking-booking-number")))]
         booking: u64,
         #[arg(long, value_name = "FILE", help = localize(t!("help-output-file")))]
         to: PathBuf,
@@ -85,7 +85,7 @@ pub enum EnvelopeCommand {
     #[command(about = localize(t!("help-envelope-shred")))]
     Shred {
         #[arg(value_parser = values::commitment, value_name = "BOOKING",
-            help = localize(t!("help-booking-number")))]
+            help = localize(t!("help-booking-booking-number")))]
         booking: u64,
     },
 }
@@ -94,9 +94,10 @@ pub enum EnvelopeCommand {
 #[derive(Clone, Copy, Debug, Args)]
 pub struct EnvelopeBinding {
     #[arg(long, value_parser = values::commitment, value_name = "BOOKING",
-        help = localize(t!("help-booking-number")))]
+        help = localize(t!("help-booking-booking-number")))]
     pub booking: u64,
-    #[arg(long, value_parser = values::person, value_name = "UUID", help = localize(t!("help-person")))]
+    #[arg(long, value_parser = values::person, value_name = "UUID",
+        help = localize(t!("help-only-person")))]
     pub person: Uuid,
 }
 
@@ -106,7 +107,7 @@ pub enum EnvelopeKey {
     #[command(about = localize(t!("help-envelope-key-new")))]
     New {
         #[arg(long, value_parser = values::clues, value_name = "CLUES",
-            help = localize(t!("help-facility-clues-present")))]
+            help = localize(t!("help-facility-current-former")))]
         facility: Clues,
         #[arg(long, value_name = "FILE", help = localize(t!("help-new-output-file-readable")))]
         to: PathBuf,
@@ -281,7 +282,7 @@ fn read_secret_key(file: &Path) -> Result<FacilityKey, LocalError> {
 }
 
 fn destination(binding: &EnvelopeBinding, facility: Clues) -> Result<Destination, LocalError> {
-    let zero_id_error = || LocalError::impossible(t!("cli-nobody-number-zero"));
+    let zero_id_error = || LocalError::impossible(t!("cli-person-id-cannot-zero"));
     let person = NonZeroU128::new(binding.person.as_u128()).ok_or_else(zero_id_error)?;
     let (commitment, person) = (CommitmentId(binding.booking), PersonId(person));
     Ok(Destination { commitment, facility, person })

@@ -32,7 +32,7 @@ pub fn parse_target(text: &str) -> Result<ExplainTarget, ValueError> {
         Some(booking) => booking.ok().map(ExplainTarget::Booking),
         None => values::referral(text).ok().map(ExplainTarget::Referral),
     };
-    target.ok_or_else(|| invalid(t!("cli-explained-1234-referrals")))
+    target.ok_or_else(|| invalid(t!("cli-specify-1234-referrals")))
 }
 
 /// Prints a referral's full history from the journal and, for each decision, its inputs, its costs,

@@ -103,14 +103,14 @@ impl Explain for CommandError {
             Self::Taken { error, alternatives } => {
                 let places = alternatives.join(", ");
                 let mut explanation = error.explain();
-                explanation.hint = t!("cli-room-look-further", places);
+                explanation.hint = t!("cli-availability-search-more", places);
                 explanation
             }
             Self::Local(error) => error.explain(),
             Self::FeedInterrupted { error, first } => {
                 let mut explanation = error.explain();
                 let texts = explanation.hint;
-                explanation.hint = t!("cli-go-same-command", detail = texts, first);
+                explanation.hint = t!("cli-resume-repeat-command", detail = texts, first);
                 explanation
             }
             Self::Policy(error) => error.explain(),
@@ -128,7 +128,7 @@ impl Explain for CommandError {
                 "OUTPUT",
                 t!("cli-data-could-not-written"),
                 i18n::error_chain(error),
-                t!("cli-check-where-stdout-goes"),
+                t!("cli-check-where-stdout"),
             ),
         }
     }

@@ -82,7 +82,8 @@ sheet! {
         "on_behalf_of" t!("column-context-on-behalf-of") => text(&saved.on_behalf_of);
         "issuer" t!("column-context-issuer") => claim("iss").map_or(Cell::Empty, Cell::text);
         "subject" t!("column-context-subject") => claim("sub").map_or(Cell::Empty, Cell::text);
-        "until_time" t!("column-context-until-time") => time_cell(claims.as_ref().and_then(UnverifiedClaims::expires_at));
+        "until_time" t!("column-context-until-time") =>
+            time_cell(claims.as_ref().and_then(UnverifiedClaims::expires_at));
     }
 }
 
@@ -143,7 +144,7 @@ fn read_token(file: &Path) -> Result<Tokens, LocalError> {
 
 /// Returns the error for a file that does not contain a token.
 pub(super) fn no_token(file: &Path) -> LocalError {
-    let problem = t!("cli-no-token-jwt").into();
+    let problem = t!("cli-not-token-jwt").into();
     files::invalid_texts(file, problem)
 }
 

@@ -93,7 +93,7 @@ pub enum Command {
     #[command(about = localize(t!("help-demo-about")))]
     Demo(demo::Demo),
     /// Benchmarks.
-    #[command(subcommand, about = localize(t!("help-bench-measure-how-fast")))]
+    #[command(subcommand, about = localize(t!("help-bench-run-benchmarks")))]
     Bench(bench::Bench),
     #[command(subcommand, about = localize(t!("help-server-about")))]
     Server(ServerCommand),

@@ -125,7 +125,7 @@ async fn show(context: &Context, version: u32) -> Result<Exit, CommandError> {
         Notice::NothingFound.print(context.language);
         return Ok(Exit::NotFound);
     };
-    let unwritable = |error: toml::ser::Error| LocalError::impossible(t!("cli-error-2", error));
+    let unwritable = |error: toml::ser::Error| LocalError::impossible(t!("cli-error", error));
     let text = policy::to_toml(policy).map_err(unwritable)?;
     if context.format == Format::Table {
         write!(std::io::stdout(), "# version {}\n{text}", response.version)?;

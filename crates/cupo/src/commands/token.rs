@@ -138,12 +138,12 @@ fn issuer(file: &Path) -> Result<TrustedIssuer, LocalError> {
 fn token_subject(args: &TokenIssue) -> Result<TokenClaims, CommandError> {
     let author = wire::convert::request::author(Some(&args.author)).ok().flatten();
     if args.author.role() == Role::Citizen && args.person.is_none() {
-        let problem = t!("cli-citizen-token-names-person");
+        let problem = t!("cli-citizen-token-must");
         return Err(LocalError::impossible(problem).into());
     }
     let bound_to = |file: &PathBuf| {
         binding(&files::bytes(file, RESPONSE_BYTES_MAX)?)
-            .ok_or_else(|| files::invalid_texts(file, t!("cli-no-certificate-pem-key").into()))
+            .ok_or_else(|| files::invalid_texts(file, t!("cli-contains-neither-pem").into()))
     };
     Ok(TokenClaims {
         author: author.ok_or_else(|| issuer_error(IssuerError::PrincipalTooLarge))?,

@@ -80,15 +80,15 @@ fn sentence(response: &VerifyResponse, institution: &str, card_shown: bool) -> T
         facts.sort_unstable();
         let facts =
             [reason.name.to_owned()].into_iter().chain(facts).collect::<Vec<_>>().join(", ");
-        return t!("cli-not-see-now", institution, facts, remedy);
+        return t!("cli-not-serve-person-now", institution, facts, remedy);
     }
     let basis_text = basis_text(response);
     let card = match (card_shown, response.credential_good) {
         (false, _) => Texts::default(),
-        (true, true) => t!("cli-credential-good-today").texts(),
-        (true, false) => t!("cli-credential-not-good").texts(),
+        (true, true) => t!("cli-credential-valid").texts(),
+        (true, false) => t!("cli-credential-not-valid-ask").texts(),
     };
-    t!("cli-see-now", institution, right = basis_text, card)
+    t!("cli-serve-person", institution, right = basis_text, card)
 }
 
 /// Describes the age of the response, if it may be stale.
@@ -97,7 +97,7 @@ fn staleness_note(response: &VerifyResponse, may_be_stale: bool) -> Texts<String
         return Texts::default();
     }
     let seconds = response.staleness_milliseconds.div_ceil(1_000);
-    t!("cli-known-ago", seconds)
+    t!("cli-seconds-ago", seconds)
 }
 
 /// Describes the legal basis and its start date.
@@ -112,9 +112,9 @@ fn basis_text(response: &VerifyResponse) -> Texts<String> {
     let name = |language: Language| tables::basis_kind(basis.kind).human(language);
     let policy = basis.policy_version.unwrap_or_default();
     match basis.kind() {
-        BasisKind::Emergency => t!("cli-emergency-justified-policy", policy),
+        BasisKind::Emergency => t!("cli-emergency-must-justified", policy),
         _ => t!(
-            "cli-name-reference-since",
+            "cli-under-policy",
             name = Texts::each(name),
             reference = basis.reference,
             since,

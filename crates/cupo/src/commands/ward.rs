@@ -40,7 +40,7 @@ pub enum WardCommand {
     #[command(about = localize(t!("help-ward-list")))]
     List {
         #[arg(value_parser = values::clues, value_name = "CLUES",
-            help = localize(t!("help-facility-clues-present")))]
+            help = localize(t!("help-facility-current-former")))]
         clues: Clues,
     },
 }
@@ -49,7 +49,7 @@ pub enum WardCommand {
 #[derive(Clone, Debug, Args)]
 pub struct WardReport {
     #[arg(value_parser = values::clues, value_name = "CLUES", required_unless_present = "table",
-        help = localize(t!("help-facility-clues-present")))]
+        help = localize(t!("help-facility-current-former")))]
     pub clues: Option<Clues>,
     #[arg(value_name = "CODE|as-before", required_unless_present = "table",
         conflicts_with = "table",
@@ -104,7 +104,7 @@ pub struct AsBefore;
 fn as_before(text: &str) -> Result<AsBefore, ValueError> {
     match is_as_before(text) {
         true => Ok(AsBefore),
-        false => Err(invalid(t!("cli-only-before-stands"))),
+        false => Err(invalid(t!("cli-only-before-allowed"))),
     }
 }
 
@@ -240,7 +240,7 @@ fn count_from_args(args: &WardReport) -> Result<Count, Texts<String>> {
         [free, occupied, dirty, cleaning, out_of_order, open, blocked, surge, closed, available];
     let whole = is_as_before(service);
     if whole && numbers.iter().any(Option::is_some) {
-        let problem = invalid(t!("cli-before-whole-hospital"));
+        let problem = invalid(t!("cli-before-applies-whole"));
         return Err(problem.texts());
     }
     let code = input::service::code(service);
@@ -257,7 +257,7 @@ fn count_from_args(args: &WardReport) -> Result<Count, Texts<String>> {
 }
 
 const ACCEPTED: Cell = Cell::Label { code: "accepted", names: t!("cli-accepted") };
-const REJECTED: Cell = Cell::Label { code: "refused", names: t!("cli-refused-2") };
+const REJECTED: Cell = Cell::Label { code: "refused", names: t!("cli-rejected-2") };
 
 sheet! {
     /// The outcome of a ward's count, and its bookable beds.
@@ -314,13 +314,13 @@ fn remark(ward: &CountedWard, outcome: &Outcome) -> Texts<String> {
     let held_above = outcome.claim_held_above.or(excess_over);
 
     if outcome.proposed_beds.is_some() {
-        t!("cli-nothing-booked-until", confirm)
+        t!("cli-no-bed-booked-until", confirm)
     } else if let Some(registered) = held_above {
         t!("cli-beds-registered", registered, confirm)
     } else if let Some(by) = outcome.overcommitted {
-        t!("cli-patients-way-whom-no", by)
+        t!("cli-incoming-patients-no-bed", by)
     } else if reserved > 0 {
-        t!("cli-kept-patients-way", kept = reserved)
+        t!("cli-reserved-incoming-patients", kept = reserved)
     } else {
         Default::default()
     }

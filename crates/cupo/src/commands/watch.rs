@@ -23,10 +23,10 @@ use wire::v1::{
 /// Arguments of `cupo watch`.
 #[derive(Clone, Debug, Args)]
 pub struct Watch {
-    #[arg(long, value_name = "N", help = localize(t!("help-revision-after")))]
+    #[arg(long, value_name = "N", help = localize(t!("help-start-after-revision")))]
     pub after_revision: Option<u64>,
     #[arg(long, value_parser = values::clues, value_name = "CLUES",
-        help = localize(t!("help-facility")))]
+        help = localize(t!("help-only-facility")))]
     pub facility: Option<Clues>,
 }
 

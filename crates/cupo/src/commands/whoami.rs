@@ -32,7 +32,8 @@ sheet! {
             response.author.as_ref().map_or(Cell::Empty, |author| Cell::Text(author_text(author)))
         };
         "facility" t!("column-caller-facility") => optional_text(&response.facility);
-        "institution_code" t!("column-caller-institution-code") => optional_text(&response.institution_code);
+        "institution_code" t!("column-caller-institution-code") =>
+            optional_text(&response.institution_code);
         "person" t!("column-caller-person") => tables::person_number(&response.person);
         "proof" t!("column-caller-proof") => proof(response.proof());
         "expire_time" t!("column-caller-expire-time") => {
@@ -52,10 +53,10 @@ fn optional_text(text: &str) -> Cell {
 fn proof(proof: v1::CallerProof) -> Cell {
     let (code, names) = match proof {
         v1::CallerProof::Unspecified => return Cell::Empty,
-        v1::CallerProof::Nothing => ("nothing", t!("cli-nothing-not-signed")),
-        v1::CallerProof::Word => ("word", t!("cli-word")),
+        v1::CallerProof::Nothing => ("nothing", t!("cli-none-not-signed")),
+        v1::CallerProof::Word => ("word", t!("cli-self-declared-not-verified")),
         v1::CallerProof::Certificate => ("certificate", t!("cli-certificate")),
-        v1::CallerProof::Token => ("token", t!("cli-login")),
+        v1::CallerProof::Token => ("token", t!("cli-session")),
     };
     Cell::Label { code, names }
 }

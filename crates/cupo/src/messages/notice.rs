@@ -177,7 +177,7 @@ impl Notice {
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match self {
-            Self::NothingFound => t!("notice-none").into(),
+            Self::NothingFound => t!("notice-no-results").into(),
             Self::NoPlace { nowhere } => no_place(*nowhere),
             Self::ExportVerified { signer_known } => export_verified(*signer_known),
             Self::Conflict { name, place, starts } => conflict(name, place, starts),
@@ -185,12 +185,12 @@ impl Notice {
             Self::Destination { name, telephone } => destination(name, telephone),
             Self::NothingSuggested => t!("notice-no-rule-applied-not").into(),
             Self::DecisionMismatch => decision_mismatch(),
-            Self::SheetWritten { file, rows } => t!("notice-wards-room", file, rows),
+            Self::SheetWritten { file, rows } => t!("notice-wards-free-beds", file, rows),
             Self::SheetNotRefreshed { file, why } => {
-                t!("notice-not-renewed-previous-list", file, why)
+                t!("notice-not-updated-previous-list", file, why)
             }
             Self::NotReferred => t!("notice-booking-not-belong").into(),
-            Self::MoreResults { token } => t!("notice-more-continue-page", token),
+            Self::MoreResults { token } => t!("notice-more-results", token),
             Self::RetainedFrom { first } => t!("notice-events-before-revision-no", first),
             Self::VerifiedFrom { first, node, key } => verified_from(*first, *node, key),
             Self::ConfigurationValid { fingerprint } => {
@@ -214,7 +214,7 @@ impl Notice {
             Self::RevocationsOverdue => revocations_overdue(),
             Self::PolicyInstalled { version } => policy_installed(*version),
             Self::Level { level } => {
-                t!("notice-feature-level-force", level)
+                t!("notice-active-feature-level", level)
             }
             Self::Confirm { address, code } => confirm(address, code),
             Self::NotRenewed(error) => not_renewed(error),
@@ -248,7 +248,7 @@ fn referred_twice(others: &str) -> Texts<String> {
 }
 
 fn not_read(problem: &str) -> Texts<String> {
-    t!("notice-not-read", problem)
+    t!("notice-could-not-read", problem)
 }
 
 fn no_place(nowhere: bool) -> Texts<String> {
@@ -264,16 +264,16 @@ fn decision_mismatch() -> Texts<String> {
 
 fn export_verified(signer_known: bool) -> Texts<String> {
     if signer_known {
-        return t!("notice-file-whole-unchanged").into();
+        return t!("notice-file-complete-unchanged").into();
     }
-    t!("notice-file-whole-unchanged-signed").into()
+    t!("notice-file-complete-unchanged-use").into()
 }
 
 fn destination(name: &str, telephone: &str) -> Texts<String> {
     if telephone.is_empty() {
-        return t!("notice-place-name", name);
+        return t!("notice-destination-name", name);
     }
-    t!("notice-place-telephone", name, telephone)
+    t!("notice-destination-telephone", name, telephone)
 }
 
 fn adoption(node: u64, fingerprint: &str, adopted: bool) -> Texts<String> {
@@ -284,11 +284,11 @@ fn adoption(node: u64, fingerprint: &str, adopted: bool) -> Texts<String> {
 }
 
 fn backed_up(address: &str, directory: &str, revision: u64, bytes: u64) -> Texts<String> {
-    t!("notice-copied-revision-bytes", address, revision, bytes, directory)
+    t!("notice-copied-backup-revision", address, revision, bytes, directory)
 }
 
 fn restored(config: &str, first: u64) -> Texts<String> {
-    t!("notice-new-numbers-begin-none", first, config)
+    t!("notice-new-ids-start-no", first, config)
 }
 
 fn no_revocations() -> Texts<String> {
@@ -296,19 +296,19 @@ fn no_revocations() -> Texts<String> {
 }
 
 fn revocations_overdue() -> Texts<String> {
-    t!("notice-warning-newer-list").into()
+    t!("notice-warning-revocation-list").into()
 }
 
 fn erased() -> Texts<String> {
-    t!("notice-bookings-journal-says-stay").into()
+    t!("notice-bookings-journal-entries").into()
 }
 
 fn policy_installed(version: u32) -> Texts<String> {
-    t!("notice-force-policy-comes-program", version)
+    t!("notice-default-policy-active", version)
 }
 
 fn not_renewed(texts: &Texts<String>) -> Texts<String> {
-    t!("notice-warning-login-not", detail = texts)
+    t!("notice-warning-session-not", detail = texts)
 }
 
 fn confirm(address: &str, code: &str) -> Texts<String> {
@@ -317,8 +317,8 @@ fn confirm(address: &str, code: &str) -> Texts<String> {
 
 fn watching(after: Option<u64>) -> Texts<String> {
     match after {
-        None => t!("notice-watching-happens-now").into(),
-        Some(revision) => t!("notice-watching-follows-revision", revision),
+        None => t!("notice-watching-events-now").into(),
+        Some(revision) => t!("notice-watching-events-after", revision),
     }
 }
 
@@ -327,7 +327,7 @@ fn stranded(clues: Clues, count: usize) -> Texts<String> {
 }
 
 fn verifying() -> Texts<String> {
-    t!("notice-servers-reading-all-data").into()
+    t!("notice-servers-verifying-all-data").into()
 }
 
 fn verified_from(first: u64, node: u64, key: &str) -> Texts<String> {

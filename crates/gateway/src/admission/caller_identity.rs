@@ -205,7 +205,7 @@ fn same_author(own_author: Author, specified: Option<Author>) -> Result<(), ApiE
 /// Parses an author such as `desk:17`.
 fn author(text: &str) -> Result<Author, FieldError> {
     Author::parse(&text.to_ascii_lowercase()).ok_or_else(|| {
-        FieldError::new("x-cupo-author", Problem::Identifier(t!("api-written-desk-17").into()))
+        FieldError::new("x-cupo-author", Problem::Identifier(t!("api-format-desk-17").into()))
     })
 }
 

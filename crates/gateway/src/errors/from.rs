@@ -122,16 +122,14 @@ impl From<MembershipError> for ApiError {
                 return Self::retry_in(ErrorReason::NoQuorum, *retry_after);
             }
             MembershipError::Stopping => return ErrorReason::Stopping.into(),
-            MembershipError::Initialized => {
-                (Code::AlreadyExists, t!("api-cluster-begun-already").into())
-            }
+            MembershipError::Initialized => (Code::AlreadyExists, t!("api-cluster-already").into()),
             MembershipError::Duplicate { existing } => (
                 Code::AlreadyExists,
-                t!("api-node-member-already", id = existing.id, address = existing.address),
+                t!("api-node-already-member", id = existing.id, address = existing.address),
             ),
-            MembershipError::Unknown { id } => (Code::NotFound, t!("api-node-no-member", id)),
+            MembershipError::Unknown { id } => (Code::NotFound, t!("api-node-not-member", id)),
             MembershipError::Unreachable { id, reason } => {
-                (Code::Unavailable, t!("api-node-not-answer", id, reason))
+                (Code::Unavailable, t!("api-node-not-respond", id, reason))
             }
             MembershipError::OtherNode { expected, found } => {
                 (Code::FailedPrecondition, t!("api-node-address-not", found, expected))
@@ -140,19 +138,19 @@ impl From<MembershipError> for ApiError {
                 (Code::FailedPrecondition, t!("api-node-belongs-another", id))
             }
             MembershipError::OtherFingerprint { id } => {
-                (Code::FailedPrecondition, t!("api-node-another-cluster", id))
+                (Code::FailedPrecondition, t!("api-node-different-cluster", id))
             }
             MembershipError::OutsideJurisdiction { id, found, allowed } => {
                 (Code::FailedPrecondition, t!("api-node-cluster-data-only", id, found, allowed))
             }
             MembershipError::TooOld { id, known, in_force } => {
-                (Code::FailedPrecondition, t!("api-node-knows-feature-level", id, known, in_force))
+                (Code::FailedPrecondition, t!("api-node-supports-feature", id, known, in_force))
             }
             MembershipError::OtherIdentityKeys { id, version } => {
-                (Code::FailedPrecondition, t!("api-node-another-identity-key", version, id))
+                (Code::FailedPrecondition, t!("api-node-different-identity", version, id))
             }
             MembershipError::Members { reason } => {
-                (Code::InvalidArgument, t!("api-members-cannot-begin", reason))
+                (Code::InvalidArgument, t!("api-cannot-initialize-cluster", reason))
             }
             MembershipError::Incomplete { reason } => {
                 (Code::Unavailable, t!("api-change-not-complete", reason))

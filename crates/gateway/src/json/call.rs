@@ -219,7 +219,7 @@ async fn collect(body: Body) -> Result<Bytes, ApiError> {
         if error.is::<LengthLimitError>() {
             return ApiError::message_too_large(JSON_BYTES_MAX);
         }
-        let truncated = t!("api-cut-off");
+        let truncated = t!("api-truncated-send-again");
         FieldError::new("body", Problem::Json(truncated.into())).into()
     })
 }
@@ -231,7 +231,7 @@ fn parse_body(body: &[u8]) -> Result<Json, FieldError> {
     }
     serde_json::from_slice(body).map_err(|error| {
         let (line, column) = (error.line(), error.column());
-        let texts = t!("api-no-json-line-column", line, column);
+        let texts = t!("api-not-valid-json", line, column);
         FieldError::new("body", Problem::Json(texts))
     })
 }

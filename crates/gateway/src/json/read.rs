@@ -19,7 +19,7 @@ type Expected = Message;
 
 const OBJECT: Expected = t!("api-object-braces");
 const LIST: Expected = t!("api-list-brackets");
-const TEXT: Expected = t!("api-text-quotes");
+const TEXT: Expected = t!("api-string-quotes");
 const FLAG: Expected = t!("api-true-false");
 const NUMBER: Expected = t!("api-number");
 const INTEGER: Expected = t!("api-whole-number-within-range");
@@ -28,11 +28,11 @@ const UUID: Expected = t!("api-uuid-3f2c1a5e-0b7d-4c1e");
 const BASE64: Expected = t!("api-bytes-base64");
 const TIME: Expected = t!("api-time-2026-04-13t09");
 const OFFSET: Expected = t!("api-time-offset-utc-2026");
-const DURATION: Expected = t!("api-length-time-seconds-1");
-const ONEOF: Expected = t!("api-only-fields-exclude-each");
-const KNOWN_FIELD: Expected = t!("api-field-request-openapi-json");
+const DURATION: Expected = t!("api-duration-seconds-1-5s");
+const ONEOF: Expected = t!("api-only-set-group-mutually");
+const KNOWN_FIELD: Expected = t!("api-field-request-see-openapi");
 const SIMPLE: Expected = t!("api-simple-field");
-const SAME: Expected = t!("api-path-header-left-out");
+const SAME: Expected = t!("api-same-path-header-omitted");
 
 /// Returns the error for an invalid value. Callers prepend the field name.
 fn invalid(form: Expected) -> FieldError {

@@ -190,7 +190,7 @@ fn same_day(
     if actual > SAME_DAY_MAX {
         return Err(invalid(Problem::Count { actual, max: SAME_DAY_MAX }));
     } else if actual > 0 && (!in_person || input.view() == CandidateView::Basic) {
-        let texts = t!("api-consultations-person-full").into();
+        let texts = t!("api-applies-only-person").into();
         return Err(invalid(Problem::Inconsistent(texts)));
     }
     let kind = |count: &i32| service::specialty("same_day", *count).map(ServiceKind::Outpatient);

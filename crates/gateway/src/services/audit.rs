@@ -83,7 +83,7 @@ async fn search(
         Some(Of::Staff(author)) => {
             let staff = request::author(Some(author))?
                 .filter(|staff_author| staff_author.role != Role::Citizen);
-            let texts = t!("api-names-citizen").into();
+            let texts = t!("api-citizen-search-person").into();
             Trail::Author(staff.ok_or(FieldError::new("staff", Problem::Inconsistent(texts)))?)
         }
         Some(Of::Withdrawals(true)) => Trail::Withdrawals,

@@ -188,10 +188,7 @@ impl Cluster {
 /// Rejects reusing a voter's id, and replacing one voter with another existing voter.
 fn check_replacement(members: &[MemberStatus], dead: NodeId, new: &Member) -> Result<(), ApiError> {
     if dead == new.id {
-        return Err(ApiError::membership(
-            Code::InvalidArgument,
-            t!("api-new-node-needs-number", dead),
-        ));
+        return Err(ApiError::membership(Code::InvalidArgument, t!("api-new-node-needs-id", dead)));
     }
     let find_voter =
         |id: NodeId| members.iter().find(|entry| entry.member.id == id && entry.is_voter);
@@ -211,7 +208,7 @@ fn check_removal(members: &[MemberStatus], id: NodeId) -> Result<(), ApiError> {
     if !last {
         return Ok(());
     }
-    Err(ApiError::membership(Code::FailedPrecondition, t!("api-node-only-votes", id)))
+    Err(ApiError::membership(Code::FailedPrecondition, t!("api-node-only-voter", id)))
 }
 
 fn read_member(member_input: Option<&v1::Member>) -> Result<Member, FieldError> {

@@ -24,7 +24,7 @@ pub(super) fn publish(
     let clues = names::clues("name", &input.name)?;
     let public = <[u8; KEY_BYTES]>::try_from(&input.public_key[..]).ok();
     let key = public.and_then(|public| FacilityPublicKey::new(clues, public)).ok_or_else(|| {
-        FieldError::new("public_key", Problem::Identifier(t!("api-no-x25519-public-key").into()))
+        FieldError::new("public_key", Problem::Identifier(t!("api-not-32-byte-x25519").into()))
     })?;
     let (public, fingerprint) = (*key.as_bytes(), key.fingerprint());
     Ok(Operation::PublishEnvelopeKey(PublishEnvelopeKey { facility, clues, public, fingerprint }))
@@ -55,7 +55,7 @@ fn read(bytes: &[u8]) -> Result<(Sealed, Envelope), FieldError> {
     let sealed =
         sealed.ok_or_else(|| invalid(Problem::Count { actual, max: ENVELOPE_BYTES_MAX }))?;
     let envelope = Envelope::from_bytes(bytes)
-        .map_err(|_| invalid(Problem::Identifier(t!("api-no-sealed-envelope").into())))?;
+        .map_err(|_| invalid(Problem::Identifier(t!("api-not-sealed-envelope").into())))?;
     Ok((sealed, envelope))
 }
 

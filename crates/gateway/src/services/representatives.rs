@@ -30,7 +30,7 @@ pub(super) async fn add(
     })?;
     let today = Day::of(gateway.clock.now());
     if agent.birth_month().and_then(adult).is_some_and(|day| today < day) && kind != Kind::Parent {
-        let texts = t!("api-names-minor");
+        let texts = t!("api-minor-specify-adult");
         return Err(field_error("representative", texts).into());
     }
     let until = until(kind, subject.birth_month().and_then(adult), &input.until_date, today)?;
@@ -39,7 +39,7 @@ pub(super) async fn add(
             (subject.find("person", view)?, agent.find("representative", view)?);
         let has_curp = view.person(person).is_ok_and(|(_, record)| !record.status.is_temporary());
         if kind == Kind::Parent && has_curp && subject.birth_month().is_none() {
-            return Err(field_error("person", t!("api-must-child-curp-tells")).into());
+            return Err(field_error("person", t!("api-must-child-curp-shows")).into());
         }
         Ok(Operation::Represent(Representation { person, representative, kind, until }))
     };
@@ -72,9 +72,7 @@ fn adult((year, month): (u16, u8)) -> Option<Day> {
 fn until(kind: Kind, adult: Option<Day>, requested: &str, today: Day) -> Result<Day, FieldError> {
     let requested_day = time::day("until_date", requested)?;
     match adult.filter(|_| kind == Kind::Parent) {
-        Some(adult) if adult <= today => {
-            Err(field_error("person", t!("api-names-somebody-18-month")))
-        }
+        Some(adult) if adult <= today => Err(field_error("person", t!("api-18-month"))),
         Some(adult) => Ok(requested_day.min(adult)),
         None if requested.is_empty() => Ok(Day(today.0.saturating_add(DEFAULT_DAYS))),
         None => Ok(requested_day),

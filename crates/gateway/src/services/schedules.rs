@@ -54,7 +54,7 @@ pub(super) async fn publish(
         if !schedule.shifts.is_empty()
             && schedule.shifts.iter().all(|shift| shift.last < before.today)
         {
-            let texts = t!("api-all-shifts-over-already").into();
+            let texts = t!("api-all-shifts-already-ended").into();
             return Err(FieldError::new("shifts", Problem::Inconsistent(texts)).into());
         }
         check_no_overlap("shifts", &schedule.shifts, &before)?;
@@ -82,7 +82,7 @@ pub(super) async fn except(
         hours.extras.retain(|extra| schedule::time_span(extra) != when);
         match (input.remove, extra) {
             (false, Some(extra)) if has_slots(extra, &hours.closures, before.zone) == Ok(false) => {
-                let texts = t!("api-lies-closure-no-slots").into();
+                let texts = t!("api-falls-within-closure-no").into();
                 return Err(invalid(Problem::Inconsistent(texts)).into());
             }
             (false, Some(extra)) => hours.extras.push(extra),
@@ -93,7 +93,7 @@ pub(super) async fn except(
                     .chain(&hours.extras)
                     .any(|shift| applies_to(&when, shift)) =>
             {
-                let texts = t!("api-names-somebody-no-shift").into();
+                let texts = t!("api-specifies-practitioner-no").into();
                 return Err(invalid(Problem::Inconsistent(texts)).into());
             }
             (false, None) => hours.closures.push(when),
@@ -149,7 +149,7 @@ fn check_contact(schedule: &Schedule, kind: ServiceKind) -> Result<(), FieldErro
         return Ok(());
     };
     let field = if contact.link.is_empty() { "telephone" } else { "video_link" };
-    let texts = t!("api-only-services").into();
+    let texts = t!("api-only-teleconsultation").into();
     Err(FieldError::new(field, Problem::Inconsistent(texts)))
 }
 

@@ -1,30 +1,30 @@
 ### Errors of the API that have no reason of their own.
 
-api-written-desk-17 = the format is desk:17; the role is desk, facility, citizen, operator or auditor
+api-format-desk-17 = the format is desk:17; the role is desk, facility, citizen, operator or auditor
 
-api-cluster-begun-already = this cluster is already initialized: join the node to it instead
-api-node-member-already = node { $id } at { $address } is already a member
-api-node-no-member = node { $id } is not a member
-api-node-not-answer = node { $id } does not respond ({ $reason }); check that it is running
+api-cluster-already = this cluster is already initialized: join the node to it instead
+api-node-already-member = node { $id } at { $address } is already a member
+api-node-not-member = node { $id } is not a member
+api-node-not-respond = node { $id } does not respond ({ $reason }); check that it is running
 api-node-address-not = the node at this address is { $found }, not { $expected }
 api-node-belongs-another = node { $id } belongs to another cluster: give it an empty directory and a new ID
-api-node-another-cluster = node { $id } has a different cluster configuration: use identical files on all nodes
+api-node-different-cluster = node { $id } has a different cluster configuration: use identical files on all nodes
 api-node-cluster-data-only = node { $id } is in { $found }, and this cluster's data may only be in { $allowed }: add a node located there instead
-api-node-knows-feature-level = node { $id } supports feature level { $known }, but the cluster is at { $in_force }: upgrade that node
-api-node-another-identity-key = node { $id } has a different identity key { $version }, so one CURP would map to two people; give all nodes the same identity_keys file
-api-members-cannot-begin = cannot initialize a cluster with these members: { $reason }
+api-node-supports-feature = node { $id } supports feature level { $known }, but the cluster is at { $in_force }: upgrade that node
+api-node-different-identity = node { $id } has a different identity key { $version }, so one CURP would map to two people; give all nodes the same identity_keys file
+api-cannot-initialize-cluster = cannot initialize a cluster with these members: { $reason }
 api-change-not-complete = the change is not complete ({ $reason }): retry to resume it
 
-api-cut-off = is truncated; send it again
-api-no-json-line-column = is not valid JSON; fix the error at line { $line }, column { $column }
+api-truncated-send-again = is truncated; send it again
+api-not-valid-json = is not valid JSON; fix the error at line { $line }, column { $column }
 
 api-must-1-bytes = must have 1 to { $idempotency_key_bytes_max } bytes; use a random UUID
 
-api-cupo-free-beds = cupo: available beds, appointments and teleconsultations in public hospitals and clinics.{ "\u000A" }Served over gRPC, gRPC-Web or JSON; see /openapi.json.{ "\u000A" }
+api-cupo-available-beds = cupo: available beds, appointments and teleconsultations in public hospitals and clinics.{ "\u000A" }Served over gRPC, gRPC-Web or JSON; see /openapi.json.{ "\u000A" }
 
 api-object-braces = an object in braces
 api-list-brackets = a list in brackets
-api-text-quotes = a string in quotes
+api-string-quotes = a string in quotes
 api-true-false = true or false
 api-number = a number
 api-whole-number-within-range = a whole number within its range
@@ -33,41 +33,41 @@ api-uuid-3f2c1a5e-0b7d-4c1e = a UUID, such as 3f2c1a5e-0b7d-4c1e-9a55-2f6d8c3b1a
 api-bytes-base64 = bytes in base64
 api-time-2026-04-13t09 = a time such as 2026-04-13T09:00:00-06:00
 api-time-offset-utc-2026 = a time with its offset from UTC, such as 2026-04-13T09:00:00-06:00 (or Z for UTC)
-api-length-time-seconds-1 = a duration in seconds, such as 1.5s
-api-only-fields-exclude-each = the only one set in its group of mutually exclusive fields
-api-field-request-openapi-json = a field of this request (see /openapi.json)
+api-duration-seconds-1-5s = a duration in seconds, such as 1.5s
+api-only-set-group-mutually = the only one set in its group of mutually exclusive fields
+api-field-request-see-openapi = a field of this request (see /openapi.json)
 api-simple-field = a simple field; others go in the body
-api-path-header-left-out = the same as in the path or header, or omitted
+api-same-path-header-omitted = the same as in the path or header, or omitted
 api-must-form = must be { $form }
 
 api-headers-exceed-bytes = the headers exceed { $max } bytes: remove cookies or use a shorter token
 
-api-consultations-person-full = applies only to in-person consultations with the full view
+api-applies-only-person = applies only to in-person consultations with the full view
 
-api-names-citizen = is a citizen; search by person instead
+api-citizen-search-person = is a citizen; search by person instead
 
-api-field-person-needed = or the field person is required, but not both
+api-field-person-required-but = or the field person is required, but not both
 
-api-new-node-needs-number = the new node needs an ID that has never been used; it cannot be { $dead }
-api-node-only-votes = node { $id } is the only voter; add another before removing it
+api-new-node-needs-id = the new node needs an ID that has never been used; it cannot be { $dead }
+api-node-only-voter = node { $id } is the only voter; add another before removing it
 
 api-staff-only = is for staff only; leave it out
 api-server-cannot-verify = this server cannot verify credentials; have a colleague countersign instead
 api-credential-misread-no = the credential was misread or is no longer valid; scan it again or leave it out
 api-credential-belongs-another = the credential belongs to another person; scan that of the person who gives consent
 
-api-no-x25519-public-key = is not a 32-byte X25519 public key; generate one with cupo envelope key new
-api-no-sealed-envelope = is not a sealed envelope; seal it with the facility's public key
+api-not-32-byte-x25519 = is not a 32-byte X25519 public key; generate one with cupo envelope key new
+api-not-sealed-envelope = is not a sealed envelope; seal it with the facility's public key
 
-api-names-minor = is a minor; specify an adult
-api-must-child-curp-tells = must be the child's CURP, which shows their age
-api-names-somebody-18-month = is 18, or will be this month; they can choose a helper
+api-minor-specify-adult = is a minor; specify an adult
+api-must-child-curp-shows = must be the child's CURP, which shows their age
+api-18-month = is 18, or will be this month; they can choose a helper
 
-api-all-shifts-over-already = all shifts have already ended; check their last date
-api-lies-closure-no-slots = falls within a closure and would have no slots; remove the closure first
-api-names-somebody-no-shift = specifies a practitioner who has no shift here; check their staff number
+api-all-shifts-already-ended = all shifts have already ended; check their last date
+api-falls-within-closure-no = falls within a closure and would have no slots; remove the closure first
+api-specifies-practitioner-no = specifies a practitioner who has no shift here; check their staff number
 api-not-exist = does not exist; specify days, hours and practitioner as scheduled
-api-only-services = is only for teleconsultation services; leave it out
+api-only-teleconsultation = is only for teleconsultation services; leave it out
 api-shifts-overlap = has shifts from { $one } and from { $other } that overlap on { $date }; separate them, use one with more capacity, or specify a different practitioner in each (needs feature level 9)
 
 api-must-key-sha-256 = must be the key's SHA-256 thumbprint: 43 characters of base64url

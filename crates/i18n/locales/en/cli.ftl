@@ -3,28 +3,28 @@
 cli-place = { $what } ({ $place })
 cli-cannot-use = cannot use { $file }
 cli-check-path-permissions = check the path, its permissions and the free disk space
-cli-not-signed = { $file } does not match what was signed
-cli-not-trust-names = do not trust the part indicated; export another copy from another node: cupo audit export
+cli-not-match-signed = { $file } does not match what was signed
+cli-not-trust-part-indicated = do not trust the part indicated; export another copy from another node: cupo audit export
 
-cli-replaces-free-now = it replaces { $old }, which has been released
-cli-hour-closed = its slot was closed; reschedule it: cupo booking transfer { $id }
+cli-replaces-released = it replaces { $old }, which has been released
+cli-slot-closed = its slot was closed; reschedule it: cupo booking transfer { $id }
 cli-warning-visits-series = warning: these visits of the series remain cancelled: { $names }
 
 cli-missing = missing
 cli-ended = ended
-cli-stands-otherwise = differs
+cli-differs = differs
 cli-record-detail = record { $at }: { $detail }
-cli-no-booking = { $name } is not a booking; use bookings/N or N
+cli-not-booking = { $name } is not a booking; use bookings/N or N
 cli-none-fields-name-id = it has none of the fields name, id and request_id
-cli-no-record = { $other } is not a record
+cli-not-record = { $other } is not a record
 cli-file-empty-nothing = the file is empty, so nothing is compared
 
-cli-booking-not-stand-hour = the booking is not active, or its slot was closed: cupo booking history { $id }
+cli-booking-not-active-slot = the booking is not active, or its slot was closed: cupo booking history { $id }
 
 cli-practitioner-no-shift = practitioner { $practitioner } has no shift on { $date }: cupo schedule show
 
-cli-holds-no-place = they are holds, or this facility has no slot: ask each patient, then use booking transfer
-cli-appointments-still = appointments that still need rescheduling: { $total }
+cli-holds-facility-no-slot = they are holds, or this facility has no slot: ask each patient, then use booking transfer
+cli-appointments-still-need = appointments that still need rescheduling: { $total }
 
 cli-cluster-name-1-32 = a cluster's name has 1 to 32 lower-case letters, digits and hyphens
 cli-not-node-3-facility = { $who } is not node:3, facility:OCIMB000011 or operator:1
@@ -32,73 +32,73 @@ cli-revoked = revoked
 cli-expired = expired
 cli-valid = valid
 
-cli-warning-cluster-founded = warning: the cluster is bootstrapped but still at an earlier feature level, without the newer features and protections; once every node responds, run: cupo cluster upgrade
+cli-warning-cluster = warning: the cluster is bootstrapped but still at an earlier feature level, without the newer features and protections; once every node responds, run: cupo cluster upgrade
 
-cli-give-cupo-credential-issue = provide the output of `cupo credential issue -o json`
-cli-beyond-years-0-9999 = { $date } is outside the years 0-9999
+cli-provide-output-cupo = provide the output of `cupo credential issue -o json`
+cli-outside-years-0-9999 = { $date } is outside the years 0-9999
 
-cli-nobody-number-zero = the person's ID cannot be zero
+cli-person-id-cannot-zero = the person's ID cannot be zero
 
-cli-explained-1234-referrals = specify 1234, referrals/1234 or bookings/1234
+cli-specify-1234-referrals = specify 1234, referrals/1234 or bookings/1234
 
 cli-warned = warned
 cli-skipped = skipped
-cli-refused = rejected
+cli-rejected = rejected
 cli-imported = would be imported
 cli-imported-2 = were imported
-cli-unchanged-already = { $unchanged } unchanged,{ " " }
-cli-rows-skipped-refused = { $rows } rows: { $imported } { $verb }, { $unchanged }{ $skipped } skipped, { $refused } rejected; { $warned } with warnings
-cli-more-lines-report = the report has { $left } more lines: use -o csv to see them
+cli-unchanged = { $unchanged } unchanged,{ " " }
+cli-rows-skipped-rejected = { $rows } rows: { $imported } { $verb }, { $unchanged }{ $skipped } skipped, { $refused } rejected; { $warned } with warnings
+cli-report-more-lines = the report has { $left } more lines: use -o csv to see them
 
-cli-room-look-further = there is availability at { $places }; or search for more: cupo place find
-cli-go-same-command = { $detail }; to resume, repeat the command with --from-part { $first }
+cli-availability-search-more = there is availability at { $places }; or search for more: cupo place find
+cli-resume-repeat-command = { $detail }; to resume, repeat the command with --from-part { $first }
 cli-data-could-not-written = the data could not be written
-cli-check-where-stdout-goes = check where stdout is redirected
+cli-check-where-stdout = check where stdout is redirected
 
-cli-damaged-letters = it has corrupt characters: save it as UTF-8
+cli-corrupt-characters = it has corrupt characters: save it as UTF-8
 
 cli-token-expired = the token has expired
-cli-no-token-jwt = it is not a token (JWT)
+cli-not-token-jwt = it is not a token (JWT)
 
-cli-written-newborn-ocimb000123 = write it as newborn:OCIMB000123:WRISTBAND (or foreigner, unidentified), up to 32 characters and without the name
+cli-write-newborn-ocimb000123 = write it as newborn:OCIMB000123:WRISTBAND (or foreigner, unidentified), up to 32 characters and without the name
 
 cli-cannot-read = { $file } cannot be read
 cli-cannot-written = { $file } cannot be written
 cli-more-bytes = { $file } has more than { $bytes_max } bytes
 cli-not-valid = { $file } is not valid
-cli-credential-not-hold = the credential is not valid
+cli-credential-not-valid = the credential is not valid
 cli-no-credential-sign = there is no credential to sign
 cli-published-no-key = { $facility } has published no key
 cli-booking-another-person = booking { $booking } is for another person
-cli-cannot-done = the operation is not possible
+cli-operation-not-possible = the operation is not possible
 cli-policy-needs-operator = the policy needs an operator as its author; nothing was changed
 cli-no-context = there is no context { $name }
-cli-nobody-signed-yet = no identity provider is configured
-cli-not-signed-2 = sign-in failed
-cli-system-gives-no-random = the system random number generator failed
-cli-without-policy-nobody = without a policy, access to patient data is not checked, so a cluster is bootstrapped with one
+cli-no-identity-provider = no identity provider is configured
+cli-sign-failed = sign-in failed
+cli-system-random-number = the system random number generator failed
+cli-without-policy-access = without a policy, access to patient data is not checked, so a cluster is bootstrapped with one
 cli-check-file-name = check the file's name
 cli-existing-key-not = an existing key is not overwritten: use another name
 cli-check-directory = check the directory
-cli-give-file-asked = check that it is the right file
+cli-check-right-file = check that it is the right file
 cli-correct-file = correct the file
-cli-not-take = do not accept it; verify it with a server
+cli-not-accept = do not accept it; verify it with a server
 cli-issue-first = issue it first: cupo credential issue
-cli-ask-publish-cupo-envelope = ask the facility to publish one with cupo envelope key publish, or pass its key with --key
+cli-ask-facility-publish-cupo = ask the facility to publish one with cupo envelope key publish, or pass its key with --key
 cli-check-booking-number = check the booking's number and the person's: cupo booking get
-cli-correct-said = correct the problem shown
-cli-say-founds = specify the operator with --author operator:NUMBER or CUPO_AUTHOR
-cli-give-make = use one of those, or create it: cupo context use NAME --cluster …
-cli-say-where = specify the provider: cupo login --issuer URL, or use a token: cupo login --token -
-cli-repeat-cupo-login = run cupo login again; if it keeps failing, contact the provider's administrator
-cli-repeat = try again
+cli-correct-problem-shown = correct the problem shown
+cli-specify-operator-author = specify the operator with --author operator:NUMBER or CUPO_AUTHOR
+cli-use-create = use one of those, or create it: cupo context use NAME --cluster …
+cli-specify-provider = specify the provider: cupo login --issuer URL, or use a token: cupo login --token -
+cli-run-cupo-login-again = run cupo login again; if it keeps failing, contact the provider's administrator
+cli-try-again = try again
 
 cli-wait-place-nearest-clinic = to wait for a place at the nearest clinic: { $command }
 
 cli-cannot-write = cannot write { $file }
-cli-check-path-permissions-space = check the path, its permissions and the free disk space
+cli-check-path-permissions-free = check the path, its permissions and the free disk space
 cli-no-facility-beds = no facility of { $state } has beds
-cli-check-two-letters-clues = check the state code: it is the first two letters of its CLUES codes
+cli-check-state-code = check the state code: it is the first two letters of its CLUES codes
 
 cli-next-date-free-slot = the next date with a free slot is { $date }: --day { $date }
 cli-no-later-date-free = no later date has a free slot; the first one is on { $date }: --day { $date }
@@ -106,81 +106,81 @@ cli-no-date-free-slot = no date has a free slot
 
 cli-warning-not = warning: { $name } is not at the teleconsultation's time; check the time zones
 
-cli-error-2 = { $error }
+cli-error = { $error }
 
 cli-outbox-same-file = --to and --outbox are the same file; use different files
-cli-say-where-go = specify a destination: --to FILE, --smtp URL, or --webhook URL with --secret
-cli-mail-address-alone-like = --mail-from must be a bare address, like citas@hospital.example.mx
-cli-mail-address-person-like = --mail-to must be an address that contains { "{" }person{ "}" }, like { "{" }person{ "}" }@pacientes.example.mx
+cli-specify-destination = specify a destination: --to FILE, --smtp URL, or --webhook URL with --secret
+cli-mail-must-bare-address = --mail-from must be a bare address, like citas@hospital.example.mx
+cli-mail-must-address-contains = --mail-to must be an address that contains { "{" }person{ "}" }, like { "{" }person{ "}" }@pacientes.example.mx
 cli-appointment = Your appointment
 
-cli-outbox-takes-appointments = --outbox holds at most { $max } appointments; use one for each --facility
+cli-outbox-holds-most = --outbox holds at most { $max } appointments; use one for each --facility
 
-cli-cupo-remind-not-write = cupo remind did not create it with the same --facility; use another file as --outbox
-cli-another-cupo-remind-uses = another cupo remind process is using { $file }; wait for it to finish
+cli-cupo-remind-not-create = cupo remind did not create it with the same --facility; use another file as --outbox
+cli-another-cupo-remind = another cupo remind process is using { $file }; wait for it to finish
 
 cli-delivery-paused-until = delivery is paused until { $until } because the receiver failed
 cli-stays-outbox = it stays in the outbox
 cli-not-retried = it will not be retried
 cli-reminder-not-delivered = reminder { $id } was not delivered ({ $detail }); { $outcome }
 
-cli-written-21-00-8 = write it as 21:00-8:00, from a minute to 23 hours long; or none to send at any hour
+cli-write-21-00-8 = write it as 21:00-8:00, from a minute to 23 hours long; or none to send at any hour
 
-cli-services-appointments-told = Services: { $answers_count }. Appointments to notify: { $appointments }.
+cli-services-appointments = Services: { $answers_count }. Appointments to notify: { $appointments }.
 cli-closure-absence = { $day } has a closure or an absence; remove it with { $except } --remove
 cli-slots-open-until = slots are open until { $last }; to close a later day, use { $except }
-cli-day-rest = { $day } is a holiday: { $name }
+cli-day-holiday-name = { $day } is a holiday: { $name }
 cli-no-institution = there is no institution { $code }; the registered ones are: { $codes }
-cli-days-rest = holidays: { $count }. To apply them to days that are already open, recompute: { $command }
+cli-holidays-apply-days = holidays: { $count }. To apply them to days that are already open, recompute: { $command }
 
-cli-warning-column-clues = warning: the clues column takes precedence and names another facility: { $other }
+cli-warning-clues-column = warning: the clues column takes precedence and names another facility: { $other }
 
 cli-practitioner-no-shift-check = practitioner { $number } has no shift here; check the number
 cli-stopped-services-changed = Stopped at { $service }. Services changed: { $done_count } of { $all }.
 
 cli-cannot-use-2 = cannot use { $directory }
-cli-check-permissions-space = check its permissions and free space, or use another directory
-cli-copy-damaged = the backup in { $directory } is corrupt
-cli-make-another-empty = create another one in an empty directory, and check this disk
-cli-no-copy = there is no backup in { $directory }
-cli-make-cupo-snapshot = create one: cupo snapshot save --to { $directory }
+cli-check-permissions-free = check its permissions and free space, or use another directory
+cli-backup-corrupt = the backup in { $directory } is corrupt
+cli-create-another-empty = create another one in an empty directory, and check this disk
+cli-no-backup = there is no backup in { $directory }
+cli-create-cupo-snapshot = create one: cupo snapshot save --to { $directory }
 
-cli-cluster-answers = the cluster is still running: there is nothing to restore
-cli-put-new-node-place = replace the lost node with a new one (cupo cluster replace)
+cli-cluster-still-running = the cluster is still running: there is nothing to restore
+cli-replace-lost-node-new = replace the lost node with a new one (cupo cluster replace)
 cli-nothing-written = nothing was written: the possible data loss must be accepted
-cli-cluster-acknowledged-after = writes acknowledged after { $until } may be lost, as may those that other nodes acknowledged before they reached these disks
-cli-another-disk-newer-copy = if there is another disk or a newer backup, add it with --from; otherwise run the command again with --accept-loss
+cli-writes-acknowledged-after = writes acknowledged after { $until } may be lost, as may those that other nodes acknowledged before they reached these disks
+cli-another-disk-newer-backup = if there is another disk or a newer backup, add it with --from; otherwise run the command again with --accept-loss
 
-cli-citizen-token-names-person = a citizen's token must identify the person: --person UUID
-cli-no-certificate-pem-key = it contains neither a PEM certificate nor a JWK
+cli-citizen-token-must = a citizen's token must identify the person: --person UUID
+cli-contains-neither-pem = it contains neither a PEM certificate nor a JWK
 
-cli-not-see-now = { $institution } may not serve this person now ({ $facts }); emergencies are always treated: { $remedy }
-cli-credential-good-today = ; the credential is valid
-cli-credential-not-good = ; the credential is NOT valid: ask for another form of identification
-cli-see-now = { $institution } may serve this person, { $right }{ $card }
-cli-known-ago = { " " }(as of { $seconds } s ago)
+cli-not-serve-person-now = { $institution } may not serve this person now ({ $facts }); emergencies are always treated: { $remedy }
+cli-credential-valid = ; the credential is valid
+cli-credential-not-valid-ask = ; the credential is NOT valid: ask for another form of identification
+cli-serve-person = { $institution } may serve this person, { $right }{ $card }
+cli-seconds-ago = { " " }(as of { $seconds } s ago)
 cli-since-date = { " " }since { $date }
 cli-own-institution = it is their own institution{ $since }
-cli-emergency-justified-policy = as an emergency, which must be justified (policy { $policy })
-cli-name-reference-since = under { $name } { $reference }{ $since } (policy { $policy })
+cli-emergency-must-justified = as an emergency, which must be justified (policy { $policy })
+cli-under-policy = under { $name } { $reference }{ $since } (policy { $policy })
 
-cli-only-before-stands = only `as-before` is allowed here; pass counts with --free and --occupied
+cli-only-before-allowed = only `as-before` is allowed here; pass counts with --free and --occupied
 cli-clues-service-missing = the CLUES or the service is missing
-cli-before-whole-hospital = `as-before` applies to the whole hospital: omit the counts, or specify their service
+cli-before-applies-whole = `as-before` applies to the whole hospital: omit the counts, or specify their service
 cli-accepted = accepted
-cli-refused-2 = rejected
-cli-nothing-booked-until = no bed can be booked until the number of beds is confirmed: { $confirm }
+cli-rejected-2 = rejected
+cli-no-bed-booked-until = no bed can be booked until the number of beds is confirmed: { $confirm }
 cli-beds-registered = { $registered } beds are registered; the others are not offered: { $confirm }
-cli-patients-way-whom-no = { $by } incoming patients have no bed left: cupo booking list
-cli-kept-patients-way = { $kept } are reserved for incoming patients
+cli-incoming-patients-no-bed = { $by } incoming patients have no bed left: cupo booking list
+cli-reserved-incoming-patients = { $kept } are reserved for incoming patients
 
-cli-nothing-not-signed = none: not signed in
-cli-word = self-declared, not verified
+cli-none-not-signed = none: not signed in
+cli-self-declared-not-verified = self-declared, not verified
 cli-certificate = certificate
-cli-login = session
+cli-session = session
 
-cli-line-no-context = line { $line } is not valid in a contexts file
-cli-no-place-contexts = there is no directory for contexts: set HOME or XDG_CONFIG_HOME
+cli-line-not-valid-contexts = line { $line } is not valid in a contexts file
+cli-no-directory-contexts = there is no directory for contexts: set HOME or XDG_CONFIG_HOME
 cli-key-context-error = { $key } of the context: { $error }
 
 cli-warning-detail = warning: { $detail }

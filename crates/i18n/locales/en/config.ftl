@@ -2,45 +2,45 @@
 
 config-mx-iso-3166 = ["MX", …]: ISO 3166-1, A-Z, sorted, no duplicates
 config-node-1-each-once = node ≥ 1, each once
-config-address-others-reach = the address at which other nodes reach it
+config-address-other-nodes-reach = the address at which other nodes reach it
 
 config-cannot-read = cannot read { $file }
 config-check-path-permissions = check the path and its permissions; cluster/three has an example
 config-syntax-error = { $file } has a syntax error
-config-correct-file = fix the file; it is TOML, and cluster/three has an example
+config-fix-file = fix the file; it is TOML, and cluster/three has an example
 config-unknown-key = unknown key { $key } ({ $origin })
 config-unknown-variable = unknown variable { $name }
-config-not-take = { $key } ({ $origin }) does not accept { $found }
+config-not-accept = { $key } ({ $origin }) does not accept { $found }
 config-expected = expected { $expected }
 config-key-cannot-value = { $key } cannot be { $value }
-config-takes-bound = allowed values: { $bound }
-config-misspelt-no-effect-refused = it is rejected because a misspelt name would have no effect
+config-allowed-values = allowed values: { $bound }
+config-rejected-because-misspelt = it is rejected because a misspelt name would have no effect
 config-mean-nearest = did you mean { $nearest }?
-config-node-must-not-keep = a node in { $here } must not store this cluster's data
+config-node-must-not-store = a node in { $here } must not store this cluster's data
 config-cluster-toml-allows-only = cluster.toml allows only { $allowed }
 config-move-node-jurisdictions = move the node to one of these jurisdictions and set it in node.toml (jurisdiction)
 config-nodes-both-need-address = nodes { $one } and { $other } both need the address { $address }
-config-each-node-listens-port = each node listens for clients on its port, and for peers on that port plus peer_port_offset
-config-give-each-ports-own = give each node its own ports
+config-each-node-listens-clients = each node listens for clients on its port, and for peers on that port plus peer_port_offset
+config-give-each-node-own = give each node its own ports
 config-node-listen-not = node { $node } would listen on { $listen }, not on { $member }
-config-others-look-where-cluster = other nodes connect to the address in cluster.toml
-config-make-listen-equal-node = set listen to this node's address in cluster.toml
+config-other-nodes-connect = other nodes connect to the address in cluster.toml
+config-set-listen-node-address = set listen to this node's address in cluster.toml
 config-not-loopback-address = { $address } is not a loopback address
-config-missing-another-machine = { $missing } is not set: anyone on another machine could read and book
+config-not-set = { $missing } is not set: anyone on another machine could read and book
 config-set-node-file-cluster = set { $missing } in the node's file, as in cluster/machines, or use 127.0.0.1
-config-correct-value = fix the value; cupo config check shows where each one comes from
+config-fix-value = fix the value; cupo config check shows where each one comes from
 
 config-file-pem = a file (PEM)
 config-directory = a directory
 
-config-pages-cannot-use = the web UI cannot use { $file }
+config-web-ui-cannot-use = the web UI cannot use { $file }
 config-fix-see-crates = fix it; see crates/cupo/docs/guides/web-ui.md
-config-colour-written-1f3a4d-dark = colour must be a dark colour like #1f3a4d, with a contrast of 5 or more with white
-config-logo-svg-most-bytes = logo must be an SVG of at most { $logo_bytes_max } bytes
+config-colour-must-dark-like = colour must be a dark colour like #1f3a4d, with a contrast of 5 or more with white
+config-logo-must-svg-most = logo must be an SVG of at most { $logo_bytes_max } bytes
 
-config-tag-bcp-47-code = tag must be a BCP 47 code like nah, other than es or en, and name must not be empty
-config-translation-empty-other = the translation of “{ $text }” is empty, or has a different number of { "{" }{ "}" }
-config-months-twelve-words = the months must be twelve words; join those of one month with a hyphen
+config-tag-must-bcp-47 = tag must be a BCP 47 code like nah, other than es or en, and name must not be empty
+config-translation-empty-different = the translation of “{ $text }” is empty, or has a different number of { "{" }{ "}" }
+config-months-must-twelve-words = the months must be twelve words; join those of one month with a hyphen
 config-message-no-variable = the message { $id } has no variable ${ $name }
 config-line-not-valid-fluent = line { $line } is not valid Fluent
 config-message-defined-twice = the message { $id } is defined twice

@@ -1,6 +1,6 @@
 ### Help of `cupo booking`.
 
-help-booking-number = The booking's number
+help-booking-booking-number = The booking's number
 
 help-booking-create = Book the first available place, without holding it first
 help-booking-get = Show a booking

@@ -1,6 +1,6 @@
 ### Help of `cupo facility`.
 
-help-facility-clues-present = The facility's current or former CLUES
+help-facility-current-former = The facility's current or former CLUES
 help-facility-secret-key = The facility's secret key
 
 help-facility-import = Import the CLUES catalogue as published (xlsx or CSV)

@@ -1,6 +1,6 @@
 ### Help of `cupo referral`.
 
-help-referral-number = The referral's number
+help-referral-referral-number = The referral's number
 
 help-referral-about = Referrals, from request to counter-referral
 

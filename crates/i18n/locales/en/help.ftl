@@ -1,7 +1,7 @@
 ### Command-line help.
 
 help-find-book-beds = Find and book beds, appointments and teleconsultations in public hospitals
-help-exit-codes-0-done =
+help-exit-codes-0-success =
     Exit codes:
       0  success
       1  other failure
@@ -20,18 +20,18 @@ help-commands = Commands
 help-command = COMMAND
 help-arguments = Arguments
 help-options = Options
-help-options-every-command = Global options
-help-number-node = The node's ID
+help-global-options = Global options
+help-node-id = The node's ID
 help-service-code = The service's code
-help-only-state-two-letters = Only in this state, by the first two letters of the CLUES (OC)
+help-only-state-first-two = Only in this state, by the first two letters of the CLUES (OC)
 help-only-institution-imb = Only for this institution (IMB); may be repeated
-help-clues-facility-refers = CLUES of the referring facility
-help-needed = The kind of care
+help-clues-referring-facility = CLUES of the referring facility
+help-kind-care = The kind of care
 help-places-order-preference = Places in order of preference, as `place find` shows them
-help-whom-number-uuid = The patient's number (UUID), never their CURP
-help-seconds-bed-waits-patient = How long the bed is reserved for the patient, in seconds, up to 604800 [default: 4 hours]
-help-person = Only for this person
-help-facility = Only for this facility
+help-patient-number-uuid-never = The patient's number (UUID), never their CURP
+help-how-long-bed-reserved = How long the bed is reserved for the patient, in seconds, up to 604800 [default: 4 hours]
+help-only-person = Only for this person
+help-only-facility = Only for this facility
 help-triage-level = Triage level: red, orange, yellow, green or blue
 help-person-number = The person's number
 help-secret-key-file = The secret key's file
@@ -40,21 +40,21 @@ help-output-file = The output file
 help-new-output-file-readable = The new output file, readable by its owner only
 help-order-number = The order's number
 help-encrypted-envelope = The encrypted envelope; - for stdin
-help-revision-after = Start after this revision
-help-revision-default = Start at this revision [default: the oldest retained]
+help-start-after-revision = Start after this revision
+help-start-revision-default = Start at this revision [default: the oldest retained]
 help-revision = The revision
 help-file = The file
-help-country-where-kept = The country where it will be stored: two letters of ISO 3166-1
+help-country-where-stored = The country where it will be stored: two letters of ISO 3166-1
 help-environment-variables-take = Environment variables (they take precedence over files; __ stands for a dot)
 help-triage-findings-toml = Triage findings, in TOML; - for stdin
 help-declare-overcapacity-no = Declare overcapacity if there is no free place, with this reason, without personal names
 
-help-demo-how-many-facilities = Number of facilities
-help-demo-seed-made = Seed for the synthetic data
-help-demo-directory-data = Data directory
-help-demo-keep-data-end = Keep the data on exit
-help-demo-end-after-long = Exit after this duration
-help-demo-without-screen = Run non-interactively: kill the leader with kill -9 and check that nothing is lost
+help-demo-number-facilities = Number of facilities
+help-demo-seed-synthetic-data = Seed for the synthetic data
+help-demo-data-directory = Data directory
+help-demo-keep-data-exit = Keep the data on exit
+help-demo-exit-after-duration = Exit after this duration
+help-demo-run-non-interactively = Run non-interactively: kill the leader with kill -9 and check that nothing is lost
 help-demo-bookings-per-second = Bookings per second
 
 help-version = Show only the version

@@ -6,106 +6,106 @@ input-unusable-beds-subtracted = unusable beds are subtracted; if they already w
 input-free-beds-offered = { $usable } of { $vacant } free beds are offered: { $detail }
 
 input-or = { " " }or{ " " }
-input-text-choices = `{ $text }` could be { $choices }
+input-text-could-choices = `{ $text }` could be { $choices }
 input-must-parent-guardian = it must be parent, guardian or helper
-input-purpose-availability-booking = the purpose must be availability, booking, teleconsultation, referral-documents or prescription
-input-deed-hold-book-receive = the action must be hold, book, receive or disclose
-input-basis-consent-judicial = the legal basis must be consent, judicial-order, emergency, consent-request or kept
-input-triage-red-orange-yellow = the triage level must be red, orange, yellow, green or blue
-input-level-first-second-third = the level must be first, second or third
-input-sex-female-male = the sex must be female or male
-input-channel-app-counter-kiosk = the channel must be app, counter, kiosk, telephone or paper
-input-booking-kept-keep-given = it must be keep or release
-input-role-desk-facility-citizen = the role must be desk, facility, citizen, operator or auditor
-input-coverage-active-suspended = the coverage must be active or suspended
-input-stage-requested-searching = the stage must be requested, searching, offered, accepted, transport-arranged, departed, arrived, admitted, return-owed, returned or closed
-input-advances-transport-arranged = the stage must be transport-arranged, departed or admitted
-input-closed-withdrawn-died = the close reason must be withdrawn, died, improved or taken-elsewhere
-input-reason-not-needed-followed = the reason must be not-needed, followed-here, declined, origin-unable, died or other
-input-reason-no-bed-staff = the reason must be no-bed, no-staff, no-specialist, no-equipment, isolation, needs-higher-level, does-not-meet-criteria or other
-input-reason-life-danger-unable = the reason must be life-in-danger, unable-to-consent, none-nearer, own-institution-full or declared-in-error
-input-institution-three-letters = an institution code has three letters, such as IMS
+input-purpose-must-availability = the purpose must be availability, booking, teleconsultation, referral-documents or prescription
+input-action-must-hold-book = the action must be hold, book, receive or disclose
+input-legal-basis-must-consent = the legal basis must be consent, judicial-order, emergency, consent-request or kept
+input-triage-level-must-red = the triage level must be red, orange, yellow, green or blue
+input-level-must-first-second = the level must be first, second or third
+input-sex-must-female-male = the sex must be female or male
+input-channel-must-app-counter = the channel must be app, counter, kiosk, telephone or paper
+input-must-keep-release = it must be keep or release
+input-role-must-desk-facility = the role must be desk, facility, citizen, operator or auditor
+input-coverage-must-active = the coverage must be active or suspended
+input-stage-must-requested = the stage must be requested, searching, offered, accepted, transport-arranged, departed, arrived, admitted, return-owed, returned or closed
+input-stage-must-transport = the stage must be transport-arranged, departed or admitted
+input-close-reason-must = the close reason must be withdrawn, died, improved or taken-elsewhere
+input-reason-must-not-needed = the reason must be not-needed, followed-here, declined, origin-unable, died or other
+input-reason-must-no-bed = the reason must be no-bed, no-staff, no-specialist, no-equipment, isolation, needs-higher-level, does-not-meet-criteria or other
+input-reason-must-life-danger = the reason must be life-in-danger, unable-to-consent, none-nearer, own-institution-full or declared-in-error
+input-institution-code-three = an institution code has three letters, such as IMS
 
-input-missing-where-none = is missing; enter 0 if there are none
-input-missing-say-how = is missing: specify how many of the free beds can take a patient, since some are blocked, surge or closed
+input-missing-enter-0 = is missing; enter 0 if there are none
+input-missing-specify-how = is missing: specify how many of the free beds can take a patient, since some are blocked, surge or closed
 input-field-problem = { $field }: { $problem }
 input-no-counts-skipped = has no counts and is skipped
 input-same-service-line = the same service is on line { $line }
-input-before-stands-alone = `as-before` cannot be combined with numbers: leave the other counts empty, or fill them all in
+input-before-cannot-combined = `as-before` cannot be combined with numbers: leave the other counts empty, or fill them all in
 input-must-number-beds-before = must be a number of beds, or `as-before` if nothing has changed
 input-merged-row-above = is merged with the row above; give each service its own count
 input-table-date-but-no = the table has a date but no time, so the count is dated now; add the column `counted`
-input-missing-give-column = is missing; specify it in this column, or in the command for all rows
+input-missing-specify-column = is missing; specify it in this column, or in the command for all rows
 input-must-service-code-name = must be a service's code or name, as in cupo facility get CLUES
-input-facility-no-beds = that facility has no such ward; see cupo ward list CLUES
+input-facility-no-ward = that facility has no such ward; see cupo ward list CLUES
 input-column-detail = { $column }: { $detail }
 
-input-calendar-day-written-2026 = write the date as 2026-11-22
+input-write-date-2026-11 = write the date as 2026-11-22
 input-looks-like-serial-number = looks like the serial number of a date; format the cell as a date, or write 2026-11-22
 input-date-not-fall-weekday = that date does not fall on that weekday; correct one of them
 
 input-period-written-2027-03 = a period is written "2027-03-25 to 2027-03-26", from the first day to the last
 
 input-no-column-source = there is no column `source`; { $source } is recorded as the source
-input-day-another-line-too = this day is already on another line
-input-room-days = at most { $holidays_max } days are allowed; remove past ones
+input-day-already-another-line = this day is already on another line
+input-most-days-allowed = at most { $holidays_max } days are allowed; remove past ones
 
-input-part-day-morning-until = specify morning (until 12:00), afternoon (12:00-19:00), evening (from 19:00), or a range like 8:00-12:30
-input-weekday-monday-tuesday = the weekday must be monday, tuesday, …
+input-specify-morning-until-12 = specify morning (until 12:00), afternoon (12:00-19:00), evening (from 19:00), or a range like 8:00-12:30
+input-weekday-must-monday = the weekday must be monday, tuesday, …
 
-input-say-120-characters-fewer = use 120 characters or fewer
-input-say-how-urgent-colour = specify the urgency by its triage colour: red, orange, yellow, green or blue
-input-red-orange-wait-no = red and orange cannot wait for an appointment: request a bed, like “emergency red”
-input-say-triage-colour-age = specify only one triage colour, one age and one sex
-input-not-understood = “{ $words }” is not recognised:{ " " }
-input-name-kind-bed-icu = { $prefix }specify a bed type (ICU, emergency) or a specialty
+input-use-120-characters-fewer = use 120 characters or fewer
+input-specify-urgency-triage = specify the urgency by its triage colour: red, orange, yellow, green or blue
+input-red-orange-cannot-wait = red and orange cannot wait for an appointment: request a bed, like “emergency red”
+input-specify-only-triage-colour = specify only one triage colour, one age and one sex
+input-not-recognised = “{ $words }” is not recognised:{ " " }
+input-specify-bed-type-icu = { $prefix }specify a bed type (ICU, emergency) or a specialty
 
-input-file-no-policy = the file is not a valid policy
-input-compare-prints = compare it with the output of: cupo policy sample
+input-file-not-valid-policy = the file is not a valid policy
+input-compare-output = compare it with the output of: cupo policy sample
 
 input-read-service = `{ $wanted }` is read as the service { $code }
 
-input-hour-written-9-00 = write the time as 9:00, 14:30 or 2:30 pm
-input-hours-written-8-00 = write the hours as "8:00 to 14:00", one range per row
+input-write-time-9-00 = write the time as 9:00, 14:30 or 2:30 pm
+input-write-hours-8-00 = write the hours as "8:00 to 14:00", one range per row
 input-afternoon-night = may be in the afternoon or at night; write it like 14:00 or 02:00 (in a workbook, as text: '02:00)
 
 input-weeks-month-1-2 = the weeks of a month are 1, 2, 3, 4 and `last`, separated by commas
-input-no-shift = there are no shifts; enter one per row
+input-no-shifts = there are no shifts; enter one per row
 input-field-problem-2 = { $field }: { $problem }
 input-differs-columns = differs from the columns from and to; keep only one of them
 input-must-yes-no = must be yes or no
 
-input-state-name-inegi-number = specify a state by its name, its INEGI number or the first two letters of its CLUES codes: Oaxaca, 20 or OC
+input-specify-state-name-inegi = specify a state by its name, its INEGI number or the first two letters of its CLUES codes: Oaxaca, 20 or OC
 input-or-2 = { " " }or{ " " }
-input-write-letters = `{ $text }` may be { $names }: use its two-letter code
+input-use-two-letter = `{ $text }` may be { $names }: use its two-letter code
 
-input-time-written-2026-11 = write the date and time as 2026-11-22 8:30 or 2026-11-22T08:30:00-06:00 (RFC 3339)
-input-hour-written-9-00-14 = write the time as 9:00, 14:30 or 2:30 pm
-input-zone-mexico-city = the time zone is missing; in Mexico City it would be { $here }
-input-clocks-skip-hour-day = that time is skipped by a daylight saving change; the next valid time is { $time }
-input-hour-twice = that time occurs twice: { $earlier } or { $later }
+input-write-date-time-2026 = write the date and time as 2026-11-22 8:30 or 2026-11-22T08:30:00-06:00 (RFC 3339)
+input-write-time-9-00-14 = write the time as 9:00, 14:30 or 2:30 pm
+input-time-zone-missing = the time zone is missing; in Mexico City it would be { $here }
+input-time-skipped-daylight = that time is skipped by a daylight saving change; the next valid time is { $time }
+input-time-occurs-twice = that time occurs twice: { $earlier } or { $later }
 
-input-time-written-500ms-10s = write the duration as 500ms, 10s, 2m or 1h, from 1ms to 24h
-input-request-identified-uuidv7 = a request ID must be a UUIDv7
-input-person-random-uuid-not = a person's ID is a random non-zero UUID, not their CURP
+input-write-duration-500ms-10s = write the duration as 500ms, 10s, 2m or 1h, from 1ms to 24h
+input-request-id-must-uuidv7 = a request ID must be a UUIDv7
+input-person-id-random-non = a person's ID is a random non-zero UUID, not their CURP
 input-clues-five-letters-six = a CLUES has five letters and six digits, like OCIMB000123
-input-position-written-19-4326 = write the position as 19.4326,-99.1332: latitude and longitude in degrees
+input-write-position-19-4326 = write the position as 19.4326,-99.1332: latitude and longitude in degrees
 input-not-mexico = it is not in Mexico; write latitude and longitude with a decimal point, like 19.4326,-99.1332
-input-not-mexico-maybe = it is not in Mexico; perhaps you meant { $probably }
-input-member-written-1-127 = write each member as 1=127.0.0.1:7401
+input-not-mexico-perhaps = it is not in Mexico; perhaps you meant { $probably }
+input-write-each-member-1 = write each member as 1=127.0.0.1:7401
 input-distance-kilometres-more-0 = a distance is in kilometres, more than 0 and up to 20100
-input-hold-booking-named-1234 = specify a hold or booking as 1234, holds/1234 or bookings/1234
-input-referral-named-1234 = specify a referral as 1234 or referrals/1234
+input-specify-hold-booking-1234 = specify a hold or booking as 1234, holds/1234 or bookings/1234
+input-specify-referral-1234 = specify a referral as 1234 or referrals/1234
 input-public-key-64-hexadecimal = a public key is 64 hexadecimal digits, as in cupo audit head
 input-jurisdiction-two-capital = a jurisdiction is two capital letters of ISO 3166-1, like MX
-input-area-general-intensive = the area must be general, intensive, intermediate, emergency, labour, recovery, newborn, neonatal-intensive, burns or psychiatric
-input-age-adult-paediatric = the age group must be adult or paediatric
-input-specialty-name-cardiology = specify a specialty by its name (cardiology) or its number (8); see cupo facility get
-input-asks-desk-17 = write the author as desk:17; the role is desk, facility, citizen, operator or auditor
+input-area-must-general = the area must be general, intensive, intermediate, emergency, labour, recovery, newborn, neonatal-intensive, burns or psychiatric
+input-age-group-must-adult = the age group must be adult or paediatric
+input-specify-specialty-name = specify a specialty by its name (cardiology) or its number (8); see cupo facility get
+input-write-author-desk-17 = write the author as desk:17; the role is desk, facility, citizen, operator or auditor
 
 input-days-written-like-mon = days are written like mon-fri, "Monday to Friday" or "tuesday, thursday"
 input-write-only-weekdays = write only weekdays here; holidays have their own column or option
 
-input-either-write-like = { $day_first } or { $month_first }: the date is ambiguous; write it in one of these forms
+input-date-ambiguous-write = { $day_first } or { $month_first }: the date is ambiguous; write it in one of these forms
 
 input-must-whole-number-more = must be a whole number, { $min } or more

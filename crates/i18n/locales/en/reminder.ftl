@@ -28,4 +28,4 @@ reminder-day-time-clocks = { $day } at { $time }{ $clocks } (number { $number })
 reminder-call-telephone = call { $telephone }
 reminder-call-clinic = call your clinic
 reminder-costs-health-service-pesos = costs the health service { $pesos } pesos
-reminder-leaves-somebody-else = leaves another patient without one
+reminder-leaves-another-patient = leaves another patient without one

@@ -1,9 +1,9 @@
 ### Web UI: operator pages.
 
-web-operator-days-rest = Holidays
-web-operator-ley-federal-del-trabajo = The public holidays of the Ley Federal del Trabajo, art. 74, are already included. Add the institution's own here.
-web-operator-own-days = The institution's own holidays
-web-operator-days-whose-slots-open = Days whose slots are already open change when the schedules are recomputed, on each clinic's page or with this command. With --preview it only shows the changes.
+web-operator-holidays = Holidays
+web-operator-public-holidays-ley = The public holidays of the Ley Federal del Trabajo, art. 74, are already included. Add the institution's own here.
+web-operator-institution-own-holidays = The institution's own holidays
+web-operator-days-whose-slots-already = Days whose slots are already open change when the schedules are recomputed, on each clinic's page or with this command. With --preview it only shows the changes.
 web-operator-date = Date
 web-operator-name = Name
 web-operator-source-contract-circular = Source: a contract or circular
@@ -11,7 +11,7 @@ web-operator-add-day = Add the day
 web-operator-remove = Remove
 
 web-operator-whole-country = The whole country
-web-operator-referrals-out-time = Overdue referrals
+web-operator-overdue-referrals = Overdue referrals
 web-operator-referred = Referred by:
 web-operator-all-beds = All beds
 web-operator-free-beds-state = Free beds by state
@@ -23,12 +23,12 @@ web-operator-free = Free
 web-operator-beds = Beds
 web-operator-late-reports = Late reports
 web-operator-bookings-without-bed = Bookings without a bed
-web-operator-system-takes-bookings = The system is taking bookings · leader: server { $leader } of { $members_count } · revision { $revision }
-web-operator-server-not-answer = Server { $id } is not responding. Notify the system administrators.
+web-operator-system-taking-bookings = The system is taking bookings · leader: server { $leader } of { $members_count } · revision { $revision }
+web-operator-server-not-responding = Server { $id } is not responding. Notify the system administrators.
 web-operator-server-task-failed = On server { $node_id }, task { $task } failed (failures: { $count }). Notify the system administrators.
 web-operator-server-task-stalled = On server { $node_id }, task { $task } is stalled. Notify the system administrators.
 web-operator-see-all = See all
-web-operator-server-cannot-book = Server { $node_id } cannot take bookings: its last known data is shown. Notify the system administrators.
+web-operator-server-cannot-take = Server { $node_id } cannot take bookings: its last known data is shown. Notify the system administrators.
 
 web-operator-add-service = Add a service
 web-operator-facility-clues = The facility's CLUES

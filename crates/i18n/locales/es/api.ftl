@@ -1,30 +1,30 @@
 ### Errors of the API that have no reason of their own.
 
-api-written-desk-17 = el formato es desk:17; el rol puede ser desk, facility, citizen, operator o auditor
+api-format-desk-17 = el formato es desk:17; el rol puede ser desk, facility, citizen, operator o auditor
 
-api-cluster-begun-already = el clúster ya está inicializado; agrega el nodo al clúster existente
-api-node-member-already = el nodo { $id } en { $address } ya es miembro
-api-node-no-member = el nodo { $id } no es miembro
-api-node-not-answer = el nodo { $id } no responde ({ $reason }); revisa que esté en ejecución
+api-cluster-already = el clúster ya está inicializado; agrega el nodo al clúster existente
+api-node-already-member = el nodo { $id } en { $address } ya es miembro
+api-node-not-member = el nodo { $id } no es miembro
+api-node-not-respond = el nodo { $id } no responde ({ $reason }); revisa que esté en ejecución
 api-node-address-not = el nodo en esa dirección es el { $found }, no el { $expected }
 api-node-belongs-another = el nodo { $id } es de otro clúster; inícialo con un directorio vacío y un ID nuevo
-api-node-another-cluster = el nodo { $id } tiene otra configuración de clúster; usa el mismo archivo en todos los nodos
+api-node-different-cluster = el nodo { $id } tiene otra configuración de clúster; usa el mismo archivo en todos los nodos
 api-node-cluster-data-only = el nodo { $id } está en { $found } y los datos de este clúster solo pueden estar en { $allowed }; agrega un nodo ubicado ahí
-api-node-knows-feature-level = la versión del nodo { $id } admite hasta el nivel de funciones { $known }, pero el vigente es el { $in_force }; actualízalo
-api-node-another-identity-key = la llave de identidad { $version } del nodo { $id } es distinta, así que una CURP correspondería a dos personas; usa el mismo archivo identity_keys en todos los nodos
-api-members-cannot-begin = no se puede inicializar un clúster con esos miembros ({ $reason })
+api-node-supports-feature = la versión del nodo { $id } admite hasta el nivel de funciones { $known }, pero el vigente es el { $in_force }; actualízalo
+api-node-different-identity = la llave de identidad { $version } del nodo { $id } es distinta, así que una CURP correspondería a dos personas; usa el mismo archivo identity_keys en todos los nodos
+api-cannot-initialize-cluster = no se puede inicializar un clúster con esos miembros ({ $reason })
 api-change-not-complete = el cambio no ha terminado ({ $reason }); repítelo para continuar
 
-api-cut-off = llegó incompleto; envíalo de nuevo
-api-no-json-line-column = no es JSON válido; corrige el error en la línea { $line }, columna { $column }
+api-truncated-send-again = llegó incompleto; envíalo de nuevo
+api-not-valid-json = no es JSON válido; corrige el error en la línea { $line }, columna { $column }
 
 api-must-1-bytes = debe tener de 1 a { $idempotency_key_bytes_max } bytes; usa un UUID aleatorio
 
-api-cupo-free-beds = cupo: disponibilidad de camas, citas y teleconsultas en hospitales y clínicas públicos.{ "\u000A" }Disponible por gRPC, gRPC-Web o JSON; consulta /openapi.json.{ "\u000A" }
+api-cupo-available-beds = cupo: disponibilidad de camas, citas y teleconsultas en hospitales y clínicas públicos.{ "\u000A" }Disponible por gRPC, gRPC-Web o JSON; consulta /openapi.json.{ "\u000A" }
 
 api-object-braces = un objeto entre llaves
 api-list-brackets = una lista entre corchetes
-api-text-quotes = un texto entre comillas
+api-string-quotes = un texto entre comillas
 api-true-false = true o false
 api-number = un número
 api-whole-number-within-range = un número entero dentro de su rango
@@ -33,41 +33,41 @@ api-uuid-3f2c1a5e-0b7d-4c1e = un UUID, como 3f2c1a5e-0b7d-4c1e-9a55-2f6d8c3b1a90
 api-bytes-base64 = bytes en base64
 api-time-2026-04-13t09 = una fecha y hora como 2026-04-13T09:00:00-06:00
 api-time-offset-utc-2026 = una fecha y hora con su diferencia respecto a UTC, como 2026-04-13T09:00:00-06:00 (o Z para UTC)
-api-length-time-seconds-1 = una duración en segundos, como 1.5s
-api-only-fields-exclude-each = el único indicado de su grupo de campos excluyentes
-api-field-request-openapi-json = un campo de esta solicitud (consulta /openapi.json)
+api-duration-seconds-1-5s = una duración en segundos, como 1.5s
+api-only-set-group-mutually = el único indicado de su grupo de campos excluyentes
+api-field-request-see-openapi = un campo de esta solicitud (consulta /openapi.json)
 api-simple-field = un campo simple; los demás van en el cuerpo
-api-path-header-left-out = igual que en la ruta o el encabezado, u omitirse
+api-same-path-header-omitted = igual que en la ruta o el encabezado, u omitirse
 api-must-form = debe ser { $form }
 
 api-headers-exceed-bytes = los encabezados rebasan { $max } bytes: quita cookies o usa un token más corto
 
-api-consultations-person-full = solo aplica a consultas presenciales y con la vista completa
+api-applies-only-person = solo aplica a consultas presenciales y con la vista completa
 
-api-names-citizen = indica a un ciudadano; busca por persona
+api-citizen-search-person = indica a un ciudadano; busca por persona
 
-api-field-person-needed = o el campo person debe indicarse, pero no ambos
+api-field-person-required-but = o el campo person debe indicarse, pero no ambos
 
-api-new-node-needs-number = el nodo nuevo necesita un ID que nunca se haya usado; no puede ser { $dead }
-api-node-only-votes = el nodo { $id } es el único votante; agrega otro antes de quitarlo
+api-new-node-needs-id = el nodo nuevo necesita un ID que nunca se haya usado; no puede ser { $dead }
+api-node-only-voter = el nodo { $id } es el único votante; agrega otro antes de quitarlo
 
 api-staff-only = es solo para el personal; omítelo
 api-server-cannot-verify = este servidor no puede verificar credenciales; pide la firma de un colega
 api-credential-misread-no = la credencial no se leyó bien o ya no es válida; escanéala de nuevo u omítela
 api-credential-belongs-another = la credencial es de otra persona; escanea la de quien otorga el consentimiento
 
-api-no-x25519-public-key = no es una llave pública X25519 de 32 bytes; genérala con cupo envelope key new
-api-no-sealed-envelope = no es un sobre cifrado; cífralo con la llave pública de la unidad médica
+api-not-32-byte-x25519 = no es una llave pública X25519 de 32 bytes; genérala con cupo envelope key new
+api-not-sealed-envelope = no es un sobre cifrado; cífralo con la llave pública de la unidad médica
 
-api-names-minor = es menor de edad; indica a una persona adulta
-api-must-child-curp-tells = debe ser la CURP del hijo o la hija, que permite comprobar que es menor de edad
-api-names-somebody-18-month = ya tiene 18 años o los cumple este mes; puede elegir a una persona de apoyo
+api-minor-specify-adult = es menor de edad; indica a una persona adulta
+api-must-child-curp-shows = debe ser la CURP del hijo o la hija, que permite comprobar que es menor de edad
+api-18-month = ya tiene 18 años o los cumple este mes; puede elegir a una persona de apoyo
 
-api-all-shifts-over-already = todos los turnos ya terminaron; revisa su fecha final
-api-lies-closure-no-slots = coincide con un cierre y no tendría citas; quita primero el cierre
-api-names-somebody-no-shift = indica a un profesional que no tiene turnos aquí; revisa su matrícula
+api-all-shifts-already-ended = todos los turnos ya terminaron; revisa su fecha final
+api-falls-within-closure-no = coincide con un cierre y no tendría citas; quita primero el cierre
+api-specifies-practitioner-no = indica a un profesional que no tiene turnos aquí; revisa su matrícula
 api-not-exist = no existe; indica días, horas y matrícula como en el horario
-api-only-services = es solo para servicios de teleconsulta; omítelo
+api-only-teleconsultation = es solo para servicios de teleconsulta; omítelo
 api-shifts-overlap = tiene turnos de las { $one } y las { $other } que se traslapan el { $date }; sepáralos, usa uno solo con más cupo o indica una matrícula distinta en cada uno (requiere el nivel de funciones 9)
 
 api-must-key-sha-256 = debe ser la huella SHA-256 de la llave: 43 caracteres de base64url

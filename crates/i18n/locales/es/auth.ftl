@@ -1,83 +1,83 @@
 ### Errors about certificates, tokens and sign-in.
 
-auth-valid-days-not = la vigencia debe ser de { $least } a { $most } días, no de { $days }
+auth-validity-must-days-not = la vigencia debe ser de { $least } a { $most } días, no de { $days }
 auth-no-certificate-revoke = no hay certificado de { $certified } por revocar
 
 auth-mode-lets-others-read = con permisos { $mode } otros lo pueden leer o cambiar (chmod 600 o 440)
-auth-not-hold-should-pem = no tiene el contenido PEM esperado
-auth-key-another-certificate = la llave no corresponde al certificado
-auth-found-should-wanted = se emitió para { $found }, no para { $wanted }
+auth-not-expected-pem-content = no tiene el contenido PEM esperado
+auth-key-not-match-certificate = la llave no corresponde al certificado
+auth-issued-not = se emitió para { $found }, no para { $wanted }
 
-auth-line-issuer-key-file = no se puede interpretar la línea { $line } del archivo de llaves del emisor; debe contener `cluster` y, por cada llave, `[[key]]` con `version` y `secret`
-auth-issuer-1-keys-each = un emisor necesita de 1 a { $own_keys_max } llaves, cada una con una versión única de 1 a 255 y 32 bytes aleatorios en base64 (`openssl rand -base64 32`)
+auth-cannot-parse-line-issuer = no se puede interpretar la línea { $line } del archivo de llaves del emisor; debe contener `cluster` y, por cada llave, `[[key]]` con `version` y `secret`
+auth-issuer-needs-1-keys = un emisor necesita de 1 a { $own_keys_max } llaves, cada una con una versión única de 1 a 255 y 32 bytes aleatorios en base64 (`openssl rand -base64 32`)
 auth-version-255-last = la versión 255 es la última; crea otro emisor
-auth-cluster-name-1-64 = el nombre de un clúster debe tener de 1 a 64 letras, dígitos y guiones
-auth-token-holds-second-hours = la vigencia de un token debe ser de un segundo a { $hours } horas
-auth-numbers-people-below = los números de usuario deben ser menores que { $named_elsewhere }
-auth-system-gives-no-random = falló el generador de números aleatorios del sistema
+auth-cluster-name-must-1 = el nombre de un clúster debe tener de 1 a 64 letras, dígitos y guiones
+auth-token-lifetime-must-second = la vigencia de un token debe ser de un segundo a { $hours } horas
+auth-user-numbers-must-below = los números de usuario deben ser menores que { $named_elsewhere }
+auth-system-random-number = falló el generador de números aleatorios del sistema
 
-auth-mail-server-smtp-host = el servidor de correo debe ser smtp://HOST:PUERTO o smtps://HOST:PUERTO, sin contraseña
-auth-secret-mail-line-user = el secreto del correo debe ser una línea USUARIO:CONTRASEÑA
+auth-mail-server-must-smtp = el servidor de correo debe ser smtp://HOST:PUERTO o smtps://HOST:PUERTO, sin contraseña
+auth-mail-secret-must-line = el secreto del correo debe ser una línea USUARIO:CONTRASEÑA
 auth-sender-not-mail-address = el remitente no es una dirección de correo
 
-auth-damaged = tiene un formato incorrecto
+auth-malformed = tiene un formato incorrecto
 auth-expired = ya venció
 auth-not-valid-yet = todavía no es válido
 auth-revoked = fue revocado
-auth-unknown-authority-issued = lo expidió una autoridad desconocida
-auth-not-use = no es válido para este uso
-auth-another-address = no es válido para esta dirección
-auth-names-nobody-cluster = su titular no pertenece a este clúster
-auth-none = no se presentó ninguno
+auth-issued-unknown-authority = lo expidió una autoridad desconocida
+auth-not-valid-use = no es válido para este uso
+auth-not-valid-address = no es válido para esta dirección
+auth-subject-not-belong-cluster = su titular no pertenece a este clúster
+auth-none-presented = no se presentó ninguno
 
 auth-first-certificate-no-dns = su primer certificado no incluye ningún nombre DNS (subjectAltName)
 
-auth-offers-no-sign-code = { $issuer } no permite iniciar sesión con un código (RFC 8628)
+auth-not-support-device-code = { $issuer } no permite iniciar sesión con un código (RFC 8628)
 auth-offers-no-sign-page = { $issuer } no ofrece una página de inicio de sesión (authorization_endpoint)
-auth-issuer-says-error = { $issuer } respondió { $error }
+auth-issuer-responded-error = { $issuer } respondió { $error }
 auth-code-not-confirmed-time = el código no se confirmó a tiempo
 
-auth-certificate-refused = se rechazó su certificado: { $detail }
-auth-refuses-certificate-shown = rechazó el certificado presentado: { $detail }
-auth-speaks-no-tls = no usa TLS
-auth-not-node = el otro extremo es { $found }, no el nodo { $wanted }
+auth-certificate-rejected = se rechazó su certificado: { $detail }
+auth-rejected-presented = rechazó el certificado presentado: { $detail }
+auth-not-use-tls = no usa TLS
+auth-peer-not-node = el otro extremo es { $found }, no el nodo { $wanted }
 
 auth-cannot-connect-other-nodes = no sirve para conectarse a otros nodos: expídelo con serverAuth y clientAuth
 auth-not-valid-node-address = no es válido para la dirección del nodo: expídelo con --address { $ip }
 
-auth-webhook-https-address-http = el webhook debe ser una URL https://, o http:// en esta máquina
-auth-secret-bytes-base64 = el secreto debe tener de { $least } a { $most } bytes en base64: { $make }
+auth-webhook-must-https-url = el webhook debe ser una URL https://, o http:// en esta máquina
+auth-secret-must-bytes-base64 = el secreto debe tener de { $least } a { $most } bytes en base64: { $make }
 
-auth-institution-three-letters = la clave de institución debe tener tres letras, como IMS
+auth-institution-code-must = la clave de institución debe tener tres letras, como IMS
 auth-audience-must-non-empty = audience debe ser un texto no vacío, o una lista de ellos
-auth-most-issuers-taken = se aceptan hasta { $issuers_max } emisores
+auth-most-issuers-allowed = se aceptan hasta { $issuers_max } emisores
 auth-issuer-name-problem = emisor { $name }: { $problem }
-auth-stands-twice = aparece dos veces
-auth-not-taken = { $weak } no se acepta; los algoritmos son { $algorithms }
-auth-say-where-keys = indica `keys`: un archivo o una URL https
+auth-listed-twice = aparece dos veces
+auth-not-supported = { $weak } no se acepta; los algoritmos son { $algorithms }
+auth-set-keys-file-https = indica `keys`: un archivo o una URL https
 
 auth-hours-must-1-24 = hours debe ser de 1 a 24
-auth-not-say-how = { $file }: la configuración de Llave MX no es válida: { $said }
+auth-invalid-llave-mx = { $file }: la configuración de Llave MX no es válida: { $said }
 
 auth-tokens-audience-but-only = sus tokens tienen la audiencia { $cluster }, pero solo se acepta { $accepted }; corrige su nombre o indica su `audience`
 auth-none-keys = ninguna de sus llaves sirve para { $algorithms }; corrige `algorithms` o `keys`
 auth-citizens-signs = [citizens] firma como { $name }; agrega un [[issuer]] con ese nombre
 auth-keys-lack-key-citizens = a sus `keys` les falta la llave de [citizens]; ejecuta de nuevo `cupo token keys publish`
 
-auth-no-set-keys-rfc = no es un conjunto de llaves JWK (RFC 7517): { $error }
-auth-no-key-signatures = no tiene llaves de firma
-auth-keys-most-taken = tiene { $many } llaves; se aceptan hasta { $keys_max }
+auth-not-jwk-set-rfc = no es un conjunto de llaves JWK (RFC 7517): { $error }
+auth-no-signature-key = no tiene llaves de firma
+auth-keys-most-allowed = tiene { $many } llaves; se aceptan hasta { $keys_max }
 
-auth-no-answer = { $address }: la respuesta no es válida
+auth-unexpected-response = { $address }: la respuesta no es válida
 
-auth-publishes-no-addresses = { $issuer } no tiene un documento de descubrimiento válido: { $error }
-auth-calls-itself = { $issuer } reporta otro nombre de emisor: { $name }
+auth-no-valid-discovery = { $issuer } no tiene un documento de descubrimiento válido: { $error }
+auth-reports-different-issuer = { $issuer } reporta otro nombre de emisor: { $name }
 auth-address-status = { $address }: código de estado { $status }
 auth-timeout-global = se agotó el tiempo de espera
-auth-https-address-needed = { $address }: se requiere una URL https
-auth-no-certificate-pem = { $file }: no contiene un certificado PEM
-auth-more-bytes = { $path }: tiene más de { $answer_bytes_max } bytes
+auth-https-url-required = { $address }: se requiere una URL https
+auth-contains-no-pem = { $file }: no contiene un certificado PEM
+auth-larger-bytes = { $path }: tiene más de { $answer_bytes_max } bytes
 
-auth-role-desk-facility-citizen = el rol debe ser desk, facility, citizen, operator o auditor
+auth-role-must-desk-facility = el rol debe ser desk, facility, citizen, operator o auditor
 
 auth-provider-unreachable = no se pudo consultar al proveedor ({ $detail })

@@ -2,45 +2,45 @@
 
 config-mx-iso-3166 = ["MX", …]: ISO 3166-1, A-Z, en orden, sin repetir
 config-node-1-each-once = node ≥ 1, sin repetir
-config-address-others-reach = la dirección en la que los demás nodos lo contactan
+config-address-other-nodes-reach = la dirección en la que los demás nodos lo contactan
 
 config-cannot-read = no se puede leer { $file }
 config-check-path-permissions = revisa la ruta y los permisos; cluster/three tiene un ejemplo
 config-syntax-error = { $file } tiene un error de sintaxis
-config-correct-file = corrige el archivo; es TOML, y cluster/three tiene un ejemplo
+config-fix-file = corrige el archivo; es TOML, y cluster/three tiene un ejemplo
 config-unknown-key = clave desconocida: { $key } ({ $origin })
 config-unknown-variable = variable desconocida: { $name }
-config-not-take = { $key } ({ $origin }) no admite { $found }
+config-not-accept = { $key } ({ $origin }) no admite { $found }
 config-expected = se esperaba { $expected }
 config-key-cannot-value = { $key } no puede ser { $value }
-config-takes-bound = valores permitidos: { $bound }
-config-misspelt-no-effect-refused = se rechaza porque un nombre mal escrito no tendría efecto
+config-allowed-values = valores permitidos: { $bound }
+config-rejected-because-misspelt = se rechaza porque un nombre mal escrito no tendría efecto
 config-mean-nearest = ¿quisiste decir { $nearest }?
-config-node-must-not-keep = un nodo en { $here } no puede guardar los datos de este clúster
+config-node-must-not-store = un nodo en { $here } no puede guardar los datos de este clúster
 config-cluster-toml-allows-only = cluster.toml solo admite { $allowed }
 config-move-node-jurisdictions = lleva el nodo a una de esas jurisdicciones e indícala en node.toml (jurisdiction)
 config-nodes-both-need-address = los nodos { $one } y { $other } necesitan la misma dirección { $address }
-config-each-node-listens-port = cada nodo escucha a los clientes en su puerto y a los demás nodos en ese puerto más peer_port_offset
-config-give-each-ports-own = asigna puertos distintos a cada nodo
+config-each-node-listens-clients = cada nodo escucha a los clientes en su puerto y a los demás nodos en ese puerto más peer_port_offset
+config-give-each-node-own = asigna puertos distintos a cada nodo
 config-node-listen-not = el nodo { $node } escucharía en { $listen }, no en { $member }
-config-others-look-where-cluster = los demás nodos se conectan a la dirección indicada en cluster.toml
-config-make-listen-equal-node = usa en listen la misma dirección que tiene este nodo en cluster.toml
+config-other-nodes-connect = los demás nodos se conectan a la dirección indicada en cluster.toml
+config-set-listen-node-address = usa en listen la misma dirección que tiene este nodo en cluster.toml
 config-not-loopback-address = { $address } no es una dirección de loopback
-config-missing-another-machine = falta { $missing }: desde otra máquina, cualquiera podría leer y reservar
+config-not-set = falta { $missing }: desde otra máquina, cualquiera podría leer y reservar
 config-set-node-file-cluster = indica { $missing } en el archivo del nodo, como en cluster/machines, o usa 127.0.0.1
-config-correct-value = corrige el valor; cupo config check muestra el origen de cada uno
+config-fix-value = corrige el valor; cupo config check muestra el origen de cada uno
 
 config-file-pem = un archivo (PEM)
 config-directory = un directorio
 
-config-pages-cannot-use = la interfaz web no puede usar { $file }
+config-web-ui-cannot-use = la interfaz web no puede usar { $file }
 config-fix-see-crates = corrígelo; consulta crates/cupo/docs/guides/web-ui.md
-config-colour-written-1f3a4d-dark = colour debe ser un color oscuro como #1f3a4d, con un contraste de 5 o más con el blanco
-config-logo-svg-most-bytes = logo debe ser un SVG de hasta { $logo_bytes_max } bytes
+config-colour-must-dark-like = colour debe ser un color oscuro como #1f3a4d, con un contraste de 5 o más con el blanco
+config-logo-must-svg-most = logo debe ser un SVG de hasta { $logo_bytes_max } bytes
 
-config-tag-bcp-47-code = tag debe ser un código BCP 47 como nah, distinto de es y en, y name no puede estar vacío
-config-translation-empty-other = la traducción de «{ $text }» está vacía o no tiene los mismos { "{" }{ "}" }
-config-months-twelve-words = los meses deben ser doce palabras; une con guion las de un mismo mes
+config-tag-must-bcp-47 = tag debe ser un código BCP 47 como nah, distinto de es y en, y name no puede estar vacío
+config-translation-empty-different = la traducción de «{ $text }» está vacía o no tiene los mismos { "{" }{ "}" }
+config-months-must-twelve-words = los meses deben ser doce palabras; une con guion las de un mismo mes
 config-message-no-variable = el mensaje { $id } no tiene la variable ${ $name }
 config-line-not-valid-fluent = la línea { $line } no es Fluent válido
 config-message-defined-twice = el mensaje { $id } aparece dos veces

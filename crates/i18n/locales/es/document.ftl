@@ -1,26 +1,26 @@
 ### Printed documents.
 
-document-beds-room = Camas disponibles
-document-read = Fecha de corte
+document-available-beds = Camas disponibles
+document-data = Fecha de corte
 document-revision = revisión
-document-wards-room = servicios con camas libres
-document-without = llenos
-document-nothing-known = sin reporte
+document-wards-free-beds = servicios con camas libres
+document-full = llenos
+document-not-reporting = sin reporte
 document-red-orange = Rojo y naranja: envía al paciente a la unidad más cercana que pueda atenderlo, de cualquier institución (LGS, art. 55); avisa por teléfono antes de salir, no hace falta que acepte. Los demás: llama y confirma antes de enviar al paciente. Esta hoja pierde vigencia: lo que vale es la respuesta de la unidad receptora. Un asterisco indica un reporte antiguo.
-document-no-bed-room = No hay camas disponibles.
-document-sent-telephone = Pacientes enviados por teléfono: captúralos en cuanto vuelva la red
+document-no-available-beds = No hay camas disponibles.
+document-patients-sent-phone = Pacientes enviados por teléfono: captúralos en cuanto vuelva la red
 document-free = Libres
 document-facility = Unidad médica
 document-telephone = Teléfono
 document-institution = Institución
 document-level = Nivel
 document-for = Para
-document-reported = Último reporte
+document-last-report = Último reporte
 document-time = Hora
 document-colour = Color
 document-age-sex = Edad y sexo
 document-clues = De (CLUES)
 document-clues-ward = A (CLUES y servicio)
 document-accepted = Aceptó
-document-right = Fundamento
+document-legal-basis = Fundamento
 document-entered = Capturado

@@ -1,6 +1,6 @@
 ### Help of `cupo booking`.
 
-help-booking-number = Número de la reserva
+help-booking-booking-number = Número de la reserva
 
 help-booking-create = Reserva el primer lugar que tenga cupo, sin apartarlo antes
 help-booking-get = Muestra una reserva

@@ -1,6 +1,6 @@
 ### Help of `cupo facility`.
 
-help-facility-clues-present = CLUES de la unidad médica, actual o anterior
+help-facility-current-former = CLUES de la unidad médica, actual o anterior
 help-facility-secret-key = Llave secreta de la unidad médica
 
 help-facility-import = Importa el catálogo CLUES como se publica (xlsx o CSV)

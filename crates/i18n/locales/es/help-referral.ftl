@@ -1,6 +1,6 @@
 ### Help of `cupo referral`.
 
-help-referral-number = Número de la referencia
+help-referral-referral-number = Número de la referencia
 
 help-referral-about = Referencias, de la solicitud a la contrarreferencia
 

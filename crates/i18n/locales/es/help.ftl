@@ -1,7 +1,7 @@
 ### Command-line help.
 
 help-find-book-beds = Busca y reserva camas, citas y teleconsultas en hospitales públicos
-help-exit-codes-0-done =
+help-exit-codes-0-success =
     Códigos de salida:
       0  éxito
       1  otro error
@@ -20,18 +20,18 @@ help-commands = Comandos
 help-command = COMANDO
 help-arguments = Argumentos
 help-options = Opciones
-help-options-every-command = Opciones globales
-help-number-node = ID del nodo
+help-global-options = Opciones globales
+help-node-id = ID del nodo
 help-service-code = Clave del servicio
-help-only-state-two-letters = Solo de esta entidad, por las dos primeras letras de la CLUES (OC)
+help-only-state-first-two = Solo de esta entidad, por las dos primeras letras de la CLUES (OC)
 help-only-institution-imb = Solo de esta institución (IMB); puede repetirse
-help-clues-facility-refers = CLUES de la unidad que refiere
-help-needed = Tipo de atención
+help-clues-referring-facility = CLUES de la unidad que refiere
+help-kind-care = Tipo de atención
 help-places-order-preference = Lugares en orden de preferencia, como los muestra `place find`
-help-whom-number-uuid = El número (UUID) del paciente, nunca su CURP
-help-seconds-bed-waits-patient = Segundos que la cama queda reservada para el paciente, hasta 604800 [predeterminado: 4 horas]
-help-person = Solo de esta persona
-help-facility = Solo de esta unidad médica
+help-patient-number-uuid-never = El número (UUID) del paciente, nunca su CURP
+help-how-long-bed-reserved = Segundos que la cama queda reservada para el paciente, hasta 604800 [predeterminado: 4 horas]
+help-only-person = Solo de esta persona
+help-only-facility = Solo de esta unidad médica
 help-triage-level = Nivel de triage: red (rojo), orange (naranja), yellow (amarillo), green (verde) o blue (azul)
 help-person-number = Número de la persona
 help-secret-key-file = Archivo de la llave secreta
@@ -40,21 +40,21 @@ help-output-file = Archivo de salida
 help-new-output-file-readable = Archivo de salida nuevo, que solo su dueño puede leer
 help-order-number = Número de la orden
 help-encrypted-envelope = El sobre cifrado; - para stdin
-help-revision-after = Empieza después de esta revisión
-help-revision-default = Desde esta revisión [predeterminado: la primera que se conserva]
+help-start-after-revision = Empieza después de esta revisión
+help-start-revision-default = Desde esta revisión [predeterminado: la primera que se conserva]
 help-revision = La revisión
 help-file = El archivo
-help-country-where-kept = País donde se guardará: dos letras de ISO 3166-1
+help-country-where-stored = País donde se guardará: dos letras de ISO 3166-1
 help-environment-variables-take = Variables de entorno (tienen prioridad sobre los archivos; __ equivale a un punto)
 help-triage-findings-toml = Hallazgos del triage, en TOML; - para stdin
 help-declare-overcapacity-no = Declara sobrecupo si no hay lugar, con este motivo, sin nombres de personas
 
-help-demo-how-many-facilities = Número de unidades médicas
-help-demo-seed-made = Semilla para generar los datos sintéticos
-help-demo-directory-data = Directorio de datos
-help-demo-keep-data-end = Conserva los datos al terminar
-help-demo-end-after-long = Termina después de este tiempo
-help-demo-without-screen = Modo no interactivo: detiene al líder con kill -9 y verifica que no se pierda nada
+help-demo-number-facilities = Número de unidades médicas
+help-demo-seed-synthetic-data = Semilla para generar los datos sintéticos
+help-demo-data-directory = Directorio de datos
+help-demo-keep-data-exit = Conserva los datos al terminar
+help-demo-exit-after-duration = Termina después de este tiempo
+help-demo-run-non-interactively = Modo no interactivo: detiene al líder con kill -9 y verifica que no se pierda nada
 help-demo-bookings-per-second = Reservas por segundo
 
 help-version = Muestra solo la versión

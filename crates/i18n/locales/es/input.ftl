@@ -6,106 +6,106 @@ input-unusable-beds-subtracted = se descuentan las que no se pueden usar; si ya 
 input-free-beds-offered = se ofrecen { $usable } de { $vacant } camas libres: { $detail }
 
 input-or = { " " }o{ " " }
-input-text-choices = «{ $text }» puede ser { $choices }
+input-text-could-choices = «{ $text }» puede ser { $choices }
 input-must-parent-guardian = debe ser parent (madre o padre), guardian (tutor) o helper (persona de apoyo)
-input-purpose-availability-booking = la finalidad debe ser availability, booking, teleconsultation, referral-documents o prescription
-input-deed-hold-book-receive = la acción debe ser hold, book, receive o disclose
-input-basis-consent-judicial = el fundamento debe ser consent, judicial-order, emergency, consent-request o kept
-input-triage-red-orange-yellow = el triage debe ser red (rojo), orange (naranja), yellow (amarillo), green (verde) o blue (azul)
-input-level-first-second-third = el nivel debe ser first, second o third
-input-sex-female-male = el sexo debe ser female (mujer) o male (hombre)
-input-channel-app-counter-kiosk = el medio debe ser app, counter, kiosk, telephone o paper
-input-booking-kept-keep-given = debe ser keep (conservar la reserva) o release (liberarla)
-input-role-desk-facility-citizen = el rol debe ser desk, facility, citizen, operator o auditor
-input-coverage-active-suspended = la cobertura debe ser active o suspended
-input-stage-requested-searching = la etapa debe ser requested, searching, offered, accepted, transport-arranged, departed, arrived, admitted, return-owed, returned o closed
-input-advances-transport-arranged = la etapa debe ser transport-arranged, departed o admitted
-input-closed-withdrawn-died = el motivo de cierre debe ser withdrawn, died, improved o taken-elsewhere
-input-reason-not-needed-followed = el motivo debe ser not-needed, followed-here, declined, origin-unable, died u other
-input-reason-no-bed-staff = el motivo debe ser no-bed, no-staff, no-specialist, no-equipment, isolation, needs-higher-level, does-not-meet-criteria u other
-input-reason-life-danger-unable = el motivo debe ser life-in-danger, unable-to-consent, none-nearer, own-institution-full o declared-in-error
-input-institution-three-letters = la clave de institución debe tener tres letras, como IMS
+input-purpose-must-availability = la finalidad debe ser availability, booking, teleconsultation, referral-documents o prescription
+input-action-must-hold-book = la acción debe ser hold, book, receive o disclose
+input-legal-basis-must-consent = el fundamento debe ser consent, judicial-order, emergency, consent-request o kept
+input-triage-level-must-red = el triage debe ser red (rojo), orange (naranja), yellow (amarillo), green (verde) o blue (azul)
+input-level-must-first-second = el nivel debe ser first, second o third
+input-sex-must-female-male = el sexo debe ser female (mujer) o male (hombre)
+input-channel-must-app-counter = el medio debe ser app, counter, kiosk, telephone o paper
+input-must-keep-release = debe ser keep (conservar la reserva) o release (liberarla)
+input-role-must-desk-facility = el rol debe ser desk, facility, citizen, operator o auditor
+input-coverage-must-active = la cobertura debe ser active o suspended
+input-stage-must-requested = la etapa debe ser requested, searching, offered, accepted, transport-arranged, departed, arrived, admitted, return-owed, returned o closed
+input-stage-must-transport = la etapa debe ser transport-arranged, departed o admitted
+input-close-reason-must = el motivo de cierre debe ser withdrawn, died, improved o taken-elsewhere
+input-reason-must-not-needed = el motivo debe ser not-needed, followed-here, declined, origin-unable, died u other
+input-reason-must-no-bed = el motivo debe ser no-bed, no-staff, no-specialist, no-equipment, isolation, needs-higher-level, does-not-meet-criteria u other
+input-reason-must-life-danger = el motivo debe ser life-in-danger, unable-to-consent, none-nearer, own-institution-full o declared-in-error
+input-institution-code-three = la clave de institución debe tener tres letras, como IMS
 
-input-missing-where-none = falta; escribe 0 si no hay ninguna
-input-missing-say-how = falta: indica cuántas de las camas libres pueden recibir un paciente, porque hay camas bloqueadas, de contingencia o cerradas
+input-missing-enter-0 = falta; escribe 0 si no hay ninguna
+input-missing-specify-how = falta: indica cuántas de las camas libres pueden recibir un paciente, porque hay camas bloqueadas, de contingencia o cerradas
 input-field-problem = { $field }: { $problem }
 input-no-counts-skipped = no tiene conteos y se omite
 input-same-service-line = el mismo servicio está en la línea { $line }
-input-before-stands-alone = «igual» no se combina con números: deja vacíos los demás conteos, o escríbelos todos
+input-before-cannot-combined = «igual» no se combina con números: deja vacíos los demás conteos, o escríbelos todos
 input-must-number-beds-before = debe ser un número de camas, o «igual» si nada ha cambiado
 input-merged-row-above = está combinada con la fila de arriba; escribe el conteo de cada servicio por separado
 input-table-date-but-no = la tabla tiene fecha pero no hora, así que se usa la hora actual para el conteo; agrega la columna «hora de corte»
-input-missing-give-column = falta; indícala en esta columna, o en el comando para todas las filas
+input-missing-specify-column = falta; indícala en esta columna, o en el comando para todas las filas
 input-must-service-code-name = debe ser la clave o el nombre de un servicio, como en cupo facility get CLUES
-input-facility-no-beds = esa unidad médica no tiene ese servicio con camas; consulta cupo ward list CLUES
+input-facility-no-ward = esa unidad médica no tiene ese servicio con camas; consulta cupo ward list CLUES
 input-column-detail = { $column }: { $detail }
 
-input-calendar-day-written-2026 = escribe la fecha como 2026-11-22
+input-write-date-2026-11 = escribe la fecha como 2026-11-22
 input-looks-like-serial-number = parece el número de serie de una fecha; da a la celda formato de fecha, o escribe 2026-11-22
 input-date-not-fall-weekday = esa fecha no cae en ese día de la semana; corrige uno de los dos
 
 input-period-written-2027-03 = un periodo se escribe «25/03/2027 al 26/03/2027», del primer día al último
 
 input-no-column-source = no hay columna «fuente»; se anota { $source } como fuente
-input-day-another-line-too = este día ya está en otra línea
-input-room-days = se admiten hasta { $holidays_max } días; quita los que ya pasaron
+input-day-already-another-line = este día ya está en otra línea
+input-most-days-allowed = se admiten hasta { $holidays_max } días; quita los que ya pasaron
 
-input-part-day-morning-until = indica mañana (hasta las 12:00), tarde (12:00-19:00), noche (desde las 19:00) o un horario como 8:00-12:30
-input-weekday-monday-tuesday = el día de la semana debe ser lunes, martes, …
+input-specify-morning-until-12 = indica mañana (hasta las 12:00), tarde (12:00-19:00), noche (desde las 19:00) o un horario como 8:00-12:30
+input-weekday-must-monday = el día de la semana debe ser lunes, martes, …
 
-input-say-120-characters-fewer = usa 120 caracteres o menos
-input-say-how-urgent-colour = indica la urgencia con su color de triage: rojo, naranja, amarillo, verde o azul
-input-red-orange-wait-no = un paciente en rojo o naranja no puede esperar una cita: pide una cama, como «urgencias rojo»
-input-say-triage-colour-age = indica un solo color de triage, una edad y un sexo
-input-not-understood = no se reconoce «{ $words }»:{ " " }
-input-name-kind-bed-icu = { $prefix }indica un tipo de cama (UCI, urgencias) o una especialidad
+input-use-120-characters-fewer = usa 120 caracteres o menos
+input-specify-urgency-triage = indica la urgencia con su color de triage: rojo, naranja, amarillo, verde o azul
+input-red-orange-cannot-wait = un paciente en rojo o naranja no puede esperar una cita: pide una cama, como «urgencias rojo»
+input-specify-only-triage-colour = indica un solo color de triage, una edad y un sexo
+input-not-recognised = no se reconoce «{ $words }»:{ " " }
+input-specify-bed-type-icu = { $prefix }indica un tipo de cama (UCI, urgencias) o una especialidad
 
-input-file-no-policy = el archivo no es una política válida
-input-compare-prints = compáralo con la salida de: cupo policy sample
+input-file-not-valid-policy = el archivo no es una política válida
+input-compare-output = compáralo con la salida de: cupo policy sample
 
 input-read-service = «{ $wanted }» se interpreta como el servicio { $code }
 
-input-hour-written-9-00 = escribe la hora como 9:00, 14:30 o 2:30 p.m.
-input-hours-written-8-00 = escribe el horario como «8:00 a 14:00», uno por fila
+input-write-time-9-00 = escribe la hora como 9:00, 14:30 o 2:30 p.m.
+input-write-hours-8-00 = escribe el horario como «8:00 a 14:00», uno por fila
 input-afternoon-night = puede ser de tarde o de madrugada; escríbela como 14:00 o 02:00 (en un libro, como texto: '02:00)
 
 input-weeks-month-1-2 = las semanas del mes son 1, 2, 3, 4 y «última», separadas por comas
-input-no-shift = no hay turnos; escribe uno por fila
+input-no-shifts = no hay turnos; escribe uno por fila
 input-field-problem-2 = { $field }: { $problem }
 input-differs-columns = no coincide con las columnas desde y hasta; deja un solo horario
 input-must-yes-no = debe ser sí o no
 
-input-state-name-inegi-number = indica la entidad con su nombre, su clave del INEGI o las dos primeras letras de sus CLUES: Oaxaca, 20 u OC
+input-specify-state-name-inegi = indica la entidad con su nombre, su clave del INEGI o las dos primeras letras de sus CLUES: Oaxaca, 20 u OC
 input-or-2 = { " " }o{ " " }
-input-write-letters = «{ $text }» puede ser { $names }: escribe su clave de dos letras
+input-use-two-letter = «{ $text }» puede ser { $names }: escribe su clave de dos letras
 
-input-time-written-2026-11 = escribe la fecha y hora como 2026-11-22 8:30 o 2026-11-22T08:30:00-06:00 (RFC 3339)
-input-hour-written-9-00-14 = escribe la hora como 9:00, 14:30 o 2:30 p.m.
-input-zone-mexico-city = falta la zona horaria; en la Ciudad de México sería { $here }
-input-clocks-skip-hour-day = esa hora no existe por el cambio de horario; la siguiente es { $time }
-input-hour-twice = esa hora ocurre dos veces: { $earlier } o { $later }
+input-write-date-time-2026 = escribe la fecha y hora como 2026-11-22 8:30 o 2026-11-22T08:30:00-06:00 (RFC 3339)
+input-write-time-9-00-14 = escribe la hora como 9:00, 14:30 o 2:30 p.m.
+input-time-zone-missing = falta la zona horaria; en la Ciudad de México sería { $here }
+input-time-skipped-daylight = esa hora no existe por el cambio de horario; la siguiente es { $time }
+input-time-occurs-twice = esa hora ocurre dos veces: { $earlier } o { $later }
 
-input-time-written-500ms-10s = escribe la duración como 500ms, 10s, 2m o 1h, de 1ms a 24h
-input-request-identified-uuidv7 = el identificador de la solicitud debe ser un UUIDv7
-input-person-random-uuid-not = el identificador de una persona es un UUID aleatorio distinto de cero, no su CURP
+input-write-duration-500ms-10s = escribe la duración como 500ms, 10s, 2m o 1h, de 1ms a 24h
+input-request-id-must-uuidv7 = el identificador de la solicitud debe ser un UUIDv7
+input-person-id-random-non = el identificador de una persona es un UUID aleatorio distinto de cero, no su CURP
 input-clues-five-letters-six = una CLUES tiene cinco letras y seis dígitos, como OCIMB000123
-input-position-written-19-4326 = escribe la ubicación como 19.4326,-99.1332: latitud y longitud en grados
+input-write-position-19-4326 = escribe la ubicación como 19.4326,-99.1332: latitud y longitud en grados
 input-not-mexico = no está en México; escribe latitud y longitud con punto decimal, como 19.4326,-99.1332
-input-not-mexico-maybe = no está en México; quizá quisiste decir { $probably }
-input-member-written-1-127 = escribe cada miembro como 1=127.0.0.1:7401
+input-not-mexico-perhaps = no está en México; quizá quisiste decir { $probably }
+input-write-each-member-1 = escribe cada miembro como 1=127.0.0.1:7401
 input-distance-kilometres-more-0 = la distancia va en kilómetros, más de 0 y hasta 20100
-input-hold-booking-named-1234 = indica el apartado o la reserva como 1234, holds/1234 o bookings/1234
-input-referral-named-1234 = indica la referencia como 1234 o referrals/1234
+input-specify-hold-booking-1234 = indica el apartado o la reserva como 1234, holds/1234 o bookings/1234
+input-specify-referral-1234 = indica la referencia como 1234 o referrals/1234
 input-public-key-64-hexadecimal = una llave pública tiene 64 dígitos hexadecimales, como en cupo audit head
 input-jurisdiction-two-capital = la jurisdicción se indica con dos letras mayúsculas de ISO 3166-1, como MX
-input-area-general-intensive = el área debe ser general, intensive, intermediate, emergency, labour, recovery, newborn, neonatal-intensive, burns o psychiatric
-input-age-adult-paediatric = el grupo de edad debe ser adult o paediatric
-input-specialty-name-cardiology = indica la especialidad por su nombre (cardiología) o su número (8); consulta cupo facility get
-input-asks-desk-17 = escribe el autor como desk:17; el rol puede ser desk, facility, citizen, operator o auditor
+input-area-must-general = el área debe ser general, intensive, intermediate, emergency, labour, recovery, newborn, neonatal-intensive, burns o psychiatric
+input-age-group-must-adult = el grupo de edad debe ser adult o paediatric
+input-specify-specialty-name = indica la especialidad por su nombre (cardiología) o su número (8); consulta cupo facility get
+input-write-author-desk-17 = escribe el autor como desk:17; el rol puede ser desk, facility, citizen, operator o auditor
 
 input-days-written-like-mon = los días se escriben como lun-vie, «lunes a viernes» o «martes, jueves»
 input-write-only-weekdays = escribe aquí solo días de la semana; los festivos van en su propia columna u opción
 
-input-either-write-like = { $day_first } o { $month_first }: la fecha es ambigua; escríbela de una de estas formas
+input-date-ambiguous-write = { $day_first } o { $month_first }: la fecha es ambigua; escríbela de una de estas formas
 
 input-must-whole-number-more = debe ser un número entero, { $min } o más

@@ -28,4 +28,4 @@ reminder-day-time-clocks = { $day } a las { $time }{ $clocks } (folio { $number 
 reminder-call-telephone = llama al { $telephone }
 reminder-call-clinic = llama a tu unidad
 reminder-costs-health-service-pesos = le cuesta { $pesos } pesos al sistema de salud
-reminder-leaves-somebody-else = deja a otra persona sin cita
+reminder-leaves-another-patient = deja a otra persona sin cita

@@ -1,9 +1,9 @@
 ### Web UI: operator pages.
 
-web-operator-days-rest = Días festivos
-web-operator-ley-federal-del-trabajo = Los días de descanso obligatorio (art. 74 de la Ley Federal del Trabajo) ya están incluidos. Agrega aquí los propios de la institución.
-web-operator-own-days = Días festivos de la institución
-web-operator-days-whose-slots-open = Los días que ya tienen citas abiertas cambian al recalcular los horarios, desde la página de cada clínica o con este comando. Con --preview solo muestra los cambios.
+web-operator-holidays = Días festivos
+web-operator-public-holidays-ley = Los días de descanso obligatorio (art. 74 de la Ley Federal del Trabajo) ya están incluidos. Agrega aquí los propios de la institución.
+web-operator-institution-own-holidays = Días festivos de la institución
+web-operator-days-whose-slots-already = Los días que ya tienen citas abiertas cambian al recalcular los horarios, desde la página de cada clínica o con este comando. Con --preview solo muestra los cambios.
 web-operator-date = Fecha
 web-operator-name = Nombre
 web-operator-source-contract-circular = Fuente: contrato o circular
@@ -11,7 +11,7 @@ web-operator-add-day = Agregar el día
 web-operator-remove = Quitar
 
 web-operator-whole-country = Todo el país
-web-operator-referrals-out-time = Referencias con plazo vencido
+web-operator-overdue-referrals = Referencias con plazo vencido
 web-operator-referred = Refiere:
 web-operator-all-beds = Todas las camas
 web-operator-free-beds-state = Camas libres por estado
@@ -23,12 +23,12 @@ web-operator-free = Libres
 web-operator-beds = Camas
 web-operator-late-reports = Reportes atrasados
 web-operator-bookings-without-bed = Reservas sin cama
-web-operator-system-takes-bookings = El sistema acepta reservas · líder: servidor { $leader } de { $members_count } · revisión { $revision }
-web-operator-server-not-answer = El servidor { $id } no responde. Avisa a sistemas.
+web-operator-system-taking-bookings = El sistema acepta reservas · líder: servidor { $leader } de { $members_count } · revisión { $revision }
+web-operator-server-not-responding = El servidor { $id } no responde. Avisa a sistemas.
 web-operator-server-task-failed = En el servidor { $node_id } falló la tarea { $task } (fallas: { $count }). Avisa a sistemas.
 web-operator-server-task-stalled = En el servidor { $node_id }, la tarea { $task } está detenida. Avisa a sistemas.
 web-operator-see-all = Ver todas
-web-operator-server-cannot-book = El servidor { $node_id } no puede reservar: se muestran sus últimos datos. Avisa a sistemas.
+web-operator-server-cannot-take = El servidor { $node_id } no puede reservar: se muestran sus últimos datos. Avisa a sistemas.
 
 web-operator-add-service = Agregar un servicio
 web-operator-facility-clues = CLUES de la unidad médica

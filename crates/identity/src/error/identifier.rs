@@ -36,11 +36,11 @@ impl Spanish for CurpError {
             Self::Length { characters } => t!("identity-curp-18-characters-not", characters),
             Self::Initials => t!("identity-curp-begins-letter-vowel").into(),
             Self::Date => t!("identity-characters-5-10-curp").into(),
-            Self::Sex => t!("identity-character-11-curp-h").into(),
+            Self::Sex => t!("identity-character-11-curp-must").into(),
             Self::State => t!("identity-characters-12-13-curp").into(),
             Self::Consonants => t!("identity-characters-14-16-curp").into(),
-            Self::Homonym => t!("identity-character-17-curp-letter").into(),
-            Self::CheckDigit => t!("identity-last-character-curp-not").into(),
+            Self::Homonym => t!("identity-character-17-curp-must").into(),
+            Self::CheckDigit => t!("identity-check-digit-curp-not").into(),
         }
     }
 }
@@ -98,7 +98,7 @@ impl Spanish for TemporaryError {
                 characters
             ),
             Self::Character { position } => t!("identity-character-temporary-identifier", position),
-            Self::Permanent => t!("identity-curp-nss").into(),
+            Self::Permanent => t!("identity-curp-nss-not-temporary").into(),
         }
     }
 }

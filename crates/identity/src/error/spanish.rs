@@ -22,7 +22,7 @@ pub trait Spanish: Display {
 impl Spanish for CredentialError {
     fn texts(&self) -> Texts<String> {
         match self {
-            Self::Prefix => t!("identity-credential-text-begins").into(),
+            Self::Prefix => t!("identity-credential-text-must-start").into(),
             Self::Length { bytes } => t!(
                 "identity-credential-text-most",
                 credential_text_characters_max = CREDENTIAL_TEXT_CHARACTERS_MAX,
@@ -50,20 +50,20 @@ impl Spanish for VerifyError {
     fn texts(&self) -> Texts<String> {
         match self {
             Self::Malformed { bytes } => t!(
-                "identity-bytes-no-credential-cose",
+                "identity-bytes-not-credential-cose",
                 bytes,
                 credential_bytes_max = CREDENTIAL_BYTES_MAX
             ),
             Self::UnknownKey { id } => t!("identity-key-not-among-published", id),
-            Self::Signature { id } => t!("identity-signature-not-key", id),
+            Self::Signature { id } => t!("identity-signature-not-match-key", id),
             Self::KeyNotInUse { id, issued, from, until } => {
                 t!("identity-issued-when-key-not", issued, id, from, until)
             }
-            Self::KeyRetired { id, since } => t!("identity-key-signed-honoured-until", id, since),
-            Self::NotYetValid { from } => t!("identity-credential-valid", from),
+            Self::KeyRetired { id, since } => t!("identity-signatures-key-accepted", id, since),
+            Self::NotYetValid { from } => t!("identity-credential-not-valid-until", from),
             Self::Expired { on } => t!("identity-credential-expired", on),
             Self::Revoked { as_of_seconds } => {
-                t!("identity-credential-revoked-list", time = date_and_time(*as_of_seconds))
+                t!("identity-credential-revoked-according", time = date_and_time(*as_of_seconds))
             }
         }
     }
@@ -73,23 +73,23 @@ impl Spanish for ListError {
     fn texts(&self) -> Texts<String> {
         match self {
             Self::Moments { issued_at_seconds, next_update_seconds } => t!(
-                "identity-list-cannot-replaced",
+                "identity-list-issued-cannot-next",
                 issued = date_and_time(*issued_at_seconds),
                 next_update = date_and_time(*next_update_seconds)
             ),
             Self::Count { at_least } => {
-                t!("identity-list-revokes-most", revocations_max = REVOCATIONS_MAX, at_least)
+                t!("identity-list-revoke-most", revocations_max = REVOCATIONS_MAX, at_least)
             }
             Self::Malformed { bytes } => t!(
-                "identity-bytes-no-revocation-list",
+                "identity-bytes-not-revocation-list",
                 bytes,
                 revocation_list_bytes_max = REVOCATION_LIST_BYTES_MAX
             ),
             Self::UnknownKey { id } => t!("identity-key-not-among-published-keys", id),
-            Self::Signature { id } => t!("identity-signature-not-key-list", id),
+            Self::Signature { id } => t!("identity-signature-not-match-key-list", id),
             Self::KeyNotInUse { id, issued } => t!("identity-issued-when-key-not-use", issued, id),
             Self::Older { issued_at_seconds, held_seconds } => t!(
-                "identity-list-before-hand",
+                "identity-list-issued-before-current",
                 issued = date_and_time(*issued_at_seconds),
                 current = date_and_time(*held_seconds)
             ),
@@ -101,12 +101,14 @@ impl Spanish for SealError {
     fn texts(&self) -> Texts<String> {
         match self {
             Self::Bytes { bytes } => t!(
-                "identity-envelope-takes-bytes-not",
+                "identity-envelope-holds-most-bytes",
                 envelope_plaintext_bytes_max = ENVELOPE_PLAINTEXT_BYTES_MAX,
                 bytes
             ),
-            Self::Facility { key, destination } => t!("identity-key-booking", key, destination),
-            Self::Key => t!("identity-nothing-sealed-key").into(),
+            Self::Facility { key, destination } => {
+                t!("identity-key-belongs-but-booking", key, destination)
+            }
+            Self::Key => t!("identity-cannot-seal-key-because").into(),
         }
     }
 }
@@ -114,12 +116,12 @@ impl Spanish for SealError {
 impl Spanish for OpenError {
     fn texts(&self) -> Texts<String> {
         match self {
-            Self::Malformed { bytes } => t!(
-                "identity-bytes-no-envelope-version",
-                bytes,
-                envelope_bytes_max = ENVELOPE_BYTES_MAX
-            ),
-            Self::Key { sealed_to, held } => t!("identity-sealed-key", sealed_to, held),
+            Self::Malformed { bytes } => {
+                t!("identity-bytes-not-version-1", bytes, envelope_bytes_max = ENVELOPE_BYTES_MAX)
+            }
+            Self::Key { sealed_to, held } => {
+                t!("identity-envelope-sealed-key-not", sealed_to, held)
+            }
             Self::Sealed => t!("identity-envelope-sealed-another").into(),
         }
     }
@@ -131,15 +133,15 @@ impl Spanish for KeysError {
             Self::TooLarge { bytes } => {
                 t!("identity-key-file-most-bytes", key_file_bytes_max = KEY_FILE_BYTES_MAX, bytes)
             }
-            Self::Malformed { line } => t!("identity-line-key-file-cannot", line),
+            Self::Malformed { line } => t!("identity-cannot-parse-line-key", line),
             Self::Count { count } => {
                 t!("identity-key-file-1-keys", key_versions_max = KEY_VERSIONS_MAX, count)
             }
-            Self::ZeroVersion => t!("identity-versions-keys-count-1").into(),
-            Self::Duplicate { version } => t!("identity-version-given-twice", version),
+            Self::ZeroVersion => t!("identity-key-versions-range-1").into(),
+            Self::Duplicate { version } => t!("identity-version-appears-twice", version),
             Self::DuplicateSecret { one, other } => t!("identity-versions-same-secret", one, other),
             Self::Secret { version } => t!("identity-secret-version-not-32", version),
-            Self::NoCurrent { version } => t!("identity-version-called-current-no", version),
+            Self::NoCurrent { version } => t!("identity-current-version-no-key", version),
         }
     }
 }
@@ -150,7 +152,7 @@ impl Spanish for SigningKeyError {
             Self::TooLarge { bytes } => {
                 t!("identity-key-file-most-bytes", key_file_bytes_max = KEY_FILE_BYTES_MAX, bytes)
             }
-            Self::Malformed { line } => t!("identity-line-signing-key-file", line),
+            Self::Malformed { line } => t!("identity-cannot-parse-line-signing", line),
             Self::Secret => t!("identity-secret-not-32-random").into(),
         }
     }
@@ -162,15 +164,15 @@ impl Spanish for PublishedKeysError {
             Self::TooLarge { bytes } => {
                 t!("identity-key-file-most-bytes", key_file_bytes_max = KEY_FILE_BYTES_MAX, bytes)
             }
-            Self::Malformed { line } => t!("identity-line-published-keys-cannot", line),
+            Self::Malformed { line } => t!("identity-cannot-parse-line", line),
             Self::Count { count } => t!(
                 "identity-most-keys-published-not",
                 published_keys_max = PUBLISHED_KEYS_MAX,
                 count
             ),
-            Self::Key { place } => t!("identity-public-key-no-ed25519", place),
-            Self::Day { place } => t!("identity-day-key-not-date", place),
-            Self::DateOrder { id } => t!("identity-until-honoured-key-not", id),
+            Self::Key { place } => t!("identity-public-key-not-32", place),
+            Self::Day { place } => t!("identity-date-key-not-format", place),
+            Self::DateOrder { id } => t!("identity-until-honoured-key-must", id),
             Self::Duplicate { id } => t!("identity-key-published-twice", id),
         }
     }
@@ -182,10 +184,10 @@ impl Spanish for FacilityKeyError {
             Self::TooLarge { bytes } => {
                 t!("identity-key-file-most-bytes", key_file_bytes_max = KEY_FILE_BYTES_MAX, bytes)
             }
-            Self::Malformed { line } => t!("identity-line-facility-key-file", line),
-            Self::Facility(error) => t!("identity-facility-key-file-no", error),
+            Self::Malformed { line } => t!("identity-cannot-parse-line-facility", line),
+            Self::Facility(error) => t!("identity-facility-key-file-not", error),
             Self::Key => t!("identity-key-not-32-random").into(),
-            Self::Fingerprint { of_the_key } => t!("identity-key-fingerprint-not-file", of_the_key),
+            Self::Fingerprint { of_the_key } => t!("identity-key-fingerprint-differs", of_the_key),
         }
     }
 }

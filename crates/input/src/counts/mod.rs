@@ -139,7 +139,7 @@ pub fn is_as_before(text: &str) -> bool {
 pub fn count(name: String, numbers: Numbers) -> Result<WardCount, Texts<String>> {
     let [free, occupied, ..] = numbers;
     if let Some((column, _)) = NUMBERS.iter().zip([free, occupied]).find(|(_, n)| n.is_none()) {
-        let problem = invalid(t!("input-missing-where-none"));
+        let problem = invalid(t!("input-missing-enter-0"));
         return Err(column_error(*column, &problem));
     }
     let [free, occupied, dirty, cleaning, out_of_order, open, blocked, surge, closed, _] =
@@ -150,7 +150,7 @@ pub fn count(name: String, numbers: Numbers) -> Result<WardCount, Texts<String>>
     let counted = capacity::parse_ward_count(&message).map_err(
         |FieldError { field, problem }| match problem {
             Problem::Missing => {
-                column_error(Column::Available, &invalid(t!("input-missing-say-how")))
+                column_error(Column::Available, &invalid(t!("input-missing-specify-how")))
             }
             problem => t!("input-field-problem", field, problem = problem.texts()),
         },
@@ -216,7 +216,7 @@ fn parse_row(
     let counted = counted(row, warnings)?;
     if cells().any(is_as_before) {
         if !cells().all(|cell| cell.is_empty() || is_as_before(cell)) {
-            let problem = invalid(t!("input-before-stands-alone"));
+            let problem = invalid(t!("input-before-cannot-combined"));
             return Err(problem.texts());
         }
         let message = WardCount { name, as_before: true, ..Default::default() };
@@ -312,7 +312,7 @@ pub(crate) fn service<C: table::Column>(
     let clues = match (row.get(clues_column), facility) {
         ("", Some(facility)) => facility,
         ("", None) => {
-            let problem = invalid(t!("input-missing-give-column"));
+            let problem = invalid(t!("input-missing-specify-column"));
             return Err(column_error(clues_column, &problem));
         }
         (text, _) => values::clues(text).map_err(|error| column_error(clues_column, &error))?,
@@ -342,7 +342,7 @@ pub fn match_wards(
             wards.get_key_value(crate::service::resolve(name, wards.keys(), warnings)?)
         });
         let Some((name, ward)) = ward else {
-            let problem = invalid(t!("input-facility-no-beds"));
+            let problem = invalid(t!("input-facility-no-ward"));
             errors.add(count.line, column_error(Column::Service, &problem));
             continue;
         };

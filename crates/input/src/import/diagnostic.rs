@@ -182,21 +182,21 @@ impl Warning {
         match self {
             Self::CheckDigit { expected } => t!("import-check-digit-clues-should", expected),
             Self::FormerCheckDigit { code } => t!("import-check-digit-former-code", code),
-            Self::FormerMalformed { text } => t!("import-former-code-no-clues", text),
-            Self::FormerTaken { code, line } => t!("import-former-code-line-left", code, line),
+            Self::FormerMalformed { text } => t!("import-former-code-not-valid", text),
+            Self::FormerTaken { code, line } => t!("import-former-code-belongs-line", code, line),
             Self::StateDiffers => t!("import-clues-column-name").into(),
-            Self::MunicipalityMissing => t!("import-not-say-municipality").into(),
-            Self::PositionMissing { town } => t!("import-no-position", town),
+            Self::MunicipalityMissing => t!("import-municipality-missing").into(),
+            Self::PositionMissing { town } => t!("import-coordinates-missing", town),
             Self::PositionSwapped => t!("import-latitude-longitude-swapped").into(),
-            Self::PositionSign => t!("import-longitude-minus-missing").into(),
+            Self::PositionSign => t!("import-longitude-minus-sign").into(),
             Self::PositionFar => t!("import-far-every-main-town").into(),
             Self::LevelUnknown { text } => t!("import-unknown-level-care", text),
             Self::StatusUnknown { text } => t!("import-unknown-status", text),
-            Self::BedsUnreadable { text } => t!("import-number-beds-cannot-read", text),
+            Self::BedsUnreadable { text } => t!("import-number-beds-invalid", text),
             Self::AddressUnreadable => {
-                t!("import-address-left-out", address_bytes_max = ADDRESS_BYTES_MAX)
+                t!("import-address-ignored", address_bytes_max = ADDRESS_BYTES_MAX)
             }
-            Self::TelephoneUnreadable { text } => t!("import-telephone-not-ten-digits", text),
+            Self::TelephoneUnreadable { text } => t!("import-telephone-number-not-ten", text),
             Self::ServiceClosed { name } => t!("import-closed-stays", name),
         }
     }
@@ -222,10 +222,10 @@ impl Skip {
             Self::OutOfOperation => t!("import-out-operation").into(),
             Self::NotYetOpen => t!("import-not-yet-open").into(),
             Self::NotCareFacility { what } => {
-                t!("import-no-place-care", what)
+                t!("import-not-care-facility", what)
             }
-            Self::Closed => t!("import-closed-stays-cupo").into(),
-            Self::FormerCode { present } => t!("import-code-former", present),
+            Self::Closed => t!("import-closed-cupo-stays").into(),
+            Self::FormerCode { present } => t!("import-former-code", present),
         }
     }
 }
@@ -272,7 +272,7 @@ impl RowRejection {
             Problem::Missing => t!("import-empty").into(),
             Problem::BadClues(error) => bad_clues(*error),
             Problem::NotANumber { text } => {
-                t!("import-no-number", text)
+                t!("import-not-number", text)
             }
             Problem::UnknownState { text } => {
                 t!("import-no-state", text)
@@ -280,7 +280,7 @@ impl RowRejection {
             Problem::OtherState { text, state } => {
                 t!("import-not-state", text, state = format!("{state:02}"))
             }
-            Problem::OutsideMexico => t!("import-position-not-mexico").into(),
+            Problem::OutsideMexico => t!("import-coordinates-not-mexico").into(),
             Problem::BadText(error) => bad_text(*error),
             Problem::Duplicate { line } => t!("import-same-code-line", line),
             Problem::Cluster { reason, details } => cluster_rejection(*reason, details),
@@ -294,7 +294,7 @@ fn cluster_rejection(reason: ErrorReason, details: &[(String, String)]) -> Texts
         (wire::reason::catalogue_entry(reason), details.iter().cloned().collect());
     let texts = row.cli_hint(&metadata);
     let what = |language| row.description(&metadata, language);
-    t!("import-cluster-refused", name = row.name, what = Texts::each(what), detail = texts)
+    t!("import-cluster-rejected", name = row.name, what = Texts::each(what), detail = texts)
 }
 
 fn bad_clues(error: CluesError) -> Texts<String> {
@@ -310,7 +310,7 @@ fn bad_clues(error: CluesError) -> Texts<String> {
 fn bad_text(error: TextError) -> Texts<String> {
     match error {
         TextError::TooLong { bytes, bytes_max } => t!("import-text-bytes", bytes, bytes_max),
-        TextError::ControlCharacter => t!("import-text-holds-control").into(),
+        TextError::ControlCharacter => t!("import-text-contains-control").into(),
     }
 }
 

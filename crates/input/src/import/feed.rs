@@ -162,7 +162,7 @@ impl Feed {
 /// Describes a broken line without quoting its content, which may identify a person.
 fn redacted_error(broken: &RowError) -> Texts<String> {
     match broken {
-        RowError::Corrupt { column, .. } => t!("import-damaged-letters-write", column),
+        RowError::Corrupt { column, .. } => t!("import-corrupt-characters-enter", column),
         _ => broken.texts(),
     }
 }

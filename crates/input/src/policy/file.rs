@@ -36,12 +36,12 @@ impl Explain for PolicyFileError {
         Explanation::new(
             Exit::Usage,
             "POLICY_WRONG",
-            t!("input-file-no-policy"),
+            t!("input-file-not-valid-policy"),
             match self {
                 Self::Malformed(problem) => problem.clone(),
                 Self::Value { .. } => Texts::same(self),
             },
-            t!("input-compare-prints"),
+            t!("input-compare-output"),
         )
     }
 }

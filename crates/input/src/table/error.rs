@@ -122,7 +122,7 @@ impl TableError {
                 t!("import-unpack-first", with = command)
             }
             Self::Lines(_) => t!("import-correct-lines-run-command").into(),
-            _ => t!("import-give-whole-table-headings").into(),
+            _ => t!("import-provide-whole-table-header").into(),
         }
     }
 }
@@ -173,9 +173,9 @@ impl RowError {
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match self {
-            Self::FieldCount { expected, found } => t!("import-fields-heading", found, expected),
+            Self::FieldCount { expected, found } => t!("import-fields-but-header", found, expected),
             Self::OpenQuote { line } => t!("import-line-quotation-mark-opened", line),
-            Self::Corrupt { column, text } => t!("import-damaged-letters", column, text),
+            Self::Corrupt { column, text } => t!("import-corrupt-characters", column, text),
             Self::Formula { column, text } => t!("import-formula-error", column, text),
         }
     }

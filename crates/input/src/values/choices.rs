@@ -92,7 +92,7 @@ pub(crate) fn match_label(
                     .map(|(_, [_, es, en])| Texts { es: *es, en: *en }.into_language(language));
                 names.collect::<Vec<_>>().join(t!(language, "input-or"))
             });
-            Err(ValueError::Formatted(t!("input-text-choices", text, choices)))
+            Err(ValueError::Formatted(t!("input-text-could-choices", text, choices)))
         }
     }
 }
@@ -110,52 +110,52 @@ choices! {
         t!("input-must-parent-guardian"));
     /// Parses a purpose of use.
     purpose(v1::Purpose, "PURPOSE", labels::purpose;
-        t!("input-purpose-availability-booking"));
+        t!("input-purpose-must-availability"));
     /// Parses an action that a policy rule can permit.
     action(v1::Deed, "DEED";
-        t!("input-deed-hold-book-receive"));
+        t!("input-action-must-hold-book"));
     /// Parses a kind of legal basis.
     basis(v1::BasisKind, "BASIS_KIND", labels::basis_kind;
-        t!("input-basis-consent-judicial"));
+        t!("input-legal-basis-must-consent"));
     /// Parses a triage level.
     triage(v1::Triage, "TRIAGE", labels::triage;
-        t!("input-triage-red-orange-yellow"));
+        t!("input-triage-level-must-red"));
     /// Parses a level of care.
     level(v1::CareLevel, "CARE_LEVEL", labels::level;
-        t!("input-level-first-second-third"));
+        t!("input-level-must-first-second"));
     /// Parses a patient's sex, for single-sex services.
     sex(v1::Sex, "SEX", labels::sex;
-        t!("input-sex-female-male"));
+        t!("input-sex-must-female-male"));
     /// Parses the channel of a consent statement.
     channel(v1::Channel, "CHANNEL", labels::channel;
-        t!("input-channel-app-counter-kiosk"));
+        t!("input-channel-must-app-counter"));
     /// Parses the disposition of a booking.
     disposition(v1::Disposal, "DISPOSAL";
-        t!("input-booking-kept-keep-given"));
+        t!("input-must-keep-release"));
     /// Parses a caller's role.
     role(v1::Role, "ROLE";
-        t!("input-role-desk-facility-citizen"));
+        t!("input-role-must-desk-facility"));
     /// Parses a coverage status.
     coverage(v1::Coverage, "COVERAGE", labels::coverage;
-        t!("input-coverage-active-suspended"));
+        t!("input-coverage-must-active"));
     /// Parses a referral stage.
     stage(v1::ReferralStage, "REFERRAL_STAGE", labels::referral_stage;
-        t!("input-stage-requested-searching"));
+        t!("input-stage-must-requested"));
     /// Parses the stage that a referral advances to.
     progress(v1::ReferralStage, "REFERRAL_STAGE";
-        t!("input-advances-transport-arranged"));
+        t!("input-stage-must-transport"));
     /// Parses the reason for closing a referral.
     close_reason(v1::CloseReason, "CLOSE_REASON", labels::close_reason;
-        t!("input-closed-withdrawn-died"));
+        t!("input-close-reason-must"));
     /// Parses the reason why a patient is not counter-referred.
     return_reason(v1::ReturnReason, "RETURN_REASON";
-        t!("input-reason-not-needed-followed"));
+        t!("input-reason-must-not-needed"));
     /// Parses the reason for declining an offer.
     decline_reason(v1::OfferRefusal, "OFFER_REFUSAL", labels::offer_refusal;
-        t!("input-reason-no-bed-staff"));
+        t!("input-reason-must-no-bed"));
     /// Parses the reason why consent could not be requested in an emergency.
     justification(v1::JustificationReason, "JUSTIFICATION_REASON";
-        t!("input-reason-life-danger-unable"));
+        t!("input-reason-must-life-danger"));
 }
 
 /// Parses a three-letter institution code, in either case.
@@ -164,7 +164,7 @@ pub fn institution(text: &str) -> Result<String, ValueError> {
     if ledger::model::InstitutionCode::parse(&code).is_some() {
         return Ok(code);
     }
-    Err(invalid(t!("input-institution-three-letters")))
+    Err(invalid(t!("input-institution-code-three")))
 }
 
 #[cfg(test)]

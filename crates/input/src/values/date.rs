@@ -8,12 +8,12 @@ use i18n::t;
 use ledger::model::Day;
 
 /// The error for text that is not a date.
-pub const NOT_A_DATE: ValueError = invalid(t!("input-calendar-day-written-2026"));
+pub const NOT_A_DATE: ValueError = invalid(t!("input-write-date-2026-11"));
 
 /// Returns the error for an ambiguous date.
 #[must_use]
 pub fn ambiguous_date([day_first, month_first]: [LocalDate; 2]) -> ValueError {
-    ValueError::Formatted(t!("input-either-write-like", day_first, month_first))
+    ValueError::Formatted(t!("input-date-ambiguous-write", day_first, month_first))
 }
 
 /// Evidence of a table's date order: whether some dates are valid only day-first, and whether some

@@ -36,7 +36,7 @@ pub struct MemberValue {
 
 /// Parses a duration such as `500ms`, `10s`, `2m` or `1h`, from 1 ms to one day.
 pub fn duration(text: &str) -> Result<Duration, ValueError> {
-    const INVALID: ValueError = invalid(t!("input-time-written-500ms-10s"));
+    const INVALID: ValueError = invalid(t!("input-write-duration-500ms-10s"));
     let digits = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
     let (number, unit) = text.split_at(digits);
     let number: u64 = number.parse().map_err(|_| INVALID)?;
@@ -57,7 +57,7 @@ pub fn duration(text: &str) -> Result<Duration, ValueError> {
 pub fn request_id(text: &str) -> Result<Uuid, ValueError> {
     match Uuid::parse_str(text) {
         Ok(id) if id.get_version_num() == 7 => Ok(id),
-        _ => Err(invalid(t!("input-request-identified-uuidv7"))),
+        _ => Err(invalid(t!("input-request-id-must-uuidv7"))),
     }
 }
 
@@ -65,7 +65,7 @@ pub fn request_id(text: &str) -> Result<Uuid, ValueError> {
 pub fn person(text: &str) -> Result<Uuid, ValueError> {
     match Uuid::parse_str(text) {
         Ok(id) if !id.is_nil() => Ok(id),
-        _ => Err(invalid(t!("input-person-random-uuid-not"))),
+        _ => Err(invalid(t!("input-person-id-random-non"))),
     }
 }
 
@@ -88,7 +88,7 @@ pub fn member(text: &str) -> Result<MemberValue, ValueError> {
         let address: std::net::SocketAddr = address.parse().ok()?;
         Some(MemberValue { node, address: address.to_string() })
     });
-    parsed.ok_or_else(|| invalid(t!("input-member-written-1-127")))
+    parsed.ok_or_else(|| invalid(t!("input-write-each-member-1")))
 }
 
 /// Parses kilometres into metres. The distance must be positive and at most half the Earth's
@@ -108,7 +108,7 @@ pub fn kilometres(text: &str) -> Result<u32, ValueError> {
 pub fn commitment(text: &str) -> Result<u64, ValueError> {
     let bare = text.strip_prefix("holds/").or_else(|| text.strip_prefix("bookings/"));
     // IDs start at 0.
-    bare.unwrap_or(text).parse().map_err(|_| invalid(t!("input-hold-booking-named-1234")))
+    bare.unwrap_or(text).parse().map_err(|_| invalid(t!("input-specify-hold-booking-1234")))
 }
 
 /// Parses the ID of a referral, with or without its resource name prefix.
@@ -116,7 +116,7 @@ pub fn referral(text: &str) -> Result<u64, ValueError> {
     text.strip_prefix("referrals/")
         .unwrap_or(text)
         .parse()
-        .map_err(|_| invalid(t!("input-referral-named-1234")))
+        .map_err(|_| invalid(t!("input-specify-referral-1234")))
 }
 
 /// Parses a date. The error for an ambiguous date gives both readings.
@@ -154,7 +154,7 @@ pub fn jurisdiction(text: &str) -> Result<Jurisdiction, ValueError> {
 
 /// Parses a bed area, such as `neonatal-intensive`, or its display name.
 pub fn area(text: &str) -> Result<i32, ValueError> {
-    let error = invalid(t!("input-area-general-intensive"));
+    let error = invalid(t!("input-area-must-general"));
     match_label(text, &[labels::area], error)
 }
 
@@ -167,7 +167,7 @@ pub fn age_group(text: &str) -> Result<i32, ValueError> {
         let bed = BedType { age_group, ..BedType::default() };
         tables::attributes(&bed).pop().unwrap_or_default()
     };
-    match_label(text, &[name], invalid(t!("input-age-adult-paediatric")))
+    match_label(text, &[name], invalid(t!("input-age-group-must-adult")))
 }
 
 /// Parses a specialty: its keyword (`internal-medicine`), its API number, or its display name with
@@ -177,7 +177,7 @@ pub fn specialty(text: &str) -> Result<i32, ValueError> {
     if let Some(specialty) = numbered.filter(|named| *named != Specialty::Unspecified) {
         return Ok(specialty.into());
     }
-    let error = invalid(t!("input-specialty-name-cardiology"));
+    let error = invalid(t!("input-specify-specialty-name"));
     match_label(text, &[labels::specialty], error)
 }
 
@@ -185,7 +185,7 @@ pub fn specialty(text: &str) -> Result<i32, ValueError> {
 pub fn author(text: &str) -> Result<Author, ValueError> {
     let parsed = ledger::model::Author::parse(&text.to_ascii_lowercase())
         .map(wire::convert::request::author_message);
-    parsed.ok_or_else(|| invalid(t!("input-asks-desk-17")))
+    parsed.ok_or_else(|| invalid(t!("input-write-author-desk-17")))
 }
 
 /// Returns the protobuf enum value name for a keyword.

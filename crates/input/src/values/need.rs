@@ -34,7 +34,7 @@ struct NeedParser<'a> {
 /// Fails on an unknown or contradictory word. No word is ignored.
 pub fn read(text: &str) -> Result<(Need, i32), ValueError> {
     if text.chars().count() > CHARACTERS_MAX {
-        return Err(invalid(t!("input-say-120-characters-fewer")));
+        return Err(invalid(t!("input-use-120-characters-fewer")));
     }
     let (text, mut parser) = (normalize(text), NeedParser::default());
     let mut words = text.split_whitespace();
@@ -56,7 +56,7 @@ impl<'a> NeedParser<'a> {
             "CON" | "DE" | "EN" | "PARA" | "Y" | "UN" | "UNA" | "TRIAGE" | "PACIENTE" | "WITH"
             | "FOR" | "AND" | "A" | "AN" | "IN" | "PATIENT" => {}
             "URGENTE" | "URGENT" => {
-                return Err(invalid(t!("input-say-how-urgent-colour")));
+                return Err(invalid(t!("input-specify-urgency-triage")));
             }
             "CAMA" | "BED" => self.is_bed = true,
             "CITA" | "CONSULTA" | "APPOINTMENT" | "VISIT" => self.is_visit = true,
@@ -121,7 +121,7 @@ impl<'a> NeedParser<'a> {
             }
         })?;
         if [Triage::Red, Triage::Orange].map(i32::from).contains(&self.triage) {
-            return Err(invalid(t!("input-red-orange-wait-no")));
+            return Err(invalid(t!("input-red-orange-cannot-wait")));
         }
         let slot = SlotNeed { specialty, ..SlotNeed::default() };
         Ok(if self.is_remote { Kind::Teleconsultation(slot) } else { Kind::Outpatient(slot) })
@@ -131,16 +131,16 @@ impl<'a> NeedParser<'a> {
 fn set_once(field: &mut i32, value: i32) -> Result<(), ValueError> {
     match std::mem::replace(field, value) {
         before if before == 0 || before == value => Ok(()),
-        _ => Err(invalid(t!("input-say-triage-colour-age"))),
+        _ => Err(invalid(t!("input-specify-only-triage-colour"))),
     }
 }
 
 fn unknown_words_error(words: &str) -> ValueError {
     let prefix = match words.to_lowercase() {
         words if words.is_empty() => Texts::default(),
-        words => t!("input-not-understood", words),
+        words => t!("input-not-recognised", words),
     };
-    ValueError::Formatted(t!("input-name-kind-bed-icu", prefix))
+    ValueError::Formatted(t!("input-specify-bed-type-icu", prefix))
 }
 
 #[cfg(test)]

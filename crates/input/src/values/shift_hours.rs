@@ -15,9 +15,9 @@ const NIGHT: u32 = 18 * 60;
 /// The dates that spreadsheets export with a time that has no date.
 const EPOCHS: [&str; 4] = ["1899-12-31", "1899-12-30", "1900-01-01", "1904-01-01"];
 
-const INVALID_TIME: ValueError = invalid(t!("input-hour-written-9-00"));
+const INVALID_TIME: ValueError = invalid(t!("input-write-time-9-00"));
 
-const INVALID_RANGE: ValueError = invalid(t!("input-hours-written-8-00"));
+const INVALID_RANGE: ValueError = invalid(t!("input-write-hours-8-00"));
 
 const AMBIGUOUS: ValueError = invalid(t!("input-afternoon-night"));
 

@@ -7,7 +7,7 @@ use i18n::Texts;
 use i18n::t;
 
 /// The error for text that matches no state.
-const UNKNOWN_STATE: ValueError = invalid(t!("input-state-name-inegi-number"));
+const UNKNOWN_STATE: ValueError = invalid(t!("input-specify-state-name-inegi"));
 
 /// Abbreviations and former names that are not a prefix of the state's name, without spaces or
 /// dots.
@@ -90,7 +90,7 @@ fn ambiguous_state_error(text: &str, states: &[usize]) -> ValueError {
         })
         .collect();
     let names = Texts::each(|language| names.join(t!(language, "input-or-2")));
-    ValueError::Formatted(t!("input-write-letters", text, names))
+    ValueError::Formatted(t!("input-use-two-letter", text, names))
 }
 
 #[cfg(test)]

@@ -10,10 +10,10 @@ use ledger::model::Moment;
 use output::tables::now;
 
 /// The error for an invalid date and time.
-const INVALID_DATE_TIME: ValueError = invalid(t!("input-time-written-2026-11"));
+const INVALID_DATE_TIME: ValueError = invalid(t!("input-write-date-time-2026"));
 
 /// The error for an invalid time of day.
-const INVALID_TIME: ValueError = invalid(t!("input-hour-written-9-00-14"));
+const INVALID_TIME: ValueError = invalid(t!("input-write-time-9-00-14"));
 
 /// How far ahead a bare time of day can refer, so that one that has just passed is not read as
 /// tomorrow's.
@@ -47,7 +47,7 @@ impl TimeInput {
             (day @ Self::Day(_), None) => day.resolve_in(Zone::CAPITAL),
             (local, None) => {
                 let here = rfc3339::format_local(local.resolve_in(Zone::CAPITAL)?, Zone::CAPITAL);
-                Err(ValueError::Formatted(t!("input-zone-mexico-city", here)))
+                Err(ValueError::Formatted(t!("input-time-zone-missing", here)))
             }
         }
     }
@@ -75,10 +75,10 @@ impl TimeInput {
         match zone.moment(day, time) {
             Ok(moment) => Ok(moment),
             Err(LocalTimeError::Gap { resumes }) => {
-                error(t!("input-clocks-skip-hour-day", time = format_local(resumes)))
+                error(t!("input-time-skipped-daylight", time = format_local(resumes)))
             }
             Err(LocalTimeError::Fold { earlier, later }) => error(t!(
-                "input-hour-twice",
+                "input-time-occurs-twice",
                 earlier = format_local(earlier),
                 later = format_local(later)
             )),

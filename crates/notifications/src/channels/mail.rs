@@ -48,12 +48,12 @@ impl Mail {
         credentials_text: Option<&str>,
         from: &str,
     ) -> Result<Self, i18n::Message> {
-        let (host, port, mut security) = server(address).ok_or(t!("auth-mail-server-smtp-host"))?;
+        let (host, port, mut security) = server(address).ok_or(t!("auth-mail-server-must-smtp"))?;
         let parse = |credentials_text: &str| {
             let (user, password) = credentials_text.lines().next()?.split_once(':')?;
             Some((user.to_owned(), Secret::from(password.to_owned())))
         };
-        let invalid_login = t!("auth-secret-mail-line-user");
+        let invalid_login = t!("auth-mail-secret-must-line");
         let credentials_text = credentials_text
             .map(|credentials_text| parse(credentials_text).ok_or(invalid_login))
             .transpose()?;

@@ -53,14 +53,19 @@ impl Webhook {
     pub fn new(address: &str, secret: &str) -> Result<Self, Texts<String>> {
         let agent = HttpClient::new(None, address).and_then(|web| web.agent(address).cloned());
         let (Ok(agent), Ok(address)) = (agent, address.parse()) else {
-            return Err(t!("auth-webhook-https-address-http").into());
+            return Err(t!("auth-webhook-must-https-url").into());
         };
         let secret = secret.trim().trim_start_matches("whsec_");
         let secret = Zeroizing::new(STANDARD.decode(secret).unwrap_or_default());
         if !WEBHOOK_SECRET_BYTES.contains(&secret.len()) {
             let (min, max) = WEBHOOK_SECRET_BYTES.into_inner();
             let command = "openssl rand -base64 32";
-            return Err(t!("auth-secret-bytes-base64", least = min, most = max, make = command));
+            return Err(t!(
+                "auth-secret-must-bytes-base64",
+                least = min,
+                most = max,
+                make = command
+            ));
         }
         Ok(Self { agent, address, key: hmac::Key::new(hmac::HMAC_SHA256, &secret) })
     }

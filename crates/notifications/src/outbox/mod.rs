@@ -80,7 +80,7 @@ impl Outbox {
         } else {
             Some(Stored { facility: facility.clone(), rebuilding: true, ..Stored::default() })
         };
-        let mismatch = t!("cli-cupo-remind-not-write");
+        let mismatch = t!("cli-cupo-remind-not-create");
         let stored = stored.filter(|stored: &Stored| stored.facility == facility);
         let stored = stored.ok_or_else(|| files::invalid(file, mismatch.into()))?;
         let by_patient =
@@ -200,7 +200,7 @@ fn lock(file: &Path) -> Result<File, LocalError> {
         Ok(()) => Ok(lock),
         Err(TryLockError::Error(error)) => Err(unwritable(file, error)),
         Err(TryLockError::WouldBlock) => {
-            Err(LocalError::impossible(t!("cli-another-cupo-remind-uses", file = file.display())))
+            Err(LocalError::impossible(t!("cli-another-cupo-remind", file = file.display())))
         }
     }
 }

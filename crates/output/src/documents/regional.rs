@@ -61,17 +61,18 @@ impl RegionalBedList {
     /// Renders the list as an HTML page.
     #[must_use]
     pub fn html(&self, language: Language) -> String {
-        let title = format!("{} · {}", t!(language, "document-beds-room"), self.states_label());
+        let title =
+            format!("{} · {}", t!(language, "document-available-beds"), self.states_label());
         let has_distance =
             self.areas.iter().any(|(_, wards)| wards.iter().any(|w| w.kilometres.is_some()));
         let body = html! {
             h1 { (title) }
             p {
-                (t!(language, "document-read")) ": " strong { (self.read_at) } " · "
+                (t!(language, "document-data")) ": " strong { (self.read_at) } " · "
                 (t!(language, "document-revision")) " " (self.revision) " · "
-                (self.rows()) " " (t!(language, "document-wards-room")) ", "
-                (self.full) " " (t!(language, "document-without")) ", "
-                (self.unreported) " " (t!(language, "document-nothing-known"))
+                (self.rows()) " " (t!(language, "document-wards-free-beds")) ", "
+                (self.full) " " (t!(language, "document-full")) ", "
+                (self.unreported) " " (t!(language, "document-not-reporting"))
             }
             p.rule {
                 (t!(language, "document-red-orange"))
@@ -81,9 +82,9 @@ impl RegionalBedList {
                 (table(wards, has_distance, language))
             }
             @if self.areas.is_empty() {
-                p { (t!(language, "document-no-bed-room")) }
+                p { (t!(language, "document-no-available-beds")) }
             }
-            h2.sheet { (t!(language, "document-sent-telephone")) }
+            h2.sheet { (t!(language, "document-patients-sent-phone")) }
             (blank_table(language))
         };
         page(language, &title, &body)
@@ -106,7 +107,7 @@ fn table(wards: &[Ward], has_distance: bool, language: Language) -> Markup {
                 th { (t!(language, "document-institution")) }
                 th { (t!(language, "document-level")) }
                 th { (t!(language, "document-for")) }
-                th.number { (t!(language, "document-reported")) }
+                th.number { (t!(language, "document-last-report")) }
             } }
             tbody {
                 @for ward in wards {
@@ -139,7 +140,7 @@ fn blank_table(language: Language) -> Markup {
         t!(language, "document-clues"),
         t!(language, "document-clues-ward"),
         t!(language, "document-accepted"),
-        t!(language, "document-right"),
+        t!(language, "document-legal-basis"),
         t!(language, "document-entered"),
     ];
     html! {

@@ -28,14 +28,14 @@ pub enum PictureError {
 impl Spanish for PictureError {
     fn texts(&self) -> Texts<String> {
         match self {
-            Self::Malformed { bytes } => t!("identity-bytes-no-credential", bytes),
+            Self::Malformed { bytes } => t!("identity-bytes-not-credential", bytes),
             Self::Pixels { module_pixels } => t!(
-                "identity-module-takes-1-pixels",
+                "identity-qr-module-must-1",
                 module_pixels_max = MODULE_PIXELS_MAX,
                 module_pixels
             ),
             Self::Cards { cards } => {
-                t!("identity-sheet-takes-1-cards", sheet_cards_max = SHEET_CARDS_MAX, cards)
+                t!("identity-sheet-holds-1-cards", sheet_cards_max = SHEET_CARDS_MAX, cards)
             }
         }
     }

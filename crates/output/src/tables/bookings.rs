@@ -70,7 +70,8 @@ sheet! {
         "stranded" t!("column-commitment-stranded") => Cell::Flag(commitment.stranded);
         "attending_time" t!("column-commitment-attending-time") =>
             time(&commitment.attending_time);
-        "modality" t!("column-commitment-modality") => optional_label(modality, commitment.modality);
+        "modality" t!("column-commitment-modality") =>
+            optional_label(modality, commitment.modality);
         "practitioner" t!("column-commitment-practitioner") =>
             practitioner(commitment.practitioner);
         "series" t!("column-commitment-series") => Cell::text(&commitment.series);

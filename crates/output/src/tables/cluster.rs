@@ -101,9 +101,9 @@ fn health_problems(status: &v1::GetStatusResponse) -> Option<Texts<String>> {
     let is_flagged = |metric: &str| status.figures.get(metric).is_some_and(|text| text == "true");
     let problems = [
         (is_flagged("disk.full"), t!("output-disk-nearly-full")),
-        (is_flagged("clock.off"), t!("output-clock-wrong")),
-        (is_flagged("state.diverged"), t!("output-state-differs")),
-        (status.leader_id.is_none(), t!("output-no-majority")),
+        (is_flagged("clock.off"), t!("output-clock-skew")),
+        (is_flagged("state.diverged"), t!("output-state-diverged")),
+        (status.leader_id.is_none(), t!("output-no-quorum")),
     ];
     let active = problems.iter().filter(|(is_present, _)| *is_present);
     let active = active.map(|(_, texts)| Texts::from(*texts));
@@ -131,7 +131,7 @@ fn non_member_problem(status: &v1::GetStatusResponse) -> Texts<String> {
     let texts = if status.revision > 0 || !status.members.is_empty() {
         t!("output-removed-cluster")
     } else {
-        t!("output-no-member")
+        t!("output-not-member")
     };
     texts.into()
 }

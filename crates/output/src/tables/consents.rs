@@ -18,7 +18,8 @@ sheet! {
         "from_time" t!("column-consent-from-time") => from;
         "until_time" t!("column-consent-until-time") => until;
         "channel" t!("column-consent-channel") => labels::channel(statement.channel);
-        "witness" t!("column-consent-witness") => statement.witness.map_or(Cell::Empty, Cell::Number);
+        "witness" t!("column-consent-witness") =>
+            statement.witness.map_or(Cell::Empty, Cell::Number);
         "grant_time" t!("column-consent-grant-time") =>
             times::moment(consent.grant_time.as_ref(), times::NO_FACILITY);
         "revoke_time" t!("column-consent-revoke-time") =>

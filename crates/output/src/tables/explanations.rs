@@ -46,7 +46,8 @@ sheet! {
         "check" t!("column-decision-check") => labels::decision_check(routing.check);
         "candidates" t!("column-decision-candidates") =>
             records(&DECISION_ROW, routing.rows.iter().map(decision_row));
-        "costs" t!("column-decision-costs") => records(&COST, routing.rows.iter().map(cost_breakdown));
+        "costs" t!("column-decision-costs") =>
+            records(&COST, routing.rows.iter().map(cost_breakdown));
         "excluded" t!("column-decision-excluded") =>
             records(&EXCLUSION, routing.exclusions.iter().map(exclusion));
     }

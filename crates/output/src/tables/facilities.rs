@@ -72,7 +72,8 @@ sheet! {
         "committed" t!("column-counts-committed") => facility_with_services(|beds| beds.committed);
         "overcommitted" t!("column-counts-overcommitted") =>
             facility_with_services(|beds| beds.overcommitted);
-        "registered" t!("column-counts-registered") => facility_with_services(|beds| beds.registered);
+        "registered" t!("column-counts-registered") =>
+            facility_with_services(|beds| beds.registered);
         "registration" t!("column-counts-registration") =>
             beds.map_or(Cell::Empty, |beds| labels::registration(beds.registration));
         "freshness" t!("column-counts-freshness") =>

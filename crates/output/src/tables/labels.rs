@@ -357,7 +357,7 @@ pub fn kind(kind: Option<&v1::ServiceKind>) -> Cell {
     match kind.and_then(|kind| kind.kind.as_ref()) {
         None => Cell::Empty,
         Some(Kind::Outpatient(number)) => {
-            Cell::List(vec![label("outpatient", t!("output-visit")), specialty(*number)])
+            Cell::List(vec![label("outpatient", t!("output-outpatient-visit")), specialty(*number)])
         }
         Some(Kind::Teleconsultation(number)) => Cell::List(vec![
             label("teleconsultation", t!("output-teleconsultation")),
@@ -372,7 +372,7 @@ fn bed_labels(bed: &v1::BedType) -> Vec<Cell> {
     let mut words = vec![label("bed", t!("output-bed")), area(bed.area)];
     words.extend(attributes(bed));
     if bed.censable {
-        words.push(label("censable", t!("output-censable")));
+        words.push(label("censable", t!("output-census-bed")));
     }
     words
 }

@@ -95,8 +95,10 @@ sheet! {
         let basis = response.basis.as_ref();
         let version = basis.and_then(|basis| basis.policy_version);
         "permitted" t!("column-verified-person-permitted") => Cell::Flag(response.permitted);
-        "standing" t!("column-verified-person-standing") => optional_label(response.standing, labels::registration_status);
-        "coverage" t!("column-verified-person-coverage") => optional_label(response.coverage, labels::coverage);
+        "standing" t!("column-verified-person-standing") =>
+            optional_label(response.standing, labels::registration_status);
+        "coverage" t!("column-verified-person-coverage") =>
+            optional_label(response.coverage, labels::coverage);
         "basis" t!("column-verified-person-basis") =>
             basis.map_or(Cell::Empty, |basis| labels::basis_kind(basis.kind));
         "reference" t!("column-verified-person-reference") =>

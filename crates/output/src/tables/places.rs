@@ -54,9 +54,9 @@ fn distance(metres: Option<u32>) -> Cell {
 #[must_use]
 pub fn remedies(message: &v1::Remedies) -> Vec<Row<REMEDY>> {
     let all = [
-        ("permission", t!("output-person-permission"), &message.permitted),
-        ("distance", t!("output-more-distance"), &message.farther),
-        ("time", t!("output-more-time"), &message.later),
+        ("permission", t!("output-person-consent"), &message.permitted),
+        ("distance", t!("output-larger-radius"), &message.farther),
+        ("time", t!("output-later-date"), &message.later),
         ("no-isolation", t!("output-no-isolation"), &message.without_isolation),
         ("neither", t!("output-neither-isolation-nor"), &message.without_both),
         ("no-ventilator", t!("output-no-ventilator"), &message.without_ventilator),
@@ -72,7 +72,8 @@ sheet! {
     pub PLACE place(candidate: &v1::Candidate, now: Moment) {
         let slot = candidate.start_time.is_some();
         "place" t!("column-place-place") => Cell::text(&candidate.place);
-        "display_name" t!("column-place-display-name") => Cell::text(&candidate.facility_display_name);
+        "display_name" t!("column-place-display-name") =>
+            Cell::text(&candidate.facility_display_name);
         "institution" t!("column-place-institution") => Cell::text(code(&candidate.institution));
         "kind" t!("column-place-kind") => labels::kind(candidate.kind.as_ref());
         "distance_metres" t!("column-place-distance-metres") =>

@@ -25,7 +25,8 @@ sheet! {
         "rules_version" t!("column-referral-rules-version") =>
             rules_version(message.suggestion.as_ref());
         "urgency" t!("column-referral-urgency") => optional_label(message.urgency, labels::triage);
-        "owner" t!("column-referral-owner") => optional_label(message.owner, labels::referral_owner);
+        "owner" t!("column-referral-owner") =>
+            optional_label(message.owner, labels::referral_owner);
         "owner_facility" t!("column-referral-owner-facility") =>
             Cell::text(code(&message.owner_facility));
         "origin" t!("column-referral-origin") => Cell::text(code(&message.origin));
@@ -114,7 +115,8 @@ sheet! {
             alternatives.map_or(Cell::Empty, |alternatives| Cell::Flag(alternatives.nowhere));
         "instead" t!("column-referral-change-instead") =>
             records(&REMEDY, alternatives.map(remedies).unwrap_or_default());
-        "in_the_way" t!("column-referral-change-in-the-way") => bookings::name_list(&response.in_the_way);
+        "in_the_way" t!("column-referral-change-in-the-way") =>
+            bookings::name_list(&response.in_the_way);
     }
 }
 
@@ -143,7 +145,8 @@ sheet! {
     pub TRIAGE_RULE triage_rule(number: u32, rule: Option<&v1::TriageRule>, language: Language) {
         let field = |extract: fn(&v1::TriageRule) -> Cell| rule.map_or(Cell::Empty, extract);
         "number" t!("column-triage-rule-number") => Cell::Number(number.into());
-        "triage" t!("column-triage-rule-triage") => field(|rule| optional_label(rule.triage, labels::triage));
+        "triage" t!("column-triage-rule-triage") =>
+            field(|rule| optional_label(rule.triage, labels::triage));
         "says" t!("column-triage-rule-says") => rule.map_or(Cell::Empty, |rule| {
             Cell::text(Texts { es: &rule.spanish, en: &rule.english }.into_language(language))
         });
@@ -172,7 +175,8 @@ sheet! {
         "place" t!("column-made-offer-place") => Cell::text(&offer.place);
         "kind" t!("column-made-offer-kind") => labels::offer_kind(offer.kind);
         "answer" t!("column-made-offer-answer") => labels::offer_answer(offer.answer);
-        "refusal" t!("column-made-offer-refusal") => optional_label(offer.refusal, labels::offer_refusal);
+        "refusal" t!("column-made-offer-refusal") =>
+            optional_label(offer.refusal, labels::offer_refusal);
         "deadline_time" t!("column-made-offer-deadline-time") =>
             times::moment(offer.deadline_time.as_ref(), &offer.time_zone);
         "basis" t!("column-made-offer-basis") =>
@@ -187,7 +191,8 @@ sheet! {
         "referral" t!("column-asked-offer-referral") => Cell::text(&pending.referral);
         "offer" t!("column-asked-offer-offer") => Cell::Number(offer.number.into());
         "need" t!("column-asked-offer-need") => need_cell(pending.need.as_ref());
-        "urgency" t!("column-asked-offer-urgency") => optional_label(pending.urgency, labels::triage);
+        "urgency" t!("column-asked-offer-urgency") =>
+            optional_label(pending.urgency, labels::triage);
         "origin" t!("column-asked-offer-origin") => Cell::text(code(&pending.origin));
         "place" t!("column-asked-offer-place") => Cell::text(&offer.place);
         "kind" t!("column-asked-offer-kind") => labels::offer_kind(offer.kind);

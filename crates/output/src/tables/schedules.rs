@@ -281,7 +281,8 @@ sheet! {
         "status" t!("column-practitioner-visit-status") =>
             super::labels::commitment_status(entry.status);
         "person" t!("column-practitioner-visit-person") => bookings::person(&entry.person);
-        "modality" t!("column-practitioner-visit-modality") => optional_label(modality, entry.modality);
+        "modality" t!("column-practitioner-visit-modality") =>
+            optional_label(modality, entry.modality);
         "stranded" t!("column-practitioner-visit-stranded") => Cell::Flag(entry.stranded);
     }
 }

@@ -22,7 +22,8 @@ sheet! {
 sheet! {
     /// The facility that has a day with free slots.
     CLINIC clinic(candidate: &v1::Candidate) {
-        "display_name" t!("column-clinic-display-name") => Cell::text(&candidate.facility_display_name);
+        "display_name" t!("column-clinic-display-name") =>
+            Cell::text(&candidate.facility_display_name);
     }
 }
 

@@ -76,5 +76,5 @@ pub fn zone_label(zone: &str) -> Texts<String> {
             Texts::same(city)
         }
     };
-    t!("output-detail-time", city = texts)
+    t!("output-city-time", city = texts)
 }

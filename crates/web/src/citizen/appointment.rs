@@ -30,11 +30,11 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         @if commitment.undecided_time.is_some() {
             @let times = [commitment.undecided_time, commitment.slot_start_time].into_iter().flatten();
             @let due = context.date_time(times.min_by_key(|time| time.seconds), booking.zone());
-            (forms::alert(&t!(context, "web-citizen-permission-coverage-booking", due)))
+            (forms::alert(&t!(context, "web-citizen-consent-coverage-booking", due)))
             div.actions {
                 (forms::main_button("decide", id.clone().with("keep", 1),
-                    t!(context, "web-citizen-i-keep")))
-                (forms::button("decide", id.clone(), t!(context, "web-citizen-i-give-up")))
+                    t!(context, "web-citizen-keep")))
+                (forms::button("decide", id.clone(), t!(context, "web-citizen-release")))
             }
         }
         (booking.slip(context))
@@ -44,7 +44,9 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         @if commitment.status() == Status::Booked { (actions(context, &booking)) }
         @if super::family::is_offered(context, "receipt") {
             p.screen {
-                a href=(id.to_url("receipt")) { (t!(context, "web-citizen-download-signed-receipt")) }
+                a href=(id.to_url("receipt")) {
+                    (t!(context, "web-citizen-download-signed-receipt"))
+                }
             }
         }
         p.screen { a href=(HOME) { (t!(context, "web-citizen-back-my-appointments")) } }
@@ -59,22 +61,29 @@ fn actions(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
     html! {
         @if !is_remote { p { (t!(context, "web-citizen-bring-credential-curp")) } }
         @if !commitment.transferred_from.is_empty() {
-            p { (t!(context, "web-citizen-replaces-number", number = code(&commitment.transferred_from))) }
+            p {
+                (t!(context, "web-citizen-replaces-number",
+                    number = code(&commitment.transferred_from)))
+            }
         }
-        @if commitment.attending_time.is_some() { (forms::success(t!(context, "web-citizen-said-come"))) }
+        @if commitment.attending_time.is_some() {
+            (forms::success(t!(context, "web-citizen-confirmed-attendance")))
+        }
         div.actions {
             @if let Some(to) = super::book::reschedule_url(booking) {
                 @if !commitment.stranded {
                     a.button.main href=(calendar) { (t!(context, "web-citizen-add-my-calendar")) }
                     @if commitment.attending_time.is_none() {
                         (forms::button("attend", with("id", commitment.id),
-                            t!(context, "web-citizen-say-i-come")))
+                            t!(context, "web-citizen-confirm-my-attendance")))
                     }
                 }
-                a.button.main[commitment.stranded] href=(to) { (t!(context, "web-citizen-move-appointment")) }
+                a.button.main[commitment.stranded] href=(to) {
+                    (t!(context, "web-citizen-reschedule-appointment"))
+                }
                 @let start = crate::components::datetime::moment(commitment.slot_start_time).seconds();
                 a.button href={ (to) "&part=0&before=" (start) } {
-                    (t!(context, "web-citizen-look-earlier"))
+                    (t!(context, "web-citizen-look-earlier-date"))
                 }
             }
             @if let Some(position) = booking.destination().position.filter(|_| !is_remote) {
@@ -82,7 +91,7 @@ fn actions(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
                 // position.
                 @let map = with("mlat", position.latitude).with("mlon", position.longitude).with("zoom", 16);
                 a.button href=(map.to_url("https://www.openstreetmap.org/")) { (t!(context,
-                    "web-citizen-way-map")) }
+                    "web-citizen-directions-map")) }
             }
             (booking.print_or_cancel(context))
         }

@@ -90,7 +90,7 @@ fn specialty_page(context: &RequestContext<'_>, field: &str) -> PageResult {
         }
         @if field == "for" {
             p { a href=(to) { (label) } }
-            p { a href="whom" { (t!(context, "web-citizen-somebody-else")) } }
+            p { a href="whom" { (t!(context, "web-citizen-another-person")) } }
         }
     };
     let first = if context.fields.has("remote") {
@@ -104,7 +104,7 @@ fn specialty_page(context: &RequestContext<'_>, field: &str) -> PageResult {
 
 fn near(context: &RequestContext<'_>) -> PageResult {
     let body = html! {
-        p { button.wide type="button" data-locate=(t!(context, "web-citizen-not-located")) {
+        p { button.wide type="button" data-locate=(t!(context, "web-citizen-we-could-not-get")) {
             (t!(context, "web-citizen-use-my-location"))
         } }
         form action="book" {
@@ -123,7 +123,7 @@ fn near(context: &RequestContext<'_>) -> PageResult {
             p { button.main.wide { (t!(context, "web-citizen-continue")) } }
         }
     };
-    context.page(t!(context, "web-citizen-near-where"), body)
+    context.page(t!(context, "web-citizen-where-should-we-search"), body)
 }
 
 /// Builds the care need from the answers so far.
@@ -176,27 +176,28 @@ async fn place(context: &RequestContext<'_>) -> PageResult {
     let body = html! {
         p { (need_label) @if let Some(also) = also { " + " (context.cell_title(labels::specialty(also))) } }
         @if is_other_hour && !response.candidates.is_empty() {
-            p { strong { (t!(context, "web-citizen-no-place-time")) } }
+            p { strong { (t!(context, "web-citizen-no-appointments-available-time")) } }
         }
         @for candidate in &response.candidates { (candidate_card(context, candidate, !is_other_hour)) }
         @if response.candidates.is_empty() {
             p {
                 strong {
                     (context.translate(if sooner {
-                        t!("web-citizen-no-earlier-place-now")
+                        t!("web-citizen-no-earlier-slot-right")
                     } else {
-                        t!("web-citizen-no-place-next-six")
+                        t!("web-citizen-no-appointments-available")
                     }))
                 }
             }
             @if let Some(later) = later { (candidate_card(context, &later, false)) }
             @if let Some(nearest) = nearest {
                 p {
-                    (t!(context, "web-citizen-nearest-facility-offers")) " " (places::facility_label(&nearest))
+                    (t!(context, "web-citizen-nearest-facility-offers")) " "
+                    (places::facility_label(&nearest))
                 }
             }
         } @else {
-            h2 { (t!(context, "web-citizen-nothing-suits")) }
+            h2 { (t!(context, "web-citizen-none-work")) }
         }
         (forms::choices(options))
     };
@@ -210,10 +211,11 @@ fn alternatives(
     nowhere: bool,
 ) -> Vec<(&'static str, String)> {
     let mut options =
-        vec![(t!(context, "web-citizen-look-near-another-town"), next_url(context, "near", ""))];
+        vec![(t!(context, "web-citizen-search-near-another-town"), next_url(context, "near", ""))];
     let hours_filter = hours::preferred_hours(context).filter(|_| !is_other_hour);
     options.extend(
-        hours_filter.map(|_| (t!(context, "web-citizen-look-time"), next_url(context, "part", 0))),
+        hours_filter
+            .map(|_| (t!(context, "web-citizen-search-time"), next_url(context, "part", 0))),
     );
     options.extend(
         (!nowhere).then(|| {
@@ -221,7 +223,7 @@ fn alternatives(
         }),
     );
     if context.fields.parsed::<i32>("also").is_some() {
-        options.push((t!(context, "web-citizen-look-first-alone"), next_url(context, "also", "")));
+        options.push((t!(context, "web-citizen-search-first-only"), next_url(context, "also", "")));
     } else if !context.fields.has("move") {
         options.push(toggle_remote_link(context));
         let in_person = !context.fields.has("remote");
@@ -259,7 +261,11 @@ fn candidate_card(
                 p { a.button href=(to) { (t!(context, "web-citizen-choose-two")) } }
             } @else {
                 (hours::days(context, &query, &place.days))
-                p { a href=(query.to_url("hours")) { (t!(context, "web-citizen-more-days")) } }
+                p {
+                    a href=(query.to_url("hours")) {
+                        (t!(context, "web-citizen-more-days-facility"))
+                    }
+                }
             }
         }
     }
@@ -307,7 +313,9 @@ pub async fn check(context: &RequestContext<'_>) -> PageResult {
         @if query.has("then") { p { (t!(context, "web-citizen-confirm-other-appointment")) } }
         @if query.has("ask") { p { (t!(context, "web-citizen-belongs-another")) } }
         (forms::form("check", query.clone().with("place", &slot.name), submit_button))
-        p { a href=(query.to_url("hours")) { (t!(context, "web-citizen-choose-another-day-time")) } }
+        p {
+            a href=(query.to_url("hours")) { (t!(context, "web-citizen-choose-another-day-time")) }
+        }
     };
     context.page(t!(context, "web-citizen-check-appointment"), body)
 }

@@ -19,7 +19,7 @@ pub fn notice(context: &RequestContext<'_>, consents: &[v1::Consent]) -> Markup 
     };
     let is_offered = super::family::is_offered(context, "permissions");
     html! { @if is_offered && consents.iter().any(needs_check) {
-        p { a href="permissions" { (t!(context, "web-citizen-staff-recorded-permissions")) } }
+        p { a href="permissions" { (t!(context, "web-citizen-staff-recorded-consents")) } }
     } }
 }
 
@@ -35,13 +35,13 @@ pub async fn list(context: &RequestContext<'_>) -> PageResult {
         .await?;
     let body = html! {
         @if context.fields.has("reported") {
-            (forms::success(t!(context, "web-citizen-we-withdrew-permission")))
+            (forms::success(t!(context, "web-citizen-we-withdrew-consent")))
         }
         @if !permissions.undecided.is_empty() {
             p { a href="./" { (t!(context, "web-citizen-decide-whether-keep")) } }
         }
-        p { (t!(context, "web-citizen-another-institution-sees")) }
-        @if permissions.consents.is_empty() { p { (t!(context, "web-citizen-given-no-permission")) } }
+        p { (t!(context, "web-citizen-another-institution-serve")) }
+        @if permissions.consents.is_empty() { p { (t!(context, "web-citizen-not-given-consent")) } }
         @for entry in &permissions.consents { div.card {
             (consent::summary(context, entry, &directory))
             @if consent::is_in_force(context, entry) && !entry.used {
@@ -52,24 +52,25 @@ pub async fn list(context: &RequestContext<'_>) -> PageResult {
                     }
                 }
                 (forms::button("withdraw", with("id", entry.id),
-                    t!(context, "web-citizen-withdraw-permission")))
+                    t!(context, "web-citizen-withdraw-consent")))
             }
             @if consent::is_staff_recorded(entry) && entry.dispute_time.is_none() { details {
                 summary { (t!(context, "web-citizen-not-me")) }
-                p { (t!(context, "web-citizen-not-give-permission-we")) }
-                (forms::button("dispute", with("id", entry.id), t!(context, "web-citizen-yes-report")))
+                p { (t!(context, "web-citizen-not-give-consent-we")) }
+                (forms::button("dispute", with("id", entry.id),
+                    t!(context, "web-citizen-yes-report")))
             } }
         } }
         @for entry in &permissions.orders { div.card {
             (consent::scope(context, entry.scope.as_ref()))
             p {
-                (t!(context, "web-citizen-judicial-order", case_number = entry.case_number,
+                (t!(context, "web-citizen-court-order-issued", case_number = entry.case_number,
                     issuer = entry.issuer))
             }
-            @if entry.end_time.is_some() { p { (t!(context, "web-consent-ended")) } }
+            @if entry.end_time.is_some() { p { (t!(context, "web-consent-no-longer-valid")) } }
         } }
     };
-    context.page(t!(context, "web-citizen-permissions"), body)
+    context.page(t!(context, "web-citizen-consents"), body)
 }
 
 /// Withdraws a consent, then shows any bookings that now need the patient's decision.
@@ -117,7 +118,7 @@ pub async fn access_log(context: &RequestContext<'_>) -> PageResult {
             }
             br; (events::describe(context, entry)) @if !target_facility.name.is_empty() { ": " (target_facility.display_name) }
             @if let Some(basis) = events::legal_basis(context, entry) {
-                br; (t!(context, "web-citizen-right", right = basis))
+                br; (t!(context, "web-citizen-legal-basis", right = basis))
             }
             br; span.hint { (capitalize(&context.date_time(entry.time, zone))) ", " (context.zone_label(zone)) }
         } } }
@@ -127,19 +128,19 @@ pub async fn access_log(context: &RequestContext<'_>) -> PageResult {
     let body = html! {
         p {
             (context.translate(if all.is_empty() {
-                t!("web-citizen-nobody-else-part-log")
+                t!("web-citizen-no-access-others-part")
             } else {
-                t!("web-citizen-newest-first-without")
+                t!("web-citizen-newest-first-excluding-own")
             }))
         }
         ul.rows { @for row in rows { (row) } }
         @if !from.is_empty() {
             p {
                 a href=(with("from", &from).to_url("seen")) {
-                    (t!(context, "web-citizen-see-older-ones"))
+                    (t!(context, "web-citizen-see-older-entries"))
                 }
             }
         }
     };
-    context.page(t!(context, "web-citizen-looked-data"), body)
+    context.page(t!(context, "web-citizen-accessed-data"), body)
 }

@@ -59,7 +59,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
                 img.code src="code.png" alt=(t!(context, "web-citizen-credential-qr-code"));
                 p { (t!(context, "web-citizen-show-code-counter", days = VALID_DAYS)) }
                 details {
-                    summary { (t!(context, "web-citizen-code-text")) } pre { (code.to_text()) }
+                    summary { (t!(context, "web-citizen-show-code-text")) } pre { (code.to_text()) }
                 }
             }
             Err(reason) => { p { (context.translate(reason)) } }

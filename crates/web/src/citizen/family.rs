@@ -28,7 +28,7 @@ pub fn act_for(context: &mut RequestContext<'_>) -> Result<bool, PageError> {
     let representation =
         context.caller.represents.iter().find(|entry| key(entry) == context.subject_key).cloned();
     let representation = representation.ok_or_else(|| {
-        PageError::InvalidInput(t!(context, "web-citizen-not-represent-person-no").to_owned())
+        PageError::InvalidInput(t!(context, "web-citizen-not-represent-person").to_owned())
     })?;
     context.acting = Some(representation.clone());
     context.present_patient = Uuid::from_slice(&representation.person).unwrap_or_default().into();
@@ -37,7 +37,7 @@ pub fn act_for(context: &mut RequestContext<'_>) -> Result<bool, PageError> {
     context.caller.person = representation.person;
     context.caller.represents.clear();
     if !context.caller.verified && NO_HELPER_PAGES.contains(&context.page.as_str()) {
-        return Err(PageError::InvalidInput(t!(context, "web-citizen-person-themself").to_owned()));
+        return Err(PageError::InvalidInput(t!(context, "web-citizen-only-patient").to_owned()));
     }
     Ok(!OWN_ACCOUNT_PAGES.contains(&context.page.as_str()))
 }
@@ -64,7 +64,7 @@ pub async fn choose_patient(context: &RequestContext<'_>) -> PageResult {
     let mut all = vec![(t!(context, "web-citizen-me").to_owned(), "book".to_owned())];
     all.extend(links(context, "book"));
     let body = html! {
-        (forms::choices(all)) p.hint { (t!(context, "web-citizen-book-child-mother-anybody")) }
+        (forms::choices(all)) p.hint { (t!(context, "web-citizen-book-child-mother-another")) }
     };
     context.page(t!(context, "web-citizen-appointment-2"), body)
 }
@@ -85,9 +85,9 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let others = for_others.iter().map(|entry| card(told::person(context, entry), entry));
     let own = for_you.iter().map(|entry| card(told::representative(context, entry), entry));
     let body = html! {
-        p { (t!(context, "web-citizen-book-child-mother-anybody")) }
-        (list(t!("web-citizen-whom-act"), others.collect()))
-        (list(t!("web-citizen-acts"), own.collect()))
+        p { (t!(context, "web-citizen-book-child-mother-another")) }
+        (list(t!("web-citizen-people-represent"), others.collect()))
+        (list(t!("web-citizen-representatives"), own.collect()))
     };
     context.page(t!(context, "web-citizen-my-family"), body)
 }

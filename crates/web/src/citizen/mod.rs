@@ -70,8 +70,8 @@ fn required_action(entry: &v1::Commitment) -> Option<Message> {
         && (awaits_consent || entry.referral.is_empty())
         || entry.undecided_time.is_some();
     needs_answer
-        .then_some(t!("web-citizen-waits-answer"))
-        .or(entry.stranded.then_some(t!("web-citizen-must-moved")))
+        .then_some(t!("web-citizen-needs-answer"))
+        .or(entry.stranded.then_some(t!("web-citizen-must-rescheduled")))
 }
 
 async fn home(context: &RequestContext<'_>) -> PageResult {
@@ -93,19 +93,19 @@ async fn home(context: &RequestContext<'_>) -> PageResult {
         (t!(context, "web-appointments-calendar"), "subscription"),
         (t!(context, "web-citizen-my-credential"), "credential"),
         (t!(context, "web-citizen-my-family"), "family"),
-        (t!(context, "web-citizen-permissions"), "permissions"),
-        (t!(context, "web-citizen-looked-data"), "seen"),
+        (t!(context, "web-citizen-consents"), "permissions"),
+        (t!(context, "web-citizen-accessed-data"), "seen"),
         (t!(context, "web-verify-receipt"), "verify"),
     ];
     more.retain(|(_, to)| family::is_offered(context, to));
     let book = if others.is_empty() { "book" } else { "whom" };
     let body = html! {
         (consents::notice(context, &consents))
-        @if all.is_empty() { p { (t!(context, "web-citizen-no-appointment")) } }
+        @if all.is_empty() { p { (t!(context, "web-citizen-no-appointments")) } }
         @for entry in &all { (card(context, entry)) }
         @for entry in &waiting {
             div.card {
-                h2 { (t!(context, "web-citizen-place-being-sought")) }
+                h2 { (t!(context, "web-citizen-we-looking-place")) }
                 p {
                     (context.need(entry.need.as_ref())) ": "
                     (context.cell_text(labels::referral_stage(entry.stage)))

@@ -56,14 +56,14 @@ pub async fn near(context: &RequestContext<'_>) -> PageResult {
         @if matches.is_empty() {
             p { (t!(context, "web-citizen-no-facility-institution", state = state.name)) }
             p { a href="book" { (t!(context, "web-citizen-book-another-appointment")) } }
-        } @else { p { (t!(context, "web-citizen-when-place-comes-free")) } }
+        } @else { p { (t!(context, "web-citizen-when-slot-frees-up")) } }
         @for (location, service) in matches {
             @let join = with("service", &service.name).with("join", 1);
             (card(context, location, &service.name,
-                forms::button("wait", join, t!(context, "web-citizen-wait"))))
+                forms::button("wait", join, t!(context, "web-citizen-join-list"))))
         }
     };
-    context.page(t!(context, "web-citizen-where-want-wait"), body)
+    context.page(t!(context, "web-citizen-waiting-list-want-join"), body)
 }
 
 fn card(
@@ -87,24 +87,24 @@ pub async fn my_lists(context: &RequestContext<'_>) -> PageResult {
         )?;
         let Some(entry) = list.waiters.first() else { continue };
         let content = html! {
-            p { strong { (t!(context, "web-citizen-turn-position", position = entry.position)) } }
-            p { (t!(context, "web-citizen-we-offer-places-up", last_date = entry.last_date)) }
+            p { strong { (t!(context, "web-citizen-position", position = entry.position)) } }
+            p { (t!(context, "web-citizen-we-offer-slots-up", last_date = entry.last_date)) }
             @if let Some(hold) = &entry.offer {
                 p {
                     a.button.main href=(booking::url(hold.id)) {
-                        (t!(context, "web-citizen-place-see"))
+                        (t!(context, "web-citizen-see-slot-available"))
                     }
                 }
             }
             (forms::button("wait", with("service", &name),
-                t!(context, "web-citizen-i-no-longer-need")))
+                t!(context, "web-citizen-leave-list")))
         };
         cards.push(card(context, &context.facility(&name).await?, &name, content));
     }
     let about = if cards.is_empty() {
-        t!("web-citizen-no-waiting-list")
+        t!("web-citizen-not-waiting-list")
     } else {
-        t!("web-citizen-when-place-comes-free")
+        t!("web-citizen-when-slot-frees-up")
     };
     let body = html! { p { (context.translate(about)) } @for card in cards { (card) } };
     context.page(t!(context, "web-citizen-my-waiting-lists"), body)

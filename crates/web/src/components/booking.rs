@@ -186,8 +186,8 @@ impl BookingView {
     /// Returns its status as a page title.
     pub fn title(&self, context: &RequestContext<'_>) -> String {
         let text = match self.commitment.status() {
-            Status::Held => t!("web-booking-place-kept"),
-            Status::Booked if self.commitment.stranded => t!("web-booking-appointment-moved"),
+            Status::Held => t!("web-booking-place-held"),
+            Status::Booked if self.commitment.stranded => t!("web-booking-appointment-rescheduled"),
             Status::Booked if self.commitment.slot_start_time.is_some() => {
                 t!("web-booking-appointment-confirmed")
             }
@@ -223,20 +223,24 @@ impl BookingView {
     pub fn slip(&self, context: &RequestContext<'_>) -> Markup {
         let commitment = &self.commitment;
         let until = match commitment.status() {
-            Status::Held => Some(t!("web-booking-kept-until")),
+            Status::Held => Some(t!("web-booking-hold-expires")),
             Status::Booked if commitment.slot_start_time.is_none() => {
-                Some(t!("web-booking-expected-until"))
+                Some(t!("web-booking-arrive"))
             }
             _ => None,
         };
         html! {
-            @if commitment.stranded { (forms::alert(t!(context, "web-booking-facility-closed-hour"))) }
+            @if commitment.stranded {
+                (forms::alert(t!(context, "web-booking-facility-closed-slot")))
+            }
             dl.slip {
                 dt { (t!(context, "web-booking-number")) } dd.large { (commitment.id) }
                 @let time = (commitment.slot_start_time, self.zone());
                 (lines(context, self.destination(), self.kind(), time, self.is_from_home()))
                 @if commitment.practitioner > 0 && context.portal != Some(Portal::Citizen) {
-                    dt { (t!(context, "web-booking-practitioner")) } dd { (commitment.practitioner) }
+                    dt {
+                        (t!(context, "web-booking-practitioner"))
+                    } dd { (commitment.practitioner) }
                 }
                 @if let Some(until) = until.filter(|_| commitment.deadline_time.is_some()) {
                     dt { (context.translate(until)) }
@@ -293,7 +297,7 @@ impl BookingView {
                 @if self.pending_consent_request().is_none() && !self.commitment.stranded {
                     (forms::form("confirm", hold.clone(), confirm))
                 }
-                (forms::button("release", hold, t!(context, "web-booking-give-place-back")))
+                (forms::button("release", hold, t!(context, "web-booking-release-place")))
             }
         }
     }
@@ -305,7 +309,7 @@ impl BookingView {
             @if !self.commitment.series.is_empty() {
                 @let query = with("service", &self.commitment.service).with("move", self.commitment.id);
                 @let to = query.with("following", 1).to_url("hours");
-                a.button href=(to) { (t!(context, "web-booking-move-following-visits")) }
+                a.button href=(to) { (t!(context, "web-booking-reschedule-following")) }
             }
             a.button href=(with("id", self.commitment.id).to_url("cancel")) {
                 (t!(context, "web-booking-cancel-booking"))
@@ -343,14 +347,20 @@ fn lines(
             }
         }
         dt {
-            (context.translate(if is_from_home { t!("web-booking-seen") } else { t!("web-booking-where") }))
+            (context.translate(if is_from_home {
+                t!("web-booking-attending")
+            } else {
+                t!("web-booking-where")
+            }))
         }
         dd {
             strong { (facility.display_name) } br; (places::institution(&facility.institution))
             @if !facility.address.is_empty() && !is_from_home { br; (facility.address) }
         }
         @if !facility.telephone.is_empty() {
-            dt { (t!(context, "web-booking-telephone")) } dd { (forms::telephone(&facility.telephone)) }
+            dt { (t!(context, "web-booking-telephone")) } dd {
+                (forms::telephone(&facility.telephone))
+            }
         }
     }
 }
@@ -421,10 +431,11 @@ async fn undo_cancellation(context: &RequestContext<'_>, name: String) -> PageRe
     }
     let numbers: Vec<_> = response.still_cancelled.iter().map(|name| code(name)).collect();
     let body = html! {
-        (forms::alert(&t!(context, "web-booking-visits-series-remain", numbers = numbers.join(", "))))
+        (forms::alert(&t!(context, "web-booking-visits-series-remain",
+            numbers = numbers.join(", "))))
         p {
             a.button.main href=(url(context.fields.text("id"))) {
-                (t!(context, "web-booking-show-appointment"))
+                (t!(context, "web-booking-view-appointment"))
             }
         }
     };

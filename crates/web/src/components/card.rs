@@ -37,11 +37,11 @@ pub fn identify(context: &RequestContext<'_>, text: &str) -> Result<(Person, u32
         .as_ref()
         .ok_or_else(|| invalid(t!("web-server-cannot-check")))?;
     let signed = SignedCredential::from_text(text)
-        .map_err(|_| invalid(t!("web-credential-misread-expired")))?;
+        .map_err(|_| invalid(t!("web-credential-unreadable-expired")))?;
     let presented = Presented { day: today(context), at_seconds: context.now.seconds() };
     let credential = verifier
         .verify(&signed, presented)
-        .map_err(|_| invalid(t!("web-credential-misread-expired")))?
+        .map_err(|_| invalid(t!("web-credential-unreadable-expired")))?
         .credential;
     Ok((
         Person::Number(wire::convert::request::person_bytes(Some(credential.person))),

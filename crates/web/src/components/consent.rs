@@ -95,12 +95,14 @@ pub fn summary(
         } }
         @if consent.dispute_time.is_some() {
             p {
-                strong { (t!(context, "web-consent-disputed-day", day = day(consent.dispute_time))) }
+                strong {
+                    (t!(context, "web-consent-disputed-day", day = day(consent.dispute_time)))
+                }
             }
         } @else if consent.revoke_time.is_some() {
             p { (t!(context, "web-consent-withdrawn-day", day = day(consent.revoke_time))) }
         } @else if consent.used || !is_in_force(context, consent) {
-            p { (t!(context, "web-consent-ended")) }
+            p { (t!(context, "web-consent-no-longer-valid")) }
         }
     }
 }
@@ -124,13 +126,15 @@ pub fn request_card(context: &RequestContext<'_>, hold: &BookingView) -> Markup 
     let is_own = context.portal == Some(Portal::Citizen);
     let [title, yes, no] = match is_own {
         true => [
-            t!("web-consent-permission-needed"),
-            t!("web-consent-yes-i-permit"),
-            t!("web-consent-i-not-permit"),
+            t!("web-consent-consent-needed"),
+            t!("web-consent-yes-i-consent"),
+            t!("web-consent-i-not-consent"),
         ],
-        false => {
-            [t!("web-consent-ask-person"), t!("web-consent-say-yes"), t!("web-consent-say-no")]
-        }
+        false => [
+            t!("web-consent-ask-patient"),
+            t!("web-consent-patient-consents"),
+            t!("web-consent-patient-declines"),
+        ],
     };
     html! {
         div.card tabindex="-1" autofocus {
@@ -141,8 +145,8 @@ pub fn request_card(context: &RequestContext<'_>, hold: &BookingView) -> Markup 
                 (forms::main_button("answer", permitted, context.translate(yes)))
                 (forms::button("answer", fields, context.translate(no)))
             }
-            p.hint { (t!(context, "web-consent-without-permission-place")) }
-            @if !is_own { p.hint { (t!(context, "web-consent-witness-permission-covers")) } }
+            p.hint { (t!(context, "web-consent-without-consent-place")) }
+            @if !is_own { p.hint { (t!(context, "web-consent-witness-consent-covers")) } }
         }
     }
 }

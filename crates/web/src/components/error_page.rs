@@ -30,15 +30,15 @@ impl PageError {
     pub fn message(&self, context: &RequestContext<'_>) -> String {
         let text = match (self, self.reason()) {
             (Self::InvalidInput(text) | Self::FormTooLarge(text), _) => return capitalize(text),
-            (Self::NotFound, _) => t!("web-address-leads-no-page"),
-            (Self::CrossSite, _) => t!("web-form-comes-another-site"),
+            (Self::NotFound, _) => t!("web-page-not-exist"),
+            (Self::CrossSite, _) => t!("web-form-came-another-site"),
             (Self::TooLong, _) => t!("web-list-too-long-page"),
             _ if self.is_retryable() => t!("web-try-again-few-seconds"),
-            (_, Some(ErrorReason::Taken)) => t!("web-somebody-took-place-moment"),
+            (_, Some(ErrorReason::Taken)) => t!("web-place-taken-moment-ago"),
             (_, Some(ErrorReason::HasAnother | ErrorReason::SlotTwice)) => {
-                t!("web-another-booking-way")
+                t!("web-another-booking-conflicts")
             }
-            (_, Some(ErrorReason::HoldsAnother)) => t!("web-place-kept-person-already"),
+            (_, Some(ErrorReason::HoldsAnother)) => t!("web-place-type-already-held"),
             (_, Some(ErrorReason::Forgotten)) => t!("web-ended-time-ago-no"),
             (Self::Rpc(status), _) => {
                 let localized =
@@ -56,7 +56,7 @@ pub fn page(context: &RequestContext<'_>, failure: &PageError) -> Response<Body>
     let body = html! {
         (forms::alert(&failure.message(context)))
         @if failure.is_retryable() && context.is_post() {
-            p { (t!(context, "web-done-already")) }
+            p { (t!(context, "web-succeeded-already")) }
             form method="post" {
                 (forms::hidden(&context.fields))
                 button.main autofocus { (t!(context, "web-try-again")) }
@@ -67,10 +67,13 @@ pub fn page(context: &RequestContext<'_>, failure: &PageError) -> Response<Body>
             @let back = context.home() + &context.back_url();
             p { a.button.main href=(back) autofocus { (t!(context, "web-go-back")) } }
         }
-        p { a href=(context.home()) { (t!(context, "web-go-start")) } }
+        p { a href=(context.home()) { (t!(context, "web-go-home-page")) } }
     };
-    let title =
-        if failure.is_retryable() { t!("web-service-not-answer") } else { t!("web-not-work") };
+    let title = if failure.is_retryable() {
+        t!("web-service-not-respond")
+    } else {
+        t!("web-request-could-not")
+    };
     let mut response = context.render_layout(context.translate(title), None, &body);
     *response.status_mut() = failure.status();
     response

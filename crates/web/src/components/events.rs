@@ -25,7 +25,7 @@ pub fn role(context: &RequestContext<'_>, author: Option<v1::Author>) -> &'stati
         Role::Unspecified => t!("web-system"),
         Role::Desk => t!("web-referral-desk"),
         Role::Facility => t!("web-hospital-staff"),
-        Role::Citizen => t!("web-person-representative"),
+        Role::Citizen => t!("web-patient-representative"),
         Role::Operator => t!("web-service-operator"),
         Role::Auditor => t!("web-auditor"),
     })
@@ -34,7 +34,7 @@ pub fn role(context: &RequestContext<'_>, author: Option<v1::Author>) -> &'stati
 /// Formats a list of purposes.
 pub fn purposes(context: &RequestContext<'_>, all: &[i32]) -> String {
     let word = |item: &i32| match v1::Purpose::try_from(*item) {
-        Ok(v1::Purpose::Booking) => Cell::text(t!(context, "web-booking-care")),
+        Ok(v1::Purpose::Booking) => Cell::text(t!(context, "web-booking-booking-care")),
         _ => labels::purpose(*item),
     };
     context.cell_text(Cell::List(all.iter().map(word).collect()))
@@ -48,8 +48,8 @@ pub fn describe(context: &RequestContext<'_>, event: &v1::Event) -> String {
     let summary = context.cell_title(Cell::List(words));
     let Some(Happening::Person(change)) = &event.happening else { return summary };
     let mut text = match change.kind() {
-        person_change::Kind::Disclosed => t!(context, "web-looked-data").to_owned(),
-        person_change::Kind::Denied => t!(context, "web-refused-access").to_owned(),
+        person_change::Kind::Disclosed => t!(context, "web-viewed-data").to_owned(),
+        person_change::Kind::Denied => t!(context, "web-denied-access").to_owned(),
         _ => summary,
     };
     if let Some(item) = &change.representation {
@@ -81,12 +81,13 @@ pub fn legal_basis(context: &RequestContext<'_>, event: &v1::Event) -> Option<St
             let is_policy_checked = event.policy_version.is_some() && !change.person.is_empty();
             (
                 change.basis,
-                (is_grant && is_policy_checked).then_some(t!("web-person-own-institution")),
+                (is_grant && is_policy_checked).then_some(t!("web-patient-own-institution")),
             )
         }
         Happening::Person(change) => {
             let is_own = event.author.is_some_and(|author| author.role() == Role::Citizen);
-            let fallback = if is_own { t!("web-own-data-whom-represent") } else { t!("web-duty") };
+            let fallback =
+                if is_own { t!("web-own-data-person-represent") } else { t!("web-duties") };
             (change.basis, (change.kind() == person_change::Kind::Disclosed).then_some(fallback))
         }
         Happening::Referral(change) => (change.basis, None),

@@ -131,8 +131,8 @@ pub async fn page(
     };
     let body = html! {
         @if context.fields.has("taken") {
-            (forms::alert(t!(context, "web-hour-no-longer-free")))
-            @if query.has("move") { p { (t!(context, "web-former-appointment-stands")) } }
+            (forms::alert(t!(context, "web-time-no-longer-available")))
+            @if query.has("move") { p { (t!(context, "web-previous-appointment")) } }
             @if query.has("second") { p { (t!(context, "web-first-appointment-booked")) } }
         }
         @if query.has("following") { p { (t!(context, "web-following-visits-series")) } }
@@ -151,8 +151,8 @@ pub async fn page(
             p { a href=(to) { (t!(context, "web-later")) } }
         } @else if response.days.is_empty() && response.slots.is_empty() {
             p {
-                (t!(context, "web-no-place-left")) " " a href=(HOME) {
-                    (t!(context, "web-look-elsewhere"))
+                (t!(context, "web-no-slots-left")) " " a href=(HOME) {
+                    (t!(context, "web-search-elsewhere"))
                 }
             }
         }
@@ -195,7 +195,7 @@ fn choice(
 pub async fn require_slot(context: &RequestContext<'_>) -> Result<v1::Slot, PageError> {
     find_slot(context)
         .await?
-        .ok_or_else(|| PageError::InvalidInput(t!(context, "web-no-place-left").to_owned()))
+        .ok_or_else(|| PageError::InvalidInput(t!(context, "web-no-slots-left").to_owned()))
 }
 
 /// Like [`require_slot`], but returns `None` if the schedule no longer has the slot.

@@ -28,7 +28,7 @@ pub fn event(
     personal: bool,
 ) -> String {
     let summary = match entry.modality() {
-        _ if entry.stranded => t!(context, "web-appointment-moved", id = entry.id),
+        _ if entry.stranded => t!(context, "web-appointment-must", id = entry.id),
         Modality::Unspecified => t!(context, "web-appointment-id", id = entry.id),
         Modality::Video if personal && !entry.from_home => {
             t!(context, "web-appointment-video-call-clinic", id = entry.id)

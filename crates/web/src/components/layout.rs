@@ -53,7 +53,7 @@ impl RequestContext<'_> {
                         @if stream.is_some() {
                             @let refresh = html! { a href="" { (t!(self, "web-refresh")) } };
                             p.alarm id="stale" role="alert" hidden {
-                                (t!(self, "web-screen-not-being-updated")) " " (refresh)
+                                (t!(self, "web-screen-not-updating")) " " (refresh)
                             }
                             noscript { p { (refresh) } }
                         }

@@ -76,7 +76,7 @@ impl RequestContext<'_> {
         let word = labels::triage(level);
         html! {
             span class={ "triage " (word.field()) } {
-                @if level == 0 { (t!(self, "web-no-triage")) } @else { (self.cell_text(word)) }
+                @if level == 0 { (t!(self, "web-not-triaged")) } @else { (self.cell_text(word)) }
             }
         }
     }
@@ -88,7 +88,12 @@ impl RequestContext<'_> {
         }
         let time = datetime::duration(place.cost.unwrap_or_default().way_seconds.div_ceil(60));
         let metres = place.distance_metres.unwrap_or_default().into();
-        t!(self, "web-time-away-word", time, distance = self.cell_text(Cell::Distance { metres }))
+        t!(
+            self,
+            "web-time-away-distance",
+            time,
+            distance = self.cell_text(Cell::Distance { metres })
+        )
     }
 
     /// Renders the age of a ward's last report, highlighted if it is late.

@@ -73,7 +73,7 @@ async fn verify(context: &RequestContext<'_>) -> Result<String, PageError> {
     let invalid = |text: i18n::Message| PageError::InvalidInput(context.translate(text).to_owned());
     let parsed = parse(context.fields.text("receipt"));
     let (revision, booking, proof) =
-        parsed.ok_or_else(|| invalid(t!("web-no-receipt-part-missing")))?;
+        parsed.ok_or_else(|| invalid(t!("web-not-receipt-incomplete")))?;
     if !client::proof::verify(&proof, revision, None) {
         return Err(invalid(t!("web-receipt-not-valid")));
     }

@@ -23,8 +23,8 @@ pub fn key(representation: &v1::Representation) -> String {
 pub fn person(context: &RequestContext<'_>, representation: &v1::Representation) -> String {
     let label = context.translate(match representation.kind() {
         Kind::Parent => t!("web-child"),
-        Kind::Guardian => t!("web-ward"),
-        Kind::Helper | Kind::Unspecified => t!("web-person-whom-help"),
+        Kind::Guardian => t!("web-person-under-guardianship"),
+        Kind::Helper | Kind::Unspecified => t!("web-person-help"),
     });
     // The year in which they come of age distinguishes siblings.
     let label = match representation
@@ -55,10 +55,11 @@ pub fn card(
         .map(|day| context.day(day))
         .unwrap_or_default();
     html! { div.card {
-        p { strong { (title) } br; (t!(context, "web-ends-until", until)) }
+        p { strong { (title) } br; (t!(context, "web-valid-until", until)) }
         details {
             summary { (t!(context, "web-end-representation")) }
-            (forms::button("dismiss", fields.with("key", key(representation)), t!(context, "web-yes-end")))
+            (forms::button("dismiss", fields.with("key", key(representation)),
+                t!(context, "web-yes-end")))
         }
     } }
 }

@@ -10,14 +10,14 @@ use maud::html;
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let fields = context.fields.only(&["service"]);
     let body = html! {
-        @if context.fields.has("ended") { (forms::success(t!(context, "web-address-no-longer-works"))) }
+        @if context.fields.has("ended") { (forms::success(t!(context, "web-link-disabled"))) }
         p {
-            (t!(context, "web-telephone-calendar-show")) " "
-            (t!(context, "web-new-address-former-stops"))
+            (t!(context, "web-phone-calendar-show")) " "
+            (t!(context, "web-creating-new-link-disables"))
         }
         div.actions {
-            (forms::main_button("subscription", fields.clone(), t!(context, "web-make-address")))
-            (forms::button("subscription", fields.with("end", 1), t!(context, "web-end-address")))
+            (forms::main_button("subscription", fields.clone(), t!(context, "web-create-link")))
+            (forms::button("subscription", fields.with("end", 1), t!(context, "web-disable-link")))
         }
     };
     context.page(t!(context, "web-appointments-calendar"), body)
@@ -36,9 +36,9 @@ pub async fn change(context: &RequestContext<'_>) -> PageResult {
     let url = format!("://{}{path}&lang={}", context.host(), context.language.code());
     let body = html! {
         p { a.button.main href={ "webcal" (url) } { (t!(context, "web-add-my-calendar")) } }
-        p { (t!(context, "web-paste-address-into")) }
+        p { (t!(context, "web-paste-link-into-calendar")) }
         pre { (context.scheme()) (url) }
-        p { (t!(context, "web-anyone-address-sees-times")) }
+        p { (t!(context, "web-anyone-link-see-times")) }
     };
     context.page(t!(context, "web-appointments-calendar"), body)
 }

@@ -49,7 +49,7 @@ pub async fn details(
         teleconsultation.sides.first().filter(|_| commitment.modality() == Modality::InPerson);
     Ok(html! {
         h2 {
-            (t!(context, "web-consultation-held",
+            (t!(context, "web-consultation-modality",
                 modality = context.cell_text(schedules::modality(commitment.modality))))
         }
         @if teleconsultation.sides.len() > 1 { ul { @for participant in &teleconsultation.sides { li {
@@ -59,7 +59,8 @@ pub async fn details(
         } } } }
         @if let Some(participant) = in_person {
             p {
-                (t!(context, "web-takes-place", facility = directory.get(&participant.service).display_name))
+                (t!(context, "web-takes-place",
+                    facility = directory.get(&participant.service).display_name))
             }
         } @else { (connection(context, teleconsultation, booking.zone())) }
     })
@@ -81,11 +82,14 @@ fn connection(
         @if !teleconsultation.telephone.is_empty() {
             p { (t!(context, "web-telephone")) " " (forms::telephone(&teleconsultation.telephone)) }
         } @else if !teleconsultation.has_contact {
-            p { (t!(context, "web-call-facility-learn-how")) }
+            p { (t!(context, "web-call-facility-find-out")) }
         } @else if datetime::moment(teleconsultation.close_time) <= context.now {
-            p { (t!(context, "web-time-connect-over")) }
+            p { (t!(context, "web-time-connect-passed")) }
         } @else if teleconsultation.video_link.is_empty() {
-            p { (t!(context, "web-page-say-how-connect", from, until, clocks = context.zone_label(zone))) }
+            p {
+                (t!(context, "web-page-show-how-connect", from, until,
+                    clocks = context.zone_label(zone)))
+            }
         }
     }
 }
@@ -98,7 +102,8 @@ pub fn modality_buttons(context: &RequestContext<'_>, booking: &BookingView) -> 
     html! { @if booking.teleconsultation.is_some() && is_active { div.actions {
         @for other in all.into_iter().filter(|other| *other != commitment.modality) {
             @let label =
-                t!(context, "web-hold-modality", modality = context.cell_text(schedules::modality(other)));
+                t!(context, "web-switch-consultation",
+                    modality = context.cell_text(schedules::modality(other)));
             (forms::button("modality", with("id", commitment.id).with("modality", other), &label))
         }
     } } }

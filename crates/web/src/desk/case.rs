@@ -76,7 +76,7 @@ async fn identify(context: &RequestContext<'_>) -> Result<Case, PageError> {
     let mark = match &person {
         Person::Curp(curp) => format!("CURP {}…", &curp[..4]),
         Person::Number(_) => t!(context, "web-desk-credential").to_owned(),
-        Person::Temporary(_) => t!(context, "web-desk-unidentified-person").to_owned(),
+        Person::Temporary(_) => t!(context, "web-desk-unidentified-patient").to_owned(),
     };
     let (number, revision) = match person {
         Person::Number(number) => (number, 0),
@@ -126,7 +126,7 @@ pub fn created_url(case: &Case) -> Option<String> {
 /// Returns the case in the `case` field.
 pub fn require_case(context: &RequestContext<'_>) -> Result<Case, PageError> {
     Case::from_request(context).ok_or_else(|| {
-        PageError::InvalidInput(t!(context, "web-desk-computer-no-longer").to_owned())
+        PageError::InvalidInput(t!(context, "web-desk-patient-record-no-longer").to_owned())
     })
 }
 
@@ -174,7 +174,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let Some(case) = Case::from_request(context) else {
         return Box::pin(super::first_page(
             context,
-            Some(t!(context, "web-desk-computer-no-longer")),
+            Some(t!(context, "web-desk-patient-record-no-longer")),
         ))
         .await;
     };
@@ -187,7 +187,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         ),
         false => (None, None),
     };
-    let (label, hint) = (t!(context, "web-desk-need"), t!(context, "web-desk-example-icu-adult"));
+    let (label, hint) =
+        (t!(context, "web-desk-patient-need"), t!(context, "web-desk-example-icu-adult"));
     let (value, button) = (context.fields.text("need"), t!(context, "web-desk-search"));
     let line = TextInput { name: "need", label, hint, value, error: error.as_deref(), button };
     let beds = if results.is_none() { beds(context, &case).await? } else { Vec::new() };
@@ -195,17 +196,17 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         (coverage(context, &case))
         (earlier(context, &case))
         @if case.0.text("card") == "void" {
-            (forms::alert(t!(context, "web-desk-credential-no-longer-good")))
+            (forms::alert(t!(context, "web-desk-credential-no-longer-valid")))
         }
         @if case.0.text("card") == "unchecked" {
             p { (t!(context, "web-desk-whether-credential-replaced")) }
         }
         @for id in beds {
             @let to = format!("{HOME}for-{}/{}", case.0.text("case"), crate::components::booking::url(id));
-            p.done { a href=(to) { (t!(context, "web-desk-bed-already-number", id)) } }
+            p.done { a href=(to) { (t!(context, "web-desk-see-bed-already-booked", id)) } }
         }
         @if let Some(to) = created_url(&case) {
-            p.done { a href=(to) autofocus { (t!(context, "web-desk-place-requested-person")) } }
+            p.done { a href=(to) autofocus { (t!(context, "web-desk-see-place-already")) } }
         }
         (forms::form("case", case.query(), line.render_with_focus(results.is_none() && created_url(&case).is_none())))
         @if let Some(results) = results { (results) }
@@ -216,12 +217,10 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 /// Renders the patient's coverage, with links to this desk's actions on their record.
 fn coverage(context: &RequestContext<'_>, case: &Case) -> Markup {
     let own = places::institution(&context.caller.institution_code);
-    let consent = ("consent", t!(context, "web-desk-record-permission"));
+    let consent = ("consent", t!(context, "web-desk-record-consent"));
     let (text, (to, label)) = match case.0.text("covered") {
-        "" if case.0.has("permitted") => {
-            (t!(context, "web-desk-not-cover-but-permission", own), consent)
-        }
-        "" => (t!(context, "web-desk-neither-covers-nor", own), consent),
+        "" if case.0.has("permitted") => (t!(context, "web-desk-not-cover-but", own), consent),
+        "" => (t!(context, "web-desk-neither-covers-nor-consent", own), consent),
         covered => (
             t!(context, "web-desk-covered-another", covered),
             ("representatives", t!(context, "web-desk-representatives")),
@@ -270,23 +269,23 @@ async fn search(context: &RequestContext<'_>, case_need: &CaseNeed) -> Result<Ma
         h2 { (context.triage(case_need.triage)) " " (context.need(Some(&case_need.need))) }
         @if results.candidates.is_empty() {
             (forms::alert(context.translate(if remedies.nowhere {
-                t!("web-desk-no-facility-anywhere")
+                t!("web-desk-no-facility-country-offers")
             } else {
-                t!("web-desk-no-place-now")
+                t!("web-desk-no-place-type-available")
             })))
             @for (title, place) in &alternatives { @if let Some(place) = place {
                 h2 { (context.translate(*title)) }
                 ul.rows { (row(context, place, &facility, is_emergency, false)) }
             } }
         } @else {
-            p.hint.scripted { (t!(context, "web-desk-choose-enter-takes-place")) }
+            p.hint.scripted { (t!(context, "web-desk-use-choose-enter-take")) }
             ul.rows { @for (nth, place) in results.candidates.iter().enumerate() {
                 (row(context, place, &facility, is_emergency, is_new && nth == 0))
             } }
         }
-        (forms::button("refer", case_query(context), t!(context, "web-desk-refer-let-system")))
+        (forms::button("refer", case_query(context), t!(context, "web-desk-refer-system-searches")))
         @if !results.exclusions.is_empty() { details {
-            summary { (t!(context, "web-desk-left-out")) }
+            summary { (t!(context, "web-desk-excluded-places")) }
             ul { @for entry in &results.exclusions {
                 li { (context.cell_title(labels::exclusion_reason(entry.reason))) ": " (entry.count) }
             } }
@@ -303,21 +302,21 @@ fn row(
 ) -> Markup {
     let (basis_label, label) = match place.basis() {
         BasisKind::Unspecified => {
-            (t!(context, "web-desk-no-permission-needed").to_owned(), t!("web-desk-keep"))
+            (t!(context, "web-desk-no-consent-needed").to_owned(), t!("web-desk-hold"))
         }
         BasisKind::ConsentRequest => {
-            (t!(context, "web-desk-permission-missing").to_owned(), t!("web-desk-keep-ask"))
+            (t!(context, "web-desk-needs-consent").to_owned(), t!("web-desk-hold-ask-consent"))
         }
         _ => (
             t!(
                 context,
-                "web-desk-basis-kind",
+                "web-desk-legal-basis",
                 basis_kind = context.cell_text(labels::basis_kind(place.basis))
             ),
-            t!("web-desk-keep"),
+            t!("web-desk-hold"),
         ),
     };
-    let books_directly = is_emergency && label == t!("web-desk-keep");
+    let books_directly = is_emergency && label == t!("web-desk-hold");
     let take = case_query(context)
         .with("place", &place.place)
         .with("now", if books_directly { "1" } else { "" });
@@ -335,7 +334,9 @@ fn row(
                 (hours::quota_suffix(context, place.quota)) " · "
                 @let to = case_query(context).with("service", &place.service);
                 a href=(to.to_url("hours")) { (t!(context, "web-desk-another-day-time")) } " · "
-                @let label = if places::is_remote(place.kind) { t!("web-desk-room-series") } else {
+                @let label = if places::is_remote(place.kind) {
+                    t!("web-desk-consulting-room-series")
+                } else {
                     t!("web-desk-series-visits")
                 };
                 a href=(to.with("several", 1).to_url("hours")) { (context.translate(label)) }

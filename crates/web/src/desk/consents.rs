@@ -26,27 +26,27 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 pub fn form(context: &RequestContext<'_>, case: &Case, reason: Option<&str>) -> PageResult {
     let institution = places::institution(&context.caller.institution_code);
     let fields = html! {
-        label for="code" { (t!(context, "web-desk-code-credential")) }
-        p.hint id="code-hint" { (t!(context, "web-desk-scan-even-scanned-when")) }
+        label for="code" { (t!(context, "web-desk-credential-code")) }
+        p.hint id="code-hint" { (t!(context, "web-desk-scan-even-scanned-open")) }
         input id="code" name="code" autocomplete="off" aria-describedby="code-hint";
-        div.actions { button.main { (t!(context, "web-desk-say-yes")) } }
+        div.actions { button.main { (t!(context, "web-desk-patient-consents")) } }
     };
     let body = html! {
         p { strong { (case.0.text("mark")) } }
         @if let Some(reason) = reason { (forms::alert(reason)) }
         (super::case::earlier(context, case))
-        p { (t!(context, "web-desk-ask-permit-book", institution, days = VALID_DAYS)) }
+        p { (t!(context, "web-desk-ask-authorise-book", institution, days = VALID_DAYS)) }
         (forms::form("consent", case.query(), fields))
         (back(context, case))
     };
-    context.page(t!(context, "web-desk-record-permission"), body)
+    context.page(t!(context, "web-desk-record-consent"), body)
 }
 
 fn back(context: &RequestContext<'_>, case: &Case) -> Markup {
     html! {
         p {
             a href=(case.0.only(&["case", "need"]).to_url("case")) { (t!(context,
-                "web-desk-back-person")) }
+                "web-desk-back-patient")) }
         }
     }
 }
@@ -95,13 +95,13 @@ fn url(id: u64) -> String {
 
 /// A link to a consent's page.
 pub fn link(context: &RequestContext<'_>, id: u64) -> Markup {
-    html! { a href=(url(id)) { (t!(context, "web-desk-permission-id", id)) } }
+    html! { a href=(url(id)) { (t!(context, "web-desk-consent-id", id)) } }
 }
 
 async fn fetch_consent(context: &RequestContext<'_>) -> Result<v1::Consent, PageError> {
     let id = context.fields.text("id").trim().parse();
     let id = id.map_err(|_| {
-        PageError::InvalidInput(t!(context, "web-desk-enter-number-alone").to_owned())
+        PageError::InvalidInput(t!(context, "web-desk-enter-only-number").to_owned())
     })?;
     Ok(rpc!(context, Consents.get_consent(GetConsentRequest { id }))?.consent.unwrap_or_default())
 }
@@ -130,20 +130,20 @@ pub async fn show(context: &RequestContext<'_>) -> PageResult {
                 p { (t!(context, "web-desk-countersign-only-also-know")) }
                 (forms::main_button("countersign", id.clone(), t!(context, "web-desk-countersign")))
             }
-            (forms::button("withdraw", id.clone(), t!(context, "web-desk-person-withdraws")))
+            (forms::button("withdraw", id.clone(), t!(context, "web-desk-patient-withdraws")))
         }
         @if record.dispute_time.is_none()
             && case.as_ref().is_some_and(|case| case.0.has("covered")) {
-            (forms::button("dispute", id, t!(context, "web-desk-person-not-give")))
+            (forms::button("dispute", id, t!(context, "web-desk-patient-denies-giving")))
         }
         @if let Some(case) = case { (back(context, &case)) }
     };
-    context.page(&t!(context, "web-desk-permission-id", id = record.id), body)
+    context.page(&t!(context, "web-desk-consent-id", id = record.id), body)
 }
 
 fn find(context: &RequestContext<'_>, error: Option<&str>) -> PageResult {
     let [label, hint, button] =
-        [t!("web-desk-permission-number"), t!("web-desk-colleague-recorded"), t!("web-desk-open")]
+        [t!("web-desk-consent-number"), t!("web-desk-ask-colleague-recorded"), t!("web-desk-open")]
             .map(|text| context.translate(text));
     let line =
         TextInput { name: "id", label, hint, value: context.fields.text("id"), error, button };

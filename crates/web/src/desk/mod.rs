@@ -96,13 +96,14 @@ async fn first_page(context: &RequestContext<'_>, error: Option<&str>) -> PageRe
             (forms::form("./", need.clone(), html! { (line) }))
             div.actions {
                 (forms::button("./", need.clone().with("unknown", 1),
-                    t!(context, "web-desk-unidentified-person")))
+                    t!(context, "web-desk-unidentified-patient")))
                 @if let Some(person) = demo_person {
-                    (forms::button("./", need.with("card", person), t!(context, "web-demo-citizen")))
+                    (forms::button("./", need.with("card", person),
+                        t!(context, "web-demo-patient")))
                 }
             }
             @let rows = cases.iter().map(|case| recent(context, case, &facility.time_zone));
-            (forms::counted_list(t!(context, "web-desk-seen-computer"), rows))
+            (forms::counted_list(t!(context, "web-desk-served-computer"), rows))
             p { a href="permit" { (t!(context, "web-desk-countersign-withdraw")) } }
         }
         div id="lists" data-live { (lists) }
@@ -125,7 +126,7 @@ fn recent(context: &RequestContext<'_>, case: &Case, zone: &str) -> Markup {
     let need = if case.0.has("need") {
         case.0.text("need")
     } else {
-        t!(context, "web-desk-need-not-said-yet")
+        t!(context, "web-desk-no-need-entered-yet")
     };
     let mark = case.0.text("mark");
     let to =
@@ -154,10 +155,12 @@ async fn worklists(
         Policies.list_justifications(ListJustificationsRequest {}).justifications
     );
     let list_of = |entry: &v1::Referral| match entry.stage() {
-        _ if entry.escalate_time.is_some() => t!("web-desk-out-time"),
+        _ if entry.escalate_time.is_some() => t!("web-desk-overdue-2"),
         Stage::Requested => t!("web-desk-waiting-triage"),
-        Stage::Searching | Stage::Offered => t!("web-desk-looking-place"),
-        Stage::Accepted | Stage::TransportArranged | Stage::Departed => t!("web-desk-taken-way"),
+        Stage::Searching | Stage::Offered => t!("web-desk-searching-place"),
+        Stage::Accepted | Stage::TransportArranged | Stage::Departed => {
+            t!("web-desk-awaiting-transfer-transit")
+        }
         _ => t!("web-desk-arrived"),
     };
     // The list is anonymous, but this browser's cases identify the patients that it referred.
@@ -172,8 +175,8 @@ async fn worklists(
     };
     Ok(html! {
         @for list in [
-            t!("web-desk-out-time"), t!("web-desk-waiting-triage"), t!("web-desk-looking-place"),
-                t!("web-desk-taken-way"), t!("web-desk-arrived")
+            t!("web-desk-overdue-2"), t!("web-desk-waiting-triage"), t!("web-desk-searching-place"),
+                t!("web-desk-awaiting-transfer-transit"), t!("web-desk-arrived")
         ] {
             @let members: Vec<_> = all.iter().filter(|entry| list_of(entry) == list).collect();
             (forms::counted_list(context.translate(list), members.into_iter().map(row)))

@@ -41,20 +41,20 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
         } }
     };
     let series = html! {
-        h2 { (t!(context, "web-desk-series-visits-hour")) }
-        p.hint { (t!(context, "web-desk-only-say-how-many")) }
+        h2 { (t!(context, "web-desk-series-visits-time")) }
+        p.hint { (t!(context, "web-desk-enter-only-number-visits")) }
         div.numbers {
-            (number("count", t!("web-desk-how-many-visits"), SERIES_VISITS_MAX))
+            (number("count", t!("web-desk-number-visits"), SERIES_VISITS_MAX))
             label {
                 (t!(context,
                     "web-desk-days-mon-thu")) input name="days" value=(context.fields.text("days"));
             }
-            (number("weeks", t!("web-desk-every-how-many-weeks"),
+            (number("weeks", t!("web-desk-interval-weeks"),
                 wire::convert::schedule::YEAR_WEEKS.into()))
         }
         div.actions {
             button { (t!(context, "web-desk-book-all-none")) }
-            button name="some" value="1" { (t!(context, "web-desk-book-room")) }
+            button name="some" value="1" { (t!(context, "web-desk-book-available")) }
         }
     };
     let body = html! {
@@ -105,7 +105,7 @@ async fn local_resources(
                 } }
             }
         }
-        p { button.main { (t!(context, "web-desk-keep-all-together")) } }
+        p { button.main { (t!(context, "web-desk-hold-all-together")) } }
     };
     let query = context.fields.only(&["case", "need"]).with("place", &slot.name);
     let hour = datetime::hour(slot.start_time, &own_facility.time_zone);
@@ -114,7 +114,7 @@ async fn local_resources(
             (t!(context, "web-desk-facility-hour-clocks", hour,
                 clocks = context.zone_label(&own_facility.time_zone)))
         }
-        @if free.is_empty() { p { (t!(context, "web-desk-nothing-free-length")) } }
+        @if free.is_empty() { p { (t!(context, "web-desk-nothing-facility-free")) } }
         @else { (forms::form("keep", query, choice)) }
     })
 }
@@ -138,7 +138,7 @@ pub async fn series(context: &RequestContext<'_>) -> PageResult {
             }
         } } }
         div.actions {
-            a.button.main href=(HOME) { (t!(context, "web-desk-next-person")) }
+            a.button.main href=(HOME) { (t!(context, "web-desk-next-patient")) }
             button type="button" data-print { (t!(context, "web-booking-print")) }
         }
     };

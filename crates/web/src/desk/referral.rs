@@ -43,14 +43,14 @@ pub fn row(
         (context.triage(item.urgency)) " "
         strong { @if let Some(to) = to { a href=(to) { (label) } } @else { (label) } }
         " · " (context.elapsed(|age| t!(context, "web-desk-age", age), item.request_time))
-        @if item.escalate_time.is_some() { " " span.late { (t!(context, "web-desk-out-time-2")) } }
+        @if item.escalate_time.is_some() { " " span.late { (t!(context, "web-desk-overdue-3")) } }
         br; (context.cell_title(labels::referral_stage(item.stage)))
         @if item.close_reason != 0 { ": " (context.cell_text(labels::close_reason(item.close_reason))) }
         @if item.offers.iter().any(|item| item.answer() == v1::OfferAnswer::Agreed && needs_consent(item)) {
             "; " strong { (t!(context, "web-desk-hospital-accepts")) }
         } @else if item.owner != 0 {
             "; "
-            (t!(context, "web-desk-waits-referral-owner",
+            (t!(context, "web-desk-next-step",
                 referral_owner = context.cell_text(labels::referral_owner(item.owner))))
         }
         @if !item.owner_facility.is_empty() { ": " (places::facility_label(directory.get(&item.owner_facility))) }
@@ -74,7 +74,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
             @if offer.refusal != 0 { ": " (context.cell_text(labels::offer_refusal(offer.refusal))) }
             @if offer.answer() == v1::OfferAnswer::Open {
                 ", "
-                (t!(context, "web-desk-until-soon",
+                (t!(context, "web-desk-deadline-time",
                     time = context.short_time(offer.deadline_time, &referral.time_zone)))
             }
         } }
@@ -84,25 +84,25 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         @if !referral.waits_for.is_empty() {
             @let other = wire::names::code(&referral.waits_for);
             @let to = with("id", other).to_url("referral");
-            p.alarm { a href=(to) { (t!(context, "web-desk-no-search-made", other)) } }
+            p.alarm { a href=(to) { (t!(context, "web-desk-search-paused", other)) } }
         }
         @for other in referral.in_the_way.iter().map(|name| wire::names::code(name)) {
             p.alarm {
                 a href=(booking::url(other)) {
-                    (t!(context, "web-desk-person-another-bed-already", other))
+                    (t!(context, "web-desk-patient-already-another", other))
                 }
             }
         }
         @if referral.announced_time.is_some() {
             p {
-                (t!(context, "web-desk-announced-arrival",
+                (t!(context, "web-desk-expected-arrival",
                     time = context.short_time(referral.announced_time, &referral.time_zone)))
             }
         }
         @if referral.stage() == Stage::Searching && referral.waits_for.is_empty() { (search_status(context, &referral)) }
         (actions(context, &referral))
-        (forms::counted_list(t!(context, "web-desk-asked"), offers))
-    } p.hint.screen { (t!(context, "web-desk-pass-colleague-tell-number")) } };
+        (forms::counted_list(t!(context, "web-desk-facilities-contacted"), offers))
+    } p.hint.screen { (t!(context, "web-desk-hand-over-colleague-give")) } };
     let stream = with("of", "referral").with("id", referral.id).to_url("live");
     context.live_page(&t!(context, "web-desk-referral-id", id = referral.id), &stream, body)
 }
@@ -112,15 +112,15 @@ fn search_status(context: &RequestContext<'_>, referral: &v1::Referral) -> Marku
     let case = Case::all(context).into_iter().find(|case| case.person() == referral.person);
     html! {
         p {
-            (t!(context, "web-desk-no-place-within-reach"))
+            (t!(context, "web-desk-no-place-type-available-within"))
             @if let Some(before) = referral.queue_position {
-                " " (t!(context, "web-desk-waiting-before-country", before))
+                " " (t!(context, "web-desk-referrals-ahead-nationwide", before))
             }
         }
         @if let Some(case) = case {
             p {
                 a href=(case.0.only(&["case", "need"]).to_url("case")) {
-                    (t!(context, "web-desk-see-near-left-out"))
+                    (t!(context, "web-desk-see-nearby-excluded-places"))
                 }
             }
         }
@@ -133,7 +133,7 @@ fn actions(context: &RequestContext<'_>, referral: &v1::Referral) -> Markup {
         (with("id", referral.id), referral.stage(), wire::names::code(&referral.commitment));
     let next_stages = [
         (Stage::TransportArranged, t!("web-desk-transport-arranged")),
-        (Stage::Departed, t!("web-desk-left")),
+        (Stage::Departed, t!("web-desk-patient-left")),
     ];
     let levels =
         (1..=v1::Triage::Blue.into()).map(|item| (item, context.cell_title(labels::triage(item))));
@@ -147,7 +147,7 @@ fn actions(context: &RequestContext<'_>, referral: &v1::Referral) -> Markup {
         div.actions {
             @if !place.is_empty() { a.button href=(booking::url(place)) {
                 @if awaits_consent && stage == Stage::Offered {
-                    (t!(context, "web-desk-ask-person-permission"))
+                    (t!(context, "web-desk-ask-patient-consent"))
                 }
                 @else { (t!(context, "web-desk-see-place-number", place)) }
             } }
@@ -156,7 +156,7 @@ fn actions(context: &RequestContext<'_>, referral: &v1::Referral) -> Markup {
             details id={ "stage-" (next as i32) } {
                 summary { (context.translate(text)) }
                 @let arrivals = TRAVEL_MINUTES.map(|minutes| {
-                    (minutes.into(), t!(context, "web-desk-arrives-length",
+                    (minutes.into(), t!(context, "web-desk-arrives-duration",
                         duration = datetime::duration(minutes.into())))
                 });
                 (forms::one_of("referral", id.clone().with("stage", next as i32), "minutes", arrivals))

@@ -28,13 +28,13 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
     let kinds = [
         (Kind::Parent, t!("web-desk-parent-birth-certificate")),
         (Kind::Guardian, t!("web-desk-guardian-court-decision")),
-        (Kind::Helper, t!("web-desk-helper-person-asks")),
+        (Kind::Helper, t!("web-desk-helper-patient-requests")),
     ];
     let field_value = |name| context.fields.text(name);
     let form = html! {
         label for="card" { (t!(context, "web-desk-representative-curp")) }
         input id="card" name="card" value=(field_value("card")) required autofocus autocomplete="off";
-        label for="kind" { (t!(context, "web-desk-checked-besides")) }
+        label for="kind" { (t!(context, "web-desk-proof-checked-besides")) }
         select id="kind" name="kind" required {
             option value="" { (t!(context, "web-desk-choose")) }
             @for (kind, text) in kinds {
@@ -46,7 +46,7 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
         input id="curp" name="curp" value=(field_value("curp")) autocomplete="off";
         label for="until" { (t!(context, "web-desk-ends-optional")) }
         input id="until" name="until" type="date" value=(field_value("until"));
-        p.hint { (t!(context, "web-desk-without-date-holds-year")) }
+        p.hint { (t!(context, "web-desk-without-date-valid-year")) }
         button.main { (t!(context, "web-desk-record")) }
     };
     let body = html! {
@@ -55,7 +55,8 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
             (told::card(context, &told::representative(context, entry), entry, case.query()))
         }
         p {
-            (t!(context, "web-desk-telephone-representative-sees", mark = card::short_id(&person.number)))
+            (t!(context, "web-desk-phone-representative-sees",
+                mark = card::short_id(&person.number)))
         }
         h2 { (t!(context, "web-desk-record-representative")) }
         @if let Some(error) = error { (forms::alert(error)) }
@@ -81,7 +82,7 @@ async fn record(context: &RequestContext<'_>, case: &Case) -> Result<(), PageErr
         person = person_reference(card::identify(context, context.fields.text("curp"))?.0);
         if fetch_person(context, person.clone()).await?.number != case.person() {
             return Err(PageError::InvalidInput(
-                t!(context, "web-desk-curp-not-person-whom").to_owned(),
+                t!(context, "web-desk-curp-not-belong-patient").to_owned(),
             ));
         }
     }

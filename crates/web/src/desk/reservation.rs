@@ -26,22 +26,24 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         @if let Some(other) = context.fields.parsed::<u64>("other") {
             p.alarm {
                 a href=(booking::url(other)) {
-                    (t!(context, "web-desk-person-also-number", other))
+                    (t!(context, "web-desk-patient-also-booking", other))
                 }
             }
         }
         div id="booking" data-live {
             @if booking.commitment.undecided_time.is_some() {
                 @let deadline = context.date_time(booking.commitment.undecided_time, booking.zone());
-                (forms::alert(&t!(context, "web-desk-booking-lost-permission", deadline)))
+                (forms::alert(&t!(context, "web-desk-consent-booking-ended", deadline)))
             }
             (booking.slip(context))
             (consent::request_card(context, &booking))
             @if status == Status::Held { (booking.hold_buttons(context)) } @else { div.actions {
-                a.button.main href=(HOME) autofocus { (t!(context, "web-desk-next-person")) }
+                a.button.main href=(HOME) autofocus { (t!(context, "web-desk-next-patient")) }
                 @if status == Status::Booked && booking.commitment.slot_start_time.is_some() {
                     @let query = with("service", &booking.commitment.service).with("move", booking.commitment.id);
-                    a.button href=(query.to_url("hours")) { (t!(context, "web-desk-change-day-time")) }
+                    a.button href=(query.to_url("hours")) {
+                        (t!(context, "web-desk-change-day-time"))
+                    }
                 }
                 @if status == Status::Booked { (booking.print_or_cancel(context)) }
             } }
@@ -49,10 +51,12 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         (remote)
         (teleconsultation::modality_buttons(context, &booking))
         p.screen { @if !referral.is_empty() {
-            a href=(with("id", referral).to_url("referral")) { (t!(context, "web-desk-back-referral")) }
+            a href=(with("id", referral).to_url("referral")) {
+                (t!(context, "web-desk-back-referral"))
+            }
         } @else if let Some(case) = case {
             a href=(case.0.only(&["case", "need"]).to_url("case")) {
-                (t!(context, "web-desk-find-another-place-person"))
+                (t!(context, "web-desk-find-another-place-patient"))
             }
         } }
         // Let the clerk scan the next credential right away.
@@ -72,7 +76,9 @@ pub fn patient_label(context: &RequestContext<'_>, person: &[u8]) -> Markup {
     let case = Case::all(context).into_iter().find(|case| case.person() == person);
     html! { @if !person.is_empty() { p { strong {
         @if let Some(case) = case { (case.0.text("mark")) }
-        @else { (t!(context, "web-desk-person-mark", mark = crate::components::card::short_id(person))) }
+        @else {
+            (t!(context, "web-desk-patient-mark", mark = crate::components::card::short_id(person)))
+        }
     } } } }
 }
 
@@ -91,7 +97,7 @@ pub async fn patient_bookings(context: &RequestContext<'_>) -> PageResult {
         return super::consents::form(
             context,
             &case,
-            Some(t!(context, "web-desk-see-bookings-need")),
+            Some(t!(context, "web-desk-see-bookings-need-consent")),
         );
     };
     let mut all = response.commitments;
@@ -112,7 +118,7 @@ pub async fn patient_bookings(context: &RequestContext<'_>) -> PageResult {
     let body = html! {
         (forms::counted_list(t!(context, "web-desk-bookings"), rows))
         @if !recorded.is_empty() {
-            (forms::counted_list(t!(context, "web-desk-permissions-staff-recorded"), links))
+            (forms::counted_list(t!(context, "web-desk-consents-staff-recorded"), links))
         }
     };
     context.page(case.0.text("mark"), body)
@@ -127,7 +133,7 @@ pub fn justification_row(
     let to = with("id", entry.id).with("booking", entry.commitment_id).to_url("justify");
     html! {
         a href=(to) {
-            (t!(context, "web-desk-number-justify", id = entry.commitment_id,
+            (t!(context, "web-desk-booking-justify", id = entry.commitment_id,
                 deadline = context.date_time(entry.due_time, zone)))
         }
         @if entry.overdue { span.late { (t!(context, "web-desk-overdue")) } }
@@ -137,16 +143,20 @@ pub fn justification_row(
 /// Renders the choice of justification reasons.
 pub async fn justification_form(context: &RequestContext<'_>) -> PageResult {
     let reasons = [
-        (Reason::LifeInDanger, t!("web-desk-life-danger")),
-        (Reason::UnableToConsent, t!("web-desk-person-could-not-answer")),
-        (Reason::NoneNearer, t!("web-desk-no-place-nearer")),
+        (Reason::LifeInDanger, t!("web-desk-patient-life-danger")),
+        (Reason::UnableToConsent, t!("web-desk-patient-unable-consent")),
+        (Reason::NoneNearer, t!("web-desk-no-nearer-place")),
         (Reason::OwnInstitutionFull, t!("web-desk-own-institution-full")),
         (Reason::DeclaredInError, t!("web-desk-declared-emergency-error")),
     ];
     let reasons = reasons.map(|(reason, text)| (reason.into(), context.translate(text).to_owned()));
     let body = forms::one_of("justify", context.fields.only(&["id"]), "reason", reasons);
     context.page(
-        &t!(context, "web-desk-number-why-no", id = context.required_field::<u64>("booking")?),
+        &t!(
+            context,
+            "web-desk-booking-why-consent",
+            id = context.required_field::<u64>("booking")?
+        ),
         body,
     )
 }

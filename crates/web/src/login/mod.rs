@@ -24,7 +24,7 @@ pub async fn front_page(context: &RequestContext<'_>) -> PageResult {
     let body = html! {
         p {
             (t!(context, "web-login-beds-appointments-teleconsultations"))
-            @if is_demo { " " (t!(context, "web-login-demo-come-role")) }
+            @if is_demo { " " (t!(context, "web-login-demo-sign-role")) }
         }
         @if is_demo {
             ul.choices { @for portal in Portal::ALL {
@@ -34,7 +34,7 @@ pub async fn front_page(context: &RequestContext<'_>) -> PageResult {
             (forms::choices(Portal::ALL.iter().map(|portal| (context.translate(*portal), portal.path()))))
         }
     };
-    context.page(t!(context, "web-login-room"), body)
+    context.page(t!(context, "web-login-find-bed-appointment"), body)
 }
 
 /// Authenticates the user. Returns a response, such as the sign-in page, if the request must not
@@ -81,11 +81,11 @@ async fn page(context: &RequestContext<'_>, portal: Portal, error: Option<&str>)
     let is_demo = demo_token(context, portal).await.is_some();
     let available = providers::available(context, portal).await;
     let (label, hint) =
-        (t!(context, "web-login-access-token"), t!(context, "web-login-paste-service-operator"));
+        (t!(context, "web-login-access-token"), t!(context, "web-login-paste-token-service"));
     let button = t!(context, "web-login-sign");
     let token = TextInput { name: "token", label, hint, value: "", error, button };
     let body = html! {
-        @if context.fields.has("ended") { (forms::alert(t!(context, "web-login-login-ended"))) }
+        @if context.fields.has("ended") { (forms::alert(t!(context, "web-login-session-expired"))) }
         @if is_demo {
             (forms::main_button("sign-in", next.clone().with("trial", 1),
                 t!(context, "web-login-enter-demo")))
@@ -148,7 +148,7 @@ async fn choose_facility(context: &RequestContext<'_>) -> PageResult {
     let (error, button) = (error.as_deref(), t!(context, "web-login-sign"));
     let line = TextInput { name: "clues", label, hint, value, error, button };
     context.page(
-        t!(context, "web-login-where-work-today"),
+        t!(context, "web-login-facility-working-today"),
         forms::form(HOME, Fields::default(), html! { (line) }),
     )
 }

@@ -97,7 +97,7 @@ pub async fn callback(context: &RequestContext<'_>) -> PageResult {
     let workplace = Portal::from_code(login_state.text("workplace"))
         .filter(|_| state_matches && !code.is_empty());
     let workplace = workplace.ok_or_else(|| {
-        PageError::InvalidInput(t!(context, "web-sign-cancelled-not-begin").into())
+        PageError::InvalidInput(t!(context, "web-sign-cancelled-not-started").into())
     })?;
     if number == LLAVE_MX {
         let (proof, request_id) = (Some(Proof::LlaveMxCode(code)), Uuid::now_v7().to_string());
@@ -167,8 +167,13 @@ async fn call_provider<T: Send + 'static>(
     let (index, settings_entry) = (number.wrapping_sub(1), configured(context, number)?);
     // This call counts against the rate limit of the client's address.
     crate::request::caller::caller(context, "").await?;
-    let failed =
-        || PageError::InvalidInput(t!(context, "web-not-let-answer", name = settings_entry.name));
+    let failed = || {
+        PageError::InvalidInput(t!(
+            context,
+            "web-sign-failed-not-responding",
+            name = settings_entry.name
+        ))
+    };
     let ProviderCache { discovered, threads } = &context.site.providers;
     let permit = Arc::clone(threads).try_acquire_owned().map_err(|_| failed())?;
     let (discovered, config) = (Arc::clone(discovered), settings_entry.clone());
@@ -199,7 +204,7 @@ fn configured<'a>(
 /// Shows the provider's own error if it sent one. Network errors are only logged.
 fn failure(context: &RequestContext<'_>, name: &str, error: &SignInError) -> PageError {
     PageError::InvalidInput(match error {
-        SignInError::Rejected { error, .. } => t!(context, "web-not-let", name, error),
-        _ => t!(context, "web-not-let-answer", name),
+        SignInError::Rejected { error, .. } => t!(context, "web-rejected-sign", name, error),
+        _ => t!(context, "web-sign-failed-not-responding", name),
     })
 }

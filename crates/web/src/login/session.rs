@@ -31,7 +31,7 @@ pub async fn start_session(
     if !has_portal_role(&caller(context, token).await?, portal) {
         return Err(PageError::InvalidInput(t!(
             context,
-            "web-login-login-not",
+            "web-login-account-not-role",
             workplace = context.translate(portal)
         )));
     }

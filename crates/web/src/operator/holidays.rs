@@ -41,7 +41,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let all = all
         .iter()
         .map(|item| (&item.display_name, with("of", code(&item.name)).to_url("holidays")));
-    context.page(t!(context, "web-operator-days-rest"), forms::choices(all))
+    context.page(t!(context, "web-operator-holidays"), forms::choices(all))
 }
 
 async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult {
@@ -63,14 +63,14 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
     };
     let body = html! {
         @if let Some(error) = error { (forms::alert(error)) }
-        p { (t!(context, "web-operator-ley-federal-del-trabajo")) }
-        (forms::counted_list(t!(context, "web-operator-own-days"), rows))
+        p { (t!(context, "web-operator-public-holidays-ley")) }
+        (forms::counted_list(t!(context, "web-operator-institution-own-holidays"), rows))
         (forms::form("holidays", query.clone(), inputs))
-        p { (t!(context, "web-operator-days-whose-slots-open")) }
+        p { (t!(context, "web-operator-days-whose-slots-already")) }
         pre { "cupo schedule recompute --institution " (code(&institution.name)) " --preview" }
     };
     context.page(
-        &format!("{} · {}", t!(context, "web-operator-days-rest"), institution.display_name),
+        &format!("{} · {}", t!(context, "web-operator-holidays"), institution.display_name),
         body,
     )
 }

@@ -85,7 +85,7 @@ async fn dashboard(context: &RequestContext<'_>) -> PageResult {
                     @else { (context.cell_title(labels::area(item))) }
                 }
             }
-            a href="holidays" { (t!(context, "web-operator-days-rest")) }
+            a href="holidays" { (t!(context, "web-operator-holidays")) }
             a href="services" { (t!(context, "web-operator-add-service")) }
         }
     };
@@ -106,15 +106,17 @@ async fn health(context: &RequestContext<'_>) -> Result<Markup, PageError> {
         None if stalled && status.leader_id.is_some() => html! {},
         None => {
             html! {
-                p.alarm { (t!(context, "web-operator-server-cannot-book", node_id = status.node_id)) }
+                p.alarm {
+                    (t!(context, "web-operator-server-cannot-take", node_id = status.node_id))
+                }
             }
         }
         Some(leader) => html! {
             p {
-                (t!(context, "web-operator-system-takes-bookings", leader,
+                (t!(context, "web-operator-system-taking-bookings", leader,
                     members_count = status.members.len(), revision = status.revision))
                 @for id in &status.silent_member_ids {
-                    " " span.late { (t!(context, "web-operator-server-not-answer", id)) }
+                    " " span.late { (t!(context, "web-operator-server-not-responding", id)) }
                 }
             }
         },
@@ -153,7 +155,7 @@ async fn overdue_referrals(context: &RequestContext<'_>, state: &str) -> Result<
     let directory = context.directory(names).await?;
     Ok(html! {
         h2 {
-            (t!(context, "web-operator-referrals-out-time"))
+            (t!(context, "web-operator-overdue-referrals"))
             " " span.count.late[count > 0] { (count) }
             @if is_national && count > all.len() {
                 @let to = context.fields.only(&["area"]).with("all", 1).to_url(HOME);

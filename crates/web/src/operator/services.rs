@@ -127,7 +127,9 @@ fn services(
     let added = codes.find(|code| *code == context.fields.text("added"));
     let body = html! {
         @if let Some(error) = error { (forms::alert(error)) }
-        @if let Some(code) = added { (forms::success(&t!(context, "web-operator-service-added", code))) }
+        @if let Some(code) = added {
+            (forms::success(&t!(context, "web-operator-service-added", code)))
+        }
         p { (places::facility_label(facility)) }
         (Form { context, name: WARD }.ward())
         (Form { context, name: CLINIC }.clinic())

@@ -121,14 +121,14 @@ impl<'a> RequestContext<'a> {
             Ok(Err(error)) if error.is::<LengthLimitError>() => {
                 return Err(PageError::FormTooLarge(t!(
                     self,
-                    "web-form-cut-off-more",
+                    "web-form-incomplete-exceeds",
                     form_bytes_max = FORM_BYTES_MAX
                 )));
             }
             _ => {
                 return Err(PageError::InvalidInput(t!(
                     self,
-                    "web-form-cut-off-more",
+                    "web-form-incomplete-exceeds",
                     form_bytes_max = FORM_BYTES_MAX
                 )));
             }

@@ -11,7 +11,7 @@ use maud::{Markup, html};
 use wire::v1::CommitmentStatus as Status;
 
 fn number(context: &RequestContext<'_>, name: &str, label: Message) -> Markup {
-    let [label, hint, button] = [label, t!("web-ward-number-like-27"), t!("web-ward-show")]
+    let [label, hint, button] = [label, t!("web-ward-booking-number-27"), t!("web-ward-show")]
         .map(|text| context.translate(text));
     TextInput { name, label, hint, value: "", error: None, button }.render_with_focus(false)
 }
@@ -53,7 +53,9 @@ pub async fn confirm_exchange(context: &RequestContext<'_>) -> PageResult {
         div.columns { div { (first.slip(context)) } div { (other.slip(context)) } }
         div.actions {
             (forms::main_button("exchange", both, t!(context, "web-ward-yes-exchange")))
-            a.button href=(booking::url(first.commitment.id)) { (t!(context, "web-ward-change-nothing")) }
+            a.button href=(booking::url(first.commitment.id)) {
+                (t!(context, "web-ward-change-nothing"))
+            }
         }
     };
     context.page(t!(context, "web-ward-exchange-two-appointments"), body)
@@ -77,7 +79,7 @@ pub async fn exchange(context: &RequestContext<'_>) -> PageResult {
     });
     let body = html! {
         @for other in &response.in_the_way {
-            (forms::alert(&t!(context, "web-ward-another-appointment-new",
+            (forms::alert(&t!(context, "web-ward-patients-another-appointment",
                 number = wire::names::code(other))))
         }
         (forms::choices(both))

@@ -15,13 +15,18 @@ use wire::v1;
 /// The tap buttons: the label, the state that it is shown next to, and the states that it moves a
 /// bed from and to.
 const TAPS: [(Message, BedState, BedState, BedState); 8] = [
-    (t!("web-ward-walk-admitted"), BedState::Free, BedState::Free, BedState::Occupied),
-    (t!("web-ward-walk-left"), BedState::Occupied, BedState::Occupied, BedState::Dirty),
+    (t!("web-ward-admission-without-booking"), BedState::Free, BedState::Free, BedState::Occupied),
+    (
+        t!("web-ward-discharge-without-booking"),
+        BedState::Occupied,
+        BedState::Occupied,
+        BedState::Dirty,
+    ),
     (t!("web-ward-start-cleaning"), BedState::Dirty, BedState::Dirty, BedState::Cleaning),
     (t!("web-ward-ready"), BedState::Cleaning, BedState::Cleaning, BedState::Free),
     (t!("web-ward-no-staff-oxygen"), BedState::Blocked, BedState::Free, BedState::Blocked),
     (t!("web-ward-unblock"), BedState::Blocked, BedState::Blocked, BedState::Free),
-    (t!("web-ward-broke-down"), BedState::Broken, BedState::Free, BedState::Broken),
+    (t!("web-ward-out-order"), BedState::Broken, BedState::Free, BedState::Broken),
     (t!("web-ward-repaired"), BedState::Broken, BedState::Broken, BedState::Free),
 ];
 
@@ -34,7 +39,7 @@ pub fn board(
     html! { @if !wards.is_empty() {
         h2 { (t!(context, "web-ward-beds")) }
         (forms::main_button("same", with("ward", &context.caller.facility),
-            t!(context, "web-ward-all-before")))
+            t!(context, "web-ward-all-unchanged")))
         div.wards { @for ward in wards { (card(context, ward, bookings)) } }
     } }
 }
@@ -56,19 +61,21 @@ fn card(context: &RequestContext<'_>, ward: &v1::Capacity, bookings: &[v1::Commi
     html! { div.card id=(wire::names::code(&ward.name)) {
         h3 { (context.kind(ward.kind)) }
         p {
-            strong { (t!(context, "web-ward-offer-offered", offered)) } " · "
+            strong { (t!(context, "web-ward-available-offered", offered)) } " · "
             (context.report_age(ward.heard_time, ward.freshness()))
-            br; (t!(context, "web-ward-kept-way", kept = reserved))
+            br; (t!(context, "web-ward-held-incoming-patients", kept = reserved))
             @let all = count.by_state.iter().sum::<u32>() + count.not_offered;
             @if all < ward.registered {
-                br; (t!(context, "web-ward-counted-registered-2", all, registered = ward.registered))
+                br; (t!(context, "web-ward-counted-registered", all, registered = ward.registered))
             }
             @if count.not_offered > 0 {
-                br; (t!(context, "web-ward-empty-not-offered", aside = count.not_offered))
+                br; (t!(context, "web-ward-empty-but-not-available", aside = count.not_offered))
             }
         }
         @if count.unplaced > 0 {
-            p.alarm { (t!(context, "web-ward-arrived-without-free-bed", unplaced = count.unplaced)) }
+            p.alarm {
+                (t!(context, "web-ward-arrived-without-free-bed", unplaced = count.unplaced))
+            }
         }
         @if ward.overcommitted > 0 {
             p.alarm {
@@ -77,13 +84,16 @@ fn card(context: &RequestContext<'_>, ward: &v1::Capacity, bookings: &[v1::Commi
         }
         @if let Some(claimed) = ward.claimed_beds {
             p.alarm {
-                (t!(context, "web-ward-counted-registered", claimed, registered = ward.registered))
+                (t!(context, "web-ward-counted-but-registered", claimed,
+                    registered = ward.registered))
             }
         }
         (forms::form("tap", fields.clone().with("seen", count.version_token()), by_state))
         div.actions {
             a.button href=(fields.to_url("count")) { (t!(context, "web-ward-count-again")) }
-            @if ward.beds.is_some() { (forms::button("same", fields, t!(context, "web-ward-before"))) }
+            @if ward.beds.is_some() {
+                (forms::button("same", fields, t!(context, "web-ward-unchanged")))
+            }
         }
     } }
 }
@@ -147,9 +157,9 @@ pub async fn tap(context: &RequestContext<'_>) -> PageResult {
         *TAPS.get(context.required_field::<usize>("tap")?).ok_or(PageError::NotFound)?;
     let (_, count) = current_counts(context, context.fields.text("ward")).await?;
     match count.moved(from, to).filter(|_| count.version_token() == context.fields.text("seen")) {
-        None => Err(PageError::InvalidInput(
-            t!(context, "web-ward-numbers-changed-moment-ago").to_owned(),
-        )),
+        None => {
+            Err(PageError::InvalidInput(t!(context, "web-ward-numbers-just-changed").to_owned()))
+        }
         moved => report_and_redirect(context, moved).await,
     }
 }
@@ -183,7 +193,7 @@ fn count_form(
     };
     let content = html! {
         @if let Some(error) = error { (forms::alert(error)) }
-        p.hint { (t!(context, "web-ward-each-bed-counts-once", registered = ward.registered)) }
+        p.hint { (t!(context, "web-ward-count-each-bed-once", registered = ward.registered)) }
         div.numbers { @for state in BedState::ALL { label {
             (context.translate(*state))
             input name=(field(*state)) value=(value(*state)) inputmode="numeric" required
@@ -206,7 +216,7 @@ pub async fn submit_count(context: &RequestContext<'_>) -> PageResult {
             None => {
                 return retry(&t!(
                     context,
-                    "web-ward-write-whole-number",
+                    "web-ward-enter-whole-number",
                     label = context.translate(*state),
                     beds_per_service_max = BEDS_PER_SERVICE_MAX
                 ));
@@ -216,7 +226,7 @@ pub async fn submit_count(context: &RequestContext<'_>) -> PageResult {
     if count.version_token() != context.fields.text("seen") && count.by_state != by_state {
         return retry(&t!(
             context,
-            "web-ward-somebody-arrived-counted",
+            "web-ward-arrival-another-count",
             entered = count.recounted(by_state).version_token()
         ));
     } else if by_state[BedState::Occupied as usize] < count.booked {

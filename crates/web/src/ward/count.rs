@@ -28,7 +28,7 @@ impl From<BedState> for Message {
             BedState::Dirty => t!("web-ward-dirty"),
             BedState::Cleaning => t!("web-ward-being-cleaned"),
             BedState::Blocked => t!("web-ward-blocked"),
-            BedState::Broken => t!("web-ward-out-order"),
+            BedState::Broken => t!("web-ward-out-order-2"),
         }
     }
 }

@@ -116,7 +116,7 @@ async fn home(context: &RequestContext<'_>) -> PageResult {
         div.columns {
             div id="offers" data-live {
                 @let rows = offers.iter().map(|item| offer(context, item, &facility, &directory));
-                (forms::counted_list(t!(context, "web-ward-asking-place"), rows))
+                (forms::counted_list(t!(context, "web-ward-requests-place"), rows))
             }
             div id="coming" data-live {
                 @let rows = coming.iter().map(|item| patients::coming(context, item, &facility, sent(item)));
@@ -126,13 +126,13 @@ async fn home(context: &RequestContext<'_>) -> PageResult {
         div.actions {
             a.button href="patients" { (t!(context, "web-ward-patients-booking-2")) }
             a.button href="day" { (t!(context, "web-ward-today-appointments")) }
-            a.button href="services" { (t!(context, "web-ward-opening-hours")) }
+            a.button href="services" { (t!(context, "web-ward-consultation-schedule")) }
         }
         div id="beds" data-live {
             // A sticky link, so that a user who has scrolled to the beds notices a new offer.
             div.calling { @if !offers.is_empty() && !wards.is_empty() {
                 a.late href="#offers" {
-                    (t!(context, "web-ward-asking-place-see", offers_count = offers.len()))
+                    (t!(context, "web-ward-see-requests-place", offers_count = offers.len()))
                 }
             } }
             (beds::board(context, &wards, &commitments))
@@ -155,8 +155,11 @@ fn offer(
                 (t!(context, "web-ward-referral-id", id)) " · " (context.need(item.need.as_ref()))
             }
             @let ward = context.kind(places::service_kind(facility, &offer.service));
-            @if ward != context.need(item.need.as_ref()) { br; (t!(context, "web-ward-ward", ward)) }
-            br; (context.elapsed(|age| t!(context, "web-ward-waited-age", age), item.request_time)) " · "
+            @if ward != context.need(item.need.as_ref()) {
+                br; (t!(context, "web-ward-ward", ward))
+            }
+            br; (context.elapsed(|age| t!(context, "web-ward-waiting-age", age), item.request_time))
+            " · "
             strong {
                 (t!(context, "web-ward-answer-hour",
                     hour = datetime::hour(offer.deadline_time, &offer.time_zone)))
@@ -164,14 +167,18 @@ fn offer(
             (sender(context, directory.get(&item.origin)))
         }
         div.actions {
-            a.button href=(fields.to_url("refuse")) { (t!(context, "web-ward-refuse")) }
+            a.button href=(fields.to_url("refuse")) { (t!(context, "web-ward-decline")) }
             (forms::main_button("offer", fields, t!(context, "web-ward-accept")))
         }
     }
 }
 
 fn sender(context: &RequestContext<'_>, origin: &v1::Facility) -> Markup {
-    html! { @if !origin.name.is_empty() { br; (t!(context, "web-ward-sent")) " " (places::facility_label(origin)) } }
+    html! {
+        @if !origin.name.is_empty() {
+            br; (t!(context, "web-ward-referred")) " " (places::facility_label(origin))
+        }
+    }
 }
 
 async fn decline_form(context: &RequestContext<'_>) -> PageResult {
@@ -179,7 +186,11 @@ async fn decline_form(context: &RequestContext<'_>) -> PageResult {
     let reasons = reasons.map(|item| (item, context.cell_title(labels::offer_refusal(item))));
     let body = forms::one_of("offer", context.fields.only(&["id", "offer"]), "refusal", reasons);
     context.page(
-        &t!(context, "web-ward-referral-why-not", id = context.required_field::<u64>("id")?),
+        &t!(
+            context,
+            "web-ward-referral-reason-declining",
+            id = context.required_field::<u64>("id")?
+        ),
         body,
     )
 }

@@ -50,16 +50,17 @@ pub fn coming(
                 span.late { (t!(context, "web-ward-emergency")) } " "
             }
             (booking_label(context, commitment, facility)) br;
-            (context.elapsed(|age| t!(context, "web-ward-booked-ago", age), commitment.grant_time)) " · "
+            (context.elapsed(|age| t!(context, "web-ward-booked-ago", age), commitment.grant_time))
+            " · "
             @if is_held { (t!(context, "web-ward-not-confirmed-yet")) }
-            @else if commitment.overdue { span.late { (t!(context, "web-ward-should-arrived")) } }
+            @else if commitment.overdue { span.late { (t!(context, "web-ward-overdue")) } }
             @else {
-                (t!(context, "web-ward-expected-soon",
+                (t!(context, "web-ward-expected-time",
                     time = context.short_time(commitment.deadline_time, &commitment.time_zone)))
             }
             @if let Some((_, origin)) = referral { (super::sender(context, origin)) }
         }
-        @if commitment.overdue { (button(context, commitment, "absent", t!("web-ward-not-come"))) }
+        @if commitment.overdue { (button(context, commitment, "absent", t!("web-ward-no-show"))) }
         @if !is_held { (button(context, commitment, "arrived", t!("web-ward-arrived"))) }
     }
 }
@@ -73,7 +74,7 @@ pub async fn admitted(context: &RequestContext<'_>) -> PageResult {
         html! {
             p { (booking_label(context, commitment, &facility)) }
             details { summary { (t!(context, "web-ward-discharge-correction")) } div.actions {
-                (button(context, commitment, "discharged", t!("web-ward-discharged-bed-dirty")))
+                (button(context, commitment, "discharged", t!("web-ward-discharged-bed-needs")))
                 (button(context, commitment, "mistake", t!("web-ward-arrival-recorded-mistake")))
             } }
         }
@@ -98,8 +99,12 @@ pub async fn today(context: &RequestContext<'_>) -> PageResult {
             p {
                 strong { (context.short_time(commitment.slot_start_time, &commitment.time_zone)) } " · "
                 (booking_label(context, commitment, &facility)) " · " (context.cell_text(labels::commitment_status(commitment.status)))
-                @if commitment.attending_time.is_some() { " · " (t!(context, "web-ward-confirmed-come")) }
-                @if !commitment.overcapacity_reason.is_empty() { " · " (t!(context, "web-ward-overbooked")) }
+                @if commitment.attending_time.is_some() {
+                    " · " (t!(context, "web-ward-attendance-confirmed"))
+                }
+                @if !commitment.overcapacity_reason.is_empty() {
+                    " · " (t!(context, "web-ward-overbooked"))
+                }
                 @if commitment.modality != 0 {
                     " · " a href=(booking::url(commitment.id)) {
                         (context.cell_text(schedules::modality(commitment.modality)))
@@ -110,16 +115,18 @@ pub async fn today(context: &RequestContext<'_>) -> PageResult {
                 (button(context, commitment, "seen", t!("web-ward-seen")))
             } @else {
                 @if start(commitment) < context.now {
-                    (button(context, commitment, "absent", t!("web-ward-not-come")))
+                    (button(context, commitment, "absent", t!("web-ward-no-show")))
                 }
                 (button(context, commitment, "arrived", t!("web-ward-arrived")))
             }
         }
     });
     let body = html! {
-        div id="day" data-live { (forms::counted_list(t!(context, "web-ward-today-appointments"), rows)) }
+        div id="day" data-live {
+            (forms::counted_list(t!(context, "web-ward-today-appointments"), rows))
+        }
         (super::appointments::finder(context))
-        p { a href="practitioner" { (t!(context, "web-ward-practitioner-day")) } }
+        p { a href="practitioner" { (t!(context, "web-ward-appointments-practitioner")) } }
     };
     context.live_page(&facility.display_name, "live", body)
 }

@@ -34,7 +34,7 @@ pub async fn day(context: &RequestContext<'_>) -> PageResult {
         }
         (list)
     };
-    context.page(t!(context, "web-ward-practitioner-day"), body)
+    context.page(t!(context, "web-ward-appointments-practitioner"), body)
 }
 
 async fn appointments(
@@ -58,7 +58,9 @@ async fn appointments(
             a href=(booking::url(commitment.id)) { (patients::booking_label(context, commitment, facility)) } " · "
             (context.cell_text(labels::commitment_status(commitment.status)))
             @if commitment.modality != 0 { " · " (context.cell_text(schedules::modality(commitment.modality))) }
-            @if commitment.stranded { " · " span.late { (t!(context, "web-booking-appointment-moved")) } }
+            @if commitment.stranded {
+                " · " span.late { (t!(context, "web-booking-appointment-rescheduled")) }
+            }
         } }
     });
     Ok(html! {

@@ -31,7 +31,7 @@ pub async fn services(context: &RequestContext<'_>) -> PageResult {
         (title(context, entry.kind, &entry.name), with("service", &entry.name).to_url("schedule"))
     };
     let all = all.iter().map(choice);
-    context.page(t!(context, "web-ward-opening-hours"), forms::choices(all))
+    context.page(t!(context, "web-ward-consultation-schedule"), forms::choices(all))
 }
 
 /// Returns a service's title, with its code, since a facility may have several of one kind.
@@ -90,7 +90,7 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
     let blocked = schedule.blocked_times.iter().map(|entry| {
         let cells = schedules::exception(&schedule, entry, "");
         let time = fields.clone().with("blocked", key(entry));
-        let reopen = forms::button("reopen", time, t!(context, "web-ward-open-again"));
+        let reopen = forms::button("reopen", time, t!(context, "web-ward-reopen"));
         html! { (row(schedules::EXCEPTION.columns(), &cells)) (reopen) }
     });
     let exceptions = exceptions.chain(blocked).collect::<Vec<_>>().into_iter();
@@ -107,7 +107,9 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
         (shifts::extra(context, &schedule.service))
         (holidays(context, &schedule))
         @if !schedule.shifts.is_empty() {
-            p { a href=(fields.to_url("recompute")) { (t!(context, "web-ward-compute-hours-again")) } }
+            p {
+                a href=(fields.to_url("recompute")) { (t!(context, "web-ward-recompute-schedule")) }
+            }
             (settings(context, &schedule, &facility))
         }
         p { a href=(fields.to_url("subscription")) { (t!(context, "web-appointments-calendar")) } }
@@ -152,7 +154,7 @@ pub async fn reopen(context: &RequestContext<'_>) -> PageResult {
 
 fn holidays(context: &RequestContext<'_>, schedule: &v1::Schedule) -> Markup {
     html! { @if !schedule.holidays.is_empty() { details {
-        summary { (t!(context, "web-ward-days-rest")) }
+        summary { (t!(context, "web-ward-holidays")) }
         ul { @for entry in &schedule.holidays { li { (entry.date) ": " (entry.display_name) } } }
     } } }
 }
@@ -167,7 +169,7 @@ fn settings(
         let is_submitted = context.fields.text("set") == name;
         let content = html! {
             label for=(name) { (context.translate(label)) }
-            @if is_set { p.hint { (t!(context, "web-ward-shown-only-time-each")) } }
+            @if is_set { p.hint { (t!(context, "web-ward-already-set-shown-only")) } }
             div.line {
                 @let value = if is_submitted { context.fields.text(name) } else { value };
                 input id=(name) name=(name) value=(value) autocomplete="off";
@@ -182,12 +184,12 @@ fn settings(
     html! {
         h2 { (t!(context, "web-ward-when-slots-booked")) }
         p { (t!(context, "web-ward-slots-open-until", open_date = schedule.open_date)) }
-        (line("horizon", t!("web-ward-how-many-days-ahead"), &schedule.horizon_days.to_string(),
+        (line("horizon", t!("web-ward-days-bookable-advance-1"), &schedule.horizon_days.to_string(),
             false))
-        (line("release", t!("web-ward-time-more-day-opens"), &release, false))
+        (line("release", t!("web-ward-time-each-new-day"), &release, false))
         h2 { (t!(context, "web-ward-overbooking")) }
         p { (t!(context, "web-ward-seen-no-shows", fulfilled, no_shows, overbooking_percent)) }
-        (line("overbooking", t!("web-ward-most-overbooking-0-20"),
+        (line("overbooking", t!("web-ward-maximum-overbooking-0-20"),
             &schedule.overbooking_max_percent.to_string(), false))
         @if places::is_remote(places::service_kind(facility, &schedule.service)) {
             h2 { (t!(context, "web-ward-teleconsultation")) }
@@ -207,15 +209,16 @@ pub async fn change(context: &RequestContext<'_>) -> PageResult {
             let body = html! {
                 p {
                     (t!(context, "web-ward-not-cancelled")) " "
-                    (t!(context, "web-ward-every-change-also-applies"))
+                    (t!(context, "web-ward-change-also-applies-new"))
                 }
                 (stranded::affected(context, &preview).await?)
                 div.actions {
-                    (forms::main_button("schedule", confirmed, t!(context, "web-ward-yes-make-change")))
+                    (forms::main_button("schedule", confirmed,
+                        t!(context, "web-ward-yes-make-change")))
                     a.button href=(url(context)) { (t!(context, "web-ward-change-nothing-2")) }
                 }
             };
-            context.page(t!(context, "web-ward-appointments-lose-hour"), body)
+            context.page(t!(context, "web-ward-appointments-lose-slot"), body)
         }
         Err(failure) => render(context, Some(&error_message(context, &failure))).await,
     }
@@ -228,8 +231,8 @@ fn error_message(context: &RequestContext<'_>, failure: &PageError) -> String {
     let label = match field.rsplit('.').next().unwrap_or_default() {
         "shifts" => Some(t!(context, "web-ward-shifts")),
         "exception" => Some(t!(context, "web-ward-closures-extra-sessions")),
-        "horizon_days" => Some(t!(context, "web-ward-how-many-days-ahead")),
-        "release_minute" => Some(t!(context, "web-ward-time-more-day-opens")),
+        "horizon_days" => Some(t!(context, "web-ward-days-bookable-advance-1")),
+        "release_minute" => Some(t!(context, "web-ward-time-each-new-day")),
         "overbooking_max_percent" => Some(t!(context, "web-ward-overbooking")),
         "video_link" => Some(t!(context, "web-ward-link-https-video-example")),
         "telephone" => Some(t!(context, "web-ward-number-patients-call")),
@@ -278,7 +281,7 @@ async fn apply_change(
         Some(at) => drop(shifts.splice(at..=at, new)),
         None if new.is_some() && fields.has("shift") => {
             return Err(PageError::InvalidInput(
-                t!(context, "web-ward-list-changed-nothing-done").to_owned(),
+                t!(context, "web-ward-list-changed-nothing").to_owned(),
             ));
         }
         None => shifts.extend(new),

@@ -28,8 +28,8 @@ pub struct Form {
 
 const FROM: Field = (Column::From, t!("web-ward-8-00"));
 const TO: Field = (Column::To, t!("web-ward-14-00"));
-const MINUTES: Field = (Column::Minutes, t!("web-ward-minutes-visit"));
-const CAPACITY: Field = (Column::Capacity, t!("web-ward-people-slot-1"));
+const MINUTES: Field = (Column::Minutes, t!("web-ward-minutes-per-visit"));
+const CAPACITY: Field = (Column::Capacity, t!("web-ward-patients-per-slot-1"));
 const FIRST: Field = (Column::First, t!("web-ward-first-day"));
 const LAST: Field = (Column::Last, t!("web-ward-last-day-optional"));
 const PRACTITIONER: Field = (Column::Practitioner, t!("web-ward-practitioner-number"));
@@ -37,17 +37,17 @@ const PRACTITIONER: Field = (Column::Practitioner, t!("web-ward-practitioner-num
 const MORE: [Field; 7] = [
     CAPACITY,
     (Column::Buffer, t!("web-ward-minutes-between-visits-0")),
-    (Column::Holidays, t!("web-ward-days-rest-2")),
+    (Column::Holidays, t!("web-ward-holidays-2")),
     FIRST,
     LAST,
-    (Column::EveryWeeks, t!("web-ward-every-many-weeks-first")),
+    (Column::EveryWeeks, t!("web-ward-interval-weeks-first-day")),
     (Column::MonthWeeks, t!("web-ward-only-weeks-month-1")),
 ];
 
 const QUOTAS: [Field; 5] = [
     (Column::WalkIn, t!("web-ward-walk")),
-    (Column::Desk, t!("web-ward-desk")),
-    (Column::App, t!("web-ward-line")),
+    (Column::Desk, t!("web-ward-referral-desk")),
+    (Column::App, t!("web-ward-online")),
     (Column::FirstVisit, t!("web-ward-first-visits")),
     (Column::FollowUp, t!("web-ward-follow-ups")),
 ];
@@ -58,8 +58,8 @@ pub const SHIFT: Form = Form {
     required: &[(Column::Days, t!("web-ward-days-mon-fri")), FROM, TO, MINUTES],
     optional: &[PRACTITIONER],
     collapsed: &[
-        (t!("web-ward-capacity-pauses-weeks"), &MORE),
-        (t!("web-ward-quotas-how-many"), &QUOTAS),
+        (t!("web-ward-capacity-breaks-weeks"), &MORE),
+        (t!("web-ward-quotas-slots-reserved"), &QUOTAS),
     ],
     button: t!("web-ward-add-shift"),
 };
@@ -68,7 +68,7 @@ pub const SHIFT: Form = Form {
 pub const CLOSURE: Form = Form {
     name: "closure",
     required: &[FIRST],
-    optional: &[LAST, (Column::Practitioner, t!("web-ward-only-practitioner-away"))],
+    optional: &[LAST, (Column::Practitioner, t!("web-ward-close-only-practitioner"))],
     collapsed: &[(t!("web-ward-close-only-hours"), &[FROM, TO])],
     button: t!("web-ward-close-days"),
 };
@@ -135,7 +135,7 @@ impl Form {
         if let Some((_, label)) = self.required.iter().find(|(entry, _)| typed(*entry).is_empty()) {
             return Err(PageError::InvalidInput(t!(
                 context,
-                "web-ward-label-missing",
+                "web-ward-field-required",
                 label = context.translate(*label)
             )));
         }
@@ -177,7 +177,7 @@ fn input(
 pub fn label(context: &RequestContext<'_>, field: &str) -> Option<&'static str> {
     let form = [SHIFT, CLOSURE, EXTRA].into_iter().find(|entry| entry.is_submitted(context))?;
     let column = match field {
-        "quotas" => return Some(t!(context, "web-ward-quotas-how-many")),
+        "quotas" => return Some(t!(context, "web-ward-quotas-slots-reserved")),
         "from_minute" => Column::From,
         "until_minute" => Column::To,
         _ => Column::HEADINGS.iter().find(|(_, names)| names.contains(&field))?.0,

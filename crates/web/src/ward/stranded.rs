@@ -32,7 +32,8 @@ pub async fn list(
                 @let at = &directory.get(&to.service).display_name;
                 @let destination = format!("{} · {at}", context.date_time(to.start_time, &to.time_zone));
                 @let fields = service.clone().with("id", commitment.id).with("place", &to.name);
-                (forms::button("move", fields, &t!(context, "web-ward-move", time = destination)))
+                (forms::button("move", fields,
+                    &t!(context, "web-ward-move-time", time = destination)))
             }
         }
     });
@@ -47,12 +48,15 @@ pub async fn list(
     let moves = local_moves
         .fold(service.clone(), |all, (id, to)| all.with(&format!("{DESTINATION_PREFIX}{id}"), to));
     Ok(html! {
-        @if all.total > 0 { (forms::counted_list(t!(context, "web-ward-without-hour"), rows)) }
+        @if all.total > 0 {
+            (forms::counted_list(t!(context, "web-ward-appointments-reschedule"), rows))
+        }
         @if count > 1 {
-            (forms::button("move-all", moves, &t!(context, "web-ward-move-place-facility", count)))
+            (forms::button("move-all", moves,
+                &t!(context, "web-ward-reschedule-slot-facility", count)))
         }
         @if all.total as usize > all.bookings.len() {
-            p { (t!(context, "web-ward-all-left", total = all.total)) }
+            p { (t!(context, "web-ward-remaining-total", total = all.total)) }
         }
     })
 }
@@ -76,7 +80,7 @@ pub async fn move_all(context: &RequestContext<'_>) -> PageResult {
         rows.push(html! { p {
             strong { (t!(context, "web-booking-number")) " " (id) } " · "
             @match outcome {
-                Ok(None) => (t!(context, "web-ward-keeps-hour-open-again")),
+                Ok(None) => (t!(context, "web-ward-keeps-slot-reopened")),
                 Ok(Some(new)) => {
                     @let when = context.date_time(new.slot_start_time, &new.time_zone);
                     (t!(context, "web-ward-now-number", id = new.id, when))
@@ -87,9 +91,9 @@ pub async fn move_all(context: &RequestContext<'_>) -> PageResult {
     }
     let body = html! {
         ul.rows { @for row in rows { li { (row) } } }
-        p { a href=(url(context)) { (t!(context, "web-ward-back-hours")) } }
+        p { a href=(url(context)) { (t!(context, "web-ward-back-schedule")) } }
     };
-    context.page(t!(context, "web-ward-appointments-moved"), body)
+    context.page(t!(context, "web-ward-appointments-rescheduled"), body)
 }
 
 /// Moves a booking and returns the new one, or `None` if it is no longer stranded.
@@ -152,13 +156,15 @@ pub async fn affected(
             (booking_label(context, &commitment, &facility)) " · " (context.date_time(commitment.slot_start_time, &commitment.time_zone))
             @if entry.same_clock_time.is_some() {
                 " · "
-                (t!(context, "web-ward-hour-told-now",
+                (t!(context, "web-ward-time-given-now",
                     when = context.date_time(entry.same_clock_time, &commitment.time_zone)))
             }
         } }
     });
     Ok(html! {
-        @if previewed.affected_total > 0 { (forms::counted_list(t!(context, "web-ward-must-told"), rows)) }
+        @if previewed.affected_total > 0 {
+            (forms::counted_list(t!(context, "web-ward-patients-notify"), rows))
+        }
     })
 }
 
@@ -168,10 +174,11 @@ async fn confirmation_page(
 ) -> PageResult {
     let confirmed = context.fields.only(&["service"]).with("listed", affected_token(&previewed));
     let body = html! {
-        @if context.is_post() { (forms::alert(t!(context, "web-ward-list-changed-nothing-done"))) }
+        @if context.is_post() { (forms::alert(t!(context, "web-ward-list-changed-nothing"))) }
         p {
-            (t!(context, "web-ward-applies-today-days-rest")) " "
-            (t!(context, "web-ward-slots-open", opened = previewed.opened, removed = previewed.removed))
+            (t!(context, "web-ward-applies-current-holidays")) " "
+            (t!(context, "web-ward-slots-opened", opened = previewed.opened,
+                removed = previewed.removed))
         }
         (affected(context, &previewed).await?)
         div.actions {
@@ -179,7 +186,7 @@ async fn confirmation_page(
             a.button href=(url(context)) { (t!(context, "web-ward-change-nothing-2")) }
         }
     };
-    context.page(t!(context, "web-ward-compute-hours-again"), body)
+    context.page(t!(context, "web-ward-recompute-schedule"), body)
 }
 
 /// Recomputes the schedule, unless the affected bookings differ from those previewed.

@@ -67,7 +67,7 @@ fn contact(
         let is_valid = parts
             .is_some_and(|(host, path)| !host.is_empty() && path.contains(ROOM_PLACEHOLDER))
             && link.bytes().all(|byte| byte.is_ascii_graphic());
-        let texts = t!("field-written-https-video");
+        let texts = t!("field-must-form-https-video");
         contact.link = text("video_link", link, is_valid, texts)?;
     }
     if let Some(number) = &input.telephone {
@@ -96,7 +96,7 @@ fn quotas(input: v1::Quotas, slots: u16) -> Result<Since<Quotas>, FieldError> {
     let counts = [input.walk_in, input.desk, input.app, input.first_visit, input.follow_up];
     let sum: u64 = counts.into_iter().map(u64::from).sum();
     if sum > slots.into() {
-        let texts = t!("field-add-up-slots-shift", sum, slots);
+        let texts = t!("field-add-up-slots-but", sum, slots);
         return Err(FieldError::new("quotas", Problem::Inconsistent(texts)));
     }
     let [walk_in, desk, app, first_visit, follow_up] = counts.map(|count| count as u16);
@@ -198,7 +198,7 @@ fn not_before(field: &str, given: Day, least: Day) -> Result<(), FieldError> {
         return Ok(());
     }
     let [given, least] = [given, least].map(time::day_text);
-    let texts = t!("field-give-later-day", given, least);
+    let texts = t!("field-must-later", given, least);
     Err(FieldError::new(field, Problem::Inconsistent(texts)))
 }
 

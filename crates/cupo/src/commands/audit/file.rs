@@ -27,13 +27,13 @@ pub struct ExportArgs {
     #[arg(value_name = "FILE", help = localize(t!("help-file")))]
     pub file: PathBuf,
     #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "N",
-        help = localize(t!("help-revision-default")))]
+        help = localize(t!("help-start-revision-default")))]
     pub from: u64,
     #[arg(long, value_name = "N", help = localize(t!("help-audit-export-until")))]
     pub until: Option<u64>,
     #[arg(long, default_value_t = Jurisdiction::MEXICO, hide_default_value = true,
         value_parser = values::jurisdiction, value_name = "MX",
-        help = localize(t!("help-country-where-kept")))]
+        help = localize(t!("help-country-where-stored")))]
     pub to: Jurisdiction,
 }
 
@@ -154,9 +154,9 @@ impl Explain for ExportError {
             Self::Corrupt { file, corruption } => Explanation::new(
                 Exit::Other,
                 "EXPORT_DAMAGED",
-                t!("cli-not-signed", file),
+                t!("cli-not-match-signed", file),
                 corruption.clone(),
-                t!("cli-not-trust-names"),
+                t!("cli-not-trust-part-indicated"),
             ),
         }
     }

@@ -81,7 +81,7 @@ pub enum AuditCommand {
 #[group(required = true, multiple = false)]
 pub struct EventFilter {
     #[arg(long, value_parser = values::clues, value_name = "CLUES",
-        help = localize(t!("help-facility")))]
+        help = localize(t!("help-only-facility")))]
     facility: Option<Clues>,
     #[arg(long, value_parser = values::author, value_name = "ROLE:N",
         help = localize(t!("help-audit-trail-by")))]

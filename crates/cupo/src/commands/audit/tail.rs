@@ -20,12 +20,12 @@ use wire::v1::{Author, TailEventsRequest, TailEventsResponse};
 #[derive(Clone, Debug, Args)]
 pub struct TailArgs {
     #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "N",
-        help = localize(t!("help-revision-default")))]
+        help = localize(t!("help-start-revision-default")))]
     pub from: u64,
     #[arg(short, long, help = localize(t!("help-audit-tail-follow")))]
     pub follow: bool,
     #[arg(long, value_parser = values::clues, value_name = "CLUES",
-        help = localize(t!("help-facility")))]
+        help = localize(t!("help-only-facility")))]
     pub facility: Option<Clues>,
     #[arg(long, value_parser = values::person, value_name = "UUID",
         help = localize(t!("help-audit-tail-person")))]

@@ -81,7 +81,7 @@ pub struct WaitingListArgs {
         help = localize(t!("help-booking-list-service")))]
     service: String,
     #[arg(long, value_parser = values::person, value_name = "UUID",
-        help = localize(t!("help-whom-number-uuid")))]
+        help = localize(t!("help-patient-number-uuid-never")))]
     person: Option<Uuid>,
 }
 
@@ -92,7 +92,7 @@ pub struct Series {
         help = localize(t!("help-booking-series-place")))]
     place: String,
     #[arg(long, value_parser = values::person, value_name = "UUID",
-        help = localize(t!("help-whom-number-uuid")))]
+        help = localize(t!("help-patient-number-uuid-never")))]
     person: Option<Uuid>,
     #[arg(long, value_name = "N",
         help = localize(t!("help-booking-series-count")))]

@@ -127,14 +127,14 @@ pub async fn run(context: &Context, change: &BookingChange) -> Result<Exit, Comm
                 commitment.as_ref().ok().map(|commitment| &commitment.transferred_from)
                 && !old.is_empty()
             {
-                context.print_notice(t!("cli-replaces-free-now", old));
+                context.print_notice(t!("cli-replaces-released", old));
             }
             if let Some(id) = commitment
                 .ok()
                 .filter(|commitment| commitment.stranded)
                 .map(|commitment| commitment.id)
             {
-                context.print_notice(t!("cli-hour-closed", id));
+                context.print_notice(t!("cli-slot-closed", id));
             }
             Ok(Exit::Success)
         }

@@ -132,7 +132,7 @@ fn difference_row(listed: &ListedBooking, lookup: &Lookup) -> Option<Row<DIFFERE
 
 const MISSING: Cell = Cell::Label { code: "missing", names: t!("cli-missing") };
 const ENDED: Cell = Cell::Label { code: "ended", names: t!("cli-ended") };
-const DIFFERS: Cell = Cell::Label { code: "otherwise", names: t!("cli-stands-otherwise") };
+const DIFFERS: Cell = Cell::Label { code: "otherwise", names: t!("cli-differs") };
 
 /// Parses a list of bookings from JSON, NDJSON, or a table with a heading row.
 fn read(bytes: &[u8], warnings: &mut Warnings) -> Result<Vec<ListedBooking>, Texts<String>> {
@@ -161,7 +161,7 @@ impl ListedBooking {
         let number = name.map(|name| {
             wire::names::code(name)
                 .parse()
-                .map_err(|_| t!("cli-no-booking", name = format!("{name:?}")))
+                .map_err(|_| t!("cli-not-booking", name = format!("{name:?}")))
         });
         let [request, place] = ["request_id", "place"].map(|key| field(key).to_owned());
         if number.is_none() && request.is_empty() {
@@ -208,7 +208,7 @@ fn json(text: &str) -> Result<Vec<Record>, Texts<String>> {
                 (key, text)
             })
             .collect()),
-        other => Err(t!("cli-no-record", other)),
+        other => Err(t!("cli-not-record", other)),
     });
     fields.collect()
 }

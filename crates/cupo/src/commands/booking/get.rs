@@ -24,7 +24,7 @@ use wire::v1::{Commitment, CommitmentStatus, Consistency, GetBookingRequest};
 #[derive(Clone, Debug, Args)]
 pub struct BookingArg {
     #[arg(value_parser = values::commitment, value_name = "BOOKING",
-        help = localize(t!("help-booking-number")))]
+        help = localize(t!("help-booking-booking-number")))]
     pub booking: u64,
 }
 
@@ -51,7 +51,7 @@ pub async fn slip(context: &Context, args: &BookingArg, to: &Path) -> Result<Exi
     let mut booking = response.commitment.unwrap_or_default();
     if booking.status() != CommitmentStatus::Booked || booking.stranded {
         let id = booking.id;
-        return Err(LocalError::impossible(t!("cli-booking-not-stand-hour", id)).into());
+        return Err(LocalError::impossible(t!("cli-booking-not-active-slot", id)).into());
     }
     let teleconsultation = response.teleconsultation.unwrap_or_default();
     booking.id = first_booking_id(&teleconsultation).unwrap_or(booking.id);

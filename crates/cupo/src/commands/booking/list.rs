@@ -19,10 +19,12 @@ use wire::v1::{GetPractitionerDayRequest, ListBookingsRequest};
 #[derive(Clone, Debug, Args)]
 #[group(id = "whose", required = true, multiple = true, args = ["facility", "person"])]
 pub struct BookingList {
-    #[arg(long, value_parser = values::clues, value_name = "CLUES", help = localize(t!("help-facility")),
+    #[arg(long, value_parser = values::clues, value_name = "CLUES",
+        help = localize(t!("help-only-facility")),
         conflicts_with = "person")]
     pub facility: Option<Clues>,
-    #[arg(long, value_parser = values::person, value_name = "UUID", help = localize(t!("help-person")))]
+    #[arg(long, value_parser = values::person, value_name = "UUID",
+        help = localize(t!("help-only-person")))]
     pub person: Option<Uuid>,
     #[arg(long, value_parser = values::relative_day, value_name = "YYYY-MM-DD",
         help = localize(t!("help-booking-list-day")), requires = "facility")]

@@ -42,7 +42,7 @@ pub enum BookingCommand {
     #[command(about = localize(t!("help-booking-stranded")))]
     Stranded {
         #[arg(value_parser = values::clues, value_name = "CLUES",
-            help = localize(t!("help-facility-clues-present")))]
+            help = localize(t!("help-facility-current-former")))]
         clues: Clues,
         #[arg(long = "move", help = localize(t!("help-booking-stranded-moves")))]
         moves: bool,

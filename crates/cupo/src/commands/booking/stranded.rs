@@ -46,7 +46,7 @@ pub async fn move_all(context: &Context, clues: Clues) -> Result<Exit, CommandEr
     let total = total?;
     print_remaining(context, total);
     if total > 0 {
-        context.print_notice(t!("cli-holds-no-place").into());
+        context.print_notice(t!("cli-holds-facility-no-slot").into());
     }
     Ok(if total == 0 { Exit::Success } else { Exit::NoCapacity })
 }
@@ -99,7 +99,7 @@ async fn move_each(
 }
 
 fn print_remaining(context: &Context, total: u32) {
-    context.print_notice(t!("cli-appointments-still", total));
+    context.print_notice(t!("cli-appointments-still-need", total));
 }
 
 /// Returns the alternative slots for an appointment, best first.

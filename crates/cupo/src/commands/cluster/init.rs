@@ -58,7 +58,7 @@ pub async fn run(context: &Context, requested: Vec<MemberValue>) -> Result<Exit,
 /// an older version causes a warning, as during any upgrade; every other cause fails the command.
 fn level_not_raised(context: &Context, error: ClientError) -> Result<Exit, CommandError> {
     let Explanation { description, cause, .. } = error.explain();
-    context.print_notice(t!("cli-warning-cluster-founded").into());
+    context.print_notice(t!("cli-warning-cluster").into());
     if error.reason() != Some(ErrorReason::UpgradeRefused) {
         return Err(error.into());
     }

@@ -22,7 +22,7 @@ pub enum ClusterChange {
     Replace(Replacement),
     #[command(about = localize(t!("help-cluster-change-remove")))]
     Remove {
-        #[arg(long, value_name = "N", help = localize(t!("help-number-node")),
+        #[arg(long, value_name = "N", help = localize(t!("help-node-id")),
             value_parser = clap::value_parser!(u64).range(1..))]
         node: u64,
     },
@@ -31,7 +31,7 @@ pub enum ClusterChange {
 /// A node to add to the cluster.
 #[derive(Clone, Debug, Args)]
 pub struct NewNode {
-    #[arg(long, value_name = "N", help = localize(t!("help-number-node")),
+    #[arg(long, value_name = "N", help = localize(t!("help-node-id")),
         value_parser = clap::value_parser!(u64).range(1..))]
     pub node: u64,
     #[arg(long, value_name = "HOST:PORT",

@@ -79,7 +79,7 @@ pub enum ConsentCommand {
     #[command(about = localize(t!("help-consent-decide")))]
     Decide {
         #[arg(value_parser = values::commitment, value_name = "BOOKING",
-            help = localize(t!("help-booking-number")))]
+            help = localize(t!("help-booking-booking-number")))]
         booking: u64,
         #[arg(long, value_parser = choices::disposition, value_name = "keep|release",
             help = localize(t!("help-consent-decide-disposal")))]

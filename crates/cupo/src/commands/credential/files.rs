@@ -213,7 +213,7 @@ fn issued(file: &Path) -> Result<(Bytes, u32, String), LocalError> {
         let number = Bytes::copy_from_slice(number.as_bytes());
         Some((number, generation, json["until_date"].as_str()?.to_owned()))
     };
-    let problem = t!("cli-give-cupo-credential-issue");
+    let problem = t!("cli-provide-output-cupo");
     parsed().ok_or_else(|| files::invalid(file, problem.into()))
 }
 
@@ -320,7 +320,7 @@ fn today() -> Day {
 }
 
 fn day(date: LocalDate) -> Result<Day, LocalError> {
-    let out_of_range = || LocalError::impossible(t!("cli-beyond-years-0-9999", date));
+    let out_of_range = || LocalError::impossible(t!("cli-outside-years-0-9999", date));
     Day::parse(&date.to_string()).ok_or_else(out_of_range)
 }
 

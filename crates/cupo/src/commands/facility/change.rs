@@ -23,7 +23,7 @@ use wire::v1::{
 #[derive(Clone, Debug, Args)]
 pub struct FacilityOrService {
     #[arg(value_parser = values::clues, value_name = "CLUES",
-        help = localize(t!("help-facility-clues-present")))]
+        help = localize(t!("help-facility-current-former")))]
     pub clues: Clues,
     #[arg(value_name = "CODE",
         help = localize(t!("help-facility-part-service")))]
@@ -35,7 +35,7 @@ pub struct FacilityOrService {
 #[command(group = ArgGroup::new("type").required(true).args(["specialty", "beds"]))]
 pub struct NewService {
     #[arg(value_parser = values::clues, value_name = "CLUES",
-        help = localize(t!("help-facility-clues-present")))]
+        help = localize(t!("help-facility-current-former")))]
     clues: Clues,
     #[arg(value_name = "CODE",
         help = localize(t!("help-facility-new-service-service")))]

@@ -38,7 +38,7 @@ sheet! {
         let (finding, names) = match &remark.kind {
             DiagnosticKind::Warned(_) => ("warned", t!("cli-warned")),
             DiagnosticKind::Skipped(_) => ("skipped", t!("cli-skipped")),
-            DiagnosticKind::Rejected(_) => ("refused", t!("cli-refused")),
+            DiagnosticKind::Rejected(_) => ("refused", t!("cli-rejected")),
         };
         "line" t!("column-remark-line") => Cell::Number(remark.line);
         "clues" t!("column-remark-clues") => Cell::text(remark.clues.clone());
@@ -198,11 +198,11 @@ impl Counts {
         let old = match unchanged {
             0 => Texts::default(),
             _ => {
-                t!("cli-unchanged-already", unchanged)
+                t!("cli-unchanged", unchanged)
             }
         };
         let mut lines = vec![t!(
-            "cli-rows-skipped-refused",
+            "cli-rows-skipped-rejected",
             rows,
             verb = texts,
             imported,
@@ -212,7 +212,7 @@ impl Counts {
             warned
         )];
         if omitted > 0 {
-            lines.push(t!("cli-more-lines-report", left = omitted));
+            lines.push(t!("cli-report-more-lines", left = omitted));
         }
         lines
     }

@@ -17,12 +17,12 @@ use wire::v1::{ListFacilitiesRequest, ServiceFilter};
 #[derive(Clone, Debug, Args)]
 pub struct FacilityList {
     #[arg(long, value_name = "OC", value_parser = parse_state_filter,
-        help = localize(t!("help-only-state-two-letters")))]
+        help = localize(t!("help-only-state-first-two")))]
     pub state: Option<String>,
     #[arg(long, default_value = "", hide_default_value = true, value_name = "IMB",
         help = localize(t!("help-only-institution-imb")))]
     pub institution: String,
-    #[arg(long, value_enum, help = localize(t!("help-needed")), hide_possible_values = true,
+    #[arg(long, value_enum, help = localize(t!("help-kind-care")), hide_possible_values = true,
         value_name = "bed|outpatient|teleconsultation")]
     pub kind: Option<Kind>,
     #[arg(long,

@@ -29,15 +29,15 @@ pub enum FacilityCommand {
     #[command(about = localize(t!("help-facility-get")))]
     Get {
         #[arg(value_parser = values::clues, value_name = "CLUES",
-            help = localize(t!("help-facility-clues-present")))]
+            help = localize(t!("help-facility-current-former")))]
         clues: Clues,
     },
     #[command(about = localize(t!("help-facility-watch")))]
     Watch {
         #[arg(value_parser = values::clues, value_name = "CLUES",
-            help = localize(t!("help-facility-clues-present")))]
+            help = localize(t!("help-facility-current-former")))]
         clues: Clues,
-        #[arg(long, value_name = "N", help = localize(t!("help-revision-after")))]
+        #[arg(long, value_name = "N", help = localize(t!("help-start-after-revision")))]
         after_revision: Option<u64>,
     },
     #[command(about = localize(t!("help-facility-add")))]
@@ -45,7 +45,7 @@ pub enum FacilityCommand {
     #[command(about = localize(t!("help-facility-confirm")))]
     Confirm {
         #[arg(value_parser = values::clues, value_name = "CLUES",
-            help = localize(t!("help-facility-clues-present")))]
+            help = localize(t!("help-facility-current-former")))]
         clues: Clues,
         #[arg(value_name = "CODE", help = localize(t!("help-service-code")))]
         service: String,
@@ -69,7 +69,7 @@ pub enum FacilityCommand {
     #[command(about = localize(t!("help-facility-intake")))]
     Intake {
         #[arg(value_parser = values::clues, value_name = "CLUES",
-            help = localize(t!("help-facility-clues-present")))]
+            help = localize(t!("help-facility-current-former")))]
         clues: Clues,
         #[arg(value_name = "CODE", help = localize(t!("help-service-code")))]
         service: String,

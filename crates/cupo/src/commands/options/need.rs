@@ -28,7 +28,7 @@ pub enum Kind {
 #[derive(Clone, Debug, Args)]
 pub struct NeedArgs {
     #[arg(long, value_enum, ignore_case = true, hide_possible_values = true,
-        help = localize(t!("help-needed")),
+        help = localize(t!("help-kind-care")),
         value_name = "bed|outpatient|teleconsultation")]
     pub kind: Kind,
     #[arg(long, value_name = "general|intensive|emergency|…", value_parser = values::area,

@@ -48,10 +48,11 @@ pub struct PlaceFind {
     #[arg(long, value_name = "KM", value_parser = values::kilometres, requires = "near",
         help = localize(t!("help-place-find-within")))]
     pub within: Option<u32>,
-    #[arg(long = "institution", value_name = "IMB", help = localize(t!("help-only-institution-imb")))]
+    #[arg(long = "institution", value_name = "IMB",
+        help = localize(t!("help-only-institution-imb")))]
     pub institutions: Vec<String>,
     #[arg(long, value_parser = values::person, value_name = "UUID",
-        help = localize(t!("help-whom-number-uuid")))]
+        help = localize(t!("help-patient-number-uuid-never")))]
     pub person: Option<Uuid>,
     #[arg(long, value_parser = choices::triage, value_name = "COLOUR",
         help = localize(t!("help-triage-level")))]

@@ -255,14 +255,14 @@ impl Explain for SheetError {
                 "SHEET_FILE",
                 t!("cli-cannot-write", file),
                 i18n::error_chain(error),
-                t!("cli-check-path-permissions-space"),
+                t!("cli-check-path-permissions-free"),
             ),
             Self::State { state } => Explanation::new(
                 Exit::NotFound,
                 "SHEET_STATE",
                 t!("cli-no-facility-beds", state),
                 Texts::default(),
-                t!("cli-check-two-letters-clues"),
+                t!("cli-check-state-code"),
             ),
         }
     }

@@ -41,7 +41,8 @@ impl HoursFilter {
 /// Arguments of `cupo place slots`.
 #[derive(Clone, Debug, Args)]
 pub struct PlaceSlots {
-    #[arg(value_name = "PLACE", value_parser = parse_place, help = localize(t!("help-place-slots-place")))]
+    #[arg(value_name = "PLACE", value_parser = parse_place,
+        help = localize(t!("help-place-slots-place")))]
     pub place: (Clues, String),
     #[arg(long, value_parser = values::relative_day, value_name = "YYYY-MM-DD",
         help = localize(t!("help-place-slots-day")))]

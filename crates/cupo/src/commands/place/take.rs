@@ -27,19 +27,20 @@ use wire::v1::{
 /// The places to take and the patient they are for.
 #[derive(Clone, Debug, Args)]
 pub struct ReservationArgs {
-    #[arg(required = true, value_name = "PLACE", help = localize(t!("help-places-order-preference")))]
+    #[arg(required = true, value_name = "PLACE",
+        help = localize(t!("help-places-order-preference")))]
     pub places: Vec<String>,
     #[arg(long, value_name = "PLACE,…",
         help = localize(t!("help-place-taking-also")))]
     pub also: Vec<String>,
     #[arg(long, value_parser = values::person, value_name = "UUID",
-        help = localize(t!("help-whom-number-uuid")))]
+        help = localize(t!("help-patient-number-uuid-never")))]
     pub person: Option<Uuid>,
     #[arg(long, value_parser = choices::triage, value_name = "COLOUR",
         help = localize(t!("help-triage-level")))]
     pub triage: Option<i32>,
     #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "N",
-        value_parser = arrival_seconds(), help = localize(t!("help-seconds-bed-waits-patient")))]
+        value_parser = arrival_seconds(), help = localize(t!("help-how-long-bed-reserved")))]
     pub arrival_seconds: u32,
     #[arg(long, value_name = "REASON", help = localize(t!("help-declare-overcapacity-no")))]
     pub overcapacity: Option<String>,
@@ -93,7 +94,7 @@ pub struct TransferArgs {
         help = localize(t!("help-place-booking-places-places")))]
     pub places: Vec<String>,
     #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "N",
-        value_parser = arrival_seconds(), help = localize(t!("help-seconds-bed-waits-patient")))]
+        value_parser = arrival_seconds(), help = localize(t!("help-how-long-bed-reserved")))]
     pub arrival_seconds: u32,
     #[arg(long, conflicts_with = "arrival_seconds",
         help = localize(t!("help-place-booking-places-following")))]

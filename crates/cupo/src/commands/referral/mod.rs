@@ -37,7 +37,7 @@ pub enum ReferralCommand {
     #[command(about = localize(t!("help-referral-triage")))]
     Triage {
         #[arg(value_parser = values::referral, value_name = "REFERRAL",
-            help = localize(t!("help-referral-number")))]
+            help = localize(t!("help-referral-referral-number")))]
         id: u64,
         #[arg(long, value_parser = choices::triage, value_name = "COLOUR",
             required_unless_present = "findings", help = localize(t!("help-triage-level")))]
@@ -55,13 +55,13 @@ pub enum ReferralCommand {
     #[command(about = localize(t!("help-referral-show")))]
     Show {
         #[arg(value_parser = values::referral, value_name = "REFERRAL",
-            help = localize(t!("help-referral-number")))]
+            help = localize(t!("help-referral-referral-number")))]
         id: u64,
     },
     #[command(about = localize(t!("help-referral-sheet")))]
     Sheet {
         #[arg(value_parser = values::referral, value_name = "REFERRAL",
-            help = localize(t!("help-referral-number")))]
+            help = localize(t!("help-referral-referral-number")))]
         id: u64,
         #[arg(long, value_name = "FILE|-",
             help = localize(t!("help-referral-sheet-note")))]
@@ -76,9 +76,10 @@ pub enum ReferralCommand {
     #[command(about = localize(t!("help-referral-advance")))]
     Advance {
         #[arg(value_parser = values::referral, value_name = "REFERRAL",
-            help = localize(t!("help-referral-number")))]
+            help = localize(t!("help-referral-referral-number")))]
         id: u64,
-        #[arg(long, value_parser = choices::progress, help = localize(t!("help-referral-advance-to")),
+        #[arg(long, value_parser = choices::progress,
+            help = localize(t!("help-referral-advance-to")),
             value_name = "transport-arranged|departed|admitted")]
         to: i32,
         #[arg(long, value_name = "TIME", value_parser = time::expected,
@@ -88,7 +89,7 @@ pub enum ReferralCommand {
     #[command(about = localize(t!("help-referral-close")))]
     Close {
         #[arg(value_parser = values::referral, value_name = "REFERRAL",
-            help = localize(t!("help-referral-number")))]
+            help = localize(t!("help-referral-referral-number")))]
         id: u64,
         #[arg(long, value_parser = choices::close_reason,
             help = localize(t!("help-referral-close-reason")),
@@ -98,7 +99,7 @@ pub enum ReferralCommand {
     #[command(about = localize(t!("help-referral-return")))]
     Return {
         #[arg(value_parser = values::referral, value_name = "REFERRAL",
-            help = localize(t!("help-referral-number")))]
+            help = localize(t!("help-referral-referral-number")))]
         id: u64,
         #[arg(value_name = "PLACE", required_unless_present = "reason",
             conflicts_with = "reason",
@@ -111,7 +112,7 @@ pub enum ReferralCommand {
     #[command(about = localize(t!("help-referral-offers")))]
     Offers {
         #[arg(value_parser = values::clues, value_name = "CLUES",
-            help = localize(t!("help-facility-clues-present")))]
+            help = localize(t!("help-facility-current-former")))]
         clues: Clues,
         /// Pagination options.
         #[command(flatten)]
@@ -123,7 +124,7 @@ pub enum ReferralCommand {
             help = localize(t!("help-referral-returns-by")))]
         by: Option<Clues>,
         #[arg(long, value_parser = values::clues, value_name = "CLUES",
-            help = localize(t!("help-clues-facility-refers")))]
+            help = localize(t!("help-clues-referring-facility")))]
         origin: Option<Clues>,
         /// Pagination options.
         #[command(flatten)]
@@ -138,10 +139,10 @@ pub struct ReferralRequest {
     #[command(flatten)]
     pub need: NeedArgs,
     #[arg(long, value_parser = values::clues, value_name = "CLUES",
-        help = localize(t!("help-clues-facility-refers")))]
+        help = localize(t!("help-clues-referring-facility")))]
     pub origin: Option<Clues>,
     #[arg(long, value_parser = values::person, value_name = "UUID",
-        help = localize(t!("help-whom-number-uuid")))]
+        help = localize(t!("help-patient-number-uuid-never")))]
     pub person: Option<Uuid>,
     #[arg(long, value_parser = values::clues, value_name = "CLUES",
         help = localize(t!("help-referral-request-known-at")))]
@@ -157,7 +158,7 @@ pub struct ReferralRequest {
 #[derive(Clone, Debug, Args)]
 pub struct ReferralList {
     #[arg(long, value_parser = values::clues, value_name = "CLUES",
-        help = localize(t!("help-clues-facility-refers")))]
+        help = localize(t!("help-clues-referring-facility")))]
     pub origin: Option<Clues>,
     #[arg(long, value_parser = values::clues, value_name = "CLUES",
         help = localize(t!("help-referral-list-asked")))]
@@ -170,7 +171,7 @@ pub struct ReferralList {
     #[arg(long, help = localize(t!("help-referral-list-without-people")))]
     pub without_people: bool,
     #[arg(long, value_name = "OC", value_parser = values::state,
-        help = localize(t!("help-only-state-two-letters")))]
+        help = localize(t!("help-only-state-first-two")))]
     pub state: Option<String>,
     /// Pagination options.
     #[command(flatten)]
@@ -181,7 +182,7 @@ pub struct ReferralList {
 #[derive(Clone, Debug, Args)]
 pub struct OfferReply {
     #[arg(value_parser = values::referral, value_name = "REFERRAL",
-        help = localize(t!("help-referral-number")))]
+        help = localize(t!("help-referral-referral-number")))]
     pub id: u64,
     #[arg(long, value_name = "N", help = localize(t!("help-referral-offer-reply-offer")))]
     pub offer: u32,

@@ -24,7 +24,8 @@ pub struct Destination {
     #[arg(long, value_name = "FILE", help = localize(t!("help-remind-destination-secret")))]
     secret: Option<PathBuf>,
     #[arg(long, value_name = "URL", conflicts_with_all = ["to", "webhook"],
-        requires_all = ["mail_from", "mail_to"], help = localize(t!("help-remind-destination-smtp")))]
+        requires_all = ["mail_from", "mail_to"],
+        help = localize(t!("help-remind-destination-smtp")))]
     smtp: Option<String>,
     #[arg(long, value_name = "ADDRESS", requires = "smtp",
         help = localize(t!("help-remind-destination-mail-from")))]
@@ -61,7 +62,7 @@ impl Destination {
                 Ok(mail.map_err(LocalError::impossible)?)
             }
             _ => {
-                let message = t!("cli-say-where-go");
+                let message = t!("cli-specify-destination");
                 Err(LocalError::impossible(message).into())
             }
         }
@@ -75,10 +76,10 @@ pub(crate) fn mail(
     to: &str,
 ) -> Result<Channel, Message> {
     if !Mail::is_mailbox(from) {
-        return Err(t!("cli-mail-address-alone-like"));
+        return Err(t!("cli-mail-must-bare-address"));
     }
     if !to.contains(PERSON) || !Mail::is_mailbox(&to.replace(PERSON, "0")) {
-        return Err(t!("cli-mail-address-person-like"));
+        return Err(t!("cli-mail-must-address-contains"));
     }
     Ok(Channel::Mail(Mail::new(server, login, from)?, to.to_owned()))
 }

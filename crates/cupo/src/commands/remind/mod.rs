@@ -44,7 +44,7 @@ pub struct Remind {
     #[command(flatten)]
     destination: Destination,
     #[arg(long, value_parser = values::clues, value_name = "CLUES",
-        help = localize(t!("help-facility")))]
+        help = localize(t!("help-only-facility")))]
     facility: Option<Clues>,
     #[arg(long, value_name = "48,3", value_delimiter = ',', default_value = "48,3",
         hide_default_value = true,

@@ -32,7 +32,7 @@ pub enum CalendarCommand {
     #[command(about = localize(t!("help-schedule-calendar-recompute")))]
     Recompute {
         #[arg(value_parser = values::clues, value_name = "CLUES",
-            help = localize(t!("help-facility-clues-present")),
+            help = localize(t!("help-facility-current-former")),
             required_unless_present_any = ["all", "institution"])]
         clues: Option<Clues>,
         #[arg(value_name = "CODE", help = localize(t!("help-schedule-recompute-service")))]
@@ -94,7 +94,7 @@ pub async fn run(context: &Context, command: &CalendarCommand) -> Result<Exit, C
             }
             context.print_table(&schedules::AFFECTED, &rows)?;
             context.print_notice(t!(
-                "cli-services-appointments-told",
+                "cli-services-appointments",
                 answers_count = responses.len(),
                 appointments = count
             ));
@@ -141,7 +141,7 @@ fn empty_day_reason(schedule: &v1::Schedule, day: &str) -> Option<Texts<String>>
         Some(t!("cli-slots-open-until", last, except))
     } else {
         let name = &schedule.holidays.iter().find(|entry| entry.date == day)?.display_name;
-        Some(t!("cli-day-rest", day, name))
+        Some(t!("cli-day-holiday-name", day, name))
     }
 }
 
@@ -183,7 +183,7 @@ async fn show_or_set_holidays(
     let request = v1::PutInstitutionRequest { institution, policy_version, author, request_id };
     let response = rpc!(context, send, CatalogueServiceClient::put_institution, request)?;
     let command = format!("cupo schedule recompute --institution {code} --preview");
-    context.print_notice(t!("cli-days-rest", count, command));
+    context.print_notice(t!("cli-holidays-apply-days", count, command));
     context.print_changed(&name, response.revision)
 }
 

@@ -48,7 +48,7 @@ pub enum ScheduleCommand {
 #[derive(Clone, Debug, Args)]
 pub struct WindowArgs {
     #[arg(value_parser = values::clues, value_name = "CLUES",
-        help = localize(t!("help-facility-clues-present")))]
+        help = localize(t!("help-facility-current-former")))]
     pub clues: Clues,
     #[arg(value_name = "CODE", help = localize(t!("help-service-code")))]
     pub service: String,

@@ -45,7 +45,7 @@ pub enum RecurringCommand {
 #[derive(Debug, Args)]
 pub struct ServiceSelection {
     #[arg(value_parser = values::clues, value_name = "CLUES",
-        help = localize(t!("help-facility-clues-present")))]
+        help = localize(t!("help-facility-current-former")))]
     pub(crate) clues: Clues,
     #[arg(value_name = "CODE",
         help = localize(t!("help-schedule-services-service")))]
@@ -67,7 +67,7 @@ pub struct ImpactOptions {
 #[derive(Debug, Args)]
 pub struct Publish {
     #[arg(value_parser = values::clues, value_name = "CLUES", required_unless_present = "file",
-        help = localize(t!("help-facility-clues-present")))]
+        help = localize(t!("help-facility-current-former")))]
     clues: Option<Clues>,
     #[arg(value_name = "CODE", required_unless_present = "file",
         help = localize(t!("help-service-code")))]

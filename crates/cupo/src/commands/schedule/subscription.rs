@@ -29,7 +29,7 @@ pub struct Owner {
         help = localize(t!("help-subscription-owner-service")))]
     service: Option<String>,
     #[arg(long, value_parser = values::person, value_name = "UUID",
-        help = localize(t!("help-whom-number-uuid")))]
+        help = localize(t!("help-patient-number-uuid-never")))]
     person: Option<Uuid>,
 }
 

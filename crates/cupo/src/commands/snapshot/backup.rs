@@ -180,21 +180,21 @@ impl Explain for BackupError {
                 "COPY_DIRECTORY",
                 t!("cli-cannot-use-2", directory),
                 Texts::same(reason),
-                t!("cli-check-permissions-space"),
+                t!("cli-check-permissions-free"),
             ),
             Self::Corrupt { directory, corruption } => Explanation::new(
                 Exit::Other,
                 "COPY_DAMAGED",
-                t!("cli-copy-damaged", directory),
+                t!("cli-backup-corrupt", directory),
                 Texts::same(corruption),
-                t!("cli-make-another-empty"),
+                t!("cli-create-another-empty"),
             ),
             Self::NotFound { directory } => Explanation::new(
                 Exit::NotFound,
                 "NO_COPY",
-                t!("cli-no-copy", directory),
+                t!("cli-no-backup", directory),
                 Texts::default(),
-                t!("cli-make-cupo-snapshot", directory),
+                t!("cli-create-cupo-snapshot", directory),
             ),
         }
     }

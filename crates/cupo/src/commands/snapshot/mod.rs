@@ -29,7 +29,7 @@ pub enum SnapshotCommand {
         to: Option<PathBuf>,
         #[arg(long, default_value_t = Jurisdiction::MEXICO, hide_default_value = true,
             value_parser = values::jurisdiction, value_name = "MX", requires = "to",
-            help = localize(t!("help-country-where-kept")))]
+            help = localize(t!("help-country-where-stored")))]
         jurisdiction: Jurisdiction,
     },
     #[command(about = localize(t!("help-snapshot-verify")))]

@@ -44,7 +44,8 @@ sheet! {
         let RestoreSummary { recovered, first_number, .. } = restored;
         let lost = recovered.lost_commitments.iter().map(|id| Cell::Number(id.0)).collect::<Vec<_>>();
         "restored" t!("column-restored-restored") => Cell::Flag(done);
-        "incarnation" t!("column-restored-incarnation") => Cell::Number(configuration.cluster.incarnation);
+        "incarnation" t!("column-restored-incarnation") =>
+            Cell::Number(configuration.cluster.incarnation);
         "source" t!("column-restored-source") => Cell::text(&recovered.source);
         "source_revision" t!("column-restored-source-revision") =>
             Cell::Number(recovered.source_revision.0);
@@ -147,16 +148,16 @@ impl Explain for RestoreRejection {
             Self::Alive { .. } => Explanation::new(
                 Exit::Conflict,
                 "CLUSTER_ALIVE",
-                t!("cli-cluster-answers"),
+                t!("cli-cluster-still-running"),
                 Texts::same(details),
-                t!("cli-put-new-node-place"),
+                t!("cli-replace-lost-node-new"),
             ),
             Self::LossNotAccepted { until } => Explanation::new(
                 Exit::Usage,
                 "LOSS_NOT_ACCEPTED",
                 t!("cli-nothing-written"),
-                t!("cli-cluster-acknowledged-after", until),
-                t!("cli-another-disk-newer-copy"),
+                t!("cli-writes-acknowledged-after", until),
+                t!("cli-another-disk-newer-backup"),
             ),
         }
     }

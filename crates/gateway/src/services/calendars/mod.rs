@@ -66,7 +66,7 @@ fn put_calendar(
             CalendarOwner::AtService { service: names::service(view, "service", service)? }
         }
         _ => {
-            let texts = t!("api-field-person-needed").into();
+            let texts = t!("api-field-person-required-but").into();
             return Err(FieldError::new("service", Problem::Inconsistent(texts)).into());
         }
     };
