@@ -41,8 +41,8 @@ unit() { tests --lib --bins --test command_line; }
 gateway() { tests --test services; }
 # The fault and load tests are omitted: they book the same slots, from tomorrow on, on any date.
 processes() {
-  tests --test tests -- audit:: commands:: founding:: lost_disks:: pages:: people:: referral:: \
-    refusals:: released:: reminders:: secrecy::
+  tests --test tests -- audit:: commands:: bootstrap:: lost_disks:: examples:: people:: \
+    referral:: startup_errors:: compatibility:: reminders:: secrecy::
 }
 browser() { tests --test tests -- --ignored browser::; }
 demo() { shifted run --quiet -- demo --facilities 128 --rate 10 --for 20s --check; }

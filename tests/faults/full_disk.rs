@@ -168,7 +168,7 @@ async fn rerun_in_user_namespace(test_name: &str) {
     let _permit = lock_cluster_slot().await;
     let mut inside = Command::new("unshare");
     inside.arg("-Urm").arg(std::env::current_exe().expect("the test binary's path is known"));
-    inside.args(["--exact", "--include-ignored", &format!("full_disk::{test_name}")]);
+    inside.args(["--exact", "--include-ignored", &format!("faults::full_disk::{test_name}")]);
     inside.env(IN_NAMESPACE, "yes");
     let output =
         tokio::task::spawn_blocking(|| run(inside)).await.expect("the task does not panic");
