@@ -151,7 +151,7 @@ fn service_kind_has_labels() {
         ventilator: true,
         censable: false,
     };
-    let kind = |kind| words::kind(Some(&v1::ServiceKind { kind: Some(kind) }));
+    let kind = |kind| labels::kind(Some(&v1::ServiceKind { kind: Some(kind) }));
     let actual = kind(v1::service_kind::Kind::Bed(bed));
     assert_eq!(
         actual.human(Language::Es),
@@ -177,8 +177,8 @@ fn need_uses_service_labels() {
 
 #[test]
 fn unknown_enum_value_is_shown_as_number() {
-    assert_eq!(words::commitment_status(999), Cell::Text("999?".into()));
-    let entry = words::commitment_status(v1::CommitmentStatus::NoShow.into());
+    assert_eq!(labels::commitment_status(999), Cell::Text("999?".into()));
+    let entry = labels::commitment_status(v1::CommitmentStatus::NoShow.into());
     let names = i18n::t!("word-commitment-status-no-show");
     assert_eq!(entry, Cell::Label { code: "no_show", names });
 }
