@@ -33,7 +33,7 @@ macro_rules! choices {
 const NUMBERS: std::ops::Range<i32> = 1..200;
 
 /// Common synonyms and the codes they stand for.
-const SYNONYMS: [(&str, &str); 16] = [
+const SYNONYMS: [(&str, &str); 22] = [
     ("dentista", "dentistry"),
     ("odontología", "dentistry"),
     ("pediatra", "paediatrics"),
@@ -50,6 +50,13 @@ const SYNONYMS: [(&str, &str); 16] = [
     ("primer nivel", "first"),
     ("segundo nivel", "second"),
     ("tercer nivel", "third"),
+    // Labels of released versions, which remain valid input.
+    ("ayudante", "helper"),
+    ("contrarreferencia debida", "return-owed"),
+    ("debida", "return-owed"),
+    ("pregunta pendiente", "consent-request"),
+    ("pregunta", "consent-request"),
+    ("permission", "consent"),
 ];
 
 /// Returns the enum number whose code or label, in Spanish or English, equals the text or contains
@@ -181,6 +188,10 @@ mod tests {
                 assert_eq!(read(text), Ok(number), "{text}");
             }
         }
+        check(representation_kind, "helper", &["persona de apoyo", "Ayudante"]);
+        check(stage, "return-owed", &["contrarreferencia pendiente", "contrarreferencia debida"]);
+        check(basis, "consent-request", &["solicitud pendiente", "pregunta pendiente"]);
+        check(basis, "consent", &["consentimiento", "permission"]);
         check(triage, "red", &["RED", "rojo", "Roja", "ROJO "]);
         check(triage, "yellow", &["amarillo", "amarilla"]);
         check(level, "second", &["segundo", "Segundo nivel"]);
