@@ -15,6 +15,8 @@ pub const CHARACTERS_MAX: usize = 120;
 /// Parser state: the attributes collected from the words read so far.
 #[derive(Default)]
 struct NeedParser<'a> {
+    /// The input before normalisation, for error messages.
+    typed: &'a str,
     bed: BedNeed,
     is_bed: bool,
     is_visit: bool,
@@ -36,13 +38,14 @@ pub fn read(text: &str) -> Result<(Need, i32), ValueError> {
     if text.chars().count() > CHARACTERS_MAX {
         return Err(invalid(t!("input-use-120-characters-fewer")));
     }
-    let (text, mut parser) = (normalize(text), NeedParser::default());
+    let mut parser = NeedParser { typed: text, ..NeedParser::default() };
+    let text = normalize(text);
     let mut words = text.split_whitespace();
     while let Some(word) = words.next() {
         match word {
             "SIN" | "WITHOUT" | "NO" => match words.next() {
                 Some("VENTILADOR" | "VENTILATOR" | "AISLAMIENTO" | "ISOLATION") => {}
-                _ => return Err(unknown_words_error(word)),
+                _ => return Err(unknown_words_error(parser.typed, word)),
             },
             word => parser.push_word(word)?,
         }
@@ -107,7 +110,7 @@ impl<'a> NeedParser<'a> {
             Some(area) => return Ok(Kind::Bed(BedNeed { area, ..self.bed })),
             // A bare number may be an age.
             None if is_bed || name.parse::<u32>().is_ok() => {
-                return Err(unknown_words_error(&name));
+                return Err(unknown_words_error(self.typed, &name));
             }
             None => {}
         }
@@ -117,7 +120,7 @@ impl<'a> NeedParser<'a> {
             if matches!(error, ValueError::Formatted(_)) {
                 error
             } else {
-                unknown_words_error(&name)
+                unknown_words_error(self.typed, &name)
             }
         })?;
         if [Triage::Red, Triage::Orange].map(i32::from).contains(&self.triage) {
@@ -135,8 +138,14 @@ fn set_once(field: &mut i32, value: i32) -> Result<(), ValueError> {
     }
 }
 
-fn unknown_words_error(words: &str) -> ValueError {
-    let prefix = match words.to_lowercase() {
+/// Builds the error for normalised `words`, quoting them as the user typed them.
+fn unknown_words_error(typed: &str, words: &str) -> ValueError {
+    let is_separator = |letter: char| letter.is_whitespace() || letter.is_ascii_punctuation();
+    let original = |word: &str| {
+        let found = typed.split(is_separator).find(|candidate| normalize(candidate) == word);
+        found.map_or_else(|| word.to_lowercase(), str::to_owned)
+    };
+    let prefix = match words.split_whitespace().map(original).collect::<Vec<_>>().join(" ") {
         words if words.is_empty() => Texts::default(),
         words => t!("input-not-recognised", words),
     };
@@ -184,7 +193,8 @@ mod tests {
             ("uci no rojo", "«no»"),
             ("cardiología rojo", "pide una cama"),
             ("niño 8", "«8»"),
-            ("cardiología con ventilador", "cardiologia"),
+            ("cardiología con ventilador", "cardiología"),
+            ("cama, 70 años", "«70 años»"),
             ("cirugía", "cirugía general o"),
             (&long, "120"),
         ] {
