@@ -7,6 +7,7 @@ use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
+use calendar::LocalDate;
 use geography::STATES;
 use i18n::t;
 use maud::{Markup, html};
@@ -86,9 +87,11 @@ pub async fn my_lists(context: &RequestContext<'_>) -> PageResult {
             Bookings.get_waiting_list(GetWaitingListRequest { service, consistency })
         )?;
         let Some(entry) = list.waiters.first() else { continue };
+        let last_date = LocalDate::parse(&entry.last_date)
+            .map_or_else(|_| entry.last_date.clone(), |date| context.day(date));
         let content = html! {
             p { strong { (t!(context, "web-citizen-position", position = entry.position)) } }
-            p { (t!(context, "web-citizen-we-offer-slots-up", last_date = entry.last_date)) }
+            p { (t!(context, "web-citizen-we-offer-slots-up", last_date)) }
             @if let Some(hold) = &entry.offer {
                 p {
                     a.button.main href=(booking::url(hold.id)) {
