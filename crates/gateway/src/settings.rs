@@ -40,8 +40,6 @@ pub struct Settings {
     pub deadline_default: Duration,
     /// The longest deadline that a call may set.
     pub deadline_max: Duration,
-    /// Whether calls without a deadline are rejected instead.
-    pub deadline_required: bool,
     /// The maximum staleness of reads that specify no consistency.
     pub staleness_default: Duration,
     /// Whether this node runs the referral dispatcher while it is leader.
@@ -148,7 +146,6 @@ impl Default for Settings {
             calls_per_connection_max: 512,
             deadline_default: Duration::from_secs(10),
             deadline_max: wire::DEADLINE_MAX,
-            deadline_required: false,
             staleness_default: Duration::from_secs(10),
             stop_grace: Duration::from_secs(5),
             origins: Vec::new(),

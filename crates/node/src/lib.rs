@@ -42,7 +42,7 @@ pub fn run(config: &Configuration) -> Result<Exit, StartError> {
         .enable_all()
         .build()
         .map_err(StartError::Threads)?;
-    let exit = runtime.block_on(crate::node::serve(config))?;
+    let exit = runtime.block_on(node::serve(config))?;
     // Do not wait for remaining tasks: the shutdown grace period is over.
     runtime.shutdown_background();
     Ok(exit)

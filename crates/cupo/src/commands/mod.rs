@@ -263,6 +263,6 @@ async fn run_online(context: &Context, command: OnlineCommand) -> Result<Exit, C
         OnlineCommand::Envelope(subcommand) => envelope::run(context, &subcommand).await,
         OnlineCommand::Watch(args) => watch::run(context, &args).await,
         OnlineCommand::Snapshot(args) => snapshot::run(context, args).await,
-        OnlineCommand::Audit(args) => crate::commands::audit::run(context, args).await,
+        OnlineCommand::Audit(args) => audit::run(context, args).await,
     }
 }

@@ -53,9 +53,8 @@ impl CallContext {
         let reject = |error: ApiError| error.status(language);
         let requested = text("grpc-timeout").and_then(parse_grpc_timeout);
         let default = requested.is_none().then_some(settings.deadline_default);
-        let (max, required) = (settings.deadline_max, settings.deadline_required);
+        let max = settings.deadline_max;
         let duration = match requested {
-            None if required => return Err(reject(ErrorReason::DeadlineMissing.into())),
             None => settings.deadline_default,
             Some(duration) if duration > max => {
                 let metadata_values: [(&str, &dyn Display); 1] = [("maxSeconds", &max.as_secs())];

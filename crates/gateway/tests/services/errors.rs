@@ -99,11 +99,6 @@ async fn deadline_has_a_default_a_maximum_and_can_be_required() {
     assert!(response.metadata().get("x-cupo-deadline-default").is_none());
     let long = cluster.get_status(with_timeout(121, v1::GetStatusRequest {})).await;
     assert_eq!(reason(&long.expect_err("too long")), "DEADLINE_TOO_LONG");
-
-    let settings = Settings { deadline_required: true, ..Settings::default() };
-    let world = World::uninitialized(1, settings).await;
-    let missing = world.cluster().await.get_status(v1::GetStatusRequest {}).await;
-    assert_eq!(reason(&missing.expect_err("a deadline is required")), "DEADLINE_MISSING");
 }
 
 #[tokio::test]

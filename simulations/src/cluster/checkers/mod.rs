@@ -150,7 +150,7 @@ pub fn check(evidence: &Evidence, client_history: &ClientHistory) -> Vec<Violati
         (Checker::Growth, growth::check(evidence)),
         (Checker::Permission, legal_basis::check(committed)),
         (Checker::Referral, referral::check(committed, &client_history.requests)),
-        (Checker::Identity, crate::cluster::checkers::identity::check(committed, &evidence.leaks)),
+        (Checker::Identity, identity::check(committed, &evidence.leaks)),
     ];
     let each = results.into_iter();
     each.flat_map(|(check, messages)| {
