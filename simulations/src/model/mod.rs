@@ -117,7 +117,7 @@ pub struct Model {
 
 /// Builds the dispatch `match`: first the operations that go straight to a method, then the
 /// remaining arms.
-macro_rules! acts {
+macro_rules! operations {
     ($model:ident, $act:ident, { $($name:ident $how:ident,)* } $($others:tt)*) => {
         match $act {
             $(Operation::$name(execute) => $model.$how(execute),)*
@@ -186,7 +186,7 @@ impl Model {
     }
 
     fn execute(&mut self, operation: &Operation) -> Result<Done, Rejection> {
-        acts!(self, operation, {
+        operations!(self, operation, {
             PutInstitution put_institution, PutFacility put_facility, CloseFacility close_facility,
             MergeFacility merge_facility, CloseService close_service,
             ReopenFacility reopen_facility, ReopenService reopen_service,

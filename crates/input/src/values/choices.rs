@@ -11,7 +11,7 @@ use wire::v1;
 
 /// Defines enum parsers. The unspecified value is never accepted. An enum that cupo displays can
 /// also be entered by its labels.
-macro_rules! choices {
+macro_rules! enum_parsers {
     ($(
         $(#[$doc:meta])* $function:ident($list:ty, $prefix:literal $(, $shown:path)?;
             $wrong:expr);
@@ -110,7 +110,7 @@ fn stems(text: &str) -> Vec<String> {
     normalize(text).split(' ').map(stem).filter(|stem| !stem.is_empty()).collect()
 }
 
-choices! {
+enum_parsers! {
     /// Parses a kind of representation.
     representation_kind(v1::RepresentationKind, "REPRESENTATION_KIND",
         output::tables::representation_kind;

@@ -19,12 +19,12 @@ use ledger::operations::{
 use prost::encoding::WireType;
 
 /// Operation numbers come from the ledger's own table.
-macro_rules! acts {
+macro_rules! operation_codec {
     ($($(#[$_about:meta])* $number:literal $name:ident: $_roles:ident, $_level:ident;)*) => {
         choices! { Operation { 1 Tick {}, $($number $name(act)),* } }
     };
 }
-ledger::each_operation!(acts);
+ledger::each_operation!(operation_codec);
 
 messages! {
     PutInstitution { 1 one code, 2 one institution }

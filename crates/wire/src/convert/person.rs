@@ -54,7 +54,7 @@ pub fn reference<'a>(
     }
 }
 
-macro_rules! choices {
+macro_rules! enum_readers {
     ($($(#[$doc:meta])* $read:ident($type:ty);)*) => {$(
         $(#[$doc])*
         ///
@@ -67,7 +67,7 @@ macro_rules! choices {
     )*};
 }
 
-choices! {
+enum_readers! {
     /// Parses a person's registration status.
     registration_status(PersonStatus);
     /// Parses a person's coverage status at an institution.
