@@ -91,7 +91,7 @@ fn named_person_must_match_the_record() {
         1 d1 attach 0 named=2 => OtherPerson
         1 d1 attach 0 named=1 => ok
         2 - same 1 2 => person 2
-        # They are the same by now.
+        # The two persons have been merged by now.
         3 d1 attach 0 named=2 => ok
         3 f3 arrive 0 named=1 => ok
     ");
@@ -179,7 +179,7 @@ fn emergency_opens_only_its_own_envelope() {
         0 d1 attach 0 => ok
         1 f1 open 0 => ok
         1 f1 look 1 IMB => NeedsPermission
-        # There was none: what it opened is closed.
+        # There was no emergency, so the access that it granted ends.
         2 d1 justify 0 error => kept 0 released 0 undecided 1
         2 f1 open 0 => NeedsPermission
         2 d1 attach 0 => NeedsPermission

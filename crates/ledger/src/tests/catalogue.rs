@@ -31,7 +31,7 @@ fn facilities_are_registered_and_updated() {
         1 o1 facility PLIMB000027 icu:beds=0 => OutOfBounds Beds
         1 o1 facility PLIMB000027 icu:beds=10001 => OutOfBounds Beds
         1 o1 facility PLIMB000027 card:slots=4 => OutOfBounds Beds
-        # A number that an operator confirmed is not changed by a catalogue.
+        # A catalogue import does not change a capacity that an operator confirmed.
         1 o1 facility OCIMB000011 icu:beds=90 => facility 0
         2 f1 report OCIMB000011/icu #2 total=5 free=2 through=0 => claim over 4
         ",
@@ -58,7 +58,7 @@ fn beds_reported_beyond_capacity_are_not_offered() {
 fn former_code_resolves_to_the_facility() {
     let script = check(
         "
-        # The same building under its former code, which it had before …
+        # The same building, first under its former code …
         1 o1 facility OCSSA000052 of=IMB => facility 3
         # … and now under its new one.
         2 o1 facility OCIMB000052 also=OCSSA000052 => facility 3
@@ -166,7 +166,7 @@ fn closed_service_is_reopened_by_operator_not_import() {
         3 o1 reopen-service OCIMB000023/card => ok
         3 o1 reopen-service OCIMB000023/card => ok
         3 f3 publish OCIMB000023/card start=7200 => agenda 1
-        # A ward offers nothing on the word it gave before it was closed, and no older one counts.
+        # A reopened ward offers no beds from its report before closing, and older reports are ignored.
         3 o1 reopen-service OCIMB000011/icu => ok
         3 f1 heartbeat OCIMB000011 => NeverReported
         3 d1 hold OCIMB000011/icu => NeverReported

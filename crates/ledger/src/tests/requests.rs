@@ -8,11 +8,11 @@ fn retry_gets_the_first_outcome() {
         "
         10 d1 hold OCIMS000015/icu for=60 id=10.1 => granted 0 at 0
         11 d1 hold OCIMS000015/icu for=60 id=10.1 => granted 0 at 0
-        # Refusals are remembered too.
+        # Rejections are cached too.
         11 d1 hold OCIMS000015/icu for=60 id=10.2 => Taken
         12 d1 release 0 => ok
         12 d1 hold OCIMS000015/icu for=60 id=10.2 => Taken
-        # Another body or another author under the same id is a mistake that must be seen.
+        # Reusing an ID with another body or author is an error that must be reported.
         13 d1 hold OCIMS000015/icu for=61 id=10.1 => RequestReused
         13 d2 hold OCIMS000015/icu for=60 id=10.1 => RequestReused
         99 d1 hold OCIMS000015/icu for=60 id=10.1 => granted 0 at 0
@@ -30,7 +30,7 @@ fn old_future_and_malformed_ids_are_rejected() {
         86400 d1 hold OCIMS000015/icu id=86700.1 => StaleFacility
         86400 d1 hold OCIMS000015/icu id=86701.1 => RequestFromFuture
         86400 d1 hold OCIMS000015/icu v4=1 => RequestMalformed
-        # What was remembered is too old in turn.
+        # A request whose response was cached also becomes too old.
         86402 d1 hold OCIMS000015/icu id=0.1 => RequestTooOld
         ",
     );
@@ -42,7 +42,7 @@ fn command_past_its_deadline_is_never_applied() {
         "
         10 d1 hold OCIMS000015/icu by=9 id=9.1 => TooLate
         10 d1 hold OCIMS000015/icu by=10 id=9.2 => granted 0 at 0
-        # Whoever was told *too late* may rely on it.
+        # A TooLate rejection is final, so the caller may rely on it.
         10 d1 hold OCIMB000011/icu by=9 id=9.3 => TooLate
         10 d1 hold OCIMB000011/icu by=20 id=9.3 => TooLate
         ",
@@ -60,7 +60,7 @@ fn stream_is_deduplicated_by_sequence_number() {
         11 d1 hold OCIMB000011/icu stream=5/1 => RequestReused
         11 d1 hold OCIMB000011/icu stream=5/4 => Taken
         11 d1 hold OCIMB000011/icu stream=400/1 => RequestFromFuture
-        # A stream is forgotten a day after its last use, and cannot come back.
+        # A stream is evicted a day after its last use, and cannot be resumed.
         90000 - tick => ok
         90001 d1 release 1 stream=5/5 => RequestTooOld
         90001 d1 release 1 stream=6/1 => Expired

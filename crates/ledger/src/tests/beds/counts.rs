@@ -8,21 +8,21 @@ fn report_age_follows_its_count_time() {
         "
         1 f1 report OCIMB000011/icu #2 total=4 free=2 counted=1 => UpgradeUnfinished
         1 o1 level 3 => ok
-        # Counted again, and nothing has changed: that is news …
+        # A recount with unchanged numbers is fresh …
         7000 f1 report OCIMB000011/icu #2 total=4 free=2 counted=6900 => ok
         14100 d1 hold OCIMB000011/icu => granted 0 at 0
-        # … and the same old count in a newer report is not.
+        # … but the same old count in a newer report is not.
         14100 f1 report OCIMB000011/icu #3 total=4 free=2 counted=6900 => ok
         14101 d1 hold OCIMB000011/icu => StaleFacility
-        # Other numbers are as old as they are said to be too.
+        # Changed numbers also take their age from the count time.
         14102 f1 report OCIMB000011/icu #4 total=4 free=3 counted=6901 => ok
         14102 d1 hold OCIMB000011/icu => StaleFacility
-        # Who does not say it has news when the numbers change.
+        # Without a count time, a report is fresh if its numbers change.
         14103 f1 report OCIMB000011/icu #5 total=4 free=3 => ok
         14103 d1 hold OCIMB000011/icu => StaleFacility
         14103 f1 report OCIMB000011/icu #6 total=4 free=2 => ok
         14103 d1 hold OCIMB000011/icu => granted 1 at 0
-        # What a heartbeat vouched for does not grow older with a repeated count.
+        # A repeated count does not undo the freshness from a heartbeat.
         30000 f1 heartbeat OCIMB000011 => ok
         30001 f1 report OCIMB000011/icu #7 total=4 free=2 counted=14103 => ok
         30001 d1 hold OCIMB000011/icu => granted 2 at 0
@@ -36,7 +36,7 @@ fn future_or_outdated_count_time_is_rejected() {
         "
         0 o1 level 3 => ok
         1000 f1 report OCIMB000011/icu #2 total=4 free=2 counted=1301 => CountedOutside
-        # Clocks differ: such a count is as old as its report.
+        # Clock skew: a count time in the future is capped at the report time.
         1000 f1 report OCIMB000011/icu #2 total=4 free=2 counted=1300 => ok
         1001 f1 report OCIMB000011/icu #3 total=4 free=2 counted=699 => CountedOutside
         1001 f1 count OCIMB000011/icu total=4 free=2 counted=699 => CountedOutside
@@ -60,12 +60,12 @@ fn manual_count_includes_only_arrived_patients() {
         1 d1 book OCIMB000011/icu => granted 0 at 0
         1 d1 book OCIMB000011/icu => granted 1 at 0
         9 f1 arrive 1 => ok
-        # Three beds are empty, one of them for the patient who is still to come.
+        # Three beds are empty, one of them reserved for a patient who has not arrived.
         10 f1 count OCIMB000011/icu total=4 free=3 => ok
         10 d1 hold OCIMB000011/icu + OCIMB000011/icu => granted 2 at 0,0
         10 d1 hold OCIMB000011/icu => Taken
         11 d1 release 2 => ok
-        # At second 8 neither had come: of three empty beds one is free.
+        # At second 8 neither patient had arrived, so one of three empty beds is free.
         11 f1 count OCIMB000011/icu total=4 free=3 counted=8 => ok
         11 d1 hold OCIMB000011/icu => granted 4 at 0
         11 d1 hold OCIMB000011/icu => Taken
@@ -73,7 +73,7 @@ fn manual_count_includes_only_arrived_patients() {
         12 f1 count OCIMB000011/icu total=5 free=4 => claim over 4
         12 f1 count OCIMB000011/icu total=4 free=0 => overcommitted 2
         12 f3 count OCIMB000023/card total=4 free=4 => WrongKind
-        # The ward's own system goes on with its numbers, wherever it was.
+        # The ward's own system continues its report sequence where it left off.
         13 f1 report OCIMB000011/icu #1 total=4 free=4 => stale 1
         13 f1 report OCIMB000011/icu #2 total=4 free=4 => ok
         ",
@@ -94,7 +94,7 @@ fn unchanged_count_keeps_acknowledged_beds() {
         7300 f1 as-before OCIMB000011/icu => ok
         7300 d1 hold OCIMB000011/icu => granted 1 at 0
         7300 d1 hold OCIMB000011/icu => Taken
-        # Only this ward was looked at.
+        # Only this ward was counted.
         7300 d1 hold OCIMS000015/icu => StaleFacility
         ",
     );

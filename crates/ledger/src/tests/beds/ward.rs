@@ -15,11 +15,11 @@ fn unreported_commitment_is_subtracted() {
     let script = check(
         "
         1 d1 hold OCIMB000011/icu => granted 0 at 0
-        # The ward counted before it heard of the hold.
+        # The ward counted before it learned of the hold.
         2 f1 report OCIMB000011/icu #2 total=4 free=2 through=0 => ok
         2 d2 hold OCIMB000011/icu => granted 1 at 0
         2 d2 hold OCIMB000011/icu => Taken
-        # Now it knows of both, and says that nothing is left.
+        # Now it has seen both holds, and reports no free beds.
         3 f1 report OCIMB000011/icu #3 total=4 free=0 through=2 => ok
         3 d2 hold OCIMB000011/icu => Taken
         ",
@@ -100,10 +100,10 @@ fn ending_a_commitment_never_raises_a_reported_count() {
         1 d1 hold OCIMB000011/icu => granted 0 at 0
         1 d1 hold OCIMB000011/icu => granted 1 at 0
         2 f1 report OCIMB000011/icu #2 total=4 free=1 through=1 => ok
-        # The second was never counted, and simply stops being subtracted.
+        # The second hold was never counted, so it is just no longer subtracted.
         3 d1 release 1 => ok
         3 d2 hold OCIMB000011/icu => granted 2 at 0
-        # The first was counted, and comes back only with the ward's word.
+        # The first hold was counted, so its bed is free only once the ward reports it.
         4 d1 release 0 => ok
         4 d3 hold OCIMB000011/icu => Taken
         5 f1 ack OCIMB000011/icu 3 => NothingToReturn
@@ -126,7 +126,7 @@ fn acknowledgement_after_a_newer_report_is_rejected() {
         1 d1 hold OCIMB000011/icu => granted 0 at 0
         2 f1 report OCIMB000011/icu #2 total=4 free=1 through=1 => ok
         3 d1 release 0 => ok
-        # The ward has set it free and counts it so; its acknowledgement comes after.
+        # The ward has freed the bed and reports it as free; its acknowledgement arrives later.
         4 f1 report OCIMB000011/icu #3 total=4 free=2 through=1 => ok
         5 f1 ack OCIMB000011/icu 1 => NothingToReturn
         ",
@@ -140,7 +140,7 @@ fn report_below_the_commitments_is_accepted() {
         "
         1 d1 hold OCIMB000011/icu => granted 0 at 0
         1 d1 hold OCIMB000011/icu => granted 1 at 0
-        # Somebody nobody told cupo about lies in one of the two.
+        # A patient unknown to cupo occupies one of the two beds.
         2 f1 report OCIMB000011/icu #2 total=4 free=1 through=0 => overcommitted 1
         2 d2 hold OCIMB000011/icu => Taken
         3 d1 release 1 => ok
@@ -167,12 +167,12 @@ fn stale_or_invalid_reports_change_nothing() {
         2 f1 report OCIMB000011/icu #6 total=4 free=4 through=1 except=2 => Inconsistent Exceptions
         2 f1 report OCIMB000011/icu #6 total=4 free=4 through=1 except=0 => Inconsistent Exceptions
         2 f1 report OCIMB000011/icu #6 total=10001 free=0 through=1 => Inconsistent Beds
-        # The greatest number there is would be the last one for ever.
+        # The maximum sequence number would block all later reports.
         2 f1 report OCIMB000011/icu #18446744073709551615 total=4 free=4 through=1 => OutOfBounds ReportSequence
         2 f1 report OCIMB000011/icu #4611686018427387904 total=4 free=4 through=1 => OutOfBounds ReportSequence
         2 f1 report OCIMB000023/card #6 total=4 free=0 through=0 => WrongKind
         2 f1 report OCIMB000023/none #6 total=4 free=0 through=0 => UnknownService
-        # Fourteen beds, one of which may be used.
+        # Four free beds, of which only one is available.
         3 f1 report OCIMB000011/icu #6 total=4 free=4 open=1 blocked=3 available=1 through=1 => ok
         ",
     );
@@ -191,17 +191,17 @@ fn beds_are_granted_only_after_capacity_is_confirmed() {
         2 o1 capacity OCIMB000023/none 5 => UnknownService
         2 o1 capacity OCIMB000011/er 6 => ok
         2 d1 hold OCIMB000011/er => granted 0 at 0
-        # A jump is shown to an operator, and nothing is granted on it …
+        # A jump in capacity is flagged for an operator, and no bed is granted from it …
         3 f1 report OCIMB000011/er #2 total=60 free=40 through=1 => claim over 6
         3 d1 hold OCIMB000011/er => Taken
         # … until it is confirmed.
         4 o1 capacity OCIMB000011/er 60 => ok
         4 d1 hold OCIMB000011/er => granted 1 at 0
-        # Of beds that there are not, all may be among those the ward offers.
+        # The unconfirmed beds may all be among those that the ward offers.
         5 o1 capacity OCIMB000011/er 22 => ok
         5 d1 hold OCIMB000011/er => granted 2 at 0
         5 d1 hold OCIMB000011/er => Taken
-        # An import proposed nine beds; nobody has confirmed them, and the ward never spoke.
+        # An import proposed nine beds; they are unconfirmed, and the ward has never reported.
         6 o1 capacity OCIMB000011/ward 9 => ok
         6 d1 hold OCIMB000011/ward => NeverReported
         ",
@@ -214,7 +214,7 @@ fn beds_beyond_confirmed_capacity_are_not_offered() {
     let script = check(
         "
         1 d1 book OCIMB000011/icu => granted 0 at 0
-        # It is full, and opens one bed, and then another that is free.
+        # The ward is full and adds one bed, and then another that is free.
         2 f1 report OCIMB000011/icu #2 total=5 free=0 through=1 => claim over 4
         2 d1 hold OCIMB000011/icu => Taken
         3 f1 report OCIMB000011/icu #3 total=6 free=1 through=1 => claim over 4
@@ -224,7 +224,7 @@ fn beds_beyond_confirmed_capacity_are_not_offered() {
         4 d1 cancel 0 => ok
         4 f1 ack OCIMB000011/icu 1 => ok
         4 d1 hold OCIMB000011/icu => Taken
-        # Three are free, and two of all there are have nobody who vouches for them.
+        # Three beds are free, and two of the total are unconfirmed.
         5 f1 report OCIMB000011/icu #4 total=6 free=3 through=1 => claim over 4
         5 d1 hold OCIMB000011/icu => granted 1 at 0
         5 d1 hold OCIMB000011/icu => Taken
@@ -240,13 +240,13 @@ fn lower_capacity_offers_less_and_keeps_the_watermark() {
         1 d1 book OCIMB000011/icu => granted 0 at 0
         1 f1 report OCIMB000011/icu #5 total=4 free=3 through=1 => ok
         2 o1 capacity OCIMB000011/icu 3 => ok
-        # What was on its way when fewer were confirmed is older than what the ward said last.
+        # A report in flight when the capacity was lowered is older than the ward's last report.
         2 f1 report OCIMB000011/icu #4 total=3 free=3 through=0 => stale 5
         2 f1 report OCIMB000011/icu #5 total=3 free=3 through=1 => stale 5
         2 f1 report OCIMB000011/icu #6 total=3 free=3 through=0 => WatermarkWentBack
         2 d1 hold OCIMB000011/icu + OCIMB000011/icu => granted 1 at 0,0
         2 d1 hold OCIMB000011/icu => Taken
-        # Whoever corrects a slip takes the ward at its word again.
+        # Correcting a mistaken capacity makes the ward's report count again.
         4 o1 capacity OCIMB000011/icu 4 => ok
         4 d1 hold OCIMB000011/icu => granted 3 at 0
         4 d1 hold OCIMB000011/icu => Taken
@@ -261,10 +261,10 @@ fn silent_ward_is_excluded_until_a_heartbeat() {
         "
         7200 d1 hold OCIMB000011/icu => granted 0 at 0
         7201 d1 hold OCIMB000011/icu => StaleFacility
-        # A repeated number is not news …
+        # A repeated sequence number does not refresh the ward …
         7202 f1 report OCIMB000011/icu #2 total=4 free=2 through=0 => ok
         7202 d1 hold OCIMB000011/icu => StaleFacility
-        # … a heartbeat is.
+        # … but a heartbeat does.
         7203 f1 heartbeat OCIMB000011 incarnation=8 => OtherIncarnation
         7203 f1 heartbeat OCIMB000099 => UnknownFacility
         7203 f3 heartbeat OCIMB000023 => NeverReported

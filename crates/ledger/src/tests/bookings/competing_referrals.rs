@@ -19,7 +19,7 @@ fn emergency_releases_a_less_urgent_hold() {
         "{NON_URGENT_HOLD}
         2 d1 refer icu triage=red person=1 => referral 1 Searching round 0
         2 - notify 1 OCIMB000011/icu => referral 1 Accepted round 2 by 1
-        # The other one goes on searching, and waits for this one.
+        # The other referral keeps searching, and waits for this one.
         2 - offer 0 OCIMB000011/icu round=2 => AlreadyHeld
         3 f1 arrive 1 => ok
         4 - offer 0 OCIMB000011/icu round=2 => referral 0 Offered round 3 by 2

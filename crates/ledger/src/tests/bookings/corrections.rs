@@ -24,7 +24,7 @@ fn slot_booking_is_restored_unless_given_away() {
         3 f3 correct 0 end => ok
         4 f3 correct 0 noshow => AlreadyArrived
         4 f3 correct 0 arrival => ok
-        # It is taken, by them and nobody else.
+        # The slot is taken, by this patient only.
         5 d3 book 0-0 => Taken
         6 f3 arrive 1 => ok
         6 f3 fulfil 1 => ok
@@ -60,22 +60,22 @@ fn bed_booking_is_restored_according_to_ward_reports() {
         0 o1 level 3 => ok
         0 d1 book OCIMS000015/icu => granted 0 at 0
         1 f2 arrive 0 => ok
-        # The ward has not counted it, so its end gives the bed to whoever comes.
+        # The ward has not counted the booking, so ending it frees the bed for any patient.
         2 f2 discharge 0 => ok
         3 d2 book OCIMS000015/icu => granted 1 at 0
         3 f2 correct 0 end => GivenAway
         4 d2 cancel 1 => ok
         4 f2 correct 0 end => ok
         4 d2 book OCIMS000015/icu => Taken
-        # It has: nobody else can have it.
+        # The ward has counted it, so no other patient can get the bed.
         5 f2 report OCIMS000015/icu #2 total=2 free=0 through=2 => ok
         6 f2 discharge 0 => ok
         7 f2 correct 0 end => ok
-        # Counted again meanwhile, its patient is among those in its beds.
+        # After a recount, the patient is among the ward's occupants.
         8 f2 discharge 0 => ok
         9 f2 report OCIMS000015/icu #3 total=2 free=0 through=2 => ok
         10 f2 correct 0 end => ok
-        # For who is yet to come a free one is taken, under a number that the ward will count.
+        # A patient yet to arrive takes a free bed, with a sequence number that the ward will count.
         11 f2 correct 0 arrival => ok
         12 f2 noshow 0 => ok
         13 f2 report OCIMS000015/icu #4 total=2 free=0 through=2 => ok

@@ -27,10 +27,10 @@ fn patients_in_full_wards_exchange_beds_atomically() {
         4 d1 exchange 0 1 => ok
         5 d1 book OCIMB000011/icu => Taken
         5 d1 book OCIMS000015/icu => Taken
-        # Back again, as often as they like.
+        # The exchange can be reversed any number of times.
         6 d1 exchange 1 0 => ok
         7 d1 exchange 0 1 => ok
-        # The bed that each leaves is that of the other's ward.
+        # Each patient now vacates a bed in the other's original ward.
         8 f2 discharge 0 => ok
         9 d1 book OCIMB000011/icu => Taken
         9 d1 book OCIMS000015/icu => granted 2 at 0
@@ -57,7 +57,7 @@ fn exchange_is_rejected_if_either_patient_cannot_move() {
         4 d1 exchange 2 0 => WrongKind
         4 d1 book OCIMB000011/er person=1 => CapacityUnconfirmed
         5 o1 policy consent:all:all unaffiliated=IMB => policy 1
-        # The one may go where their institution is, and the other nowhere else.
+        # One patient may use their own institution's facility; the other may not leave theirs.
         5 d1 exchange 0 1 => NeedsPermission
         7 f2 discharge 1 => ok
         7 d1 exchange 0 1 => AlreadyEnded

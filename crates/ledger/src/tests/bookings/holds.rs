@@ -11,17 +11,17 @@ fn second_hold_of_the_same_kind_is_rejected() {
     let script = check(
         "
         0 d1 hold OCIMB000011/icu person=1 => granted 0 at 0
-        # Not elsewhere, not by another desk, and not where it is the last one.
+        # A second hold is rejected elsewhere, from another desk, and for the last free place.
         1 d1 hold OCIMS000015/icu person=1 => HoldsAnother
         1 d2 hold OCIMS000015/icu | OCIMB000011/icu person=1 => HoldsAnother
-        # Another kind is another matter, and so is another person, or nobody in particular.
+        # A hold for another kind, another person or an anonymous patient is allowed.
         1 d1 hold OCIMS000015/icu | 0-0 person=1 => granted 1 at 1
         1 d1 hold 0-1 person=1 => HoldsAnother
         1 d1 hold OCIMB000011/icu person=2 => granted 2 at 0
         1 d1 hold 0-1 => granted 3 at 0
-        # Whoever needs a place now books it.
+        # A caller that needs a place now can book it directly.
         2 d1 book OCIMS000015/icu person=1 => granted 4 at 0
-        # A hold that was confirmed, given back or has run out keeps nothing.
+        # A confirmed, released or expired hold does not block a new one.
         3 d1 confirm 0 => ok
         3 d1 release 1 => ok
         3 d1 hold 0-0 person=1 for=10 => granted 5 at 0
@@ -41,7 +41,7 @@ fn rejection_names_the_oldest_hold() {
         0 - register 2 unidentified => person 2
         0 d1 hold OCIMB000011/icu person=1 => granted 0 at 0
         0 d1 hold OCIMB000011/icu person=2 => granted 1 at 0
-        # Who are one have two holds between them, and neither is taken from them.
+        # Merged persons keep both of their holds.
         1 - same 2 1 => person 1
         2 d1 release 0 => ok
         2 d1 hold OCIMB000011/icu person=1 => HoldsAnother
@@ -76,7 +76,7 @@ fn one_hold_takes_one_bed_per_kind_but_several_slots() {
         1 d1 release 0 => ok
         1 d1 hold 0-0 + 0-1 + OCIMB000011/icu person=1 => granted 2 at 0,0,0
         1 d1 hold 0-2 person=1 => HoldsAnother
-        # They are confirmed together, and then keep nothing any more.
+        # The holds are confirmed together, and then no longer block a new one.
         2 d1 confirm 3 => ok
         2 d1 hold 0-2 person=1 => granted 5 at 0
         2 d1 book OCIMB000011/icu + OCIMS000015/icu person=1 => granted 6 at 0,0
@@ -109,19 +109,19 @@ fn accidental_double_booking_is_rejected() {
         1 d2 book OCIMS000015/icu person=1 => HasAnother
         1 d2 hold OCIMS000015/icu person=1 => HasAnother
         1 d2 book OCIMB000011/icu + OCIMS000015/icu person=2 => HasAnother
-        # Somebody else can, whoever is not named, and who says that both are wanted.
+        # Allowed for another person, for an anonymous patient, and if both are explicitly wanted.
         1 d2 book OCIMB000011/icu person=2 => granted 1 at 0
         1 f1 report OCIMB000011/icu #2 total=4 free=2 through=2 => ok
         1 d2 book OCIMB000011/icu => granted 2 at 0
         2 d2 book OCIMS000015/icu person=1 another=1 => granted 3 at 0
-        # Visits: those at the same hour, however they overlap; a teleconsultation's two units.
+        # Appointments conflict if they overlap in any way; a teleconsultation uses two units.
         3 d1 book 0-0 person=1 => granted 4 at 0
         3 d1 book 1-0 person=1 => HasAnother
         3 d1 book 1-1 person=1 => granted 5 at 0
         3 d1 book 0-2 | 0-1 person=1 => HasAnother
         3 d1 book 0-1 + 1-0 person=3 => granted 6 at 0,0
         3 d1 book 1-0 person=1 another=1 => granted 8 at 0
-        # A cancelled one is in nobody's way, and moving one is meant.
+        # A cancelled appointment causes no conflict, and a transfer is intentional.
         4 d1 cancel 4 => ok
         4 d1 cancel 8 => ok
         4 d1 book 1-0 person=1 => granted 9 at 0

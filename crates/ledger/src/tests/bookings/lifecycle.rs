@@ -26,7 +26,7 @@ fn first_available_candidate_is_granted() {
         1 d1 hold OCIMS000015/icu | OCIMB000011/icu => granted 1 at 1
         1 d1 hold OCIMS000015/icu | OCIMB000011/icu => granted 2 at 1
         1 d1 hold OCIMS000015/icu | OCIMB000011/icu => Taken
-        # One that is merely full is worth more to know than one that does not exist.
+        # A full candidate is a more useful rejection than one that does not exist.
         1 d1 hold OCIMS000099/icu | OCIMB000011/icu | 9-9 => Taken
         1 d1 hold OCIMS000099/icu | 9-9 => UnknownService
         1 d1 hold 9-9 => UnknownAgenda
@@ -87,7 +87,7 @@ fn hold_ends_exactly_once() {
         61 d2 release 2 => ok
         61 d2 release 2 => AlreadyReleased
         61 d2 confirm 2 => AlreadyReleased
-        # The end is remembered for ten minutes; then its history has the rest.
+        # An ended reservation is retained for ten minutes; after that only its history has it.
         659 d1 confirm 1 => Expired
         660 d1 confirm 1 => Forgotten
         ",
@@ -109,7 +109,7 @@ fn extension_issues_a_new_fencing_token() {
         50 d1 extend 1 for=3 => OutOfBounds HoldSeconds
         60 d1 confirm 0 f=18 => FencingMismatch
         109 d1 confirm 0 => ok
-        # However often it is extended, it is kept no longer in all than one hold may be.
+        # Extensions cannot make a hold last longer in total than the maximum for one hold.
         200 d2 hold OCIMB000011/icu for=60 => granted 2 at 0
         230 d2 extend 2 for=7170 => granted 2 at 0
         7000 d2 extend 2 for=401 => OutOfBounds HoldSeconds
@@ -148,7 +148,7 @@ fn status_updates_are_idempotent() {
         0 d1 book OCIMB000011/icu => granted 1 at 0
         1 f1 arrive 0 => ok
         1 f1 dispute 0 unknown-to-us => ok
-        # A facility was cut off before it was answered.
+        # A facility was disconnected before it got the response.
         9 f1 arrive 0 => ok
         9 f1 dispute 0 unknown-to-us => ok
         9 f1 discharge 0 => ok
@@ -158,9 +158,9 @@ fn status_updates_are_idempotent() {
         99 f1 noshow 0 => AlreadyEnded
         99 f1 discharge 1 => AlreadyEnded
         99 f1 arrive 0 => AlreadyEnded
-        # Whose booking it is not learns nothing.
+        # A caller that does not own the booking learns nothing.
         99 d2 discharge 0 => NotYours
-        # What it was is forgotten then, but not that it is over.
+        # The details are evicted by then, but the booking is still known to have ended.
         609 f1 discharge 0 => Forgotten
         ",
     );
@@ -221,7 +221,7 @@ fn new_policy_ends_bookings_that_were_already_overdue() {
         500 o1 policy => policy 1
         600 f1 arrive 1 => ok
         900 d2 hold OCIMS000015/icu => Taken
-        # As long from now on: nobody knows any more since when.
+        # The full period runs from now, because the original start is no longer known.
         1000 o1 policy overdue=60 replaces=1 => policy 2
         1000 - tick => ok
         1059 d2 hold OCIMS000015/icu => Taken
@@ -260,12 +260,12 @@ fn transfer_does_not_split_a_group() {
         0 d1 book OCIMS000015/icu + 0-0 => granted 0 at 0,0
         1 d1 transfer 0 OCIMB000011/icu => GrantedTogether
         1 d1 transfer 1 OCIMB000011/icu => GrantedTogether
-        # Who is there may be moved on: the visit stands for itself from then on.
+        # An arrived patient may be transferred; the visit is independent from then on.
         2 f2 arrive 0 => ok
         3 f2 transfer 0 OCIMB000011/icu => granted 2 at 0
         4 d1 cancel 1 => ok
         4 f1 arrive 2 => ok
-        # What cannot be cancelled any more is moved: the patient has come to the other place.
+        # A booking that can no longer be cancelled is moved: the patient arrived at the other place.
         5 d1 book OCIMS000015/icu + 0-1 => granted 3 at 0,0
         6 f2 arrive 3 => ok
         7 d1 cancel 4 => AlreadyArrived

@@ -102,7 +102,7 @@ fn booking_for_a_dead_person_is_rejected() {
         5 d1 refer icu triage=red person=1 => PersonDied
         5 f2 transfer 2 OCIMB000011/icu => PersonDied
         5 d1 book 0-1 person=2 => granted 3 at 0
-        # It was somebody else: a sentence says so, and they can be booked again.
+        # The wrong person was recorded as dead: a correction with a reason allows booking again.
         6 c1 died 1 mistake=otra => RoleMissing
         6 d1 died 1 mistake= => ReasonMissing
         6 d1 died 1 mistake=otra => person 1

@@ -86,16 +86,16 @@ fn consent_is_limited_by_purpose_institution_and_time() {
         0 c1 grant 1 at=IMS => consent 1
         0 c1 grant 1 from=100 => consent 2
         0 d1 hold 0-0 person=1 => NeedsPermission
-        # It must last beyond the visit: the slot is at 3600.
+        # The consent must outlast the visit: the slot is at 3600.
         0 c1 grant 1 until=3600 => consent 3
         0 d1 hold 0-0 person=1 => PermissionTooShort
-        # Of several candidates the law's word is the gravest, unless one may be had.
+        # If no candidate can be granted, a legal rejection takes precedence.
         0 d1 hold OCIMB000023/tele|0-0 person=1 => PermissionTooShort
         0 d1 hold 0-0|OCIMS000015/icu person=1 for=5 => granted 0 at 1
         0 c1 grant 1 until=3601 => consent 4
         0 d1 hold 0-0 person=1 for=600 => granted 1 at 0
         100 d1 confirm 1 => ok
-        # The newest that covers it is what is meant.
+        # The newest consent that covers the booking is cited.
         100 c1 revoke 2 => kept 0 released 0 undecided 0
     ");
     let denied = script.events.iter().find_map(|event| match event.kind {
@@ -120,13 +120,13 @@ fn revocation_takes_effect_at_its_revision() {
         0 d1 revoke 0 => RoleMissing
         0 d1 revoke 0 via=counter => WitnessMissing
         0 c1 revoke 9 => UnknownConsent
-        # The hold is given up at once, the booking stands as its person says.
+        # The hold is released at once; the booking remains, as the patient chose.
         0 c1 revoke 0 bookings=keep => kept 1 released 1 undecided 0
         0 c1 revoke 0 => ConsentOver
         0 d1 confirm 0 => AlreadyEnded
         0 d1 book 0-0 person=1 => NeedsPermission
         0 c1 decide 1 release => NothingToDecide
-        # What was kept is kept for its visit, and for no other place.
+        # A booking that was kept is valid for its visit only, and cannot be transferred.
         1 d1 transfer 1 0-2 => NeedsPermission
         2 f3 arrive 1 => ok
     ");
@@ -134,7 +134,7 @@ fn revocation_takes_effect_at_its_revision() {
         0 c1 grant 1 => consent 0
         0 c1 grant 1 until=3601 => consent 1
         0 d1 book 0-0 person=1 => granted 0 at 0
-        # Another permission carries it on.
+        # Another legal basis takes over the booking.
         0 c1 revoke 1 bookings=release => kept 1 released 0 undecided 0
         0 c1 revoke 0 bookings=release => kept 0 released 1 undecided 0
     ");
@@ -188,7 +188,7 @@ fn undecided_booking_falls_back_to_policy_default() {
 #[test]
 fn consent_must_outlast_the_arrival_deadline() {
     run("
-        # Four hours, where nothing else is said.
+        # The default is four hours.
         0 c1 grant 1 until=14400 => consent 0
         0 d1 book OCIMB000011/icu person=1 => PermissionTooShort
         0 c1 grant 1 until=14401 => consent 1
@@ -196,7 +196,7 @@ fn consent_must_outlast_the_arrival_deadline() {
         0 d1 book OCIMB000011/icu person=1 => granted 1 at 0
         1 d1 confirm 0 => PermissionTooShort
         1 d1 extend 0 for=60 => PermissionTooShort
-        # Whoever comes in time is received, and stays, whatever is withdrawn.
+        # A patient who arrives in time is admitted, and stays even if consent is withdrawn.
         14399 f1 arrive 1 => ok
         14400 c1 revoke 1 bookings=release => kept 1 released 0 undecided 0
         14401 f1 discharge 1 => ok
@@ -213,7 +213,7 @@ fn place_is_held_while_consent_is_requested() {
         1 d1 answer 0 no => RoleMissing
         1 d1 answer 0 no via=counter => WitnessMissing
         1 c1 answer 9 no => UnknownConsentRequest
-        # An answer must cover the last visit, at 7200.
+        # The consent must cover the last visit, at 7200.
         1 c1 answer 0 yes until=7200 => OutOfBounds ScopeTime
     ";
     let cases = [
@@ -270,7 +270,7 @@ fn place_is_held_while_consent_is_requested() {
         0 c1 answer 0 yes until=90000 => consent 0
         0 d1 confirm 0 => AlreadyEnded
         0 - feed IMB 1 1:active:0:never => fed 1 unknown 0
-        # Where none is needed any more, none is cited.
+        # If a legal basis is no longer needed, none is cited.
         0 c1 answer 1 yes until=90000 => consent 1
         0 d1 confirm 2 => ok
     ");
@@ -307,7 +307,7 @@ fn dependents_of_one_consent_are_limited() {
          1 d1 book 1-3 person=1 => OutOfBounds PerBasis
          1 d1 transfer 0 1-3 => OutOfBounds PerBasis
          1 d1 confirm 2 => OutOfBounds PerBasis
-         # Whoever comes is received.
+         # A patient who arrives is admitted.
          1 f3 arrive 0 => ok
          1 c1 revoke 0 => kept 0 released 1 undecided 1
          2 d1 transfer 4 1-3 => granted 259 at 0

@@ -36,10 +36,10 @@ fn emergency_needs_an_author_and_a_later_justification() {
         0 - hold OCIMB000011/icu person=1 triage=red => NeedsPermission
         0 d1 hold OCIMB000011/icu person=1 triage=orange => granted 0 at 0
         0 d1 book OCIMB000011/icu person=1 triage=red => granted 1 at 0
-        # At one's own institution nothing is owed.
+        # No justification is owed at the patient's own institution.
         0 d1 book OCIMS000015/icu person=1 triage=red => granted 2 at 0
         1 d1 confirm 0 => ok
-        # An emergency goes on to another place, and never to a record.
+        # An emergency extends to another place, but never to a record.
         1 d1 attach 0 => NeedsPermission
         1 d1 transfer 0 0-0 => granted 3 at 0
         1 f1 arrive 1 => ok
@@ -149,7 +149,7 @@ fn policy_can_disable_the_emergency_basis() {
         2 d1 hold 0-0 person=1 triage=orange => NeedsPermission
         2 d1 hold 0-0 person=1 triage=red => granted 2 at 0
         2 f1 arrive 1 => ok
-        # Even where a rule says so: a record is not shown by an emergency.
+        # An emergency does not disclose a record, even if a rule permits it.
         2 d1 attach 1 => NeedsPermission
     ",
         ]

@@ -12,7 +12,7 @@ fn policy_update_is_validated_and_version_checked() {
         0 o1 policy consent:none:all => OutOfBounds Rules
         0 o1 policy consent:all:none => OutOfBounds Rules
         0 o1 policy consent:all:all:5:5 => OutOfBounds Rules
-        # Nothing is booked on a person's silence.
+        # A pending consent request cannot permit a booking.
         0 o1 policy asking:hold+book:all => OutOfBounds Rules
         0 o1 policy asking:disclose:all => OutOfBounds Rules
         0 o1 policy born:1950:1949:0 => OutOfBounds Cohorts
@@ -24,7 +24,7 @@ fn policy_update_is_validated_and_version_checked() {
         0 o1 policy night=999 => OutOfBounds Weights
         0 o1 policy journal=1 => OutOfBounds JournalDays
         0 o1 policy journal=1826 => OutOfBounds JournalDays
-        # Nobody less in need is to have a place sooner, and an answer takes as long as a hold.
+        # A less urgent level cannot have a shorter deadline, and the answer time is limited like a hold.
         0 o1 policy within=0/10/9/20/30 => OutOfBounds ReferralTimes
         0 o1 policy within=0/10/20/30/7776001 => OutOfBounds ReferralTimes
         0 o1 policy at=IMB own=5/4/6/7/8 => OutOfBounds ReferralTimes
@@ -57,7 +57,7 @@ fn rule_takes_effect_on_its_date() {
         0 d1 hold 0-0 person=1 for=600 => granted 0 at 0
         99 d1 confirm 0 => NotYetLawful
         99 d1 book 0-1 person=1 => NotYetLawful
-        # No command, no release: the moment alone.
+        # The change needs no command and no software release, only the timestamp.
         100 d1 confirm 0 => ok
         199 d1 book 0-1 person=1 => granted 1 at 0
         200 d1 book 0-2 person=1 => NeedsPermission
@@ -69,7 +69,7 @@ fn rule_takes_effect_on_its_date() {
 fn new_policy_applies_to_existing_holds() {
     check(
         "
-        # Without a policy nothing is judged.
+        # Without a policy, no legal basis is checked.
         0 d1 hold 0-0 person=1 for=600 => granted 0 at 0
         0 d1 hold 0-1 for=600 => granted 1 at 0
         0 - register 1 registered => person 1

@@ -16,9 +16,9 @@ fn feed_batches_apply_in_order_exactly_once() {
         0 - feed IMS 1 1:active:0:never 7:active:0:never 8@8:active:0:9 => fed 2 unknown 1
         0 - feed IMS 1 1:suspended:0:never => stale 1
         0 - feed IMS 3 1:suspended:0:never => FeedGap
-        # What is said again changes nothing; a correction replaces it.
+        # A repeated line changes nothing; a correction replaces it.
         0 - feed IMS 2 1:active:0:never 1:suspended:0:never => fed 1 unknown 0
-        # The link decides who is meant, whatever number stands beside it.
+        # The link identifies the person, regardless of the number next to it.
         0 - feed IMB 1 5@1:active:0:never 8@9:active:0:never => fed 1 unknown 1
         0 - erase 1 => ok
         0 - feed IMB 2 1:active:0:never => fed 0 unknown 1
@@ -32,12 +32,12 @@ fn own_institution_needs_no_consent() {
         "
         0 o1 policy consent:all:all unaffiliated=IMB => policy 1
         0 - register 1 registered => person 1
-        # Nobody answers for them: the policy's institution does.
+        # No institution covers the person, so the policy's default institution does.
         0 d1 hold 0-0 person=1 for=5 => granted 0 at 0
         0 d1 hold OCIMS000015/icu person=1 => NeedsPermission
         5 - feed IMS 1 1:active:1:2 => fed 1 unknown 0
         5 d1 hold OCIMS000015/icu person=1 => NeedsPermission
-        # Midnight in the capital is six hours after the tables' beginning.
+        # Midnight in the capital is six hours after time 0.
         100 f3 publish OCIMB000023/card start=100000 step=10000 cols=3 cap=3 => agenda 1
         21599 d1 hold 1-0 person=1 for=5 => granted 1 at 0
         21599 d1 release 1 => ok
@@ -46,12 +46,12 @@ fn own_institution_needs_no_consent() {
         108000 f3 publish OCIMB000023/card start=200000 step=3600 cols=3 cap=3 => agenda 2
         108000 d1 hold 2-0 person=1 for=5 => granted 2 at 0
         108000 d1 release 2 => ok
-        # Suspended coverage is none.
+        # Suspended coverage counts as none.
         108000 - feed IMS 2 1:suspended:0:never => fed 1 unknown 0
         108001 d1 hold 2-0 person=1 for=5 => granted 3 at 0
         108001 - feed IMS 3 1:active:0:never => fed 1 unknown 0
         108001 d1 confirm 3 => NeedsPermission
-        # Several may answer at once.
+        # Several institutions may cover a person at once.
         108001 - feed IMB 1 1:active:0:never => fed 1 unknown 0
         108002 d1 confirm 3 => ok
         ",
@@ -65,7 +65,7 @@ fn appointment_after_coverage_ends_awaits_decision() {
     let booked = "
         0 o1 policy consent:all:all decide=600 => policy 1
         0 - register 1 registered => person 1
-        # Until midnight, which is in six hours.
+        # Coverage lasts until midnight, which is in six hours.
         0 - feed IMB 1 1:active:0:1 => fed 1 unknown 0
         0 f3 publish OCIMB000023/card start=100000 step=10000 cols=3 cap=3 => agenda 1
         0 d1 book 0-0 person=1 => granted 0 at 0

@@ -32,7 +32,7 @@ fn erasure_destroys_the_persons_envelopes() {
         2 f3 open 2 => ok
         2 d1 shred 0 => NoEnvelope
         2 d1 attach 0 => PersonErased
-        # The care stands, and the facility counts on it.
+        # The booking remains valid, and the facility relies on it.
         3 f3 arrive 0 => ok
         ",
     );
@@ -107,7 +107,7 @@ fn envelope_needs_a_booking_and_a_legal_basis() {
         0 d1 attach 1 sealed=one => ok
         0 d1 attach 1 sealed=two => ok
         99 f3 open 1 => ok
-        # What is shown is shown now: the permission need not last until the visit, but until now.
+        # Disclosure is immediate: the legal basis must be valid now, not until the visit.
         100 f3 open 1 => NeedsPermission
         100 d2 shred 1 => NotYours
         100 d1 shred 1 => ok
@@ -180,7 +180,7 @@ fn envelope_must_use_a_published_key() {
         8 d1 attach 0 to=8 => ok
         9 f3 key 2 9 => ok
         9 d1 attach 0 to=1 => WrongEnvelopeKey
-        # What is published again is the newest again.
+        # A republished key becomes the newest again.
         10 f3 key 2 2 => ok
         ",
         keys(1..=8)

@@ -108,7 +108,7 @@ fn merge_keeps_affiliations_consents_and_bookings() {
         0 c1 grant 2 at=IMB => consent 0
         0 d1 hold 0-0 person=2 for=600 => granted 0 at 0
         0 - same 2 1 => person 1
-        # The hold stays under the number it was taken with, by the same permission.
+        # The hold keeps its original person number and legal basis.
         1 d1 confirm 0 => ok
         1 d1 book OCIMS000015/icu person=1 => granted 1 at 0
         1 d1 book 0-1 person=2 => granted 2 at 0
@@ -117,7 +117,7 @@ fn merge_keeps_affiliations_consents_and_bookings() {
         2 d1 book 0-1 person=1 => NeedsPermission
         3 c1 erase 1 => ok
         3 d1 book 0-1 person=1 => PersonErased
-        # Nothing more may be done in their name, and nobody is turned away.
+        # No new operation is allowed for the person, but an arriving patient is still admitted.
         3 f2 arrive 1 => ok
         ",
     );

@@ -33,10 +33,10 @@ fn unavailable_initial_offering_leaves_referral_searching() {
         2 d1 hold OCIMS000015/icu => granted 0 at 0
         2 d1 refer icu OCIMS000015/icu triage=green advice=offer => referral 0 Searching round 0
         2 - offer 0 OCIMB000011/icu => referral 0 Offered round 1 by 1
-        # Told, not asked: only where it is an emergency.
+        # A facility is notified instead of asked only in an emergency.
         2 d1 refer icu OCIMB000011/icu triage=green advice=notify => referral 1 Searching round 0
         2 d1 refer card 9-0 triage=green advice=offer => referral 2 Searching round 0
-        # What is not triaged is not searched for.
+        # No search starts before triage.
         2 d1 refer tele OCIMB000011/icu advice=offer => referral 3 Requested round 0
         ",
     );

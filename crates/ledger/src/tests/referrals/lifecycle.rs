@@ -42,7 +42,7 @@ fn referral_runs_from_request_to_return() {
     let script = check_with_referrals(
         "
         2 - offer 0 OCIMS000015/icu | OCIMB000011/icu rows=2 => referral 0 Offered round 1 by 0
-        # The place is kept, and only its referral moves it.
+        # The place is reserved, and only its referral can change it.
         2 d1 hold OCIMS000015/icu => Taken
         2 d1 confirm 0 => OfReferral
         2 d1 release 0 => OfReferral
@@ -70,7 +70,7 @@ fn request_checks_role_need_person_and_limits() {
         "
         1 - refer icu => RoleMissing
         1 a1 refer icu => RoleMissing
-        # How urgent it is, and who refers, is no citizen's word.
+        # A citizen cannot set the triage level or the referring facility.
         1 c1 refer icu triage=red => RoleMissing
         1 c1 refer icu from=OCIMB000023 => RoleMissing
         1 d1 refer icu nowhere=1 from=OCIMB000099 => OutOfBounds Need
@@ -79,7 +79,7 @@ fn request_checks_role_need_person_and_limits() {
         1 o1 facility OCIMB000099 er:beds => facility 3
         1 o1 close-facility OCIMB000099 => ok
         1 d1 refer icu from=OCIMB000099 => FacilityClosed
-        # Without a policy nobody asks for whom.
+        # Without a policy, a referral need not identify its patient.
         1 d1 refer icu => referral 0 Requested round 0
         1 d1 refer icu person=7 => referral 1 Requested round 0
         1 o1 policy required=5 => policy 1
@@ -100,7 +100,7 @@ fn request_checks_role_need_person_and_limits() {
         5 d1 refer icu person=1 => referral 10 Requested round 0
         5 d1 refer icu person=1 => OutOfBounds Referrals
         5 d1 refer icu person=1 triage=yellow => OutOfBounds Referrals
-        # Nobody in danger is turned away for what nobody closed.
+        # An emergency referral is not rejected because earlier ones were left open.
         5 d1 refer icu person=1 triage=yellow suggested=red => referral 11 Searching round 0
         6 c1 exit 3 withdrawn => referral 3 Closed(Withdrawn) round 0
         6 d1 refer icu person=1 => OutOfBounds Referrals
@@ -166,12 +166,12 @@ fn triage_needs_a_person_and_rules_can_only_raise_it() {
         2 c1 triage 0 triage=red => RoleMissing
         2 - triage 0 triage=red => RoleMissing
         2 d1 triage 9 triage=red => UnknownReferral
-        # A rule set alone triages nobody.
+        # A suggestion from the rule set does not count as triage.
         2 d1 triage 0 suggested=red => referral 0 Requested round 0
         2 d1 triage 0 suggested=orange => referral 0 Requested round 0
         3 d1 triage 0 triage=green => referral 0 Searching round 1
         3 d1 refer icu triage=yellow suggested=blue => referral 1 Searching round 0
-        # What does not change the level in force leaves what was proposed for it.
+        # A triage that does not change the effective level leaves its offers in place.
         4 d1 triage 0 triage=yellow => referral 0 Searching round 1
         4 d1 triage 1 triage=green => referral 1 Searching round 1
         5 c1 exit 0 withdrawn => referral 0 Closed(Withdrawn) round 1
@@ -231,7 +231,7 @@ fn after_arrival_only_death_closes_a_referral() {
         3 f2 accept 0 1 => referral 0 Accepted round 2 by 0
         4 f2 arrive 0 => ok
         5 d1 triage 0 triage=red => WrongStage
-        # Nobody is spared the return of who is there.
+        # The counter-referral of an arrived patient cannot be skipped.
         5 d1 exit 0 withdrawn => WrongStage
         5 f2 exit 0 improved => WrongStage
         5 f2 exit 0 died => referral 0 Closed(Died) round 2
@@ -263,10 +263,10 @@ fn transport_stages_advance_in_order() {
         4 d1 advance 0 arranged expected=604805 => OutOfBounds ArrivalSeconds
         4 d1 advance 0 arranged expected=90 => referral 0 TransportArranged round 2 by 0
         5 d1 advance 0 arranged expected=95 => referral 0 TransportArranged round 2 by 0
-        # It is overdue, and on the worklist, until it is on its way.
+        # The referral is overdue, and on the worklist, until the patient departs.
         103 d1 advance 0 departed expected=3000 => referral 0 Departed round 2 by 0
         104 d1 advance 0 arranged expected=9000 => WrongStage
-        # It is late, and says so; but no bed waits for ever.
+        # A late patient's arrival time can be updated, but no bed is reserved indefinitely.
         4000 d1 advance 0 departed expected=9000 => referral 0 Departed round 2 by 0
         9000 d1 advance 0 departed expected=604904 => OutOfBounds ArrivalSeconds
         10799 f2 arrive 0 => ok
@@ -294,7 +294,7 @@ fn departure_never_shortens_the_arrival_deadline() {
         3 f1 accept 0 1 => referral 0 Accepted round 2 by 0
         3 f1 accept 1 1 => referral 1 Accepted round 2 by 1
         4 d1 advance 0 departed expected=100 => referral 0 Departed round 2 by 0
-        # The bed waits until they are expected, and half an hour longer.
+        # The bed is reserved until half an hour after the expected arrival.
         4 d1 advance 1 departed expected=100 => referral 1 Departed round 2 by 1
         1900 - tick => ok
         ",
@@ -313,7 +313,7 @@ fn search_resumes_after_the_place_is_lost() {
         2 - offer 0 OCIMS000015/icu => referral 0 Offered round 1 by 0
         3 f2 accept 0 1 => referral 0 Accepted round 2 by 0
         4 d1 cancel 0 => ok
-        # Nobody is sent back to where the desk did not want them, but for want of others.
+        # A facility that the desk passed over is offered again only if there is no other.
         4 - offer 0 OCIMS000015/icu round=3 => PassedOver
         4 - offer 0 OCIMS000015/icu round=3 widened=1 => referral 0 Offered round 4 by 1
         5 f2 accept 0 2 => referral 0 Accepted round 5 by 1
@@ -363,7 +363,7 @@ fn early_no_show_reopens_the_referral() {
         4 - notify 0 OCIMS000015/icu round=3 widened=1 => referral 0 Accepted round 5 by 1
         5 f2 arrive 1 => ok
         6 f2 discharge 1 => ok
-        # The same of a bed at the origin: the return is owed again.
+        # The same applies to a bed at the origin: the counter-referral is owed again.
         7 f2 return 0 OCIMB000011/icu => referral 0 Returned round 5 by 2
         8 f1 noshow 2 => ok
         9 f2 return 0 OCIMB000011/icu => referral 0 Returned round 5 by 3
@@ -387,11 +387,11 @@ fn unreported_visit_does_not_restart_the_search() {
         2 - offer 1 0-1 => referral 1 Offered round 1 by 1
         3 f3 accept 0 1 => referral 0 Accepted round 2 by 0
         3 f3 accept 1 1 => referral 1 Accepted round 2 by 1
-        # What is moved goes on.
+        # The referral continues after a transfer.
         4 f3 transfer 0 0-2 => granted 2 at 0
-        # Three days after its agenda an appointment that nobody spoke of is over.
+        # An appointment with no recorded outcome ends three days after its agenda.
         273600 - tick => ok
-        # Whoever had the visit says what became of it.
+        # The facility that had the appointment reports its outcome.
         273601 f3 return 0 because=healed => referral 0 Closed(Returned) round 2
         ",
     );
@@ -417,7 +417,7 @@ fn discharge_requires_a_return_visit_or_a_reason() {
         3 f2 arrive 0 => ok
         3 f1 arrive 1 => ok
         4 f2 discharge 0 => ok
-        # Without an origin there is nothing to return to.
+        # Without an origin there is no counter-referral.
         4 f1 discharge 1 => ok
         5 d1 return 1 because=healed => ReferralClosed
         5 c1 return 0 0-0 => RoleMissing
@@ -430,7 +430,7 @@ fn discharge_requires_a_return_visit_or_a_reason() {
         5 f2 return 0 0-0 => Taken
         5 f2 return 0 0-0 | 0-1 => referral 0 Returned round 3 by 3
         5 f2 return 0 0-0 | 0-1 => WrongStage
-        # A return that is cancelled is owed again.
+        # A cancelled counter-referral is owed again.
         6 d1 cancel 3 => ok
         6 d1 exit 0 elsewhere => WrongStage
         7 f2 return 0 because=healed => referral 0 Closed(Returned) round 3
@@ -453,7 +453,7 @@ fn transfer_makes_the_new_facility_the_acceptor() {
         2 - notify 0 OCIMS000015/icu => referral 0 Accepted round 2 by 0
         3 f2 arrive 0 => ok
         4 f2 transfer 0 OCIMB000011/icu => granted 1 at 0
-        # Who had the patient before may be asked again, and the new one may not.
+        # The patient's previous facility may be asked again, but the new one may not.
         5 f1 cancel 1 => ok
         6 - notify 0 OCIMB000011/icu round=3 => PassedOver
         6 - notify 0 OCIMS000015/icu round=3 => referral 0 Accepted round 5 by 2
@@ -513,9 +513,9 @@ fn every_stage_times_out() {
     let script = check(
         "
         0 o1 policy within=0/10/20/30/40 triages=60 returns=100 expires=1000 => policy 1
-        # Requested: escalated after the time to triage, given up in the end.
+        # Requested: escalated after the triage deadline, and finally abandoned.
         1 c1 refer icu => referral 0 Requested round 0
-        # A level that is suggested makes it sooner.
+        # A suggested level shortens the deadline.
         1 c1 refer icu suggested=orange => referral 1 Requested round 0
         11 - tick => ok
         61 - tick => ok
@@ -523,18 +523,18 @@ fn every_stage_times_out() {
         901 d1 triage 1 triage=red => referral 1 Searching round 2
         1060 d1 triage 0 suggested=blue => referral 0 Requested round 0
         1061 d1 triage 0 suggested=blue => ReferralClosed
-        # Accepted: the arrival's deadline, then given up as a no-show.
+        # Accepted: the arrival deadline passes, then the referral is closed as a no-show.
         1100 d1 refer icu triage=yellow from=OCIMB000023 => referral 2 Searching round 0
         1100 - offer 2 OCIMS000015/icu arrival=50 => referral 2 Offered round 1 by 0
         1101 f2 accept 2 1 => referral 2 Accepted round 2 by 0
         1151 - tick => ok
-        # Whoever got worse had a clock of their own.
+        # A patient whose condition worsened had a separate deadline.
         2059 d1 triage 1 triage=red => referral 1 Searching round 2
         2060 d1 triage 1 triage=red => ReferralClosed
         2150 d1 hold OCIMS000015/icu => Taken
         2151 d1 hold OCIMS000015/icu => granted 1 at 0
         2151 d1 release 1 => ok
-        # Arrived: twelve hours, and again and again.
+        # Arrived: escalated after twelve hours, and then repeatedly.
         2152 d1 refer icu triage=yellow from=OCIMB000023 => referral 3 Searching round 0
         2152 - offer 3 OCIMS000015/icu => referral 3 Offered round 1 by 2
         2153 f2 accept 3 1 => referral 3 Accepted round 2 by 2
@@ -544,12 +544,12 @@ fn every_stage_times_out() {
         47354 f2 advance 3 admitted => referral 3 Admitted round 2 by 2
         48354 - tick => ok
         49354 - tick => ok
-        # Return owed: escalated, and closed as unreturned in the end.
+        # Return owed: escalated, and finally closed as unreturned.
         50000 f2 discharge 2 => ok
         50100 - tick => ok
         51100 - tick => ok
         51100 f2 return 3 because=late => ReferralClosed
-        # Searching for a slot: nothing is found any more that should have begun.
+        # Searching for a slot: no slot is found after the latest start time.
         60000 d1 refer tele triage=blue before=60030 => referral 4 Searching round 0
         60030 - tick => ok
         60040 - tick => ok
@@ -677,14 +677,14 @@ fn last_beds_are_reserved_for_own_affiliates() {
         0 - register 2 registered => person 2
         0 c1 grant 1 => consent 0
         0 f1 intake OCIMB000011/icu reserved=1 => ok
-        # Two are free and one is kept: somebody of another institution gets one.
+        # Two beds are free and one is reserved: a patient of another institution gets one.
         1 d1 book OCIMB000011/icu person=1 => granted 0 at 0
         1 d1 book OCIMB000011/icu person=1 => Reserved
         1 d1 book OCIMB000011/icu + OCIMB000011/icu person=1 => Reserved
         1 d1 hold OCIMB000011/icu person=2 => NeedsPermission
         1 d1 refer icu person=1 triage=yellow => referral 0 Searching round 0
         1 - offer 0 OCIMB000011/icu => Reserved
-        # Nothing is kept from those in danger.
+        # Emergencies may use reserved beds.
         2 d1 book OCIMB000011/icu person=1 triage=red => granted 1 at 0
         ",
     );
@@ -697,12 +697,12 @@ fn declining_despite_free_beds_lowers_reliability() {
         2 - offer 0 OCIMS000015/icu for=60 => referral 0 Offered round 1 by 0
         3 f2 refuse 0 1 bed => referral 0 Searching round 2
         3 - offer 0 OCIMB000011/icu round=2 => referral 0 Offered round 3 by 1
-        # Who needs other care was never promised it.
+        # A patient who needs another level of care was never promised the bed.
         4 f1 refuse 0 2 level => referral 0 Searching round 4
         5 - offer 1 OCIMS000015/icu | OCIMB000011/icu for=60 => referral 1 Offered round 1 by 2
         65 - tick => ok
         65 f2 accept 1 1 => OfferOver
-        # An invitation keeps nothing: what the ward says when it is silent counts.
+        # An invitation reserves nothing: the ward's setting for unanswered offers decides.
         66 d9 book OCIMS000015/icu => granted 3 at 0
         66 - invite 1 OCIMS000015/icu|OCIMB000011/icu round=2 widened=1 for=60 => \
             referral 1 Offered round 3

@@ -79,7 +79,7 @@ fn open_invitation_reserves_the_last_bed() {
         2 - invite 0 OCIMS000015/icu for=60 => referral 0 Offered round 1
         3 - offer 1 OCIMS000015/icu => Taken
         3 d2 book OCIMS000015/icu => Taken
-        # Another one has room beside it, and a facility knows whom it was asked for.
+        # There is capacity for a second one, and a facility can see the patients offered to it.
         3 - offer 1 OCIMS000015/icu | OCIMB000011/icu => referral 1 Offered round 1 by 0
         4 f2 accept 0 1 => referral 0 Accepted round 2 by 1
         5 d1 cancel 1 => ok
@@ -88,7 +88,7 @@ fn open_invitation_reserves_the_last_bed() {
         8 d1 exit 2 died => referral 2 Closed(Died) round 2
         9 f2 book OCIMS000015/icu => granted 3 at 0
         10 f2 cancel 3 => ok
-        # An invitation ends.
+        # The invitation expires.
         66 d2 book OCIMS000015/icu => granted 4 at 0
         ",
     );
@@ -104,7 +104,7 @@ fn open_invitation_reserves_the_last_slot_place() {
         2 - invite 0 0-0 for=60 => referral 0 Offered round 1
         3 c2 book 0-0 | 0-1 => granted 0 at 1
         3 c2 book 0-0 => Taken
-        # Who was invited overtakes nobody.
+        # An invited patient does not overtake others.
         4 c1 book 0-0 person=1 => granted 1 at 0
         ",
     );
@@ -139,7 +139,7 @@ fn held_offers_go_to_one_facility_at_a_time() {
     let script = check_with_referrals(
         "
         2 d9 book OCIMS000015/icu => granted 0 at 0
-        # The first that has room.
+        # The first candidate with free capacity is chosen.
         2 - offer 0 OCIMS000015/icu | OCIMB000011/icu for=60 => referral 0 Offered round 1 by 1
         2 d1 accept 0 1 => RoleMissing
         2 - accept 0 1 => RoleMissing
@@ -148,7 +148,7 @@ fn held_offers_go_to_one_facility_at_a_time() {
         3 f1 refuse 0 1 staff => referral 0 Searching round 2
         3 f1 accept 0 1 => OfferOver
         3 - offer 0 OCIMB000011/icu round=2 => PassedOver
-        # The search found nobody: it waits in the queue, and its record says why.
+        # The search found no facility: the referral stays queued, and its record has the reason.
         4 - offer 0 rows=3 round=2 => referral 0 Searching round 3
         5 - offer 0 OCIMB000011/icu round=3 for=60 widened=1 => referral 0 Offered round 4 by 2
         64 - tick => ok
@@ -177,7 +177,7 @@ fn first_accepted_invitation_ends_the_others() {
         "
         2 - invite 0 OCIMS000015/icu | OCIMB000011/icu | 0-0 arrival=9 => referral 0 Offered round 1
         2 - invite 1 OCIMS000015/icu | OCIMB000011/icu => referral 1 Offered round 1
-        # Nothing is kept: somebody else takes the bed meanwhile.
+        # Nothing is reserved, so another patient takes the bed meanwhile.
         3 d9 book OCIMS000015/icu => granted 0 at 0
         4 f2 accept 0 1 => Taken
         5 f3 refuse 0 3 level => referral 0 Offered round 2
@@ -208,7 +208,7 @@ fn emergency_is_booked_and_facility_is_notified() {
         1 d1 refer icu triage=red person=1 => referral 1 Searching round 0
         1 d1 refer ward triage=red person=1 => referral 2 Searching round 0
         2 - notify 0 OCIMB000011/icu arrival=600 => referral 0 Accepted round 2 by 0
-        # Nobody has two places of one kind.
+        # A patient cannot have two places of one kind.
         2 - notify 1 OCIMB000011/icu => AlreadyHeld
         2 - offer 1 OCIMB000011/icu => AlreadyHeld
         2 - invite 1 OCIMB000011/icu => referral 1 Offered round 1
@@ -240,7 +240,7 @@ fn automatic_service_accepts_immediately() {
         "
         1 f2 intake OCIMS000015/icu automatic => ok
         2 - offer 0 OCIMS000015/icu => referral 0 Accepted round 2 by 0
-        # Full now: it was not asked in vain, and the others go on.
+        # The ward is full now: this does not count as a declined offer, and the others continue.
         3 - invite 1 OCIMS000015/icu | OCIMB000011/icu => referral 1 Offered round 2
         4 d1 cancel 0 => ok
         5 d1 exit 1 withdrawn => referral 1 Closed(Withdrawn) round 3
@@ -287,7 +287,7 @@ fn facility_can_confirm_or_decline_an_agreed_offer() {
         3 f1 refuse 0 1 bed => referral 0 Searching round 3
         4 - offer 0 OCIMB000011/icu round=3 widened=1 => referral 0 Offered round 4 by 1
         5 f1 accept 0 2 => referral 0 Offered round 5 by 1
-        # A permission that was given otherwise does as well.
+        # A consent that was granted separately also suffices.
         6 c1 grant 1 => consent 0
         6 f1 accept 0 2 => referral 0 Accepted round 6 by 1
         "
@@ -303,7 +303,7 @@ fn declined_or_missing_consent_does_not_penalise_ward() {
         let script = check(&format!(
             "{CONSENT_REQUESTS}
             2 - invite 0 OCIMB000011/icu | 0-0 for=3000 => referral 0 Offered round 1
-            # The first acceptance ends the others, though it waits for the person.
+            # The first acceptance ends the other offers, even while it awaits the patient's consent.
             3 f1 accept 0 1 => referral 0 Offered round 3 by 0
             3 f3 accept 0 2 => OfferOver
             {answer}
@@ -356,7 +356,7 @@ fn failed_automatic_acceptance_skips_the_service() {
         0 - register 1 registered => person 1
         0 c1 grant 1 => consent 0
         1 d1 refer icu triage=yellow person=1 => referral 0 Searching round 0
-        # Its last two beds are its own people's.
+        # The ward's last two beds are reserved for its own institution's patients.
         1 f1 intake OCIMB000011/icu automatic reserved=2 => ok
         2 - invite 0 OCIMB000011/icu => referral 0 Searching round 2
         2 - invite 0 OCIMB000011/icu round=2 => PassedOver
@@ -377,7 +377,7 @@ fn every_invitation_names_its_legal_basis() {
         1 d1 refer icu triage=yellow person=1 => referral 1 Searching round 0
         1 d1 refer icu triage=yellow person=1 => referral 2 Searching round 0
         2 - invite 0 OCIMS000015/icu | OCIMB000011/icu => referral 0 Offered round 1
-        # Nobody is asked for a permission any more.
+        # Consent is no longer requested.
         50 - invite 1 OCIMB000011/icu | OCIMS000015/icu => referral 1 Offered round 1
         51 c1 grant 1 => consent 0
         52 - invite 2 OCIMB000011/icu => referral 2 Offered round 1
@@ -464,11 +464,11 @@ fn overcapacity_patients_per_ward_are_limited() {
         2 - notify 1 OCIMS000015/icu over=full => Taken
         2 - notify 1 OCIMS000015/icu | OCIMB000011/icu over=full => referral 1 Accepted round 2 by 4
         2 - notify 2 OCIMS000015/icu | OCIMB000011/icu over=full => Taken
-        # Whoever has left makes room for the next.
+        # A patient who has left frees capacity for the next.
         3 f2 arrive 3 => ok
         4 f2 discharge 3 => ok
         4 - notify 2 OCIMS000015/icu | OCIMB000011/icu over=full => referral 2 Accepted round 2 by 5
-        # So does a ward that had room to spare since: whoever was sent beyond its beds has one now.
+        # So does a ward that has had spare beds since: its overcapacity patient has a bed now.
         5 d1 refer icu triage=red => referral 3 Searching round 0
         5 f2 report OCIMS000015/icu #2 total=2 free=0 through=3 => ok
         5 - notify 3 OCIMS000015/icu over=full => Taken

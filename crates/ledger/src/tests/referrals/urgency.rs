@@ -21,7 +21,7 @@ fn higher_urgency_shortens_open_offers() {
         "
         2 - offer 1 OCIMS000015/icu for=3600 => referral 1 Offered round 1 by 0
         3 d1 triage 1 triage=yellow => referral 1 Offered round 2 by 0
-        # Ten minutes are what an urgent question may take, and its place is kept no longer.
+        # An urgent consent request may take ten minutes, and its place is held no longer.
         602 - tick => ok
         603 f2 accept 1 1 => OfferOver
         ",
@@ -41,11 +41,11 @@ fn new_emergency_books_the_held_place() {
         2 - invite 0 OCIMB000011/icu => referral 0 Offered round 1
         3 d1 triage 1 triage=red => referral 1 Accepted round 3 by 0
         3 f2 refuse 1 1 bed => OfferOver
-        # What was not kept is looked for anew, and its facility is not asked any more.
+        # Without a reserved place the search restarts, and the facility's offer is withdrawn.
         4 d1 triage 0 suggested=orange => referral 0 Searching round 3
         4 f1 accept 0 1 => OfferOver
         5 - notify 0 OCIMB000011/icu round=3 => referral 0 Accepted round 5 by 1
-        # Whoever has a booked place keeps it.
+        # A patient with a booked place keeps it.
         6 d1 triage 0 triage=red => referral 0 Accepted round 6 by 1
         ",
     );
@@ -74,7 +74,7 @@ fn nearer_place_replaces_the_held_one_atomically() {
         2 - offer 1 OCIMS000015/icu => referral 1 Offered round 1 by 0
         2 - offer 0 OCIMB000011/icu => referral 0 Offered round 1 by 1
         3 d1 triage 1 OCIMB000011/icu advice=notify triage=red => referral 1 Accepted round 5 by 2
-        # What was found is taken by now: they have what was kept.
+        # The place that was found is taken by now, so the patient gets the reserved one.
         4 d9 book OCIMS000015/icu => granted 3 at 0
         5 d1 triage 0 OCIMS000015/icu advice=notify triage=red => referral 0 Accepted round 3 by 1
         ",
@@ -146,7 +146,7 @@ fn any_desk_manages_a_self_referral() {
         4 c8 cancel 0 => NotYours
         4 d5 cancel 0 => ok
         5 d5 exit 0 withdrawn => referral 0 Closed(Withdrawn) round 5
-        # What a citizen booked without being referred is theirs alone.
+        # A booking that a citizen made without a referral is under their sole control.
         6 c7 book OCIMS000015/icu person=1 => granted 1 at 0
         6 d5 cancel 1 => NotYours
         "
@@ -164,7 +164,7 @@ fn emergency_retries_services_that_did_not_answer() {
         63 - tick => ok
         64 - offer 0 OCIMB000011/icu round=4 => PassedOver
         65 d1 triage 0 triage=red => referral 0 Searching round 5
-        # Who said no cannot.
+        # A facility that declined cannot be notified.
         66 - notify 0 OCIMS000015/icu round=5 => PassedOver
         66 - notify 0 OCIMB000011/icu round=5 => referral 0 Accepted round 7 by 2
         ",
@@ -184,9 +184,9 @@ fn emergency_in_transit_replaces_the_earlier_referral() {
         3 d1 triage 0 triage=red => referral 0 Accepted round 3 by 0
         4 d2 refer icu triage=red person=1 => referral 1 Searching round 0
         4 - notify 1 OCIMS000015/icu => referral 1 Accepted round 2 by 1
-        # It was the same danger.
+        # It was the same emergency.
         5 - notify 0 OCIMB000011/icu round=4 => ReferralClosed
-        # That was taken in an emergency, and is not given up for another.
+        # A place taken in an emergency is not given up for another.
         6 d2 refer icu triage=red person=1 => referral 2 Searching round 0
         6 - notify 2 OCIMB000011/icu => AlreadyHeld
         ",

@@ -33,7 +33,7 @@ fn waiting_offer_lasts_an_hour_and_is_made_once() {
         1 c1 join-list CARD person=1 until=2 => OutOfBounds WaitingTime
         1 c1 join-list CARD person=1 => ok
         1 c2 join-list CARD person=2 until=11 => ok
-        # Too soon for the one, too late for the other.
+        # The slot is too early for one patient and too late for the other.
         2 - offer-place 0-1 person=1 => NotWaiting
         2 - offer-place 1-1 person=2 => NotWaiting
         2 - offer-place 1-0 person=1 => granted 0 at 0

@@ -24,7 +24,7 @@ fn agendas_are_validated_and_cannot_overlap() {
         1000 f3 publish OCIMB000023/tele start=2000 cols=10 rows=20 => agenda 2
         1000 f3 publish OCIMB000023/tele start=8000 => agenda 3
         1000 f3 publish OCIMB000023/tele start=89000 => AgendaOverlaps
-        # A single row has no next one, however long it is said to be.
+        # A single row has no next row, so its length is irrelevant.
         1000 f3 publish OCIMB000023/card start=20000 step=600 length=60 cols=3 row=0 => agenda 4
         1000 f3 publish OCIMB000023/card start=20300 step=60 => agenda 5
         1000 f3 publish OCIMB000023/card start=21200 step=60 => AgendaOverlaps
@@ -105,7 +105,7 @@ fn arrival_long_before_the_appointment_is_rejected() {
     let script = check(
         "
         0 f3 publish OCIMB000023/tele start=2592000 cols=2 => agenda 1
-        # The first level knows no such bound.
+        # Feature level 1 has no such limit.
         1 d1 book 1-1 => granted 0 at 0
         1 f3 arrive 0 => ok
         2 o1 level 2 => ok
@@ -130,7 +130,7 @@ fn second_place_in_the_same_slot_is_rejected() {
         0 f3 publish OCIMB000023/tele start=7200 cols=2 cap=5 => agenda 1
         0 - register 1 registered => person 1
         0 - register 2 registered => person 2
-        # The first level knows no such rule.
+        # Feature level 1 has no such rule.
         1 d1 book 1-0 person=1 => granted 0 at 0
         1 d1 book 1-0 person=1 => granted 1 at 0
         2 o1 level 2 => ok
@@ -145,7 +145,7 @@ fn second_place_in_the_same_slot_is_rejected() {
         5 d1 cancel 1 => ok
         6 d2 transfer 5 1-1 => SlotTwice
         6 d2 transfer 5 1-0 => granted 6 at 0
-        # Whoever was found to be the same is the same.
+        # Merged persons count as one.
         7 o1 same 2 1 => person 1
         8 d2 cancel 6 => ok
         8 d2 book 1-0 person=1 => SlotTwice
@@ -166,7 +166,7 @@ fn visit_ends_as_fulfilled_no_show_or_unreported() {
         3599 f3 discharge 0 => WrongKind
         5000 f3 fulfil 0 => ok
         7300 f3 noshow 1 => ok
-        # Three days after the last slot nobody has said what became of it.
+        # Three days after the last slot, no outcome has been recorded.
         273599 f3 arrive 2 => ok
         273600 - tick => ok
         ",
