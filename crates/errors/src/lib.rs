@@ -1,5 +1,5 @@
-//! Why something is refused: one row for each reason, for the servers that refuse and for those
-//! who are told.
+//! The error catalogue: one row for each reason, shared by the servers that reject requests and
+//! the clients that explain the errors.
 //!
 //! Enter at [`Reason`]; the rows are in `table/`, by subject. [`Language`], [`Texts`], [`Exit`] and
 //! [`Code`] are what a row is made of.

@@ -263,7 +263,7 @@ fn is_time(text: &str) -> bool {
 const SAMPLE_HEAD: &str = "\
 # Nota de referencia o traslado (NOM-004-SSA3-2012, 6.3 y 7.3).
 # Se sella para quien recibe: el clúster no la ve.
-# A transfer note. It is sealed to the facility that receives: the cluster never sees it.
+# A transfer note. It is encrypted for the receiving facility: the cluster never sees it.
 #
 #   cupo envelope seal note.toml --note --key receiver.pub --booking 17 --person … --to sealed
 #   cupo referral sheet 7 --note note.toml --to sheet.pdf

@@ -7,31 +7,31 @@ use std::path::Path;
 
 /// The schema file's header, with the conventions that the types do not express.
 const FILE_HEADER: &str = "\
-// What lies in the replicated log, in the journal and in checkpoints, and what nodes answer each
-// other: `Entry`, `Events`, `Chunk` and `CheckpointMeta`, `Answers`.
+// The messages stored in the replicated log, the journal and checkpoints, and the responses between
+// nodes: `Entry`, `Events`, `Chunk` and `CheckpointMeta`, `Answers`.
 //
-// Written from the tables of `crates/replica/src/codec/`:
-// `CUPO_GENERATE=1 cargo test -p replica codec` writes it anew after a change there.
+// Generated from the tables in `crates/replica/src/codec/`. After changing them, regenerate with
+// `CUPO_GENERATE=1 cargo test -p replica codec`.
 //
-// - A field's number is never used again. Zeros are left out, unless the field is optional.
-// - `moment` and every other fixed64 that says when: microseconds since 1970-01-01T00:00:00Z.
-//   Days are counted from 2000-01-01; 65535 is no end known.
-// - A person, a request and a stream are 16 bytes, most significant first.
-// - A place is one number: its two lowest bits say what it is, the rest which. 0: a bed, the rest
-//   is the service's number. 1: a slot, the rest is 65,536 times the agenda's number and the slot's
-//   index. 2 and 3 are free.
-// - The terms of a hold are its seconds; without them it is a booking at once.
-// - `joint` is 256 times its place among those granted together, and how many others there are.
-// - `choices` has a byte for each leg: which candidate was taken; zeros at the end are left out.
-// - A key's fingerprint is its eight bytes as a number, the first one highest.
-// - Purposes and deeds are the sum of their numbers; roles have the bit of each one's number.
-// - `format` is 1 today. A node that does not know the format, the act or the choice that it reads
-//   stops and says that it needs an upgrade, for ignoring it would part its state from the others'.
-// - An entry is made of commands as they were encoded where they arrived: nobody between there and
-//   the ledger writes them anew, so that fields which a reader does not know stay in the log.
-// - The journal's head is a hash over the bytes of `Events` and part of the replicated state, so
-//   equal events have equal bytes: fields in the order of their numbers, and nothing that may be
-//   left out written. Revision and moment of an event are counted from the first one's.
+// - Field numbers are never reused. Zero values are omitted, unless the field is optional.
+// - `moment` and all other fixed64 timestamps are microseconds since 1970-01-01T00:00:00Z.
+//   Days are counted from 2000-01-01; 65535 means no known end.
+// - Person, request and stream IDs are 16 bytes, big-endian.
+// - A place is one number: the two lowest bits are its kind, and the rest identify it. 0: a bed;
+//   the rest is the service ID. 1: a slot; the rest is 65,536 times the agenda ID plus the slot
+//   index. 2 and 3 are unused.
+// - A hold's terms are its duration in seconds; if they are absent, it is an immediate booking.
+// - `joint` is 256 times the index in the group granted together, plus the number of other members.
+// - `choices` has one byte per leg: the candidate that was chosen. Trailing zeros are omitted.
+// - A key fingerprint is its eight bytes as a big-endian number.
+// - Purposes and deeds are the sum of their values; roles set the bit of each role's number.
+// - `format` is currently 1. A node that reads an unknown format, operation or variant stops and
+//   reports that it needs an upgrade, because ignoring it would make its state diverge.
+// - An entry contains commands as encoded by the node that received them. They are not re-encoded
+//   on the way to the ledger, so fields unknown to a reader are preserved in the log.
+// - The journal head is a hash over the bytes of `Events` and is part of the replicated state, so
+//   the encoding is canonical: fields in numeric order, and every omissible value omitted. An
+//   event's revision and timestamp are relative to the first event's.
 syntax = \"proto3\";
 
 package cupo.internal.v1;
