@@ -37,17 +37,17 @@ while IFS=$'\t' read -r name requirement; do
 done < <(sed -n 's/^test \(.*\) \.\.\. ignored, needs \(.*\)/\1\t\2/p' "$log")
 ignored=$(awk '/^test result:/ { sum += $8 } END { print sum + 0 }' "$log")
 
-again=$(mktemp)
-trap 'rm -f "$log" "$again"' EXIT
+rerun_log=$(mktemp)
+trap 'rm -f "$log" "$rerun_log"' EXIT
 if [ "${#runnable[@]}" != 0 ]; then
   cargo test --workspace --locked --no-fail-fast "$@" -- --ignored --exact "${runnable[@]}" 2>&1 |
-    tee "$again" || status=$?
+    tee "$rerun_log" || status=$?
 fi
 
 echo
 [ "${#skipped[@]}" = 0 ] || printf '%s\n' "${skipped[@]}"
 # A test that was ignored in the first run and has no result in the second counts as skipped.
-awk -v skipped="$ignored" -v again="$again" '
-  /^test result:/ { passed += $4; failed += $6; if (FILENAME == again) skipped -= $4 + $6 }
-  END { printf "%d passed, %d failed, %d skipped\n", passed, failed, skipped }' "$log" "$again"
+awk -v skipped="$ignored" -v rerun_log="$rerun_log" '
+  /^test result:/ { passed += $4; failed += $6; if (FILENAME == rerun_log) skipped -= $4 + $6 }
+  END { printf "%d passed, %d failed, %d skipped\n", passed, failed, skipped }' "$log" "$rerun_log"
 exit "$status"

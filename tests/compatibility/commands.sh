@@ -11,25 +11,25 @@ samples=(text OC 7 10s IMS OCIMB000123 general 17.06,-96.72 2026-01-01T00:00:00Z
 mapfile -t specialties < <(sed -n 's/^ *SPECIALTY_\([A-Z_]*\) = .*/\1/p' "$proto"/*.proto |
   tr 'A-Z_' 'a-z-' | grep -v unspecified)
 
-understood() { "$program" "$@" --help >/dev/null 2>&1; }
+accepts() { "$program" "$@" --help >/dev/null 2>&1; }
 
 # Prints the accepted values of an argument, one per line: "text" if any text is accepted, else the
 # values listed in the error message, else the first accepted sample.
-values() { # command..., then the argument's beginning: --flag= or nothing
+values() { # command..., then the argument's prefix: --flag= or nothing
   local start=${*: -1} words sample found=
   set -- "${@:1:$#-1}"
-  if understood "$@" "${start}text"; then echo text; return; fi
+  if accepts "$@" "${start}text"; then echo text; return; fi
   words=$("$program" "$@" "${start}text" --help 2>&1 | sed -n 's/^why: //p' |
     grep -oE '[a-z]+(-[a-z]+)*' | grep -vxE 'is|or|it|an?' | sort -u) || true
   [ "$start" != --specialty= ] || words="$words ${specialties[*]}"
   for sample in $words; do
-    if understood "$@" "$start$sample"; then echo "$sample"; found=1; fi
+    if accepts "$@" "$start$sample"; then echo "$sample"; found=1; fi
   done
   [ -z "$found" ] || return 0
   for sample in "${samples[@]}"; do
-    if understood "$@" "$start$sample"; then echo "$sample"; return; fi
+    if accepts "$@" "$start$sample"; then echo "$sample"; return; fi
   done
-  echo "nothing is known that $* $start takes" >&2
+  echo "found no accepted value for $* $start" >&2
   return 1
 }
 

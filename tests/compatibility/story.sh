@@ -41,7 +41,7 @@ cupo() {
     }' said >>columns
 }
 # Runs a command that must fail.
-refused() { if "$program" "$@" >said 2>&1; then echo "not refused: cupo $*" >&2; return 1; fi; }
+refused() { if "$program" "$@" >said 2>&1; then echo "unexpectedly succeeded: cupo $*" >&2; return 1; fi; }
 desk() { "$@" --author desk:7 --on-behalf-of IMS; }
 ward() { "$@" --author facility:9; }
 # The first value of a key: `said` reads the last output, and `value` runs a command first.
@@ -252,12 +252,12 @@ live() {
   for part in people permissions bookings referrals facilities schedules appointments families \
     wards looks; do $part "$@"; done
 }
-later=() # What is asked at the end.
-live 1 HEGG560427MVZRRL04 # RENAPO's example, and the one for foreigners: nobody's.
+later=() # The queries to run at the end.
+live 1 HEGG560427MVZRRL04 # RENAPO's example CURP and the generic one for foreigners: no real person's.
 cupo snapshot save
 if [ "${3:-}" != once ]; then
   live 2 XEXX010101HNEXXXA4
-  sleep 6 # What was left to run out does.
+  sleep 6 # Let the pending expiries happen.
 fi
 for node in 3 2; do cupo cluster remove --node "$node"; done
 CUPO_CLUSTER=$(sed -n 's/^listen = "\(.*\)"/\1/p' "$data/node-1.toml")

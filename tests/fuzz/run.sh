@@ -40,4 +40,4 @@ for target in "${targets[@]}"; do
     grep -E "^(#[0-9]+\s+DONE|stat::number_of_executed_units|SUMMARY|==)" "$work/$target.log" \
         || tail -5 "$work/$target.log"
 done
-[ $failed -eq 0 ] || { echo "a reader failed: see $work/found"; exit 1; }
+[ $failed -eq 0 ] || { echo "a fuzz target failed: see $work/found"; exit 1; }

@@ -10,16 +10,16 @@
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 
-not_here() {
+skip() {
     echo "NOT PERMITTED HERE: $*" >&2
     exit 77
 }
 
 if [ "${1:-}" != inside ]; then
     for tool in unshare ip tc mount; do
-        command -v "$tool" >/dev/null || not_here "there is no $tool"
+        command -v "$tool" >/dev/null || skip "$tool is not installed"
     done
-    said=$(unshare -Urnm true 2>&1) || not_here "no namespaces: $said"
+    output=$(unshare -Urnm true 2>&1) || skip "no namespaces: $output"
     if [ "${1:-}" = probe ]; then
         exec unshare -Urnm --kill-child --fork bash "$0" inside true probe
     fi
@@ -34,7 +34,7 @@ if [ "${1:-}" != inside ]; then
 fi
 
 # Named namespaces are files under /run. A private tmpfs makes them disappear with this process.
-said=$(mount -t tmpfs tmpfs /run 2>&1) || not_here "no mounts: $said"
+output=$(mount -t tmpfs tmpfs /run 2>&1) || skip "no mounts: $output"
 mkdir -p /run/netns
 
 # Servers without TLS listen only on loopback addresses. To use such addresses on veth links, make the
@@ -48,12 +48,12 @@ own_loopback() {
 export -f own_loopback
 
 own_loopback
-said=$(ip link add bridge type bridge 2>&1) || not_here "no bridges: $said"
+output=$(ip link add bridge type bridge 2>&1) || skip "no bridges: $output"
 ip link set bridge up
 ip address add 127.77.0.254/24 dev bridge scope global
 ip address add 10.77.0.254/24 dev bridge
 for node in 1 2 3; do
-    said=$(ip netns add "node$node" 2>&1) || not_here "no named namespaces: $said"
+    output=$(ip netns add "node$node" 2>&1) || skip "no named namespaces: $output"
     ip link add "to$node" type veth peer name wire netns "node$node"
     ip link set "to$node" master bridge up
     ip netns exec "node$node" bash -c own_loopback
@@ -61,8 +61,8 @@ for node in 1 2 3; do
     ip -n "node$node" address add "127.77.0.$node/24" dev wire scope global
     ip -n "node$node" address add "10.77.0.$node/24" dev wire
 done
-said=$(tc qdisc add dev to1 root tbf rate 1mbit burst 16kb latency 400ms 2>&1) ||
-    not_here "no tbf: $said"
+output=$(tc qdisc add dev to1 root tbf rate 1mbit burst 16kb latency 400ms 2>&1) ||
+    skip "no tbf: $output"
 tc qdisc del dev to1 root
 
 CUPO_NETWORK=inside exec "$2" --exact --include-ignored --nocapture "$3"

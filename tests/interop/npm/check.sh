@@ -7,8 +7,8 @@ set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 root=$(cd "$here/../../.." && pwd)
 cupo=${CUPO_PROGRAM:-$root/target/debug/cupo}
-[ -x "$cupo" ] || { echo "there is no $cupo: cargo build" >&2; exit 1; }
-browser=${CHROMIUM:-$(command -v chromium)} || { echo 'there is no chromium' >&2; exit 1; }
+[ -x "$cupo" ] || { echo "$cupo not found: run cargo build" >&2; exit 1; }
+browser=${CHROMIUM:-$(command -v chromium)} || { echo 'chromium not found' >&2; exit 1; }
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 trap 'exit 1' INT TERM

@@ -22,7 +22,7 @@ finish() {
 trap finish EXIT
 trap 'exit 1' INT TERM
 
-[ -x "$cupo" ] || { echo "there is no $cupo: cargo build" >&2; exit 1; }
+[ -x "$cupo" ] || { echo "$cupo not found: run cargo build" >&2; exit 1; }
 venv=${CUPO_PYTHON_ENVIRONMENT:-$work/venv}
 if [ ! -x "$venv/bin/python" ]; then
     python3 -m venv "$venv"
