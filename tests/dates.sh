@@ -8,7 +8,7 @@ set -euo pipefail
 if [ "${1:-}" = --exec ]; then
   case $CARGO_PKG_NAME in
     # The other packages take the time as an argument, or simulate it.
-    access | bench | client | cupo | demo | gateway | node | pages | tests | written) ;;
+    auth | bench | client | cupo | demo | gateway | input | node | tests | web) ;;
     *) exit 0 ;;
   esac
   export FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_SKIP_CMDS=java # The HTML checker needs no date.
