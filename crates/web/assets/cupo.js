@@ -5,43 +5,43 @@
 const all = (selector, within = document) => Array.from(within.querySelectorAll(selector));
 const [main] = all("main");
 /** The time at which rows last shifted. */
-let moved = Date.now();
+let shiftedAt = Date.now();
 
 // Compute ages from the cluster's time, regardless of the local clock.
 const skew = Number(main.dataset.now) - Date.now() / 1000;
-function age() {
-  for (const one of all("[data-since]")) {
-    const s = Math.max(0, Date.now() / 1000 + skew - Number(one.dataset.since));
+function updateAges() {
+  for (const el of all("[data-since]")) {
+    const s = Math.max(0, Date.now() / 1000 + skew - Number(el.dataset.since));
     const [by, unit] =
       s < 120 ? [1, "s"] : s < 7200 ? [60, "min"] : s < 172800 ? [3600, "h"] : [86400, "d"];
-    one.textContent = `${Math.floor(s / by)} ${unit}`;
+    el.textContent = `${Math.floor(s / by)} ${unit}`;
   }
 }
 
-/** What markup says, apart from the forms' identities and the clocks. @param {string} html */
-const meaning = (html) =>
+/** Strips request IDs and timers from markup, for comparison. @param {string} html */
+const normalize = (html) =>
   html.replace(/name="request" value="[^"]*"|(data-since="\d+">)[^<]*/g, "$1");
 
-/** The same for a control, so that the cursor never moves to another patient's. @param {Element} one */
-const control = (one) =>
-  one.getAttribute("href") ?? meaning((one.closest("form")?.outerHTML ?? "") + one.outerHTML);
+/** Identifies a control, so that focus never moves to another patient. @param {Element} el */
+const identify = (el) =>
+  el.getAttribute("href") ?? normalize((el.closest("form")?.outerHTML ?? "") + el.outerHTML);
 
 /** @param {HTMLElement} part @param {HTMLElement} next */
 function replace(part, next) {
   for (const { id } of all("details[open]", part)) all(`#${id}`, next)[0]?.setAttribute("open", "");
-  if (meaning(part.innerHTML) === meaning(next.innerHTML)) {
+  if (normalize(part.innerHTML) === normalize(next.innerHTML)) {
     const fresh = all("[name=request]", next);
-    for (const [nth, one] of all("[name=request]", part).entries()) one.replaceWith(fresh[nth]);
+    for (const [nth, el] of all("[name=request]", part).entries()) el.replaceWith(fresh[nth]);
     return;
   }
   const active = document.activeElement;
-  const had = active && part.contains(active) && control(active);
-  const scrolled = all(".table", part).map((one) => one.scrollLeft);
-  if (all("li", part).length !== all("li", next).length) moved = Date.now();
+  const focused = active && part.contains(active) && identify(active);
+  const scrolled = all(".table", part).map((el) => el.scrollLeft);
+  if (all("li", part).length !== all("li", next).length) shiftedAt = Date.now();
   part.replaceChildren(...next.childNodes);
-  for (const [nth, one] of all(".table", part).entries()) one.scrollLeft = scrolled[nth];
-  if (!had) return;
-  const same = all("a, button, summary, [tabindex]", part).find((one) => control(one) === had);
+  for (const [nth, el] of all(".table", part).entries()) el.scrollLeft = scrolled[nth];
+  if (!focused) return;
+  const same = all("a, button, summary, [tabindex]", part).find((el) => identify(el) === focused);
   (same ?? all("[autofocus]", part)[0])?.focus({ preventScroll: true });
 }
 
@@ -49,19 +49,19 @@ function replace(part, next) {
 function live(address) {
   /** @type {EventSource | undefined} */
   let stream;
-  let [heard, pressed, due, busy, failed] = [0, 0, false, false, false];
-  async function renew() {
+  let [receivedAt, pressedAt, due, busy, failed] = [0, 0, false, false, false];
+  async function refresh() {
     if (!due || busy) return;
     [due, busy] = [false, true];
     try {
-      const answer = await fetch(location.href, { signal: AbortSignal.timeout(15000) });
-      if (answer.redirected) location.assign(answer.url);
-      const page = new DOMParser().parseFromString(await answer.text(), "text/html");
-      failed = !answer.ok;
+      const response = await fetch(location.href, { signal: AbortSignal.timeout(15000) });
+      if (response.redirected) location.assign(response.url);
+      const page = new DOMParser().parseFromString(await response.text(), "text/html");
+      failed = !response.ok;
       // Do not update the page while the user is tapping.
-      if (Date.now() - pressed < 700) due = true;
+      if (Date.now() - pressedAt < 700) due = true;
       else if (!failed)
-        for (const one of all("[data-live]")) replace(one, page.getElementById(one.id) ?? one);
+        for (const el of all("[data-live]")) replace(el, page.getElementById(el.id) ?? el);
     } catch {
       failed = true;
     }
@@ -72,12 +72,12 @@ function live(address) {
   function open() {
     stream?.close();
     if (document.hidden) return;
-    heard = Date.now();
+    receivedAt = Date.now();
     stream = new EventSource(address);
     stream.onmessage = ({ data }) => {
-      heard = Date.now();
+      receivedAt = Date.now();
       due ||= data === "changed";
-      renew();
+      refresh();
     };
     stream.onerror = () => {
       due = true;
@@ -86,17 +86,17 @@ function live(address) {
   open();
   document.addEventListener("visibilitychange", open);
   addEventListener("pointerdown", () => {
-    pressed = Date.now();
+    pressedAt = Date.now();
   });
   setInterval(() => {
     if (document.hidden) return;
     const closed = stream?.readyState === EventSource.CLOSED;
     all("#stale")[0].hidden = !failed && !closed;
-    if (Date.now() - heard > (closed ? 5000 : 45000)) {
+    if (Date.now() - receivedAt > (closed ? 5000 : 45000)) {
       due = true;
       open();
     }
-    renew();
+    refresh();
   }, 1000);
 }
 
@@ -125,7 +125,7 @@ addEventListener("keydown", (event) => {
   const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   if (!step) return;
   const stops = all(".line, .rows > li");
-  const next = stops[stops.findIndex((one) => one.contains(document.activeElement)) + step];
+  const next = stops[stops.findIndex((el) => el.contains(document.activeElement)) + step];
   if (!next) return;
   event.preventDefault();
   (all("[required], button", next)[0] ?? all("a", next)[0])?.focus();
@@ -134,8 +134,8 @@ addEventListener("keydown", (event) => {
 addEventListener("click", (event) => {
   const { target, detail } = event;
   if (!(target instanceof HTMLElement)) return;
-  // The second tap of a double tap would hit the row that has just replaced the first one.
-  if (detail && target.matches(".ward main button") && Date.now() - moved < 700)
+  // The second tap of a double tap would hit the row that has just replaced the first el.
+  if (detail && target.matches(".ward main button") && Date.now() - shiftedAt < 700)
     event.preventDefault();
   if ("print" in target.dataset) print();
   const { locate } = target.dataset;
@@ -167,5 +167,5 @@ for (const input of document.querySelectorAll("input")) {
   }
 }
 
-setInterval(age, 1000);
+setInterval(updateAges, 1000);
 if (main.dataset.stream) live(main.dataset.stream);

@@ -43,14 +43,14 @@ export async function visit(baseUrl: string, token: string) {
   const facility = place.split("/slots/")[0];
   const watch = createClient(CapacityService, transport).watchCapacity({ facility }, login);
   const first = await watch[Symbol.asyncIterator]().next();
-  const refusal = ConnectError.from(
+  const rejection = ConnectError.from(
     await bookings.listBookings({ parent: facility }, login).catch((error: unknown) => error),
   );
   return {
     name,
     facility,
     streamed: first.value.message.case,
-    refused: Code[refusal.code],
-    hasDetails: refusal.details.length > 0,
+    rejected: Code[rejection.code],
+    hasDetails: rejection.details.length > 0,
   };
 }

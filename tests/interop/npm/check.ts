@@ -24,8 +24,8 @@ declare function received(message: object): Promise<void>;
 
 const [program, executablePath, manual] = process.argv.slice(2);
 const env = { XDG_CONFIG_HOME: process.cwd(), CUPO_LANG: "en", CUPO_CLUSTER: "demo/cluster.toml" };
-const cupo = (words: string) =>
-  promisify(execFile)(program, words.split(" "), { env, timeout: 120_000 });
+const cupo = (command: string) =>
+  promisify(execFile)(program, command.split(" "), { env, timeout: 120_000 });
 
 /** Starts a server on a free port and returns its address. */
 async function listen(server: Server): Promise<string> {
@@ -33,15 +33,15 @@ async function listen(server: Server): Promise<string> {
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 }
 
-/** Waits until a process's output matches `wanted`, and returns the match. */
-function says(output: Readable | null, wanted: RegExp): Promise<string> {
+/** Waits until a process's output matches `pattern`, and returns the match. */
+function waitFor(output: Readable | null, pattern: RegExp): Promise<string> {
   assert(output);
-  let said = "";
+  let buffer = "";
   return new Promise((resolve, reject) => {
-    output.on("end", () => reject(new Error(`no ${wanted} in: ${said}`)));
-    output.on("data", (more) => {
-      said += more;
-      const found = wanted.exec(said);
+    output.on("end", () => reject(new Error(`no ${pattern} in: ${buffer}`)));
+    output.on("data", (chunk) => {
+      buffer += chunk;
+      const found = pattern.exec(buffer);
       if (found) resolve(found[0]);
     });
   });
@@ -56,9 +56,9 @@ async function bookByGrpcWeb(page: Page, site: string) {
   };
   const { name, facility, ...seen } = await visit(site);
   assert.match(name, /^bookings\/\d+$/);
-  assert.deepEqual(seen, { streamed: "current", refused: "PermissionDenied", hasDetails: true });
+  assert.deepEqual(seen, { streamed: "current", rejected: "PermissionDenied", hasDetails: true });
   await assert.rejects(visit(await emptySite()), /Failed to fetch/);
-  console.log(`gRPC-Web: ${name}, a stream, a refusal; nothing from a site that is not named`);
+  console.log(`gRPC-Web: ${name}, a stream, a rejection; unlisted origins are blocked`);
   return { name, clues: facility.replace("facilities/", "") };
 }
 
@@ -84,19 +84,19 @@ async function streamWithAToken(page: Page, site: string) {
   await state;
   await cupo("--author operator:1 access end operator:71");
   const [message] = await resumed;
-  assert.equal(message.current, undefined, "it resumes, and does not start again");
+  assert.equal(message.current, undefined, "the stream must resume, not restart");
   await page.close();
   console.log("fetch: a stream with a token, resumed with another when that login ended");
 }
 
-async function proveAKey() {
+async function checkDpop() {
   const keys = await generateKeyPair("ES256");
   writeFileSync("app.jwk", JSON.stringify(await crypto.subtle.exportKey("jwk", keys.publicKey)));
   const issue = "token issue --keys demo/logins/token-keys.toml --for desk:77 --bound-to app.jwk";
   const token = (await cupo(issue)).stdout.trim();
   const session = connect(node);
   /** Returns the error message of a call, or an empty string if it succeeds. */
-  const refusal = async (headers: Record<string, string>) => {
+  const errorOf = async (headers: Record<string, string>) => {
     const call = session.request(headers);
     if (headers[":method"] === "POST") call.end(Buffer.alloc(5));
     const [[head], body] = await Promise.all([once(call, "response"), text(call)]);
@@ -110,19 +110,19 @@ async function proveAKey() {
     const call = { ":method": method, ":path": path, "content-type": `application/${kind}` };
     const dpop = await generateProof(keys, node + path, method, undefined, token);
     const proven = { ...call, authorization: `DPoP ${token}`, dpop };
-    assert.equal(await refusal(proven), "");
-    assert.match(await refusal(proven), /was used before/);
-    assert.match(await refusal({ ...call, authorization: `Bearer ${token}` }), /bound to a key/);
+    assert.equal(await errorOf(proven), "");
+    assert.match(await errorOf(proven), /was used before/);
+    assert.match(await errorOf({ ...call, authorization: `Bearer ${token}` }), /bound to a key/);
   }
   session.close();
   const dpop = await generateProof(keys, `${node}/v1/caller`, "GET", undefined, token);
   const headers = { authorization: `DPoP ${token}`, dpop };
   assert.match(await (await fetch(`${node}/v1/caller`, { headers })).text(), /"77"/);
-  console.log("dpop: a proof counts once by JSON, gRPC and gRPC-Web; the token alone never");
+  console.log("dpop: a proof is valid once over JSON, gRPC and gRPC-Web; a bare token never");
 }
 
 function emptySite(): Promise<string> {
-  return listen(createServer((_, answer) => answer.end("<!doctype html>")));
+  return listen(createServer((_, response) => response.end("<!doctype html>")));
 }
 
 /** A hospital's OIDC provider. All its users are ward staff. */
@@ -166,7 +166,7 @@ roles = { camas = "facility" }
   const signIn = async (cluster: string) => {
     const login = cupo(`login --issuer ${issuer} --resource urn:cupo:${cluster}`);
     await page.context().clearCookies();
-    await page.goto(await says(login.child.stderr, /http:\S+user_code=\w{4}-\w{4}/));
+    await page.goto(await waitFor(login.child.stderr, /http:\S+user_code=\w{4}-\w{4}/));
     await page.getByRole("button", { name: "Continue" }).click();
     await page.locator("[name=login]").fill("ana");
     await page.locator("[name=password]").fill("any");
@@ -179,24 +179,24 @@ roles = { camas = "facility" }
   await signIn("three");
   server.close().closeAllConnections();
   assert.match((await cupo("whoami")).stdout, new RegExp(clues));
-  console.log("oidc-provider: a clerk is known, also while it is down; not for another audience");
+  console.log("oidc-provider: a clerk is authenticated even while it is down; other audiences fail");
 }
 
 async function remindByWebhook(booking: string, clues: string) {
   const secret = randomBytes(32).toString("base64");
   writeFileSync("secret", secret, { mode: 0o600 });
-  const heard: { booking: string; text_es: string }[] = [];
+  const reminders: { booking: string; text_es: string }[] = [];
   const address = await listen(
-    createServer(async (request, answer) => {
+    createServer(async (request, response) => {
       const body = await text(request);
       new Webhook(secret).verify(body, request.headers as Record<string, string>);
-      heard.push(JSON.parse(body));
-      answer.end();
+      reminders.push(JSON.parse(body));
+      response.end();
     }),
   );
   const channel = `--webhook ${address} --secret secret`;
   await cupo(`remind --facility ${clues} --outbox outbox --before 720 --quiet none ${channel}`);
-  const own = heard.filter((reminder) => reminder.booking === booking);
+  const own = reminders.filter((reminder) => reminder.booking === booking);
   assert.equal(own.length, 1);
   console.log(`standardwebhooks: ${own[0].text_es}`);
 }
@@ -208,7 +208,7 @@ const demo = spawn(program, "demo --facilities 64 --rate 1 --for 600s --data dem
 });
 const ended = once(demo, "exit");
 process.on("exit", () => demo.kill());
-await says(demo.stdout, /kill -9/);
+await waitFor(demo.stdout, /kill -9/);
 const node = `http://${/127\.0\.0\.1:\d+/.exec(readFileSync(env.CUPO_CLUSTER, "utf8"))}`;
 // The provider's pages load external fonts. Block them by host resolution, because intercepting
 // requests would make the browser skip CORS preflights.
@@ -218,7 +218,7 @@ try {
   const page = await browser.newPage();
   const { name, clues } = await bookByGrpcWeb(page, site);
   await streamWithAToken(await browser.newPage(), site);
-  await proveAKey();
+  await checkDpop();
   await signInAtASecondIssuer(page, clues);
   await remindByWebhook(name, clues);
 } finally {

@@ -1,11 +1,11 @@
-"""Draws the manual's map from a running demo: where an intensive care bed is free, and the answer
-to one search. Run it with `tests/interop/python/check.sh picture.py 3000 > crates/cupo/demo.svg`."""
+"""Draws the manual's map from a running demo: where an intensive care bed is free, and the result
+of one search. Run it with `tests/interop/python/check.sh picture.py 3000 > crates/cupo/demo.svg`."""
 
 import sys
 import time
 from html import escape
 
-from check import addresses, patiently, services
+from check import addresses, retry, services
 
 INTENSIVE = 2  # cupo.v1.BedArea
 OAXACA = (17.06, -96.72)
@@ -37,26 +37,26 @@ OUTLINE = """
 
 
 def position(latitude, longitude):
-    """Where a place stands in the picture."""
+    """Converts coordinates to a position in the image."""
     return round((longitude + 117.6) * 21.3 + 14, 1), round((33.1 - latitude) * 22.2 + 10, 1)
 
 
-def text(x, y, content, size=15, fill="#e6edf3", more=""):
-    """A line of text."""
-    return f'<text x="{x}" y="{y}" font-size="{size}" fill="{fill}" {more}>{escape(content)}</text>'
+def text(x, y, content, size=15, fill="#e6edf3", attributes=""):
+    """Returns an SVG text element."""
+    return f'<text x="{x}" y="{y}" font-size="{size}" fill="{fill}" {attributes}>{escape(content)}</text>'
 
 
 def dots(places, colour, width):
-    """A dot for each place, all in one path."""
+    """Returns one SVG path with a dot for each place."""
     path = "".join("M{:.0f} {:.0f}h0".format(*position(*place)) for place in places)
     return f'<path d="{path}" stroke="{colour}" stroke-width="{width}" stroke-linecap="round"/>'
 
 
-def pages(service, method, entries, **question):
-    """Every entry of a list."""
+def pages(service, method, entries, **fields):
+    """Yields every entry of a paginated list."""
     token = ""
     while True:
-        request = service.request(method, page_size=1000, page_token=token, **question)
+        request = service.request(method, page_size=1000, page_token=token, **fields)
         page = service.call(method, request)
         yield from getattr(page, entries)
         token = page.next_page_token
@@ -65,32 +65,32 @@ def pages(service, method, entries, **question):
 
 
 def reported(capacity):
-    """The intensive care wards, once all of them have reported."""
+    """Returns the intensive care wards, once all of them have reported."""
     every = pages(capacity, "ListCapacities", "capacities", parent="facilities/-")
     wards = [ward for ward in every if ward.kind.bed.area == INTENSIVE]
     return all(ward.heard_time.seconds for ward in wards) and wards
 
 
 def main():
-    address = patiently(lambda: addresses(sys.argv[1]))[0]
+    address = retry(lambda: addresses(sys.argv[1]))[0]
     names = ("ClusterService", "BookingService", "CatalogueService", "CapacityService")
-    cluster, bookings, catalogue, capacity = patiently(lambda: services(address, names))
-    patiently(lambda: cluster.call("GetStatus", cluster.request("GetStatus")).ready)
-    patiently(lambda: reported(capacity))
-    time.sleep(45)  # At first there is room everywhere.
+    cluster, bookings, catalogue, capacity = retry(lambda: services(address, names))
+    retry(lambda: cluster.call("GetStatus", cluster.request("GetStatus")).ready)
+    retry(lambda: reported(capacity))
+    time.sleep(45)  # At first every ward has free beds.
     wards = reported(capacity)
-    where = {
+    positions = {
         facility.name: (facility.position.latitude, facility.position.longitude)
         for facility in pages(catalogue, "ListFacilities", "facilities")
     }
     search = bookings.request("SearchPlaces", limit=3)
     search.need.bed.area = INTENSIVE
     search.need.near.latitude, search.need.near.longitude = OAXACA
-    found = patiently(lambda: bookings.call("SearchPlaces", search).candidates)
+    found = retry(lambda: bookings.call("SearchPlaces", search).candidates)
 
     free, full = [], []
     for ward in wards:
-        (free if ward.available else full).append(where[ward.name.split("/services/")[0]])
+        (free if ward.available else full).append(positions[ward.name.split("/services/")[0]])
 
     land = [tuple(map(int, point.split(","))) for point in OUTLINE.split()]
     land = " ".join("{:.0f},{:.0f}".format(*position(n / 10, -w / 10)) for w, n in land)
