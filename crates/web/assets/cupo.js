@@ -134,7 +134,7 @@ addEventListener("keydown", (event) => {
 addEventListener("click", (event) => {
   const { target, detail } = event;
   if (!(target instanceof HTMLElement)) return;
-  // The second tap of a double tap would hit the row that has just replaced the first el.
+  // The second tap of a double tap would hit the row that has just replaced the first one.
   if (detail && target.matches(".ward main button") && Date.now() - shiftedAt < 700)
     event.preventDefault();
   if ("print" in target.dataset) print();

@@ -179,7 +179,7 @@ roles = { camas = "facility" }
   await signIn("three");
   server.close().closeAllConnections();
   assert.match((await cupo("whoami")).stdout, new RegExp(clues));
-  console.log("oidc-provider: a clerk is authenticated even while it is down; other audiences fail");
+  console.log("oidc-provider: a clerk is accepted even while it is down; other audiences fail");
 }
 
 async function remindByWebhook(booking: string, clues: string) {

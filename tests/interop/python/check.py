@@ -110,7 +110,7 @@ def book(bookings: Service, place: str, person: bytes) -> str:
     hold.legs.add().candidates.add().name = place
     held = bookings.call("CreateHold", hold)
     repeated = bookings.call("CreateHold", hold)
-    assert held.grants[0].id == repeated.grants[0].id, "a repeated request must return the same hold"
+    assert held.grants[0].id == repeated.grants[0].id, "a retry must return the same hold"
     name: str = held.grants[0].name
     confirm = bookings.request(
         "ConfirmHold", name=name, fencing=held.fencing, author=DESK, request_id=request_id()

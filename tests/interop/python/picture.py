@@ -41,9 +41,9 @@ def position(latitude, longitude):
     return round((longitude + 117.6) * 21.3 + 14, 1), round((33.1 - latitude) * 22.2 + 10, 1)
 
 
-def text(x, y, content, size=15, fill="#e6edf3", attributes=""):
+def text(x, y, content, size=15, fill="#e6edf3", extra=""):
     """Returns an SVG text element."""
-    return f'<text x="{x}" y="{y}" font-size="{size}" fill="{fill}" {attributes}>{escape(content)}</text>'
+    return f'<text x="{x}" y="{y}" font-size="{size}" fill="{fill}" {extra}>{escape(content)}</text>'
 
 
 def dots(places, colour, width):
