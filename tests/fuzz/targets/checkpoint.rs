@@ -16,10 +16,10 @@ fuzz_target!(|input: &[u8]| {
         parts.push(part);
         rest = after;
     }
-    let Some((numbers, chunks)) = parts.split_first() else { return };
-    let Ok(mut restoration) = Restoration::begin(numbers) else { return };
+    let Some((meta, chunks)) = parts.split_first() else { return };
+    let Ok(mut restoration) = Restoration::begin(meta) else { return };
     for chunk in chunks {
-        if restoration.take(chunk).is_err() {
+        if restoration.add_chunk(chunk).is_err() {
             return;
         }
     }

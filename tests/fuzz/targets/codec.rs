@@ -12,7 +12,7 @@ use replica::codec::{
 };
 
 /// Applies commands to an empty ledger. A log entry has at least one command.
-fn carry_out(moment: Moment, commands: &[Command]) {
+fn apply_commands(moment: Moment, commands: &[Command]) {
     if commands.is_empty() {
         return;
     }
@@ -28,9 +28,9 @@ fuzz_target!(|input: &[u8]| {
     match kind % 5 {
         0 => {
             if let Ok(command) = decode_command(bytes) {
-                let again = decode_command(&encode_command(&command));
-                assert_eq!(again.as_ref().ok(), Some(&command));
-                carry_out(Moment::from_seconds(1_800_000_000), &[command]);
+                let decoded = decode_command(&encode_command(&command));
+                assert_eq!(decoded.as_ref().ok(), Some(&command));
+                apply_commands(Moment::from_seconds(1_800_000_000), &[command]);
             }
         }
         1 => {
@@ -39,16 +39,16 @@ fuzz_target!(|input: &[u8]| {
             let mut rest = bytes;
             while let Some((length, after)) = rest.split_first_chunk::<2>() {
                 let length = usize::from(u16::from_le_bytes(*length)).min(after.len());
-                let (one, after) = after.split_at(length);
-                commands.extend(decode_command(one));
+                let (encoded, after) = after.split_at(length);
+                commands.extend(decode_command(encoded));
                 rest = after;
             }
-            carry_out(Moment::from_seconds(1_800_000_000), &commands);
+            apply_commands(Moment::from_seconds(1_800_000_000), &commands);
         }
         2 => {
             if let Ok((moment, commands)) = decode_entry(bytes) {
-                let again = decode_entry(&encode_entry(moment, &commands));
-                assert_eq!(again.ok(), Some((moment, commands)));
+                let decoded = decode_entry(&encode_entry(moment, &commands));
+                assert_eq!(decoded.ok(), Some((moment, commands)));
             }
         }
         3 => {

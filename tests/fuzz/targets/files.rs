@@ -9,7 +9,7 @@ use store::checkpoint::Checkpoints;
 use store::disk::{Disk, MemoryDisk};
 use store::identity::read_identity;
 
-fn put(disk: &MemoryDisk, directory: &str, name: &str, bytes: &[u8]) {
+fn write_file(disk: &MemoryDisk, directory: &str, name: &str, bytes: &[u8]) {
     disk.create_directory(directory).expect("the disk is writable");
     let mut file = disk.create(&format!("{directory}/{name}")).expect("the disk is writable");
     file.append(bytes).expect("the disk has space");
@@ -19,12 +19,12 @@ fuzz_target!(|input: &[u8]| {
     let Some((kind, bytes)) = input.split_first() else { return };
     let disk = MemoryDisk::new(1);
     if kind % 4 == 0 {
-        put(&disk, "node", "identity", bytes);
+        write_file(&disk, "node", "identity", bytes);
         drop(read_identity(&disk, "node"));
         return;
     }
     let name = ["00000001.manifest", "00000001.pack", "00000001.part"][usize::from(kind % 4) - 1];
-    put(&disk, "checkpoints", name, bytes);
+    write_file(&disk, "checkpoints", name, bytes);
     if let Ok(mut checkpoints) = Checkpoints::open(Arc::new(disk), "checkpoints") {
         drop(checkpoints.reader().verify());
         drop(checkpoints.begin_install(bytes));

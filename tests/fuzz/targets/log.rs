@@ -15,12 +15,12 @@ fn open(disk: &MemoryDisk) -> Result<Log, StoreError> {
 }
 
 /// Performs the log operations that the script bytes encode.
-fn write(disk: &MemoryDisk, script: &[u8]) -> Result<(), StoreError> {
+fn run_script(disk: &MemoryDisk, script: &[u8]) -> Result<(), StoreError> {
     let mut log = open(disk)?;
     let mut next = 1;
     for byte in script {
-        let (what, size) = (byte % 8, usize::from(byte / 8));
-        match what {
+        let (operation, size) = (byte % 8, usize::from(byte / 8));
+        match operation {
             0..=3 => {
                 log.append(next, &[Payload::from(vec![*byte; size])])?;
                 next += 1;
@@ -29,10 +29,10 @@ fn write(disk: &MemoryDisk, script: &[u8]) -> Result<(), StoreError> {
             5 => log.save_committed(&vec![*byte; size])?,
             6 => {
                 let state = log.reader().state();
-                let back = state.last.unwrap_or(0).saturating_sub(size as u64 % 4);
-                if state.purge.is_none_or(|(purged, _)| back > purged) && back > 0 {
-                    log.truncate_from(back)?;
-                    next = back.min(next);
+                let index = state.last.unwrap_or(0).saturating_sub(size as u64 % 4);
+                if state.purge.is_none_or(|(purged, _)| index > purged) && index > 0 {
+                    log.truncate_from(index)?;
+                    next = index.min(next);
                 }
             }
             _ => {
@@ -49,7 +49,7 @@ fuzz_target!(|input: &[u8]| {
     let Some((length, rest)) = input.split_first() else { return };
     let (script, changes) = rest.split_at(usize::from(*length).min(rest.len()));
     let disk = MemoryDisk::new(1);
-    if write(&disk, script).is_err() {
+    if run_script(&disk, script).is_err() {
         return;
     }
     let files = disk.list("log").unwrap_or_default();
@@ -62,7 +62,10 @@ fuzz_target!(|input: &[u8]| {
     if let Ok(log) = open(&disk) {
         let state = log.reader().state();
         if let (Some(first), Some(last)) = (state.first, state.last) {
-            let entries = log.reader().read(first..last + 1, u64::MAX).expect("the entries were verified on open");
+            let entries = log
+                .reader()
+                .read(first..last + 1, u64::MAX)
+                .expect("the entries were verified on open");
             assert_eq!(entries.len() as u64, last + 1 - first);
         }
     }
