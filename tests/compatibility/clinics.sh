@@ -40,7 +40,7 @@ schedules() {
   cupo schedule show $home
   cupo schedule show $home --exceptions
   cupo schedule holidays IMS
-  later+=("booking history $stranded")
+  final_queries+=("booking history $stranded")
 }
 
 appointments() {
@@ -63,7 +63,7 @@ appointments() {
   # frees it.
   last=$(slot "$full" 3)
   id=$(desk value id booking create "$last" --person "$(patient "$1-T")")
-  desk refused booking create "$last" --person "$person"
+  desk must_fail booking create "$last" --person "$person"
   for waiter in U V; do
     desk cupo booking wait "$full" --person "$(patient "$1-$waiter")" \
       --first-date "$(day 3)" --last-date "$(day 3)"

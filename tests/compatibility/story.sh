@@ -26,7 +26,7 @@ counter=(--channel counter --witness 7)
 
 # Runs a command and records its output columns.
 cupo() {
-  "$program" "$@" -o json --timeout 60s >said 2>why || { echo "cupo $*" >&2; cat why >&2; return 1; }
+  "$program" "$@" -o json --timeout 60s >output.json 2>error.txt || { echo "cupo $*" >&2; cat error.txt >&2; return 1; }
   awk -v asked="$*" '
     BEGIN {
       for (words = split(asked, word, " "); word[++at] ~ /^[a-z][a-z-]*$/ && at <= words;)
@@ -38,15 +38,15 @@ cupo() {
       path[depth + 1] = path[depth] (depth ? "." : "") part[2]
       indent[++depth] = index($0, "\"")
       print command "\t" path[depth]
-    }' said >>columns
+    }' output.json >>columns
 }
 # Runs a command that must fail.
-refused() { if "$program" "$@" >said 2>&1; then echo "unexpectedly succeeded: cupo $*" >&2; return 1; fi; }
+must_fail() { if "$program" "$@" >output.json 2>&1; then echo "unexpectedly succeeded: cupo $*" >&2; return 1; fi; }
 desk() { "$@" --author desk:7 --on-behalf-of IMS; }
 ward() { "$@" --author facility:9; }
-# The first value of a key: `said` reads the last output, and `value` runs a command first.
-said() { sed -n "s/^ *\"$1\": \"\?\([^\",]*\)\"\?,\?\$/\1/p" said | head -n 1; }
-value() { local key=$1; shift; cupo "$@"; said "$key"; }
+# The first value of a key: `field` reads the last output, and `value` runs a command first.
+field() { sed -n "s/^ *\"$1\": \"\?\([^\",]*\)\"\?,\?\$/\1/p" output.json | head -n 1; }
+value() { local key=$1; shift; cupo "$@"; field "$key"; }
 # Runs a command and prints the ID at the end of the returned resource name.
 named() { value name "$@" | sed 's/.*\///'; }
 serve() {
@@ -84,7 +84,7 @@ people() {
 }
 
 permissions() {
-  refused person verify --number "$person" --institution SSA --purpose booking --author desk:7
+  must_fail person verify --number "$person" --institution SSA --purpose booking --author desk:7
   desk cupo consent grant --number "$person" --purpose referral-documents --until $until "${counter[@]}"
   local grant=(consent grant --number "$person" --purpose booking --institution SSA) consent booking
   consent=$(desk value id "${grant[@]}" --until $until "${counter[@]}")
@@ -97,9 +97,9 @@ permissions() {
     asked=$(patient "$1${answer%% *}")
     desk cupo hold create "${theirs[@]}" --person "$asked" --ask-person
     desk cupo consent list --number "$asked"
-    sed -i '/"requests"/,/"undecided"/!d' said
+    sed -i '/"requests"/,/"undecided"/!d' output.json
     # shellcheck disable=SC2086
-    desk cupo consent answer "$(said id)" $answer "${counter[@]}"
+    desk cupo consent answer "$(field id)" $answer "${counter[@]}"
   done
   desk cupo hold create "${theirs[@]}" --person "$other" --ask-person --seconds 5
   local order=(--number "$other" --issuer 'Juzgado Primero' --until $until --case)
@@ -130,15 +130,15 @@ bookings() {
   slot=$(desk value place place find "${search[@]}" --person "$person")
   slot=${slot%-*}
   id=$(desk value id hold create "$slot-3" --also "$slot-4" --person "$person")
-  id="$id --fencing $(desk value fencing hold extend "$id" --fencing "$(said fencing)")"
+  id="$id --fencing $(desk value fencing hold extend "$id" --fencing "$(field fencing)")"
   # shellcheck disable=SC2086
   desk cupo hold release $id
   id=$(desk value id hold create "$slot-3" --person "$person")
-  desk cupo booking confirm "$id" --fencing "$(said fencing)"
+  desk cupo booking confirm "$id" --fencing "$(field fencing)"
   id=$(desk value id booking transfer "$id" "$slot-4")
   desk cupo booking dispute "$id" --reason 'otro turno'
   visit=$id
-  later+=("booking history $id")
+  final_queries+=("booking history $id")
   desk cupo hold create "$slot-5" --person "$person" --seconds 5
   desk cupo booking cancel "$(desk value id booking create "$slot-7" --person "$person")"
   id=$(desk value id booking create "$(tomorrow || echo "$slot-6")" --person "$person")
@@ -187,7 +187,7 @@ referrals() {
     ward cupo booking discharge "$booking"
   done
   desk cupo referral return "$id" --reason followed-here
-  later+=("booking history $booking" "explain $id")
+  final_queries+=("booking history $booking" "explain $id")
 }
 
 facilities() {
@@ -208,7 +208,7 @@ facilities() {
   cupo facility close "$into" bed-general
 }
 
-looks() {
+audited_reads() {
   cupo version
   cupo config check --config "$data/node-1.toml"
   cupo place find --kind bed --near 19.2,-103.7 --person "$person" --explain
@@ -246,17 +246,17 @@ serve
 # Make the default policy, which starts next year, apply now.
 now='/^from = /d; s/^person_required = .*/person_required = "2026-01-01T00:00:00Z"/'
 "$program" policy sample | sed "$now" >policy.toml
-live() {
+run_scenario() {
   cupo policy put policy.toml
   local part
   for part in people permissions bookings referrals facilities schedules appointments families \
-    wards looks; do $part "$@"; done
+    wards audited_reads; do $part "$@"; done
 }
-later=() # The queries to run at the end.
-live 1 HEGG560427MVZRRL04 # RENAPO's example CURP and the generic one for foreigners: no real person's.
+final_queries=() # The queries to run at the end.
+run_scenario 1 HEGG560427MVZRRL04 # RENAPO's example CURP and the generic one for foreigners: no real person's.
 cupo snapshot save
 if [ "${3:-}" != once ]; then
-  live 2 XEXX010101HNEXXXA4
+  run_scenario 2 XEXX010101HNEXXXA4
   sleep 6 # Let the pending expiries happen.
 fi
 for node in 3 2; do cupo cluster remove --node "$node"; done
@@ -264,29 +264,29 @@ CUPO_CLUSTER=$(sed -n 's/^listen = "\(.*\)"/\1/p' "$data/node-1.toml")
 
 # Record the final state, using commands whose output does not change over time.
 mkdir "$folder/answers"
-ask() {
+record_query() {
   { echo "$*"; "$program" "$@" -o ndjson --author auditor:3; } \
     >"$folder/answers/$(echo "$*" | tr -c 'a-z0-9\n' -)"
 }
-ask audit tail
-ask facility list --closed --page-size 1000
-for version in 1 2; do ask policy show --version $version; done
-ask order list
-ask affiliation list
-ask person show --number "$person"
-ask consent list --number "$person"
-ask audit who-saw "$person"
+record_query audit tail
+record_query facility list --closed --page-size 1000
+for version in 1 2; do record_query policy show --version $version; done
+record_query order list
+record_query affiliation list
+record_query person show --number "$person"
+record_query consent list --number "$person"
+record_query audit who-saw "$person"
 # shellcheck disable=SC2086
-for question in "${later[@]}"; do ask $question; done
+for query in "${final_queries[@]}"; do record_query $query; done
 position() {
   local revision
   revision=$(value revision cluster status)
   echo "revision $revision"
-  echo "digest $(said digest)"
-  echo "moment $(date -d "$(said moment)" +%s%6N)" # Microseconds since 1970.
+  echo "digest $(field digest)"
+  echo "moment $(date -d "$(field moment)" +%s%6N)" # Microseconds since 1970.
   # The Merkle tree lags briefly behind the journal.
   until cupo audit head --revision "$revision" 2>/dev/null; do sleep 0.1; done
-  echo "root $(said root)"
+  echo "root $(field root)"
 }
 position >"$folder/end"
 sort -u columns | awk -F '\t' '
