@@ -380,11 +380,13 @@ fn failover_summary(failovers: &FailoverResults) -> Value {
         "measurement": "failover",
         "kills": millis.len(),
         "next_booking_millis": {
-            "min": percentile(0), "p50": percentile(50), "p90": percentile(90), "p99": percentile(99), "max": percentile(100),
+            "min": percentile(0), "p50": percentile(50), "p90": percentile(90),
+            "p99": percentile(99), "max": percentile(100),
         },
         "booked": failovers.booked,
         "unanswered": failovers.unanswered,
-        "broken_promises": failovers.violations.iter().map(|violation| violation.texts().en).collect::<Vec<_>>(),
+        "broken_promises":
+            failovers.violations.iter().map(|violation| violation.texts().en).collect::<Vec<_>>(),
     })
 }
 

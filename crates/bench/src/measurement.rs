@@ -128,7 +128,8 @@ impl Measurement {
             "failures": self.failures,
             "seconds": self.elapsed.as_secs_f64(),
             "latency_micros": {
-                "p50": quantile_micros(0.5), "p90": quantile_micros(0.9), "p99": quantile_micros(0.99), "p999": quantile_micros(0.999),
+                "p50": quantile_micros(0.5), "p90": quantile_micros(0.9),
+                "p99": quantile_micros(0.99), "p999": quantile_micros(0.999),
                 "max": self.latency.max(),
             },
         })

@@ -215,7 +215,9 @@ mod tests {
         let error = Layout::create(directory.path()).expect_err("the directory is in use");
         let config_text = std::process::id();
         assert!(
-            matches!(error, DemoError::Busy { process: Some(process), .. } if process == config_text),
+            matches!(
+                error, DemoError::Busy { process: Some(process), .. } if process == config_text
+            ),
             "{error}"
         );
         assert_eq!(fs::read(layout.cluster_file()).expect("still there"), before);

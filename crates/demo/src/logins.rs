@@ -64,7 +64,8 @@ impl Logins {
                 authority.issue(certified, &[], VALIDITY_DAYS).map_err(ClientError::from)?;
             let text = fs::read_to_string(&node.config)?;
             let config_text = format!(
-                "callers = {callers:?}\npages = {web_settings:?}\n{text}\n[tls]\ncertificate = {:?}\n\
+                "callers = {callers:?}\npages = {web_settings:?}\n{text}\n\
+                 [tls]\ncertificate = {:?}\n\
                  key = {:?}\nauthorities = {:?}\nrevoked = {:?}\n",
                 issued.file,
                 issued.file.with_extension("key"),

@@ -204,7 +204,8 @@ impl Supervisor {
         loop {
             tokio::select! {
                 exit = child.wait() => {
-                    let status = exit.map_or_else(|error| error.to_string(), |status| status.to_string());
+                    let status =
+                        exit.map_or_else(|error| error.to_string(), |status| status.to_string());
                     self.on_exit(status);
                     match self.restart().await {
                         Some(started) => child = started,

@@ -147,7 +147,9 @@ mod tests {
         }
 
         #[test]
-        fn arbitrary_numbers_and_text_do_not_panic(number: i32, year: i32, month: u8, day: u8, text: String) {
+        fn arbitrary_numbers_and_text_do_not_panic(
+            number: i32, year: i32, month: u8, day: u8, text: String
+        ) {
             let _ = Day(number).civil();
             let _ = Day::parse(&text);
             if let Some(candidate) = Day::of(year, month, day) {

@@ -105,7 +105,9 @@ async fn stop_with_timeout(
         () = tokio::time::sleep(Duration::from_secs(seconds)) => {
             tracing::warn!(seconds, "graceful shutdown timed out; exiting");
         }
-        () = signal.wait() => tracing::warn!("second stop signal received; exiting without waiting"),
+        () = signal.wait() => {
+            tracing::warn!("second stop signal received; exiting without waiting")
+        }
     }
     Notice::Stopped { node }.print(language);
 }

@@ -204,7 +204,8 @@ async fn unjustified(context: &RequestContext<'_>) -> PageResult {
     let body = html! {
         @if page.justifications.is_empty() { p { (t!(context, "web-auditor-no-results")) } }
         ul.rows { @for item in &page.justifications { li { p {
-            (booking_link(context, item.commitment_id)) " · " (author_link(context, item.author)) " · "
+            (booking_link(context, item.commitment_id)) " · " (author_link(context, item.author))
+            " · "
             (t!(context, "web-auditor-due-when",
                 when = context.date_time(item.due_time, NO_FACILITY)))
             @if item.overdue { " " span.late { (t!(context, "web-auditor-overdue")) } }
@@ -323,7 +324,10 @@ fn row(context: &RequestContext<'_>, item: &v1::Event, directory: &FacilityDirec
     };
     let person = uuid::Uuid::from_slice(person).ok().filter(|_| context.page != "person");
     html! { tr {
-        td { (datetime::exact(item.time, &item.time_zone)) br; small { (context.zone_label(&item.time_zone)) } }
+        td {
+            (datetime::exact(item.time, &item.time_zone))
+            br; small { (context.zone_label(&item.time_zone)) }
+        }
         td { (author_link(context, item.author)) (place(&item.author_facility)) }
         td {
             (events::describe(context, item))
@@ -334,6 +338,8 @@ fn row(context: &RequestContext<'_>, item: &v1::Event, directory: &FacilityDirec
             }
         }
         td { (events::legal_basis(context, item).unwrap_or_default()) }
-        td { a href=(with("revision", item.revision).to_url("receipt")) { "↓\u{a0}" (item.revision) } }
+        td {
+            a href=(with("revision", item.revision).to_url("receipt")) { "↓\u{a0}" (item.revision) }
+        }
     } }
 }

@@ -57,8 +57,8 @@ fn facilities(text: &str) -> Result<u32, String> {
 
 /// Parses a surge.
 fn surge(text: &str) -> Result<Surge, String> {
-    let usage = "expected STATE:TIMES:FIRST-LAST, with the state's two letters, a factor of at most \
-         20, and days from 1, e.g. OC:2.5:3-5";
+    let usage = "expected STATE:TIMES:FIRST-LAST, with the state's two letters, a factor of at \
+         most 20, and days from 1, e.g. OC:2.5:3-5";
     let parts: Vec<&str> = text.split(':').collect();
     let [letters, times, days] = parts[..] else { return Err(usage.into()) };
     let state =

@@ -221,7 +221,9 @@ impl Model {
             Operation::EndLogins(operation) => self.end_logins(operation.author),
             Operation::PutCalendar(operation) => self.put_calendar(operation.owner, operation.hash),
             // Audit records of reads and exports change no state.
-            Operation::RecordRead(operation) => self.resolve_person(operation.person).map(|_| Done::Plain),
+            Operation::RecordRead(operation) => {
+                self.resolve_person(operation.person).map(|_| Done::Plain)
+            }
             Operation::RecordExport(operation) => self.hand_out(operation.kind),
             Operation::ReadList(_) => Ok(Done::Plain),
         )

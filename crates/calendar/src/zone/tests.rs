@@ -158,7 +158,8 @@ proptest! {
         second in 0..86_400_u32,
         zone in 0..MEXICAN_ZONES.len(),
     ) {
-        let (zone, first) = (MEXICAN_ZONES[zone], LocalDate::parse("2022-01-01").expect("valid date"));
+        let (zone, first) =
+            (MEXICAN_ZONES[zone], LocalDate::parse("2022-01-01").expect("valid date"));
         let date = first.plus_days(days).expect("the date is in range");
         let time = LocalTime::from_second_of_day(second);
         match zone.moment(date, time) {

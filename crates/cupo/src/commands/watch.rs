@@ -125,7 +125,9 @@ where
         let mut stream = tokio::select! {
             opened = open(after) => match (opened, after) {
                 (Ok(stream), _) => stream,
-                (Err(error), Some(after)) => return Err(explain_timeout(context, after, error).await.into()),
+                (Err(error), Some(after)) => {
+                    return Err(explain_timeout(context, after, error).await.into())
+                }
                 (Err(error), None) => return Err(error.into()),
             },
             _ = &mut interrupt => return Ok(Exit::Success),

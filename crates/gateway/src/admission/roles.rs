@@ -132,7 +132,10 @@ const TABLE: &[(&str, &[Row])] = &[
     ]),
     ("ClusterService", &[
         (AUTHENTICATED, &["GetStatus", "ListMembers"]),
-        (cluster_admin([N, N, N, N, A, N]), &["Initialize", "Join", "Replace", "Remove", "SaveSnapshot"]),
+        (
+            cluster_admin([N, N, N, N, A, N]),
+            &["Initialize", "Join", "Replace", "Remove", "SaveSnapshot"]
+        ),
         (cluster_admin([N, N, N, N, A, A]), &["VerifySnapshot"]),
         (OPERATORS, &["Upgrade"]),
         (ALL_PEOPLE, &["CopySnapshot"]),

@@ -101,7 +101,9 @@ pub(super) fn body(status: &Status) -> Value {
     if let Some(violation) = source.bad_request() {
         let fields = violation.field_violations.iter();
         let fields: Vec<_> = fields
-            .map(|violation| json!({ "field": violation.field, "description": violation.description }))
+            .map(|violation| {
+                json!({ "field": violation.field, "description": violation.description })
+            })
             .collect();
         add_detail("BadRequest", json!({ "fieldViolations": fields }));
     }

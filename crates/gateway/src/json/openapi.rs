@@ -71,8 +71,8 @@ fn document() -> Value {
         "info": {
             "title": "cupo",
             "version": env!("CARGO_PKG_VERSION"),
-            "description": "Availability and booking of beds, appointments and teleconsultations in \
-                 Mexico's public hospitals and clinics.",
+            "description": "Availability and booking of beds, appointments and teleconsultations \
+                 in Mexico's public hospitals and clinics.",
             "license": { "name": "Apache-2.0", "identifier": "Apache-2.0" },
         },
         "servers": [{ "url": "/" }],
@@ -99,13 +99,28 @@ fn headers() -> Value {
         json!({ "name": name, "in": "header", "description": comment, "schema": schema })
     };
     json!({
-        "language": header("accept-language", "The language of error messages: es or en.", "^(es|en)$"),
-        "deadline": header("grpc-timeout", "The timeout in seconds, such as 5S. A request that is not applied by then never \
-             will be. The default is 10 seconds.", "^[1-9][0-9]?S$"),
-        "identity": header("idempotency-key", "A unique string, such as a UUID. A request that is repeated with the same key \
+        "language": header(
+            "accept-language",
+            "The language of error messages: es or en.",
+            "^(es|en)$",
+        ),
+        "deadline": header(
+            "grpc-timeout",
+            "The timeout in seconds, such as 5S. A request that is not applied by then never \
+             will be. The default is 10 seconds.",
+            "^[1-9][0-9]?S$",
+        ),
+        "identity": header(
+            "idempotency-key",
+            "A unique string, such as a UUID. A request that is repeated with the same key \
              within a day is applied only once.",
-            &format!("^[!#-~]{{1,{IDEMPOTENCY_KEY_BYTES_MAX}}}$")),
-        "seen": header("last-event-id", "The id of the last event received. The stream resumes after it.", "^[0-9]{1,18}$"),
+            &format!("^[!#-~]{{1,{IDEMPOTENCY_KEY_BYTES_MAX}}}$"),
+        ),
+        "seen": header(
+            "last-event-id",
+            "The id of the last event received. The stream resumes after it.",
+            "^[0-9]{1,18}$",
+        ),
     })
 }
 

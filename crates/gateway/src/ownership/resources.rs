@@ -68,25 +68,37 @@ pub(crate) fn of_operation(view: &View, act: &Operation) -> Result<Vec<Resource>
         }
         Operation::AnswerConsentRequest(act) => vec![read.consent_request(act.request)?],
         // The ledger checks an institution's legal basis, so no ownership of the record is needed.
-        Operation::Disclose(act) if act.institution.is_some() => vec![Resource::Patient(act.person)],
+        Operation::Disclose(act) if act.institution.is_some() => {
+            vec![Resource::Patient(act.person)]
+        }
         Operation::Disclose(Disclose { person, .. })
         | Operation::ErasePerson(ErasePerson { person })
-        | Operation::ChangeCredential(ChangeCredential { person, .. }) => vec![Resource::Record(*person)],
+        | Operation::ChangeCredential(ChangeCredential { person, .. }) => {
+            vec![Resource::Record(*person)]
+        }
         Operation::LinkPerson(LinkPerson { person, .. })
         | Operation::UnlinkPerson(UnlinkPerson { person, .. }) => vec![Resource::Identity(*person)],
         Operation::RecordDeath(act) => vec![Resource::Death(act.person)],
         Operation::Represent(act) => vec![Resource::Representation(act.person, act.representative)],
-        Operation::EndRepresentation(it) => vec![Resource::Representation(it.person, it.representative)],
-        Operation::MergePersons(act) => vec![Resource::Identity(act.duplicate), Resource::Record(act.into)],
+        Operation::EndRepresentation(it) => {
+            vec![Resource::Representation(it.person, it.representative)]
+        }
+        Operation::MergePersons(act) => {
+            vec![Resource::Identity(act.duplicate), Resource::Record(act.into)]
+        }
         Operation::FeedAffiliations(act) => vec![Resource::Feed(act.institution)],
         Operation::EndLogins(act) => vec![Resource::Login(act.author)],
 
         // The policy names the officers.
-        Operation::EnterOrder(_) | Operation::CountersignOrder(_) | Operation::EndOrder(_) => Vec::new(),
+        Operation::EnterOrder(_) | Operation::CountersignOrder(_) | Operation::EndOrder(_) => {
+            Vec::new()
+        }
         Operation::PutInstitution(_) | Operation::PutFacility(_) | Operation::CloseFacility(_)
         | Operation::MergeFacility(_) | Operation::CloseService(_) | Operation::ReopenFacility(_)
-        | Operation::ReopenService(_) | Operation::ReviewBooking(_) | Operation::MakeOffers(_) | Operation::PutPolicy(_)
-        | Operation::RaiseLevel(_) | Operation::RecordExport(_) | Operation::RecordRead(_) | Operation::OfferPlace(_)
+        | Operation::ReopenService(_) | Operation::ReviewBooking(_) | Operation::MakeOffers(_)
+        | Operation::PutPolicy(_)
+        | Operation::RaiseLevel(_) | Operation::RecordExport(_) | Operation::RecordRead(_)
+        | Operation::OfferPlace(_)
         | Operation::CloseConsentDispute(_) | Operation::Tick => vec![Resource::AllPeople],
     ))
 }

@@ -344,7 +344,9 @@ mod tests {
                     }
                     Step::Change(n, v) => {
                         let previous = array.update(n, |old| core::mem::replace(old, v));
-                        prop_assert_eq!(previous, map.get_mut(&n).map(|old| core::mem::replace(old, v)));
+                        prop_assert_eq!(
+                            previous, map.get_mut(&n).map(|old| core::mem::replace(old, v))
+                        );
                     }
                     Step::Remove(n) => prop_assert_eq!(array.remove(n), map.remove(&n)),
                     Step::Clone => clones.push((array.clone(), map.clone())),

@@ -327,7 +327,9 @@ mod tests {
                     }
                     Step::Change(k, v) => {
                         let previous = persistent.update(k, |old| core::mem::replace(old, v));
-                        prop_assert_eq!(previous, map.get_mut(&k).map(|old| core::mem::replace(old, v)));
+                        prop_assert_eq!(
+                            previous, map.get_mut(&k).map(|old| core::mem::replace(old, v))
+                        );
                     }
                     Step::Remove(k) => prop_assert_eq!(persistent.remove(k), map.remove(&k)),
                     Step::Clone => clones.push((persistent.clone(), map.clone())),

@@ -320,9 +320,10 @@ mod tests {
             ("time", "9:30"),
             ("physician_licence", "12a"),
         ] {
-            assert!(
-                matches!(with(key, value), Err(NoteError::InvalidFormat { key: expected, .. }) if expected == key)
-            );
+            assert!(matches!(
+                with(key, value),
+                Err(NoteError::InvalidFormat { key: expected, .. }) if expected == key
+            ));
         }
         assert!(matches!(with("curp", "x"), Err(NoteError::Unknown { .. })));
         assert_eq!(Note::parse("reason = 3"), Err(NoteError::Missing { key: "patient_name" }));

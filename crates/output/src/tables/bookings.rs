@@ -42,7 +42,9 @@ pub(super) fn name_list(names: &[String]) -> Cell {
 
 sheet! {
     /// A hold or booking, with times in its facility's time zone.
-    pub COMMITMENT row(commitment: &v1::Commitment, format_time: fn(Option<&Timestamp>, &str) -> Cell) {
+    pub COMMITMENT row(
+        commitment: &v1::Commitment, format_time: fn(Option<&Timestamp>, &str) -> Cell
+    ) {
         let time = |time: &Option<Timestamp>| format_time(time.as_ref(), &commitment.time_zone);
         "name" t!("column-commitment-name") => Cell::text(&commitment.name);
         "status" t!("column-commitment-status") => labels::commitment_status(commitment.status);

@@ -40,16 +40,23 @@ sheet! {
     /// A server's status, or the reason why it is unknown.
     pub MEMBER member(address: &str, server: &ServerStatus, language: Language) {
         let (member, status, problem) = match server {
-            ServerStatus::Member { member, status } => (Some(*member), Some(*status), health_problems(status)),
-            ServerStatus::Unresponsive { member, last_error } => (*member, None, Some(last_error.clone())),
-            ServerStatus::NonMember { status } => (None, Some(*status), Some(non_member_problem(status))),
+            ServerStatus::Member { member, status } => {
+                (Some(*member), Some(*status), health_problems(status))
+            }
+            ServerStatus::Unresponsive { member, last_error } => {
+                (*member, None, Some(last_error.clone()))
+            }
+            ServerStatus::NonMember { status } => {
+                (None, Some(*status), Some(non_member_problem(status)))
+            }
             ServerStatus::Uninitialized { status } => {
                 let problem = t!("output-no-cluster-yet").into();
                 (None, Some(*status), Some(problem))
             }
         };
         let is_non_member = matches!(server, ServerStatus::NonMember { .. });
-        let field = |extract: fn(&v1::GetStatusResponse) -> Cell| status.map_or(Cell::Empty, extract);
+        let field =
+            |extract: fn(&v1::GetStatusResponse) -> Cell| status.map_or(Cell::Empty, extract);
         let number = status.map(|status| status.node_id).or(member.map(|member| member.id));
         let votes = member.map(|member| member.voter).or(is_non_member.then_some(false));
         "node" t!("column-member-node") => number.map_or(Cell::Empty, Cell::Number);
@@ -59,7 +66,11 @@ sheet! {
         "role" t!("column-member-role") =>
             if is_non_member { Cell::Empty } else { field(|status| labels::role(status.role)) };
         "ready" t!("column-member-ready") =>
-            if is_non_member { Cell::Flag(false) } else { field(|status| Cell::Flag(status.ready)) };
+            if is_non_member {
+                Cell::Flag(false)
+            } else {
+                field(|status| Cell::Flag(status.ready))
+            };
         "leader" t!("column-member-leader") =>
             field(|status| status.leader_id.map_or(Cell::Empty, Cell::Number));
         "term" t!("column-member-term") => field(|status| Cell::Number(status.term));
@@ -162,7 +173,8 @@ sheet! {
 sheet! {
     /// The result of a state verification, or its error.
     pub VERIFIED verified(address: &str, response: Result<&v1::VerifySnapshotResponse, &str>) {
-        let field = |extract: fn(&v1::VerifySnapshotResponse) -> Cell| response.map_or(Cell::Empty, extract);
+        let field =
+            |extract: fn(&v1::VerifySnapshotResponse) -> Cell| response.map_or(Cell::Empty, extract);
         "address" t!("column-verified-address") => Cell::text(address);
         "revision" t!("column-verified-revision") => field(|result| Cell::Number(result.revision));
         "equal" t!("column-verified-equal") => field(|result| Cell::Flag(result.equal));

@@ -17,7 +17,10 @@ sheet! {
         "events" t!("column-explanation-events") =>
             records(&EVENT, events.iter().map(|entry| event(entry, "")));
         "decisions" t!("column-explanation-decisions") =>
-            records(&DECISION, events.iter().filter(|entry| decision_change(entry).is_some()).map(decision));
+            records(
+                &DECISION,
+                events.iter().filter(|entry| decision_change(entry).is_some()).map(decision)
+            );
     }
 }
 

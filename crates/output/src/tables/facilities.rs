@@ -102,7 +102,9 @@ sheet! {
 
 sheet! {
     /// A service with its beds and intake rules, for machine-readable output.
-    pub SERVICE_DETAILS service_details(service: &v1::Service, beds: Option<&v1::Capacity>, now: Moment) = {
+    pub SERVICE_DETAILS service_details(
+        service: &v1::Service, beds: Option<&v1::Capacity>, now: Moment
+    ) = {
         NAMED named(&service.name, service.kind.as_ref());
         STATUS status(service);
         COUNTS counts(beds, now);
@@ -112,7 +114,9 @@ sheet! {
 
 sheet! {
     /// A facility with its services, as one record.
-    pub FACILITY_WITH_SERVICES facility_with_services(message: &v1::Facility, beds: &[v1::Capacity], now: Moment) = {
+    pub FACILITY_WITH_SERVICES facility_with_services(
+        message: &v1::Facility, beds: &[v1::Capacity], now: Moment
+    ) = {
         FACILITY facility(message);
         SERVICES services(message, beds, now);
     }

@@ -106,7 +106,9 @@ sheet! {
         let start = |slot: &v1::Slot| times::time(slot.start_time.as_ref(), &slot.time_zone);
         "modality" t!("column-connection-modality") => optional_label(modality, schedule.modality);
         "services" t!("column-connection-services") =>
-            Cell::List(teleconsultation.sides.iter().map(|slot| Cell::text(&slot.service)).collect());
+            Cell::List(
+                teleconsultation.sides.iter().map(|slot| Cell::text(&slot.service)).collect()
+            );
         "start_times" t!("column-connection-start-times") =>
             Cell::List(teleconsultation.sides.iter().map(start).collect());
         "open_time" t!("column-connection-open-time") =>

@@ -51,7 +51,8 @@ messages! {
     Justification { 1 one person, 2 one commitment, 3 one author, 4 one due, 5 one overdue }
     Policy {
         1 one source, 2 many rules, 3 maybe unaffiliated, 4 one person_required, 5 one emergency,
-        6 one answer_seconds, 7 one decide_seconds, 8 one default_disposition, 9 one justify_seconds,
+        6 one answer_seconds, 7 one decide_seconds, 8 one default_disposition,
+        9 one justify_seconds,
         10 one order_roles, 11 one credential_days, 12 many cohorts, 13 one journal_days,
         14 one routing, 15 one referral, 16 added overdue_seconds, 17 added evidence,
         18 added feeders

@@ -207,7 +207,8 @@ messages! {
     }
     CommitmentExtras {
         1 maybe basis, 2 maybe overcapacity, 3 maybe dispute, 4 maybe transferred_from,
-        5 maybe decision_deadline, 6 maybe referral, 7 added referrals_closed_at, 10 added arrived, 11 added attendance_confirmed_at,
+        5 maybe decision_deadline, 6 maybe referral, 7 added referrals_closed_at, 10 added arrived,
+        11 added attendance_confirmed_at,
         12 added modality, 13 added series, 14 added successor
     }
 }

@@ -41,7 +41,8 @@ messages! {
     }
     RankedCandidate {
         1 one service, 2 one metres, 3 one travel_seconds, 4 one wait_seconds, 5 one load_permille,
-        6 one report_age_seconds, 7 one unreliability, 8 one divergence, 9 one crossing, 10 one patient_known,
+        6 one report_age_seconds, 7 one unreliability, 8 one divergence, 9 one crossing,
+        10 one patient_known,
         11 one cost
     }
     Excluded { 1 one reason, 2 one count }
@@ -52,7 +53,8 @@ messages! {
     Referral {
         1 maybe origin, 2 maybe person, 3 one need, 4 maybe triage, 5 maybe suggested,
         6 one author, 7 one requested, 8 one round, 9 one stage, 10 one since, 11 one deadline,
-        12 one expected_arrival, 13 one announced_arrival, 14 maybe escalated, 15 maybe commitment, 16 many offers,
+        12 one expected_arrival, 13 one announced_arrival, 14 maybe escalated, 15 maybe commitment,
+        16 many offers,
         17 one last_offer, 18 many skipped_services, 19 maybe decision, 20 added known_at,
         21 added triaged_by
     }

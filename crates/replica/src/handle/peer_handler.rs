@@ -121,7 +121,11 @@ impl Inner {
         if !call.is_consensus() || header.store == self.settings.store {
             return Ok(());
         }
-        tracing::error!(from = %header.from, ?call, "peer call rejected: it is addressed to a different store of this node");
+        tracing::error!(
+            from = %header.from,
+            ?call,
+            "peer call rejected: it is addressed to a different store of this node"
+        );
         // If this store is initialised, the caller may not know yet that it replaced an older one.
         // An empty store is unknown to every peer, so this node must have lost its data.
         if !self.is_initialised() {

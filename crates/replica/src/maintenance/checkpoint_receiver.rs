@@ -187,7 +187,9 @@ impl CheckpointReceiver {
         *state = match prepared {
             Ok(ledger) => State::Ready(manifest, ledger),
             Err(reason) => {
-                tracing::warn!(%reason, "checkpoint: failed to prepare the leader's checkpoint for install");
+                tracing::warn!(
+                    %reason, "checkpoint: failed to prepare the leader's checkpoint for install"
+                );
                 State::Failed(manifest, reason)
             }
         };

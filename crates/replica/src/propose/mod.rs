@@ -89,7 +89,9 @@ impl Proposer {
                         self.waiting.withdraw(ticket);
                     }
                 }
-                Some((ticket, accepted)) = state.previous_groups.next(), if !state.previous_groups.is_empty() => {
+                Some((ticket, accepted)) = state.previous_groups.next(),
+                    if !state.previous_groups.is_empty() =>
+                {
                     if !accepted {
                         self.waiting.withdraw(ticket);
                     }

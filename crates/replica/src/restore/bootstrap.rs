@@ -77,7 +77,9 @@ impl Recovery {
         if let Some(history) = &self.history {
             match copy_journal(history, self.base.revision, journal) {
                 Err(error @ StoreError::Corrupt { .. }) => {
-                    tracing::warn!(%error, "restore: the earlier journal is corrupt and is left out");
+                    tracing::warn!(
+                        %error, "restore: the earlier journal is corrupt and is left out"
+                    );
                 }
                 copied => return copied,
             }

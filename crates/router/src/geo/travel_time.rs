@@ -186,7 +186,8 @@ mod tests {
             hour in 0_u64..24,
         ) {
             let routing = Routing::standard();
-            let times: MeasuredTravelTimes = [((9_001, municipality), measured)].into_iter().collect();
+            let times: MeasuredTravelTimes =
+                [((9_001, municipality), measured)].into_iter().collect();
             for measured in [None, Some((&times, 9_001))] {
                 let roads = TravelEstimator::new(&routing, measured, Some(MEXICO_CITY), at(hour));
                 let least = roads.min_seconds(metres);

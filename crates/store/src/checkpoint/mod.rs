@@ -76,7 +76,11 @@ impl Checkpoints {
                 state.add_pack(number, salvage(&*disk, directory, number)?);
                 next_pack = next_pack.max(number + 1);
             } else {
-                tracing::warn!(directory, %name, "checkpoint: ignoring a file that is neither a manifest nor a pack");
+                tracing::warn!(
+                    directory,
+                    %name,
+                    "checkpoint: ignoring a file that is neither a manifest nor a pack"
+                );
             }
         }
         disk.sync_directory(directory)?;

@@ -133,7 +133,9 @@ pub(super) fn salvage(
     match copy_prefix(disk, &file, end, &temporary) {
         Ok(()) => {}
         Err(StoreError::Full { .. }) => {
-            tracing::info!(%file, "checkpoint: not enough disk space to salvage an interrupted install");
+            tracing::info!(
+                %file, "checkpoint: not enough disk space to salvage an interrupted install"
+            );
             disk.remove(&temporary)?;
             disk.remove(&file)?;
             return Ok(Vec::new());
@@ -143,7 +145,9 @@ pub(super) fn salvage(
     disk.rename(&temporary, &pack_file(directory, number))?;
     disk.remove(&file)?;
     disk.sync_directory(directory)?;
-    tracing::info!(%file, chunks = frames.len(), "checkpoint: salvaged chunks of an interrupted install");
+    tracing::info!(
+        %file, chunks = frames.len(), "checkpoint: salvaged chunks of an interrupted install"
+    );
     Ok(frames)
 }
 

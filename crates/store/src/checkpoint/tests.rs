@@ -315,7 +315,8 @@ proptest! {
         unfinished in any::<bool>(),
     ) {
         let disk = MemoryDisk::new(1);
-        write(&mut open(&disk).expect("an empty disk opens"), &[1, 2]).expect("the disk has free space");
+        write(&mut open(&disk).expect("an empty disk opens"), &[1, 2])
+            .expect("the disk has free space");
         for (index, mask) in noise.iter().enumerate() {
             disk.corrupt("checkpoint/00000001.pack", offset + index as u64, *mask)
                 .expect("the path exists");

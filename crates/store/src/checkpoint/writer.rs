@@ -68,8 +68,8 @@ impl Drop for CheckpointWriter<'_> {
         if let Some(pack) = self.pack.take() {
             let file = part_file(&self.checkpoints.directory, pack.number());
             if let Err(error) = self.checkpoints.disk.remove(&file) {
-                tracing::warn!(%file, %error, "checkpoint: failed to remove an unfinished pack; it stays until the \
-                     next start");
+                tracing::warn!(%file, %error, "checkpoint: failed to remove an unfinished pack; it \
+                     stays until the next start");
             }
         }
     }

@@ -101,7 +101,9 @@ pub(crate) fn write_atomically(
         drop(handle);
         // A leftover temporary file only wastes space, and is removed on the next open.
         disk.remove(&temporary).unwrap_or_else(|error| {
-            tracing::warn!(%error, "store: failed to remove a temporary file; it stays until the next start");
+            tracing::warn!(
+                %error, "store: failed to remove a temporary file; it stays until the next start"
+            );
         });
         return Err(error);
     }

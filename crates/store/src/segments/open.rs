@@ -112,7 +112,9 @@ fn find_segments(disk: &dyn Disk, stream: &Stream) -> Result<Vec<u64>, StoreErro
         if let Some(number) = parse_segment_number(&name) {
             numbers.push(number);
         } else if name != stream.extra_file && !name.ends_with(".tmp") {
-            tracing::warn!(directory = %stream.directory, %name, "store: ignoring a file that is not a segment");
+            tracing::warn!(
+                directory = %stream.directory, %name, "store: ignoring a file that is not a segment"
+            );
         }
     }
     numbers.sort_unstable();

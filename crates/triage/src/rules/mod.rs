@@ -71,7 +71,9 @@ pub static RULES: [Rule; 64] = {
     use Measure::TemperatureTenths as Temperature;
     use Source::{ChildhoodIllness, ChildhoodTriage, EarlyWarning, ObstetricTriage};
     use Source::{ObstetricWarning, Urgency, Violence};
-    use Condition::{Any, Conscious, Examined, HasSign, Score, ShockIndex, SingleParameterThree, CompleteScore};
+    use Condition::{
+        Any, Conscious, Examined, HasSign, Score, ShockIndex, SingleParameterThree, CompleteScore
+    };
     [
         rule(Red, ALL_PATIENTS, HasSign(Sign::Arrest), Urgency,
             t!("triage-no-pulse-breathing")),

@@ -86,7 +86,10 @@ const OBSTETRIC: &[Row] = &[
     (OBSERVED, "pale skin", Yellow, NoFinding),
     (OBSERVED, "normal skin", Green, NO_SIGN),
 
-    (INTERVIEW, "heavy vaginal bleeding", Red, Meets(&[Has(Sign::HeavyVaginalBleeding)], Some(Red))),
+    (
+        INTERVIEW, "heavy vaginal bleeding", Red,
+        Meets(&[Has(Sign::HeavyVaginalBleeding)], Some(Red))
+    ),
     (INTERVIEW, "scant or moderate", Yellow, Meets(&[Has(Sign::VaginalBleeding)], Some(Yellow))),
     (INTERVIEW, "no vaginal bleeding", Green, NO_SIGN),
     // The nearest sign is meant for children.

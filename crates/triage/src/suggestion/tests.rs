@@ -243,7 +243,8 @@ prop_compose! {
 proptest! {
     #[test]
     fn level_is_the_most_urgent_of_its_reasons(patient in findings()) {
-        let levels = suggest(&patient).map(|suggestion| reasons(suggestion).map(|(_, rule)| rule.level).min());
+        let levels = suggest(&patient)
+            .map(|suggestion| reasons(suggestion).map(|(_, rule)| rule.level).min());
         prop_assert_eq!(levels.flatten(), level(&patient));
     }
 

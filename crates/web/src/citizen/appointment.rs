@@ -28,7 +28,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
             p { a.button.main href=(booking::url(new.id)) { (label) } }
         }
         @if commitment.undecided_time.is_some() {
-            @let times = [commitment.undecided_time, commitment.slot_start_time].into_iter().flatten();
+            @let times =
+                [commitment.undecided_time, commitment.slot_start_time].into_iter().flatten();
             @let due = context.date_time(times.min_by_key(|time| time.seconds), booking.zone());
             (forms::alert(&t!(context, "web-citizen-consent-coverage-booking", due)))
             div.actions {
@@ -40,7 +41,9 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         (booking.slip(context))
         (remote)
         (consent::request_card(context, &booking))
-        @if commitment.status() == Status::Held && booking.pending_consent_request().is_none() { (booking.hold_buttons(context)) }
+        @if commitment.status() == Status::Held && booking.pending_consent_request().is_none() {
+            (booking.hold_buttons(context))
+        }
         @if commitment.status() == Status::Booked { (actions(context, &booking)) }
         @if super::family::is_offered(context, "receipt") {
             p.screen {
@@ -81,7 +84,8 @@ fn actions(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
                 a.button.main[commitment.stranded] href=(to) {
                     (t!(context, "web-citizen-reschedule-appointment"))
                 }
-                @let start = crate::components::datetime::moment(commitment.slot_start_time).seconds();
+                @let start =
+                    crate::components::datetime::moment(commitment.slot_start_time).seconds();
                 a.button href={ (to) "&part=0&before=" (start) } {
                     (t!(context, "web-citizen-look-earlier-date"))
                 }
@@ -89,7 +93,9 @@ fn actions(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
             @if let Some(position) = booking.destination().position.filter(|_| !is_remote) {
                 // An external link that the user chooses to follow. It sends only the facility's
                 // position.
-                @let map = with("mlat", position.latitude).with("mlon", position.longitude).with("zoom", 16);
+                @let map = with("mlat", position.latitude)
+                    .with("mlon", position.longitude)
+                    .with("zoom", 16);
                 a.button href=(map.to_url("https://www.openstreetmap.org/")) { (t!(context,
                     "web-citizen-directions-map")) }
             }

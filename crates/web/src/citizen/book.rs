@@ -174,11 +174,16 @@ async fn place(context: &RequestContext<'_>) -> PageResult {
     let sooner = context.fields.has("before");
     let later = remedies.later.filter(|_| !sooner && also.is_none());
     let body = html! {
-        p { (need_label) @if let Some(also) = also { " + " (context.cell_title(labels::specialty(also))) } }
+        p {
+            (need_label)
+            @if let Some(also) = also { " + " (context.cell_title(labels::specialty(also))) }
+        }
         @if is_other_hour && !response.candidates.is_empty() {
             p { strong { (t!(context, "web-citizen-no-appointments-available-time")) } }
         }
-        @for candidate in &response.candidates { (candidate_card(context, candidate, !is_other_hour)) }
+        @for candidate in &response.candidates {
+            (candidate_card(context, candidate, !is_other_hour))
+        }
         @if response.candidates.is_empty() {
             p {
                 strong {

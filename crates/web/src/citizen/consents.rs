@@ -116,11 +116,14 @@ pub async fn access_log(context: &RequestContext<'_>) -> PageResult {
                 (events::role(context, entry.author))
                 @if !author_facility.name.is_empty() { ", " (author_facility.display_name) }
             }
-            br; (events::describe(context, entry)) @if !target_facility.name.is_empty() { ": " (target_facility.display_name) }
+            br; (events::describe(context, entry))
+            @if !target_facility.name.is_empty() { ": " (target_facility.display_name) }
             @if let Some(basis) = events::legal_basis(context, entry) {
                 br; (t!(context, "web-citizen-legal-basis", right = basis))
             }
-            br; span.hint { (capitalize(&context.date_time(entry.time, zone))) ", " (context.zone_label(zone)) }
+            br; span.hint {
+                (capitalize(&context.date_time(entry.time, zone))) ", " (context.zone_label(zone))
+            }
         } } }
     };
     let mut rows: Vec<Markup> = all.iter().map(row).collect();

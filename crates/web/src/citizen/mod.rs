@@ -133,7 +133,9 @@ fn card(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
     let (entry, zone) = (&booking.commitment, booking.zone());
     html! {
         div.card {
-            @if let Some(text) = required_action(entry) { p { span.late { (context.translate(text)) } } }
+            @if let Some(text) = required_action(entry) {
+                p { span.late { (context.translate(text)) } }
+            }
             h2 { a href=(booking::url(entry.id)) {
                 @if entry.slot_start_time.is_some() {
                     (capitalize(&context.date_time(entry.slot_start_time, zone)))

@@ -246,7 +246,8 @@ impl BookingView {
                     dt { (context.translate(until)) }
                     dd {
                         @let zone = self.zone();
-                        (context.date_time(commitment.deadline_time, zone)) ", " (context.zone_label(zone))
+                        (context.date_time(commitment.deadline_time, zone))
+                        ", " (context.zone_label(zone))
                     }
                 }
                 @if let Some(basis) = commitment.basis.filter(|_| commitment.end_time.is_none()) {
@@ -307,7 +308,8 @@ impl BookingView {
         html! {
             button type="button" data-print { (t!(context, "web-booking-print")) }
             @if !self.commitment.series.is_empty() {
-                @let query = with("service", &self.commitment.service).with("move", self.commitment.id);
+                @let query =
+                    with("service", &self.commitment.service).with("move", self.commitment.id);
                 @let to = query.with("following", 1).to_url("hours");
                 a.button href=(to) { (t!(context, "web-booking-reschedule-following")) }
             }

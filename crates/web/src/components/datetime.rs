@@ -88,6 +88,8 @@ impl RequestContext<'_> {
         let text = text("{}");
         let (before, after) = text.split_once("{}").unwrap_or((&text, ""));
         let (then, seconds) = (moment(time).seconds(), self.now.seconds_since(moment(time)));
-        html! { (before) span data-since=(then) { (self.cell_text(Cell::Age { seconds })) } (after) }
+        html! {
+            (before) span data-since=(then) { (self.cell_text(Cell::Age { seconds })) } (after)
+        }
     }
 }

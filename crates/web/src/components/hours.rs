@@ -136,11 +136,15 @@ pub async fn page(
             @if query.has("second") { p { (t!(context, "web-first-appointment-booked")) } }
         }
         @if query.has("following") { p { (t!(context, "web-following-visits-series")) } }
-        p { (context.kind(places::service_kind(&facility, &parent))) " · " (places::facility_label(&facility)) }
+        p {
+            (context.kind(places::service_kind(&facility, &parent)))
+            " · " (places::facility_label(&facility))
+        }
         @if let Some(day) = day {
             p { strong { (capitalize(&context.day(day))) } ", " (context.zone_label(display_zone)) }
             ul.hours { @for slot in &response.slots {
-                @let (fields, label) = choice(context, &response.slots, slot, hour(slot.start_time));
+                @let (fields, label) =
+                    choice(context, &response.slots, slot, hour(slot.start_time));
                 li { (render_slot(fields, &label)) }
             } }
         } @else {

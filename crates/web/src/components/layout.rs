@@ -47,7 +47,11 @@ impl RequestContext<'_> {
                     (self.page_heading(&asset("logo.svg")))
                     main id="main" data-stream=[stream] data-now=(self.now.seconds()) {
                         @if let Some(acting) = &self.acting {
-                            p.done { strong { (crate::components::representatives::person(self, acting)) } }
+                            p.done {
+                                strong {
+                                    (crate::components::representatives::person(self, acting))
+                                }
+                            }
                         }
                         h1 id="title" data-live { (title) }
                         @if stream.is_some() {
@@ -92,7 +96,9 @@ impl RequestContext<'_> {
                 }
                 div {
                     @for (tag, name) in others {
-                        a href=(fields.clone().with("lang", tag).to_url(&here)) lang=(tag) { (name) }
+                        a href=(fields.clone().with("lang", tag).to_url(&here)) lang=(tag) {
+                            (name)
+                        }
                     }
                     @if !self.token.is_empty() {
                         form method="post" action={ (self.home()) "sign-out" } {

@@ -52,7 +52,9 @@ pub async fn details(
             (t!(context, "web-consultation-modality",
                 modality = context.cell_text(schedules::modality(commitment.modality))))
         }
-        @if teleconsultation.sides.len() > 1 { ul { @for participant in &teleconsultation.sides { li {
+        @if teleconsultation.sides.len() > 1 { ul { @for participant
+            in &teleconsultation.sides
+        { li {
             strong { (datetime::hour(participant.start_time, &participant.time_zone)) } ", "
             (context.zone_label(&participant.time_zone)) ": " (context.kind(participant.kind)) " · "
             (places::facility_label(directory.get(&participant.service)))

@@ -202,13 +202,19 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
             p { (t!(context, "web-desk-whether-credential-replaced")) }
         }
         @for id in beds {
-            @let to = format!("{HOME}for-{}/{}", case.0.text("case"), crate::components::booking::url(id));
+            @let to = format!(
+                "{HOME}for-{}/{}", case.0.text("case"), crate::components::booking::url(id)
+            );
             p.done { a href=(to) { (t!(context, "web-desk-see-bed-already-booked", id)) } }
         }
         @if let Some(to) = created_url(&case) {
             p.done { a href=(to) autofocus { (t!(context, "web-desk-see-place-already")) } }
         }
-        (forms::form("case", case.query(), line.render_with_focus(results.is_none() && created_url(&case).is_none())))
+        (forms::form(
+            "case",
+            case.query(),
+            line.render_with_focus(results.is_none() && created_url(&case).is_none())
+        ))
         @if let Some(results) = results { (results) }
     };
     context.page(&t!(context, "web-desk-find-place", need = case.0.text("mark")), body)
@@ -287,7 +293,9 @@ async fn search(context: &RequestContext<'_>, case_need: &CaseNeed) -> Result<Ma
         @if !results.exclusions.is_empty() { details {
             summary { (t!(context, "web-desk-excluded-places")) }
             ul { @for entry in &results.exclusions {
-                li { (context.cell_title(labels::exclusion_reason(entry.reason))) ": " (entry.count) }
+                li {
+                    (context.cell_title(labels::exclusion_reason(entry.reason))) ": " (entry.count)
+                }
             } }
         } }
     })
@@ -327,7 +335,8 @@ fn row(
     html! { li {
         p id=(id) {
             strong { (place.facility_display_name) } " · " (places::institution(&place.institution))
-            " · " (basis_label) br; (context.kind(place.kind)) " · " (context.travel_label(place)) " · "
+            " · " (basis_label) br; (context.kind(place.kind)) " · " (context.travel_label(place))
+            " · "
             @if place.start_time.is_some() {
                 strong { (context.date_time(place.start_time, &place.time_zone)) }
                 (hours::own_time_suffix(context, place.start_time, &place.time_zone, facility))

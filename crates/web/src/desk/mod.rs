@@ -181,7 +181,8 @@ async fn worklists(
             @let members: Vec<_> = all.iter().filter(|entry| list_of(entry) == list).collect();
             (forms::counted_list(context.translate(list), members.into_iter().map(row)))
         }
-        @let rows = unjustified.iter().map(|entry| reservation::justification_row(context, entry, &facility.time_zone));
+        @let rows = unjustified.iter()
+            .map(|entry| reservation::justification_row(context, entry, &facility.time_zone));
         (forms::counted_list(t!(context, "web-desk-emergencies-justify"), rows))
     })
 }

@@ -101,7 +101,8 @@ async fn local_resources(
             select id=(name) name=(name) {
                 option value="" { (t!(context, "web-desk-not-needed")) }
                 @for local_slot in &free { option value=(local_slot.name) {
-                    (context.kind(local_slot.kind)) " (" (wire::names::code(&local_slot.service)) ")"
+                    (context.kind(local_slot.kind)) " (" (wire::names::code(&local_slot.service))
+                    ")"
                 } }
             }
         }
@@ -131,7 +132,11 @@ pub async fn series(context: &RequestContext<'_>) -> PageResult {
         ul.rows { @for item in &response.visits { li {
             p { (capitalize(&context.date_time(item.start_time, &response.time_zone))) }
             @match wire::names::code(&item.booking) {
-                "" => { span.late { (context.cell_text(tables::schedules::visit_problem(item.problem))) } }
+                "" => {
+                    span.late {
+                        (context.cell_text(tables::schedules::visit_problem(item.problem)))
+                    }
+                }
                 id => {
                     a href=(booking::url(id)) { (t!(context, "web-booking-number")) " " (id) }
                 }

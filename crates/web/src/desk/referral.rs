@@ -45,15 +45,21 @@ pub fn row(
         " · " (context.elapsed(|age| t!(context, "web-desk-age", age), item.request_time))
         @if item.escalate_time.is_some() { " " span.late { (t!(context, "web-desk-overdue-3")) } }
         br; (context.cell_title(labels::referral_stage(item.stage)))
-        @if item.close_reason != 0 { ": " (context.cell_text(labels::close_reason(item.close_reason))) }
-        @if item.offers.iter().any(|item| item.answer() == v1::OfferAnswer::Agreed && needs_consent(item)) {
+        @if item.close_reason != 0 {
+            ": " (context.cell_text(labels::close_reason(item.close_reason)))
+        }
+        @if item.offers.iter()
+            .any(|item| item.answer() == v1::OfferAnswer::Agreed && needs_consent(item))
+        {
             "; " strong { (t!(context, "web-desk-hospital-accepts")) }
         } @else if item.owner != 0 {
             "; "
             (t!(context, "web-desk-next-step",
                 referral_owner = context.cell_text(labels::referral_owner(item.owner))))
         }
-        @if !item.owner_facility.is_empty() { ": " (places::facility_label(directory.get(&item.owner_facility))) }
+        @if !item.owner_facility.is_empty() {
+            ": " (places::facility_label(directory.get(&item.owner_facility)))
+        }
     } }
 }
 
@@ -71,7 +77,9 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         html! { p {
             (places::facility_label(directory.get(&offer.service))) br;
             strong { (context.cell_title(labels::offer_answer(offer.answer))) }
-            @if offer.refusal != 0 { ": " (context.cell_text(labels::offer_refusal(offer.refusal))) }
+            @if offer.refusal != 0 {
+                ": " (context.cell_text(labels::offer_refusal(offer.refusal)))
+            }
             @if offer.answer() == v1::OfferAnswer::Open {
                 ", "
                 (t!(context, "web-desk-deadline-time",
@@ -79,7 +87,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
             }
         } }
     });
-    let body = html! { (super::reservation::patient_label(context, &referral.person)) div id="referral" data-live {
+    let patient = super::reservation::patient_label(context, &referral.person);
+    let body = html! { (patient) div id="referral" data-live {
         (row(context, &referral, &directory, None))
         @if !referral.waits_for.is_empty() {
             @let other = wire::names::code(&referral.waits_for);
@@ -99,7 +108,9 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
                     time = context.short_time(referral.announced_time, &referral.time_zone)))
             }
         }
-        @if referral.stage() == Stage::Searching && referral.waits_for.is_empty() { (search_status(context, &referral)) }
+        @if referral.stage() == Stage::Searching && referral.waits_for.is_empty() {
+            (search_status(context, &referral))
+        }
         (actions(context, &referral))
         (forms::counted_list(t!(context, "web-desk-facilities-contacted"), offers))
     } p.hint.screen { (t!(context, "web-desk-hand-over-colleague-give")) } };
@@ -159,7 +170,9 @@ fn actions(context: &RequestContext<'_>, referral: &v1::Referral) -> Markup {
                     (minutes.into(), t!(context, "web-desk-arrives-duration",
                         duration = datetime::duration(minutes.into())))
                 });
-                (forms::one_of("referral", id.clone().with("stage", next as i32), "minutes", arrivals))
+                (forms::one_of(
+                    "referral", id.clone().with("stage", next as i32), "minutes", arrivals
+                ))
             }
         } }
         @if stage < Stage::Arrived {

@@ -33,13 +33,16 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
     let field_value = |name| context.fields.text(name);
     let form = html! {
         label for="card" { (t!(context, "web-desk-representative-curp")) }
-        input id="card" name="card" value=(field_value("card")) required autofocus autocomplete="off";
+        input id="card" name="card" value=(field_value("card"))
+            required autofocus autocomplete="off";
         label for="kind" { (t!(context, "web-desk-proof-checked-besides")) }
         select id="kind" name="kind" required {
             option value="" { (t!(context, "web-desk-choose")) }
             @for (kind, text) in kinds {
                 @let number = i32::from(kind).to_string();
-                option value=(number) selected[field_value("kind") == number] { (context.translate(text)) }
+                option value=(number) selected[field_value("kind") == number] {
+                    (context.translate(text))
+                }
             }
         }
         label for="curp" { (t!(context, "web-desk-parent-child-curp")) }

@@ -32,7 +32,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         }
         div id="booking" data-live {
             @if booking.commitment.undecided_time.is_some() {
-                @let deadline = context.date_time(booking.commitment.undecided_time, booking.zone());
+                @let deadline =
+                    context.date_time(booking.commitment.undecided_time, booking.zone());
                 (forms::alert(&t!(context, "web-desk-consent-booking-ended", deadline)))
             }
             (booking.slip(context))
@@ -40,7 +41,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
             @if status == Status::Held { (booking.hold_buttons(context)) } @else { div.actions {
                 a.button.main href=(HOME) autofocus { (t!(context, "web-desk-next-patient")) }
                 @if status == Status::Booked && booking.commitment.slot_start_time.is_some() {
-                    @let query = with("service", &booking.commitment.service).with("move", booking.commitment.id);
+                    @let query = with("service", &booking.commitment.service)
+                        .with("move", booking.commitment.id);
                     a.button href=(query.to_url("hours")) {
                         (t!(context, "web-desk-change-day-time"))
                     }
@@ -61,7 +63,9 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         } }
         // Let the clerk scan the next credential right away.
         @if status != Status::Held { div.screen {
-            (forms::form(HOME, Fields::default(), super::card_line(context, None).render_with_focus(false)))
+            (forms::form(
+                HOME, Fields::default(), super::card_line(context, None).render_with_focus(false)
+            ))
         } }
     };
     let stream = with("of", "booking").with("id", booking.commitment.id).to_url("live");
@@ -106,7 +110,9 @@ pub async fn patient_bookings(context: &RequestContext<'_>) -> PageResult {
         html! { div {
             @let to = format!("for-{}/{}", case.0.text("case"), booking::url(entry.commitment.id));
             @let is_here = facility_of(&entry.commitment.service) == context.caller.facility;
-            @if case.0.has("covered") || is_here || entry.commitment.author == context.caller.author {
+            @if case.0.has("covered") || is_here
+                || entry.commitment.author == context.caller.author
+            {
                 a href=(to) { (entry.title(context)) }
             } @else { strong { (entry.title(context)) } }
             (entry.slip(context))

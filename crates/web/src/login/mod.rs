@@ -28,10 +28,13 @@ pub async fn front_page(context: &RequestContext<'_>) -> PageResult {
         }
         @if is_demo {
             ul.choices { @for portal in Portal::ALL {
-                li { (forms::button(&(portal.path() + "sign-in"), with("trial", 1), context.translate(*portal))) }
+                @let action = portal.path() + "sign-in";
+                li { (forms::button(&action, with("trial", 1), context.translate(*portal))) }
             } }
         } @else {
-            (forms::choices(Portal::ALL.iter().map(|portal| (context.translate(*portal), portal.path()))))
+            (forms::choices(
+                Portal::ALL.iter().map(|portal| (context.translate(*portal), portal.path()))
+            ))
         }
     };
     context.page(t!(context, "web-login-find-bed-appointment"), body)

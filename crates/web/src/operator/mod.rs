@@ -38,8 +38,8 @@ const MAP: [&str; 6] = [
 ];
 
 /// The common abbreviations of the states, in the order of [`STATES`].
-const ABBREVIATIONS: &str = "Ags BC BCS Camp Coah Col Chis Chih CDMX Dgo Gto Gro Hgo Jal Méx Mich Mor Nay \
-                     NL Oax Pue Qro QRoo SLP Sin Son Tab Tamps Tlax Ver Yuc Zac";
+const ABBREVIATIONS: &str = "Ags BC BCS Camp Coah Col Chis Chih CDMX Dgo Gto Gro Hgo Jal Méx Mich \
+    Mor Nay NL Oax Pue Qro QRoo SLP Sin Son Tab Tamps Tlax Ver Yuc Zac";
 
 /// The number of overdue referrals on the national dashboard. A state's page and the `all` field
 /// show more.
@@ -247,7 +247,8 @@ fn table(
     let rows = html! { @for (name, sum) in rows { tr {
         th scope="row" { (name) }
         @let alarms = [sum.is_low(), false, sum.late > 0, sum.overcommitted > 0];
-        @for (number, alarms) in [sum.free, sum.beds, sum.late, sum.overcommitted].into_iter().zip(alarms) {
+        @let numbers = [sum.free, sum.beds, sum.late, sum.overcommitted];
+        @for (number, alarms) in numbers.into_iter().zip(alarms) {
             td { span.late[alarms] { (context.cell_text(Cell::Count(number))) } }
         }
     } } };

@@ -65,7 +65,9 @@ macro_rules! rpc_list {
 macro_rules! routes {
     ($($method:ident $page:literal => $answer:path;)*) => {
         /// Dispatches a request within this portal.
-        pub fn route<'a>(visit: &'a RequestContext<'_>) -> futures::future::BoxFuture<'a, PageResult> {
+        pub fn route<'a>(
+            visit: &'a RequestContext<'_>
+        ) -> futures::future::BoxFuture<'a, PageResult> {
             match (if visit.is_post() { "POST" } else { "GET" }, visit.page.as_str()) {
                 $((stringify!($method), $page) => Box::pin($answer(visit)),)*
                 _ => Box::pin(async { Err($crate::request::error::PageError::NotFound) }),

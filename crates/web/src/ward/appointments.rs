@@ -34,7 +34,10 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
             @let to = with("id", commitment.id).to_url("cancel");
             p.screen { a.button href=(to) { (t!(context, "web-booking-cancel-booking")) } }
         }
-        @if commitment.status() == Status::Booked && commitment.slot_start_time.is_some() && commitment.joint_count == 1 {
+        @if commitment.status() == Status::Booked
+            && commitment.slot_start_time.is_some()
+            && commitment.joint_count == 1
+        {
             form.screen action="exchange" {
                 (forms::hidden(&with("id", commitment.id)))
                 (number(context, "other", t!("web-ward-exchange-another-appointment")))

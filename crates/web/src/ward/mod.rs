@@ -119,7 +119,8 @@ async fn home(context: &RequestContext<'_>) -> PageResult {
                 (forms::counted_list(t!(context, "web-ward-requests-place"), rows))
             }
             div id="coming" data-live {
-                @let rows = coming.iter().map(|item| patients::coming(context, item, &facility, sent(item)));
+                @let rows = coming.iter()
+                    .map(|item| patients::coming(context, item, &facility, sent(item)));
                 (forms::counted_list(t!(context, "web-ward-way"), rows))
             }
         }

@@ -97,8 +97,11 @@ pub async fn today(context: &RequestContext<'_>) -> PageResult {
     let rows = all.iter().map(|commitment| {
         html! {
             p {
-                strong { (context.short_time(commitment.slot_start_time, &commitment.time_zone)) } " · "
-                (booking_label(context, commitment, &facility)) " · " (context.cell_text(labels::commitment_status(commitment.status)))
+                strong {
+                    (context.short_time(commitment.slot_start_time, &commitment.time_zone))
+                } " · "
+                (booking_label(context, commitment, &facility))
+                " · " (context.cell_text(labels::commitment_status(commitment.status)))
                 @if commitment.attending_time.is_some() {
                     " · " (t!(context, "web-ward-attendance-confirmed"))
                 }

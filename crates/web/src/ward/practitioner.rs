@@ -55,9 +55,13 @@ async fn appointments(
     let rows = result.bookings.iter().map(|commitment| {
         html! { p {
             strong { (datetime::hour(commitment.slot_start_time, &commitment.time_zone)) } " · "
-            a href=(booking::url(commitment.id)) { (patients::booking_label(context, commitment, facility)) } " · "
+            a href=(booking::url(commitment.id)) {
+                (patients::booking_label(context, commitment, facility))
+            } " · "
             (context.cell_text(labels::commitment_status(commitment.status)))
-            @if commitment.modality != 0 { " · " (context.cell_text(schedules::modality(commitment.modality))) }
+            @if commitment.modality != 0 {
+                " · " (context.cell_text(schedules::modality(commitment.modality)))
+            }
             @if commitment.stranded {
                 " · " span.late { (t!(context, "web-booking-appointment-rescheduled")) }
             }

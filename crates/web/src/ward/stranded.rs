@@ -27,10 +27,14 @@ pub async fn list(
     let rows = all.bookings.iter().map(|entry| {
         let commitment = entry.booking.clone().unwrap_or_default();
         html! {
-            p { (booking_label(context, &commitment, facility)) " · " (context.date_time(commitment.slot_start_time, &commitment.time_zone)) }
+            p {
+                (booking_label(context, &commitment, facility))
+                " · " (context.date_time(commitment.slot_start_time, &commitment.time_zone))
+            }
             @if let Some(to) = entry.places.first() {
                 @let at = &directory.get(&to.service).display_name;
-                @let destination = format!("{} · {at}", context.date_time(to.start_time, &to.time_zone));
+                @let destination =
+                    format!("{} · {at}", context.date_time(to.start_time, &to.time_zone));
                 @let fields = service.clone().with("id", commitment.id).with("place", &to.name);
                 (forms::button("move", fields,
                     &t!(context, "web-ward-move-time", time = destination)))
@@ -153,7 +157,8 @@ pub async fn affected(
     let rows = previewed.affected.iter().map(|entry| {
         let commitment = entry.booking.clone().unwrap_or_default();
         html! { p {
-            (booking_label(context, &commitment, &facility)) " · " (context.date_time(commitment.slot_start_time, &commitment.time_zone))
+            (booking_label(context, &commitment, &facility))
+            " · " (context.date_time(commitment.slot_start_time, &commitment.time_zone))
             @if entry.same_clock_time.is_some() {
                 " · "
                 (t!(context, "web-ward-time-given-now",

@@ -50,7 +50,10 @@ macro_rules! metadata {
             let mut facts = Metadata::new();
             match refusal {
                 $(Rejection::$name $({ $($field),* })? => {
-                    $($(facts.extend($field.to_metadata().map(|value| (camel_case_key(stringify!($field)), value)));)*)?
+                    $($(facts.extend(
+                        $field.to_metadata()
+                        .map(|value| (camel_case_key(stringify!($field)), value))
+                    );)*)?
                 })*
             }
             // The fencing token proves ownership of a hold, so never reveal it to a caller with a

@@ -20,8 +20,8 @@ pub fn check(evidence: &Evidence) -> Vec<String> {
         if uncovered > policy.log_entries + UNCOVERED_SLACK {
             let interval = policy.log_entries;
             violations.push(format!(
-                "node {node} should take a checkpoint every {interval} entries, but {uncovered} are \
-                 not covered"
+                "node {node} should take a checkpoint every {interval} entries, but {uncovered} \
+                 are not covered"
             ));
         }
         // A restarted node may have missed a purge, so check only after its next checkpoint.

@@ -17,7 +17,8 @@ pub fn check(events: &[Event]) -> Vec<String> {
             let previous = last.insert(service, sequence).unwrap_or(0);
             if sequence < previous {
                 violations.push(format!(
-                    "revision {revision}: {service:?} goes back from report {previous} to {sequence}"
+                    "revision {revision}: {service:?} goes back from report {previous} to \
+                     {sequence}"
                 ));
             }
         }

@@ -21,7 +21,8 @@ pub fn check(history: &History, watch_logs: &[(Vec<Event>, u64)], healed: bool) 
         if same < seen.len().max(happened.len()) {
             let (saw, expected) = (seen.get(same), happened.get(same));
             violations.push(format!(
-                "watcher {number} saw {saw:?} as event {same} up to {through}, expected {expected:?}"
+                "watcher {number} saw {saw:?} as event {same} up to {through}, expected \
+                 {expected:?}"
             ));
         }
     }

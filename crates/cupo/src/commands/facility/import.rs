@@ -33,7 +33,9 @@ sheet! {
         let (code, column, texts) = match &remark.kind {
             DiagnosticKind::Warned(warning) => (warning.code(), None, warning.texts()),
             DiagnosticKind::Skipped(skip) => (skip.code(), None, skip.texts()),
-            DiagnosticKind::Rejected(rejection) => (rejection.code(), rejection.heading(), rejection.texts()),
+            DiagnosticKind::Rejected(rejection) => {
+                (rejection.code(), rejection.heading(), rejection.texts())
+            }
         };
         let (finding, names) = match &remark.kind {
             DiagnosticKind::Warned(_) => ("warned", t!("cli-warned")),

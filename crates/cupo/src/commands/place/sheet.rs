@@ -30,7 +30,8 @@ pub struct PlaceSheet {
         value_parser = values::state,
         help = localize(t!("help-place-sheet-states")))]
     pub states: Vec<String>,
-    #[arg(long, value_name = "LAT,LON", value_parser = input::location::position, allow_hyphen_values = true,
+    #[arg(long, value_name = "LAT,LON", value_parser = input::location::position,
+        allow_hyphen_values = true,
         help = localize(t!("help-place-sheet-near")))]
     pub near: Option<Location>,
     #[arg(long, value_name = "FILE.html",

@@ -42,7 +42,8 @@ sheet! {
     /// The outcome of a restore.
     RESTORED outcome(configuration: &Configuration, restored: &RestoreSummary, done: bool) {
         let RestoreSummary { recovered, first_number, .. } = restored;
-        let lost = recovered.lost_commitments.iter().map(|id| Cell::Number(id.0)).collect::<Vec<_>>();
+        let lost =
+            recovered.lost_commitments.iter().map(|id| Cell::Number(id.0)).collect::<Vec<_>>();
         "restored" t!("column-restored-restored") => Cell::Flag(done);
         "incarnation" t!("column-restored-incarnation") =>
             Cell::Number(configuration.cluster.incarnation);

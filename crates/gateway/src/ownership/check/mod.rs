@@ -8,7 +8,7 @@
 //! | a triage level | never | any | any |
 //! | the patient | self | any | any |
 //! | record, credential | own record | covered people | the same |
-//! | identifiers | never | covered people, or an admitted unidentified patient or newborn | the same |
+//! | identifiers | never | covered people; admitted unidentified patients or newborns | the same |
 //! | a death | never | covered people, or a patient who has arrived | the same |
 //! | a representation | as either party | covered people | the same |
 //! | an institution's feed | never | own institution, if the policy lists the login | the same |

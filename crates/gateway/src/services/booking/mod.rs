@@ -46,7 +46,8 @@ impl BookingService for Booking {
         confirm_attendance(&ConfirmAttendanceRequest) -> ChangeResponse = appointments::attend;
         join_waiting_list(&JoinWaitingListRequest) -> ChangeResponse = appointments::join;
         leave_waiting_list(&LeaveWaitingListRequest) -> ChangeResponse = appointments::leave;
-        get_waiting_list(&GetWaitingListRequest) -> GetWaitingListResponse = appointments::waiting_list;
+        get_waiting_list(&GetWaitingListRequest)
+            -> GetWaitingListResponse = appointments::waiting_list;
         get_booking(&GetBookingRequest) -> GetBookingResponse = list::find;
         get_stranded_bookings(&GetStrandedBookingsRequest) -> GetStrandedBookingsResponse =
             stranded::list;

@@ -7,11 +7,12 @@
 //! | stage | owner | timer | on timeout |
 //! |---|---|---|---|
 //! | requested | sending desk | triage limit, or the suggested level's | escalated; expired |
-//! | searching | worker; once escalated, | the triage level's limit | escalated, search continues; expired |
-//! | | sending desk | | |
-//! | offered | offered facilities | the offer's deadline | unanswered; after the last one, searching |
+//! | searching | worker; once escalated, | the triage level's limit | escalated, search continues; |
+//! | | sending desk | | expired |
+//! | offered | offered facilities | the offer's deadline | unanswered; searching if the last |
 //! | | | and the triage level's limit | escalated |
-//! | accepted, transport arranged, departed | sending desk | arrival deadline | escalated; no-show |
+//! | accepted, transport arranged, | sending desk | arrival deadline | escalated; no-show |
+//! | departed | | | |
 //! | arrived | receiving facility | 12 hours (NOM-027-SSA3, 5.6) | escalated repeatedly |
 //! | admitted | receiving facility | expiry limit | escalated repeatedly |
 //! | return owed | receiving facility | return limit | escalated; closed as unreturned |

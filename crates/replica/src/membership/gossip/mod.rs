@@ -231,7 +231,12 @@ impl Gossip {
         drop(all);
         let current_level = self.core.published.position().level;
         if level < current_level && previous.is_none_or(|previous| previous.level != level) {
-            tracing::error!(%from, known = %level, %current_level, "gossip: a peer's version does not support the cluster's feature level");
+            tracing::error!(
+                %from,
+                known = %level,
+                %current_level,
+                "gossip: a peer's version does not support the cluster's feature level"
+            );
         }
         let voters = members::voters(&self.core.metrics.borrow());
         let peer_digests = message.digests.iter().map(|d| (Revision(d.revision), Digest(d.digest)));
@@ -239,15 +244,21 @@ impl Gossip {
         match self.digests.compare(from, peer_digests, &voters) {
             DigestComparison::Equal => self.core.gate.set_diverged(keys_in_doubt),
             DigestComparison::Majority => {
-                tracing::error!(%from, "gossip: a peer's state has diverged; the majority agrees with this node");
+                tracing::error!(
+                    %from, "gossip: a peer's state has diverged; the majority agrees with this node"
+                );
                 self.core.gate.set_diverged(keys_in_doubt);
             }
             DigestComparison::Undecided(revision) => {
-                tracing::error!(%from, %revision, "gossip: nodes have diverged and no majority is known");
+                tracing::error!(
+                    %from, %revision, "gossip: nodes have diverged and no majority is known"
+                );
                 self.core.gate.set_diverged(true);
             }
             DigestComparison::Minority(revision) => {
-                tracing::error!(%from, %revision, "gossip: this node's state has diverged from the majority");
+                tracing::error!(
+                    %from, %revision, "gossip: this node's state has diverged from the majority"
+                );
                 (self.core.fatal)(Fatal::Diverged { revision: revision.0 });
             }
         }
@@ -268,7 +279,11 @@ impl Gossip {
         let in_doubt =
             same.len() + usize::from(voters.contains(&self.core.node)) <= voters.len() / 2;
         if in_doubt {
-            tracing::error!(%other, version, "gossip: nodes have different identity keys and no majority is known");
+            tracing::error!(
+                %other,
+                version,
+                "gossip: nodes have different identity keys and no majority is known"
+            );
         }
         in_doubt
     }
