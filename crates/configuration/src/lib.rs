@@ -1,8 +1,7 @@
 //! Configuration, split into cluster-wide and per-node settings.
 //!
-//! Start at [`read`]. `cluster.toml` holds the settings that must be identical on every node. They
-//! can be set only in that file, and nodes compare its fingerprint before they communicate.
-//! `node-N.toml` holds per-node settings, which environment variables and flags override.
+//! Start at [`read`]. Only `cluster.toml` sets what must be identical on every node; peers compare
+//! its fingerprint. `node-N.toml` holds the rest, which environment variables and flags override.
 
 mod cluster;
 mod error;

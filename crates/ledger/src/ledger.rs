@@ -1,16 +1,14 @@
 //! The ledger's entry point: it turns commands and a timestamp into outcomes and events.
 
 use crate::digest::{Digest, record_hash};
-use crate::events::{Event, EventKind};
+use crate::events::Event;
 use crate::invariants::{self, Violation};
 use crate::limits::COMMANDS_PER_ENTRY_MAX;
 use crate::model::{
-    Action, Agenda, AgendaId, Clues, Commitment, CommitmentId, Facility, FacilityId, FeatureLevel,
-    Institution, InstitutionCode, Moment, PersonId, Place, ReferralId, RequestId, Revision,
-    Service, ServiceId,
+    Agenda, AgendaId, Clues, Commitment, CommitmentId, Facility, FacilityId, FeatureLevel,
+    Institution, InstitutionCode, Moment, Place, RequestId, Revision, Service, ServiceId,
 };
-use crate::operations::command::{Command, Operation};
-use crate::operations::{Hold, Terms};
+use crate::operations::command::Command;
 use crate::outcome::Outcome;
 use crate::rejection::Rejection;
 use crate::state::{
@@ -164,7 +162,7 @@ impl Ledger {
         self.state.catalogue_revision
     }
 
-    /// Returns the next deadline. The leader proposes an [`Operation::Tick`] at that time.
+    /// Returns the next deadline. The leader proposes an [`crate::Operation::Tick`] at that time.
     #[must_use]
     pub fn next_due(&self) -> Option<Moment> {
         self.state.next_due()
@@ -443,61 +441,5 @@ impl ApplyContext<'_> {
         let cached = CachedOutcome { fingerprint, revision, outcome: outcome.clone() };
         self.state.requests.cache(&command.request, cached, self.moment);
         Applied { revision, outcome }
-    }
-
-    /// Records the attempt if the operation was rejected for lack of a legal basis.
-    fn record_denied_operation(&mut self, operation: &Operation, rejection: &Rejection) {
-        if rejection.denial().is_none() {
-            return;
-        }
-        let person =
-            |id: &CommitmentId| self.state.find_commitment(*id).ok().and_then(|c| c.person);
-        let patient = |id: &ReferralId| self.state.referrals.find(*id).ok().and_then(|r| r.person);
-        let (person, action) = match operation {
-            Operation::MakeOffers(operation) => (patient(&operation.referral), operation.action()),
-            Operation::AnswerOffer(operation) => (patient(&operation.referral), Action::Book),
-            Operation::ReturnReferral(operation) => (patient(&operation.referral), Action::Book),
-            Operation::Hold(Hold { person, terms: Terms::Hold { .. }, .. }) => {
-                (*person, Action::Hold)
-            }
-            Operation::Hold(Hold { person, terms: Terms::Book, .. }) => (*person, Action::Book),
-            Operation::BookSeries(operation) => (operation.person, Action::Book),
-            Operation::JoinWaiting(operation) => (Some(operation.person), Action::Book),
-            Operation::OfferPlace(operation) => (Some(operation.person), Action::Hold),
-            Operation::Extend(operation) => (person(&operation.commitment), Action::Hold),
-            Operation::Confirm(operation) => (person(&operation.commitment), Action::Book),
-            Operation::Transfer(operation) => (person(&operation.commitment), Action::Book),
-            Operation::TransferSeries(operation) => (person(&operation.commitment), Action::Book),
-            Operation::Correct(operation) => (person(&operation.commitment), Action::Book),
-            Operation::Arrive(operation) => (person(&operation.commitment), Action::Receive),
-            Operation::AttachEnvelope(operation) => {
-                (person(&operation.commitment), Action::Disclose)
-            }
-            Operation::Disclose(operation) => (Some(operation.person), Action::Disclose),
-            Operation::ReleaseEnvelope(operation) => {
-                (person(&operation.commitment), Action::Disclose)
-            }
-            _ => return,
-        };
-        self.record_denial(person, action, rejection);
-    }
-
-    /// Emits a `Denied` event for the person if the rejection is a legal denial.
-    pub(crate) fn record_denial(
-        &mut self,
-        person: Option<PersonId>,
-        action: Action,
-        rejection: &Rejection,
-    ) {
-        let Some(denial) = rejection.denial() else { return };
-        let institution = match rejection {
-            Rejection::NeedsPermission { institution, .. }
-            | Rejection::AwaitingDecision { institution, .. } => Some(*institution),
-            _ => None,
-        };
-        if let Some(person) = person {
-            let person = self.state.people.person(person).map_or(person, |(id, _)| id);
-            self.emit(None, EventKind::Denied { person, action, denial, institution });
-        }
     }
 }

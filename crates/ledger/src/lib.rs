@@ -19,6 +19,7 @@ extern crate ledger_derive;
 extern crate std;
 
 mod collections;
+mod denials;
 mod digest;
 mod events;
 mod invariants;

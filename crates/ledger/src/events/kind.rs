@@ -22,10 +22,8 @@ pub enum EventKind {
         clues: Clues,
     } = 2,
     /// A facility was closed.
-    FacilityClosed {
-        /// Its code.
-        clues: Clues,
-    } = 3,
+    #[allow(missing_docs, reason = "the only field names the subject")]
+    FacilityClosed { clues: Clues } = 3,
     /// A duplicate facility was merged into another.
     FacilityMerged {
         /// The duplicate's code.
@@ -34,10 +32,8 @@ pub enum EventKind {
         into: FacilityId,
     } = 4,
     /// A service was closed.
-    ServiceClosed {
-        /// The service.
-        service: ServiceId,
-    } = 5,
+    #[allow(missing_docs, reason = "the only field names the subject")]
+    ServiceClosed { service: ServiceId } = 5,
     /// A number of beds was proposed by an import or a first report.
     CapacityProposed {
         /// The service.

@@ -220,20 +220,7 @@ impl ApplyContext<'_> {
                 self.state.refresh_availability(service);
             }
             Place::Slot(slot) => {
-                let is_staffed =
-                    self.state.agendas.update_derived(u64::from(slot.agenda.0), |agenda| {
-                        let has_capacity =
-                            agenda.taken.count_at(slot.index) < agenda.capacity(slot.index);
-                        let counted = agenda.taken.add(id, slot.index);
-                        assert!(
-                            counted && (overcapacity || has_capacity),
-                            "a slot was granted without free capacity"
-                        );
-                        agenda.staffing.0.is_some()
-                    });
-                if is_staffed == Some(true) {
-                    self.state.update_practitioner_busy(slot, self.moment);
-                }
+                self.occupy_slot(slot, id, overcapacity);
                 self.state.on_slot_changed(service, start, self.moment);
             }
         }
@@ -265,6 +252,22 @@ impl ApplyContext<'_> {
         self.state.commitments.insert(id.0, commitment);
         self.state.index_by_person(id);
         id
+    }
+
+    /// Counts a commitment in its slot, and marks the slot's practitioner as busy.
+    fn occupy_slot(&mut self, slot: SlotId, id: CommitmentId, overcapacity: bool) {
+        let is_staffed = self.state.agendas.update_derived(u64::from(slot.agenda.0), |agenda| {
+            let has_capacity = agenda.taken.count_at(slot.index) < agenda.capacity(slot.index);
+            let counted = agenda.taken.add(id, slot.index);
+            assert!(
+                counted && (overcapacity || has_capacity),
+                "a slot was granted without free capacity"
+            );
+            agenda.staffing.0.is_some()
+        });
+        if is_staffed == Some(true) {
+            self.state.update_practitioner_busy(slot, self.moment);
+        }
     }
 
     /// Ends a live commitment and releases its place. This never increases a reported count: an

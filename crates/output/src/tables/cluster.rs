@@ -173,8 +173,9 @@ sheet! {
 sheet! {
     /// The result of a state verification, or its error.
     pub VERIFIED verified(address: &str, response: Result<&v1::VerifySnapshotResponse, &str>) {
-        let field =
-            |extract: fn(&v1::VerifySnapshotResponse) -> Cell| response.map_or(Cell::Empty, extract);
+        let field = |extract: fn(&v1::VerifySnapshotResponse) -> Cell| {
+            response.map_or(Cell::Empty, extract)
+        };
         "address" t!("column-verified-address") => Cell::text(address);
         "revision" t!("column-verified-revision") => field(|result| Cell::Number(result.revision));
         "equal" t!("column-verified-equal") => field(|result| Cell::Flag(result.equal));

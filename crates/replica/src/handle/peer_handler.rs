@@ -70,12 +70,7 @@ impl Inner {
             }
             PeerCall::Journal => {
                 let request: JournalRequestMessage = decode_message(body)?;
-                let page = self.checkpoint_receiver.page(request.after);
-                // A node that cannot read its journal must not lead followers that need it.
-                if let Some(fatal) = page.as_ref().err().and_then(Fatal::from_read_error) {
-                    (self.core.fatal)(fatal);
-                }
-                page.map(|message| encode(&message)).map_err(unavailable)
+                self.journal_page(request.after)
             }
             PeerCall::Forward => {
                 self.handle_forward(decode_message(body)?).await.map(|message| encode(&message))
@@ -103,6 +98,16 @@ impl Inner {
                 Ok(encode(&ChangeResponseMessage::from(result)))
             }
         }
+    }
+
+    /// Returns the encoded page of the journal that follows a revision.
+    fn journal_page(&self, after: u64) -> Result<Bytes, PeerError> {
+        let page = self.checkpoint_receiver.page(after);
+        // A node that cannot read its journal must not lead followers that need it.
+        if let Some(fatal) = page.as_ref().err().and_then(Fatal::from_read_error) {
+            (self.core.fatal)(fatal);
+        }
+        page.map(|message| encode(&message)).map_err(unavailable)
     }
 
     fn handshake(&self) -> HandshakeMessage {

@@ -78,16 +78,7 @@ pub(crate) async fn start(
         peers: Arc::new(Mutex::default()),
     };
     tasks.spawn("pulse", gossip.clone().run());
-    let housekeeper = Housekeeper {
-        core: core.clone(),
-        growth: context.growth,
-        policy: settings.checkpoint,
-        journal: opened.journal.clone(),
-        disk: dependencies.disk.clone(),
-        free_bytes_min: settings.free_bytes_min,
-        stopping: stopping.subscribe(),
-    };
-    housekeeper.start();
+    start_housekeeper(&settings, &dependencies, &opened, &core, context.growth, &stopping);
     let journal = opened.journal_reader;
     let readers =
         StoreReaders { checkpoints: opened.checkpoints.clone(), journal: journal.clone() };
@@ -122,6 +113,26 @@ pub(crate) async fn start(
         journal: opened.journal,
         stopping,
     })
+}
+
+fn start_housekeeper(
+    settings: &Settings,
+    dependencies: &Dependencies,
+    opened: &Opened,
+    core: &Core,
+    growth: Arc<LogGrowth>,
+    stopping: &watch::Sender<bool>,
+) {
+    let housekeeper = Housekeeper {
+        core: core.clone(),
+        growth,
+        policy: settings.checkpoint,
+        journal: opened.journal.clone(),
+        disk: dependencies.disk.clone(),
+        free_bytes_min: settings.free_bytes_min,
+        stopping: stopping.subscribe(),
+    };
+    housekeeper.start();
 }
 
 fn supervisor(settings: &Settings, dependencies: &Dependencies) -> Supervisor {

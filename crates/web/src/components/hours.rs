@@ -130,11 +130,7 @@ pub async fn page(
         false => context.date_time(time, display_zone),
     };
     let body = html! {
-        @if context.fields.has("taken") {
-            (forms::alert(t!(context, "web-time-no-longer-available")))
-            @if query.has("move") { p { (t!(context, "web-previous-appointment")) } }
-            @if query.has("second") { p { (t!(context, "web-first-appointment-booked")) } }
-        }
+        (taken_notice(context, &query))
         @if query.has("following") { p { (t!(context, "web-following-visits-series")) } }
         p {
             (context.kind(places::service_kind(&facility, &parent)))
@@ -160,15 +156,26 @@ pub async fn page(
                 }
             }
         }
-        @if day.is_some() {
-            p {
-                a href=(query.clone().with("day",
-                    "").to_url("hours")) { (t!(context, "web-choose-another-day")) }
-            }
-        }
+        @if day.is_some() { (other_day_link(context, &query)) }
     };
     context
         .page(context.translate(if day.is_some() { t!("web-time") } else { t!("web-day") }), body)
+}
+
+/// Renders the alert that the chosen time was taken, if it was.
+fn taken_notice(context: &RequestContext<'_>, query: &Fields) -> Markup {
+    html! {
+        @if context.fields.has("taken") {
+            (forms::alert(t!(context, "web-time-no-longer-available")))
+            @if query.has("move") { p { (t!(context, "web-previous-appointment")) } }
+            @if query.has("second") { p { (t!(context, "web-first-appointment-booked")) } }
+        }
+    }
+}
+
+fn other_day_link(context: &RequestContext<'_>, query: &Fields) -> Markup {
+    let to = query.clone().with("day", "").to_url("hours");
+    html! { p { a href=(to) { (t!(context, "web-choose-another-day")) } } }
 }
 
 /// Returns the fields that identify a slot, and its label. Both include the practitioner if another

@@ -9,12 +9,7 @@ use v1::person_change::Kind;
 
 /// Converts an event about a person or a legal basis. Returns `None` for other events.
 pub(crate) fn message(event: &EventKind) -> Option<v1::PersonChange> {
-    let base_change = |kind: Kind| v1::PersonChange {
-        kind: kind.into(),
-        person: request::person_bytes(event.person()),
-        commitment_id: event.commitment().map_or(0, |id| id.0),
-        ..Default::default()
-    };
+    let base_change = |kind: Kind| base_message(event, kind);
     let numbered = |kind, number| v1::PersonChange { number, ..base_change(kind) };
     let with_representation = |kind, representation| v1::PersonChange {
         representation: Some(person::representation(representation)),
@@ -78,6 +73,16 @@ pub(crate) fn message(event: &EventKind) -> Option<v1::PersonChange> {
                 .or_else(|| commitment_change(other, base_change));
         }
     })
+}
+
+/// Returns the fields that every change has.
+fn base_message(event: &EventKind, kind: Kind) -> v1::PersonChange {
+    v1::PersonChange {
+        kind: kind.into(),
+        person: request::person_bytes(event.person()),
+        commitment_id: event.commitment().map_or(0, |id| id.0),
+        ..Default::default()
+    }
 }
 
 /// Converts events about consents, consent requests, orders and justifications.

@@ -73,12 +73,12 @@ pub fn check(events: &[Event], history: &ClientHistory) -> Vec<String> {
             _ => {}
         }
     }
-    violations.extend(
-        grants.keys().map(|requester| {
-            format!("principal {requester} was granted a place without a request")
-        }),
-    );
+    violations.extend(grants.into_keys().map(unrequested_grant));
     violations
+}
+
+fn unrequested_grant(requester: u64) -> String {
+    format!("principal {requester} was granted a place without a request")
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

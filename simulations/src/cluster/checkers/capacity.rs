@@ -29,14 +29,7 @@ pub fn check(events: &[Event]) -> Vec<String> {
                 agendas.insert(agenda, (service, shape));
             }
             EventKind::Granted { commitment, place, overcapacity, .. } => {
-                let key = match place {
-                    Place::Bed(service) => Some((service, None)),
-                    Place::Slot(slot) => agendas.get(&slot.agenda).and_then(|(service, shape)| {
-                        let exists = u32::from(slot.index) < shape.slots();
-                        exists.then(|| (*service, Some(shape.slot_start(slot.index))))
-                    }),
-                };
-                let Some(key) = key else {
+                let Some(key) = place_key(place, &agendas) else {
                     violations.push(format!(
                         "revision {revision} grants {place:?}, which was never published"
                     ));
@@ -88,4 +81,18 @@ pub fn check(events: &[Event]) -> Vec<String> {
         }
     }
     violations
+}
+
+/// Returns `None` for a slot that was never published.
+fn place_key(
+    place: Place,
+    agendas: &BTreeMap<AgendaId, (ServiceId, AgendaShape)>,
+) -> Option<PlaceKey> {
+    match place {
+        Place::Bed(service) => Some((service, None)),
+        Place::Slot(slot) => agendas.get(&slot.agenda).and_then(|(service, shape)| {
+            let exists = u32::from(slot.index) < shape.slots();
+            exists.then(|| (*service, Some(shape.slot_start(slot.index))))
+        }),
+    }
 }

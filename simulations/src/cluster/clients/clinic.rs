@@ -66,18 +66,7 @@ fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
                 practitioners: Since(None),
             })
         }
-        2..5 => {
-            let all = (0..weeks).flat_map(|week| (0..SLOTS).map(move |slot| start(week, slot)));
-            let starts = all.choose_multiple(rng, 2);
-            let (person, best_effort) = (Some(random_person(rng)), rng.random());
-            Operation::BookSeries(BookSeries {
-                service,
-                person,
-                starts,
-                best_effort,
-                practitioner: Since(None),
-            })
-        }
+        2..5 => random_series(rng, weeks),
         5 | 6 => {
             let (person, earliest, latest) = (random_person(rng), Moment::ZERO, Moment::MAX);
             Operation::JoinWaiting(JoinWaiting { service, person, earliest, latest })
@@ -106,6 +95,20 @@ fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
         }
     };
     Some((Author { principal: 4_000, role: Role::Facility }, operation))
+}
+
+/// Books two random slots of the open weeks.
+fn random_series(rng: &mut ChaCha8Rng, weeks: u64) -> Operation {
+    let all = (0..weeks).flat_map(|week| (0..SLOTS).map(move |slot| start(week, slot)));
+    let starts = all.choose_multiple(rng, 2);
+    let (person, best_effort) = (Some(random_person(rng)), rng.random());
+    Operation::BookSeries(BookSeries {
+        service: REMOTE,
+        person,
+        starts,
+        best_effort,
+        practitioner: Since(None),
+    })
 }
 
 fn start(week: u64, slot: u64) -> Moment {

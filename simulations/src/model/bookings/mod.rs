@@ -50,17 +50,8 @@ impl Model {
         operation: &Hold,
         referral: Option<ReferralId>,
     ) -> Result<Granted, Rejection> {
-        if let Some(limit) = exceeded_limit(operation) {
-            return Err(Rejection::OutOfBounds { bound: limit });
-        }
+        self.check_hold_request(operation)?;
         let overcapacity = operation.overcapacity.is_some();
-        let has_reason = operation.overcapacity.as_ref().is_none_or(|reason| !reason.is_empty());
-        if overcapacity && (self.author.is_none() || !has_reason) {
-            return Err(Rejection::ReasonMissing);
-        }
-        if (self.commitments.len() + operation.items.len()) as u64 > COMMITMENTS_MAX {
-            return Err(Rejection::TooManyCommitments);
-        }
         let patient = self.patient(operation.person)?;
         self.check_alive(operation.person)?;
         let allows_another =
@@ -120,6 +111,22 @@ impl Model {
             self.insert_commitment(commitment);
         }
         Ok(Granted { first, fencing, items, choices })
+    }
+
+    /// Checks what does not depend on the patient or the places.
+    fn check_hold_request(&self, operation: &Hold) -> Result<(), Rejection> {
+        if let Some(limit) = exceeded_limit(operation) {
+            return Err(Rejection::OutOfBounds { bound: limit });
+        }
+        let overcapacity = operation.overcapacity.is_some();
+        let has_reason = operation.overcapacity.as_ref().is_none_or(|reason| !reason.is_empty());
+        if overcapacity && (self.author.is_none() || !has_reason) {
+            return Err(Rejection::ReasonMissing);
+        }
+        if (self.commitments.len() + operation.items.len()) as u64 > COMMITMENTS_MAX {
+            return Err(Rejection::TooManyCommitments);
+        }
+        Ok(())
     }
 
     /// Builds the access request of a hold for one place.
@@ -366,8 +373,29 @@ impl Model {
         self.check_basis_change(booking.extras.basis, basis)?;
 
         let place = operation.candidates[usize::from(choice)];
+        let moved = self.moved_booking(operation, booking, place, patient, basis);
+        let first = self.insert_commitment(moved);
+        self.on_transferred(operation.commitment, first);
+        self.end(operation.commitment, Ending::Transferred);
+        self.link_successor(operation.commitment, first);
+        if booking.status == Status::Arrived {
+            self.on_admitted(first);
+        }
+        let choices = std::array::from_fn(|item| if item == 0 { choice } else { 0 });
+        Ok(Granted { first, fencing: self.revision, items: 1, choices })
+    }
+
+    /// Builds the booking that replaces `booking` at its new place.
+    fn moved_booking(
+        &self,
+        operation: &Transfer,
+        booking: &Commitment,
+        place: Place,
+        patient: Option<PersonId>,
+        basis: Option<Basis>,
+    ) -> Commitment {
         let (overcapacity, transferred_from) = (self.overbooked(place), Some(operation.commitment));
-        let first = self.insert_commitment(Commitment {
+        Commitment {
             place,
             number: 0,
             status: Status::Booked,
@@ -385,15 +413,7 @@ impl Model {
                 transferred_from,
                 ..CommitmentExtras::default()
             },
-        });
-        self.on_transferred(operation.commitment, first);
-        self.end(operation.commitment, Ending::Transferred);
-        self.link_successor(operation.commitment, first);
-        if booking.status == Status::Arrived {
-            self.on_admitted(first);
         }
-        let choices = std::array::from_fn(|item| if item == 0 { choice } else { 0 });
-        Ok(Granted { first, fencing: self.revision, items: 1, choices })
     }
 }
 

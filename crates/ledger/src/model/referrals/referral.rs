@@ -7,7 +7,7 @@
 //! | stage | owner | timer | on timeout |
 //! |---|---|---|---|
 //! | requested | sending desk | triage limit, or the suggested level's | escalated; expired |
-//! | searching | worker; once escalated, | the triage level's limit | escalated, search continues; |
+//! | searching | worker; once escalated, | triage level's limit | escalated, search continues; |
 //! | | sending desk | | expired |
 //! | offered | offered facilities | the offer's deadline | unanswered; searching if the last |
 //! | | | and the triage level's limit | escalated |

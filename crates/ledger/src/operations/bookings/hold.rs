@@ -204,10 +204,7 @@ impl Hold {
         let (mut choices, mut bases) = ([0; ITEMS_MAX], [None; ITEMS_MAX]);
         let patient = context.state.patient(self.person, context.moment)?;
         context.state.check_alive(self.person)?;
-        let action = match self.terms {
-            Terms::Hold { .. } => Action::Hold,
-            Terms::Book => Action::Book,
-        };
+        let action = self.requested_action();
         // Only an identified caller can declare an emergency.
         let triage = self.triage.filter(|_| context.author.is_some());
         let priority = QueuePriority::of(triage.unwrap_or(Triage::Blue), context.moment);
@@ -266,6 +263,14 @@ impl Hold {
         }
         let person = patient.map_or(self.person, |patient| Some(patient.id));
         Ok(Chosen { person, choices, bases })
+    }
+
+    /// The action that needs a legal basis.
+    fn requested_action(&self) -> Action {
+        match self.terms {
+            Terms::Hold { .. } => Action::Hold,
+            Terms::Book => Action::Book,
+        }
     }
 
     /// Handles the side effects of cross-institution care: one consent request for all items, and
