@@ -1,9 +1,9 @@
 //! Seeded simulations of the ledger and of whole clusters.
 //!
-//! Start at [`tier_one::run`], the model test, which compares the ledger with an independent, slow
-//! and simple [`model`] on commands that [`generate`] derives from a seed; and at [`cluster::run`],
-//! which runs real replicas whose disks, links, clocks and power fail. [`drill::compare`] estimates
-//! the benefit of sharing capacity between institutions.
+//! Start at [`model_test::run`], the model test, which compares the ledger with an independent,
+//! slow and simple [`model`] on commands that [`generate`] derives from a seed; and at
+//! [`cluster::run`], which runs real replicas whose disks, links, clocks and power fail.
+//! [`capacity::compare`] estimates the benefit of sharing capacity between institutions.
 //!
 //! Invariants: one seed determines everything, so one command reproduces a failure bit for bit; the
 //! model shares only types with the code it checks; clusters are checked against client responses

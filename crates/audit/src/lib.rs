@@ -9,7 +9,7 @@
 //! cause a panic or unbounded memory use.
 //!
 //! Must not use: ledger, store, replica, tokio, clocks, files. Input comes from a
-//! [`std::io::OccupancyData`].
+//! [`std::io::Read`].
 
 pub mod export;
 pub mod limits;

@@ -1,7 +1,7 @@
 //! A cluster client. It calls any server and fails over to another, keeping one request ID and one
 //! deadline across all attempts.
 //!
-//! Start at [`Session`]; [`records`] converts responses to table rows.
+//! Start at [`Session`]; [`proof`] verifies a node's journal heads and proofs.
 
 mod call;
 mod call_kind;

@@ -1,6 +1,6 @@
 //! The `cupo` binary: a command-line interface to the other crates.
 //!
-//! The entry points are [`arguments::parse`] for argument parsing, [`command::run`] for the
+//! The entry points are [`arguments::parse`] for argument parsing, [`commands::run`] for the
 //! commands, and [`node::run`] for a server.
 //!
 //! Invariants: data goes to stdout and everything else to stderr; every text exists in every

@@ -2,8 +2,8 @@
 //! watch it and kill its servers, and an external checker verifies that no acknowledged booking is
 //! lost.
 //!
-//! Start at [`run`]. [`Servers`] keeps the processes running; [`founding`] bootstraps the cluster
-//! and loads the country; `wards`, [`desk`] and [`people`] simulate its users; [`notebook`] and
+//! Start at [`run`]. [`Servers`] keeps the processes running; [`bootstrap`] bootstraps the cluster
+//! and loads the country; `wards`, [`desk`] and [`people`] simulate its users; [`history`] and
 //! [`check`] record and verify what clients observed.
 
 mod arguments;

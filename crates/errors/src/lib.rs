@@ -1,13 +1,13 @@
-//! Why something is refused: one row for each reason, for the servers that refuse and for those
-//! who are told.
+//! The error catalogue: one entry for each reason, shared by servers and clients.
 //!
-//! Enter at [`Reason`]; the rows are in `table/`, by subject. [`Language`], [`Texts`], [`Exit`] and
-//! [`Code`] are what a row is made of.
+//! Start at [`Reason`]. Its entries are in `reason/table/`, by subject; each has a gRPC [`Code`],
+//! an [`Exit`] status and its messages. [`Explanation`] presents an error to the user, and
+//! [`LocalError`] covers errors that a client detects itself.
 //!
 //! Invariants: numbers and names are those of `proto/cupo/v1/reason.proto` and never change their
 //! meaning; every text exists in both languages.
 //!
-//! Absent: every other crate except `i18n`.
+//! Must not use: any workspace crate except `i18n`.
 
 mod code;
 mod exit;

@@ -2,8 +2,8 @@
 //!
 //! Start at [`Gateway`], which serves a [`Replica`](replica::Replica). A request passes
 //! `admission`, becomes a command or a read in `services` or `streams`, and yields a response or an
-//! `api_error`, which becomes a google.rpc.Status. JSON and gRPC-Web requests are translated in
-//! `json` first.
+//! API error, which `errors` converts to a google.rpc.Status. JSON and gRPC-Web requests are
+//! translated in `json` first.
 //!
 //! Invariants: every error has a published reason, a text in two languages and retry guidance;
 //! every wait is bounded; a slow consumer delays only itself; personal identifiers become keyed

@@ -3,7 +3,7 @@
 //! Start at [`t!`]. A message lives in the file whose name is the longest prefix of its id, so
 //! `help-booking-cancel` is in `help-booking.ftl`. Files are embedded and parsed on first use.
 //!
-//! Invariants, checked by `tests/cli/catalogue.rs`: every message exists in every language and is
+//! Invariants, checked by `i18n/tests/catalogue.rs`: every message exists in every language and is
 //! used, and each call site passes exactly the variables of its message.
 
 mod bundle;

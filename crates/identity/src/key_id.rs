@@ -5,7 +5,7 @@ use ed25519_dalek::VerifyingKey;
 use sha2::{Digest, Sha256};
 use std::fmt;
 
-/// A key id: the first four bytes of the public key's SHA-256. [`PublishedKeys`] rejects keys that
+/// A key id: the first four bytes of the public key's SHA-256. `PublishedKeys` rejects keys that
 /// share an id.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct KeyId(pub [u8; 4]);

@@ -1,9 +1,8 @@
 //! Personal identifiers and the keys that protect them.
 //!
 //! Start at [`Identifier`] and [`Keys`], which turn identifiers into tokens; at [`Issuer`] and
-//! [`Verifier`] for credentials, and [`RevocationList`] for revoked ones; at [`Picture`], [`card`]
-//! and [`sheet`] to render them; at [`seal`] and [`open`] for a patient's documents, encrypted for
-//! one facility.
+//! [`Verifier`] for credentials, and [`RevocationList`] for revoked ones; at [`seal`] and [`open`]
+//! for a patient's documents, encrypted for one facility.
 //!
 //! Invariants: no message, `Debug` or `Display` shows an identifier or a secret, and both are
 //! zeroed on drop; signed or sealed data has exactly one encoding, and a flipped bit is rejected;
@@ -11,7 +10,7 @@
 //! revocation list.
 //!
 //! Must not use: clocks (dates and times are arguments), random number generators ([`RandomBytes`]
-//! bytes are arguments), disks, networks, threads.
+//! are arguments), disks, networks, threads.
 
 mod credential;
 mod curp;

@@ -1,8 +1,8 @@
 //! Parses user input from commands and files into API messages.
 //!
-//! Start at [`values`] and [`choices`] for single values, at [`table`] for tabular files, at
-//! [`import`] for the catalogue and affiliations, at [`counts`] for beds, and at [`policy`] and
-//! [`findings`] for those files.
+//! Start at [`values`] for single values, at [`table`] for tabular files, at [`import`] for the
+//! catalogue and affiliations, at [`counts`] for beds, and at [`policy`] and [`findings`] for those
+//! files.
 //!
 //! Invariants: invalid input is rejected with its location, its value and the expected format.
 

@@ -1,14 +1,15 @@
 //! The replicated state machine. All rules about places, people, consent and referrals form one
-//! pure function from a [`Command`] and a [`Moment`](words::Moment) to an [`Outcome`].
+//! pure function from a [`Command`] and a [`Moment`](model::Moment) to an [`Outcome`].
 //!
-//! Start at [`Ledger::apply`]. The domain types are in [`words`], the operations in [`acts`].
+//! Start at [`Ledger::apply`]. The domain types are in [`model`], the operations in [`operations`].
+//! These two, `state` and `tests` have the same domain folders.
 //!
 //! Invariants: every command gets an outcome with a revision, and a rejected command changes
 //! nothing; the same commands produce the same state, digest and events on every machine; no place
 //! is granted without free capacity, unless it is declared as overcapacity.
 //!
 //! This crate must not use clocks, random numbers, floats, hash iteration order, threads, files or
-//! logging. It is `no_std`, so the compiler enforces this.
+//! logging. It is `no_std`, so the compiler enforces all of this except the ban on floats.
 
 #![no_std]
 

@@ -1,6 +1,6 @@
 //! The server process: its data directory, replica, gateway, peer server and shutdown.
 //!
-//! Start at [`run`]; for disaster recovery, at [`restore::look`].
+//! Start at [`run`]; for disaster recovery, at [`restore::plan`].
 
 mod check;
 mod data;

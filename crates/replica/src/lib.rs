@@ -7,11 +7,11 @@
 //!
 //! Invariants:
 //! - A group of commands is acknowledged only after a majority has synced it (`raft::writer`).
-//! - A command with an ID is applied once, however often it is retried (`submission`,
-//!   `raft::waiting`, the ledger).
-//! - Time never goes backwards or ahead of a majority's clocks (`stamp`).
+//! - A command with an ID is applied once, however often it is retried (`raft::submission`,
+//!   `raft::pending`, the ledger).
+//! - Time never goes backwards or ahead of a majority's clocks (`propose::timestamper`).
 //! - The log is purged only below a durable checkpoint (`raft::log`).
-//! - Nodes have equal digests at equal revisions, or the minority stops (`digests`).
+//! - Nodes have equal digests at equal revisions, or the minority stops (`peers::digests`).
 //! - All queues are bounded (`limits`).
 //!
 //! Must not use: sled, tonic, time zones. No openraft type is public.

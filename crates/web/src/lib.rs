@@ -1,9 +1,10 @@
 //! The web UI under `/web/`: five role-specific portals built on the same services as every other
 //! client.
 //!
-//! The entry point is [`WebUi`]. A request gets a context (`visit`), is authenticated (`sign_in`),
-//! and is routed to its portal: `citizen`, `desk`, `ward`, `operations` or `auditor`. Each file
-//! starts with its UI texts.
+//! The entry point is [`WebUi`]. A request gets a context (`request`), is authenticated (`login`),
+//! and is routed (`routes`) to its portal: `citizen`, `desk`, `ward`, `operator` or `auditor`. They
+//! share `components`. Their texts are the `web-*` messages of the `i18n` crate, and `translation`
+//! loads additional languages.
 //!
 //! Invariants: a page can read and do only what the user's session may, because it calls the
 //! services with that session; every page works without JavaScript; no URL identifies a person; a

@@ -1,8 +1,7 @@
 //! The messages generated from `proto/`, and their conversion to the ledger's types.
 //!
 //! Start at [`v1`] for messages, clients and services; at [`names`] for resource names; at
-//! [`booking`], [`catalogue`], [`capacity`], [`person`], [`mod@referral`], [`findings`] and
-//! [`policy`] for requests; at [`outcome`] and [`mod@reason`] for responses.
+//! [`convert`] for the conversions, by subject; at [`outcome`] and [`mod@reason`] for responses.
 //!
 //! Invariants: every conversion is total. Input becomes either a valid value or an [`InputError`]
 //! that names the field, the limit and the fix; no input can cause a panic.

@@ -1,7 +1,8 @@
 //! Top-level argument parsing and usage errors. Each command's arguments are defined next to its
 //! implementation.
 //!
-//! The entry point is [`Arguments`]. Help texts use the language that `language::settle` selected.
+//! The entry point is [`Arguments`]. Help texts use the language that `i18n::process::init`
+//! selected.
 
 mod usage;
 mod validate;

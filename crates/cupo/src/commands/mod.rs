@@ -1,5 +1,5 @@
-//! The arguments and implementation of each command: one file per noun, plus one per large
-//! subcommand.
+//! The arguments and implementation of each command: one module per noun, with a file for each
+//! large subcommand.
 //!
 //! The entry points are [`Command`] and [`run`].
 

@@ -1,4 +1,4 @@
-//! What commands print to stderr on the way: [`Notice`].
+//! Progress and status messages that commands print to stderr: [`Notice`].
 
 mod notice;
 

@@ -2,9 +2,9 @@
 //! request body is read.
 //!
 //! It is a layer over all services, so other protocols follow the same rules as gRPC.
-//! `authentication` identifies the caller, `caller_context` checks the identity headers against
-//! that, and `origin` finds the client address. `rate_limiter`, `queue` and `quotas` keep one
-//! caller from crowding out others.
+//! `authentication` identifies the caller, `caller_identity` checks the identity headers against
+//! that, and `origin` finds the client address. `roles` authorises the call. `rate_limiter`,
+//! `queue` and `quotas` keep one caller from crowding out others.
 
 mod authentication;
 mod bucket;

@@ -1,5 +1,5 @@
-//! The gRPC services, one file each: they convert requests to operations and reads, and results to
-//! messages.
+//! The gRPC services, one module each: they convert requests to operations and reads, and results
+//! to messages.
 
 /// Defines unary methods that delegate to a function of the gateway state, the call context and the
 /// request (by value or reference).

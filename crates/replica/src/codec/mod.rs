@@ -1,7 +1,7 @@
 //! Encodes and decodes log entries, journal events, responses between nodes, and checkpoints.
 //!
 //! Start at [`encode_command`], [`assemble_entry`] and [`decode_entry`]. The format is protobuf,
-//! but the ledger's types are written and read field by field, from tables (`act`, `outcome`,
+//! but the ledger's types are written and read field by field, from tables (`operation`, `outcome`,
 //! `event`, `record`). Every node decodes every command, and going through generated messages would
 //! double the allocations. The same tables generate the published schema,
 //! `proto/cupo/internal/v1/stored.proto`, against which the tests check random values.

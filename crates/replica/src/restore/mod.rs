@@ -1,9 +1,9 @@
 //! Disaster recovery: rebuilds a cluster's state from its surviving data, to bootstrap a new
 //! incarnation.
 //!
-//! Start at [`recover`], then [`Recovery::found`]. Recovery starts from the newest checkpoint, in a
-//! backup or on a surviving disk. It then applies the most advanced log that continues from there,
-//! as an election would choose. Beyond any log, it replays a journal (`ledger::replay_journal`).
+//! Start at [`recover`], then [`Recovery::bootstrap`]. Recovery starts from the newest checkpoint,
+//! in a backup or on a surviving disk. It then applies the most advanced log that continues from
+//! there, as an election would choose. Beyond any log, it replays a journal (`Ledger::replay`).
 //!
 //! Invariants: the sources are never written to. Only data that provably continues the state is
 //! added: a log by its previous entry, a journal by its hash chain. Everything that is left out is

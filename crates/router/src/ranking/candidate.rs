@@ -20,7 +20,8 @@ pub struct Candidate {
     pub cost: Cost,
     /// The legal basis, if the place belongs to an institution other than the patient's.
     pub basis: Option<BasisKind>,
-    /// The number of free places at the service, counted up to [`FREE_COUNTED_MAX`].
+    /// The number of free places at the service, counted up to
+    /// [`FREE_COUNTED_MAX`](crate::limits::FREE_COUNTED_MAX).
     pub free: u32,
     /// The time of the ward's last report. `None` for a slot.
     pub last_report: Option<Moment>,

@@ -1,9 +1,9 @@
 //! `simulations mutants`: mutation testing of the checkers.
 //!
 //! Some mutants are in the simulated disk, network and clients, and are switched on at run time
-//! ([`seams`]). The others are text replacements in the product's source ([`planted`]). These are
-//! all applied to a copy of the source, each behind a switch ([`switches`]); the copy is built once
-//! and run for each mutant ([`workshop`]).
+//! (`seams`). The others are text replacements in the product's source ([`source`]). These are all
+//! applied to a copy of the source, each behind a switch (`switches`); the copy is built once and
+//! run for each mutant (`runner`).
 
 mod runner;
 mod seams;
