@@ -54,10 +54,7 @@ pub(crate) fn of_operation(view: &View, act: &Operation) -> Result<Vec<Resource>
         Operation::DecideBooking(act) => read.decision(act)?,
         Operation::CloseReferral(act) => read.closing(act)?,
         Operation::LeaveWaiting(act) => vec![waiting_entry(view, act.service, act.person)?],
-        Operation::RequestReferral(act) => {
-            let origin = act.origin.map(Resource::Facility);
-            origin.into_iter().chain(act.person.map(Resource::Patient)).collect()
-        }
+        Operation::RequestReferral(act) => referral_request(act.origin, act.person),
 
         // A person who consents or registers is present with the staff who record it.
         Operation::GrantConsent(act) => vec![Resource::Patient(act.person)],
@@ -96,11 +93,14 @@ pub(crate) fn of_operation(view: &View, act: &Operation) -> Result<Vec<Resource>
         Operation::PutInstitution(_) | Operation::PutFacility(_) | Operation::CloseFacility(_)
         | Operation::MergeFacility(_) | Operation::CloseService(_) | Operation::ReopenFacility(_)
         | Operation::ReopenService(_) | Operation::ReviewBooking(_) | Operation::MakeOffers(_)
-        | Operation::PutPolicy(_)
-        | Operation::RaiseLevel(_) | Operation::RecordExport(_) | Operation::RecordRead(_)
-        | Operation::OfferPlace(_)
-        | Operation::CloseConsentDispute(_) | Operation::Tick => vec![Resource::AllPeople],
+        | Operation::PutPolicy(_) | Operation::RaiseLevel(_) | Operation::RecordExport(_)
+        | Operation::RecordRead(_) | Operation::OfferPlace(_) | Operation::CloseConsentDispute(_)
+        | Operation::Tick => vec![Resource::AllPeople],
     ))
+}
+
+fn referral_request(origin: Option<FacilityId>, person: Option<PersonId>) -> Vec<Resource> {
+    origin.map(Resource::Facility).into_iter().chain(person.map(Resource::Patient)).collect()
 }
 
 /// Returns the time zone of the first facility that an operation accesses.
