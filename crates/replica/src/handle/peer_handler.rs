@@ -70,12 +70,7 @@ impl Inner {
             }
             PeerCall::Journal => {
                 let request: JournalRequestMessage = decode_message(body)?;
-                let page = self.checkpoint_receiver.page(request.after);
-                // A node that cannot read its journal must not lead followers that need it.
-                if let Some(fatal) = page.as_ref().err().and_then(Fatal::from_read_error) {
-                    (self.core.fatal)(fatal);
-                }
-                page.map(|message| encode(&message)).map_err(unavailable)
+                self.journal_page(request.after)
             }
             PeerCall::Forward => {
                 self.handle_forward(decode_message(body)?).await.map(|message| encode(&message))
@@ -105,6 +100,16 @@ impl Inner {
         }
     }
 
+    /// Returns the encoded page of the journal that follows a revision.
+    fn journal_page(&self, after: u64) -> Result<Bytes, PeerError> {
+        let page = self.checkpoint_receiver.page(after);
+        // A node that cannot read its journal must not lead followers that need it.
+        if let Some(fatal) = page.as_ref().err().and_then(Fatal::from_read_error) {
+            (self.core.fatal)(fatal);
+        }
+        page.map(|message| encode(&message)).map_err(unavailable)
+    }
+
     fn handshake(&self) -> HandshakeMessage {
         HandshakeMessage::new(&self.settings, self.is_initialised())
     }
@@ -121,7 +126,11 @@ impl Inner {
         if !call.is_consensus() || header.store == self.settings.store {
             return Ok(());
         }
-        tracing::error!(from = %header.from, ?call, "peer call rejected: it is addressed to a different store of this node");
+        tracing::error!(
+            from = %header.from,
+            ?call,
+            "peer call rejected: it is addressed to a different store of this node"
+        );
         // If this store is initialised, the caller may not know yet that it replaced an older one.
         // An empty store is unknown to every peer, so this node must have lost its data.
         if !self.is_initialised() {
