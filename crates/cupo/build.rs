@@ -33,7 +33,8 @@ fn head(root: &Path) -> Option<String> {
         watch(&loose);
         return hash(commit);
     }
-    // The branch is packed, and the next commit creates its file.
+    // The branch is only in `packed-refs`. The next commit creates its own file under `refs/heads`,
+    // so watch that directory.
     watch(&shared.join("refs/heads"));
     let packed = read(&shared.join("packed-refs"))?;
     let mut lines = packed.lines().filter_map(|line| line.split_once(' '));
@@ -48,7 +49,8 @@ fn git_directories(root: &Path) -> Option<(PathBuf, PathBuf)> {
     Some((own, shared))
 }
 
-/// Reruns this script when a path changes. Cargo would rerun it in every build for a missing path.
+/// Tells Cargo to rerun this script when `path` changes. A missing path is skipped, because Cargo
+/// would then rerun the script on every build.
 fn watch(path: &Path) {
     if path.exists() {
         println!("cargo::rerun-if-changed={}", path.display());

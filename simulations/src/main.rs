@@ -1,6 +1,6 @@
 //! `simulations`: seeded tests of the ledger and of whole clusters, and capacity simulations.
 //!
-//! Start at [`command`], which has one file per subcommand.
+//! Start at [`simulations::commands`], which has one file per subcommand.
 
 use clap::{Parser, Subcommand};
 use std::process::ExitCode;

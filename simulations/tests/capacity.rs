@@ -237,7 +237,8 @@ fn consent_gives_access_to_the_neighbouring_hospital() {
     assert_eq!(alone.requests, all.requests);
     assert!(alone.none + alone.late > 10, "{alone:?}");
     assert_eq!(alone.crossed, 0, "{alone:?}");
-    // A few patients are declined by both hospitals.
+    // Allow up to three patients without a timely bed, because both hospitals may decline a
+    // patient.
     assert!(all.crossed > 10 && all.none + all.late <= 3, "{all:?}");
     let headline = report::headline(&results);
     assert!(headline.starts_with(&format!("Of {} patients", all.requests)), "{headline}");

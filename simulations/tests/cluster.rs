@@ -15,7 +15,7 @@ fn assert_clean(result: &RunResult, label: &str) {
 /// because the source has changed.
 const REGRESSION_SEEDS: usize = 6;
 
-/// Determinism comes first: without it, no other finding could be reproduced.
+/// Runs must be deterministic, or no failure found by the other tests could be reproduced.
 #[test]
 fn same_seed_gives_the_same_trace() {
     let (first, second) = (simulate(1, 3, 20, None), simulate(1, 3, 20, None));

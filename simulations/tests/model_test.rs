@@ -5,8 +5,8 @@ use simulations::generate::STRESS_KINDS;
 use simulations::model::ModelMutant;
 use simulations::model_test::{Coverage, Failure, replay, run, shrink, significant_commands};
 
-/// Number of seeds: each kind of stress sequence a few times. `simulations model --seeds 240`
-/// reaches all outcomes.
+/// Number of seeds: enough to run each kind of stress sequence four times. `simulations model
+/// --seeds 240` reaches all outcomes.
 const SEEDS: u64 = 4 * STRESS_KINDS;
 /// Minimum percentage of outcomes that these seeds must reach.
 const REACHED_MIN: usize = 97;
@@ -17,7 +17,8 @@ const COMMANDS: u64 = 4_000;
 const SEEDS_TO_FIND: u64 = 24;
 /// Number of commands in a scenario for a model mutant.
 const COMMANDS_TO_FIND: u64 = 3_000;
-/// Number of commands in a scenario that is shrunk, which replays it hundreds of times.
+/// Number of commands in a scenario that is shrunk. It is small because shrinking replays the
+/// scenario hundreds of times.
 const COMMANDS_TO_SHRINK: u64 = 400;
 
 #[test]
@@ -65,7 +66,8 @@ fn shrunk_scenario_is_shorter_and_still_fails() {
     assert!(replay(&shorter, mutant).is_some());
     let fault = replay(&shorter, None).map(|mismatch| mismatch.to_string());
     assert_eq!(fault, None, "the shrunk scenario passes with the correct model");
-    // Commands that determine the IDs used by the last commands cannot be removed.
+    // Require only a halving: earlier commands that determine the IDs used by the last commands
+    // cannot be removed.
     let (describe, before) =
         (significant_commands(&shorter), significant_commands(&failure.scenario));
     assert!(describe * 2 <= before, "{describe} of {before}");

@@ -20,7 +20,7 @@ async fn nodes_sign_one_journal_and_export_verifies_offline() {
     let load = Load::start(&desk, 2, 11);
     tokio::time::sleep(Duration::from_secs(2)).await;
     load.stop().await;
-    // Wait for abandoned holds to expire, after which there are no more events.
+    // Wait for the abandoned holds to expire, so that no more events are added to the journal.
     tokio::time::sleep(Duration::from_secs(u64::from(desk::HOLD_SECONDS) + 1)).await;
     let revision = cluster.wait_until_converged().await[0].revision;
     let heads = equal_heads(&cluster, revision).await;
@@ -30,8 +30,8 @@ async fn nodes_sign_one_journal_and_export_verifies_offline() {
     let person = check_who_saw(&cluster).await;
     assert!(person > 0, "no booking was made");
 
-    // Export from the first node only, whole and from the middle. Verify after all nodes are
-    // killed.
+    // Export from the first node only: once the whole journal and once its second half. Verify both
+    // files after all nodes are killed.
     let directory = cluster.directory().to_path_buf();
     let (whole, part) = (directory.join("whole"), directory.join("part"));
     let first = ["--cluster", cluster.nodes[0].address.as_str()];
@@ -66,7 +66,7 @@ async fn equal_heads(cluster: &Cluster, revision: u64) -> Vec<Value> {
     loop {
         let args = ["audit", "head", "--revision", &revision, "-o", "json"];
         let output = cluster.cli(&args).await;
-        // The index lags the journal, and the command fails until it catches up.
+        // The journal's index is updated with a delay, and the command fails until it catches up.
         if output.code != Some(0) {
             assert!(Instant::now() < until, "{}{}", output.out, output.err);
             tokio::time::sleep(Duration::from_millis(200)).await;

@@ -100,8 +100,8 @@ fn without_volatile_fields(mut facility: serde_json::Value) -> serde_json::Value
     facility
 }
 
-/// Opens capacity: some imported clinics publish agendas, and some hospitals are confirmed by an
-/// operator and report beds.
+/// Makes some imported facilities bookable: clinics publish agendas, and hospitals have their beds
+/// confirmed by an operator and then report them.
 async fn open_capacity(cluster: &Cluster) -> SyntheticCountry {
     let client = cluster.client();
     let mut country = SyntheticCountry::default();

@@ -149,7 +149,8 @@ async fn check_close_and_reopen(cluster: &Cluster, place: &str) {
             "it is open again"
         );
     }
-    // A retry is idempotent, even though the code now resolves to the other facility.
+    // Retrying the merge succeeds, even though the duplicate's code now resolves to the facility
+    // that it was merged into.
     let repeated = uuid::Uuid::now_v7().to_string();
     let merge = ["--request-id", &repeated, "facility", "merge", clues, "--into", facility];
     cluster.cli(&merge).await.expect_success();
@@ -160,7 +161,7 @@ async fn check_close_and_reopen(cluster: &Cluster, place: &str) {
 
 /// Checks that two places are held atomically.
 async fn check_atomic_hold(cluster: &Cluster, country: &SyntheticCountry) {
-    // The first one is full.
+    // Skip the first slot, which is already full.
     let mut slots = country.slots().skip(1);
     let (one, other) = (slots.next().expect("a slot"), slots.next().expect("another slot"));
     let both = ["hold", "create", one, "--also", other, "-o", "json"];
@@ -210,7 +211,7 @@ async fn check_backups(cluster: &Cluster) {
     };
     files("pack").iter().for_each(corrupt);
     assert_eq!(cluster.cli(&verify).await.code, Some(1), "a corrupt backup fails verification");
-    // The chunks that a new backup shares with earlier ones are corrupt too.
+    // A new backup fails too, because it reuses the corrupt chunks of the earlier ones.
     let output = cluster.cli(&save).await;
     assert_eq!(
         (output.code, output.stderr_field("reason")),

@@ -129,8 +129,8 @@ impl Scenario {
         (ana, newborn)
     }
 
-    /// Books a place of another institution: rejected at first, then consent is requested and
-    /// given.
+    /// Books a place at another institution. The hold is rejected at first, and succeeds once
+    /// consent is requested and given. Returns the IDs of the consent and the booking.
     async fn book_with_consent(&self, ana: &str) -> (String, String) {
         let place = self.country.slots().next().expect("a nation has slots");
         let hold = ["hold", "create", place, "--person", ana, "-o", "json", "--seconds", "600"];

@@ -1,5 +1,6 @@
-//! Tests a referral through the CLI: triage findings raise the clerk's level, a place is assigned,
-//! and the physician's note is sent sealed and printed on the referral form.
+//! Tests a referral through the CLI: clinical findings raise the urgency above the triage level
+//! that the clerk entered, a place is assigned, and the physician's note is sent encrypted and
+//! printed on the referral form.
 
 use crate::support::program::CommandOutput;
 use crate::support::{Cluster, SyntheticCountry};
@@ -107,7 +108,8 @@ impl Scenario {
         }
     }
 
-    /// Seals the note for the receiving facility and checks that it opens unchanged.
+    /// Encrypts the note for the receiving facility and checks that it decrypts unchanged. Returns
+    /// the path of the decrypted note.
     async fn exchange_note(&self, booking: &str) -> String {
         let sample = self.run_ok(&["envelope", "note-sample"]).await;
         let note = self.write("note.toml", sample.as_bytes());

@@ -237,7 +237,8 @@ impl Fixture {
         text(&self.run(&line).await["name"])
     }
 
-    /// Runs `cupo remind` once and returns the last message that is not a duplicate.
+    /// Runs `cupo remind` once and returns the last message sent so far, ignoring any whose ID was
+    /// already seen.
     async fn last_message(&mut self) -> Value {
         self.cluster.wait_until_converged().await;
         let folder = self.cluster.directory().display();

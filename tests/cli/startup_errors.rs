@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::Stdio;
 use std::time::{Duration, Instant};
 
-/// How long such a server may take to exit.
+/// How long a server that fails at startup may take to exit.
 const EXIT_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// A copy of node 2's files, for a test case to modify.
@@ -80,7 +80,7 @@ fn remove_members(cluster: &Path) {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn startup_failures_report_reason_and_remedy() {
     let mut cluster = Cluster::start().await;
-    // Write some log entries, so that there is something to corrupt.
+    // Create some data, so that the raft log has entries to corrupt later.
     crate::support::SyntheticCountry::create(&cluster.client(), 3, 1).await;
     let data_in_use = cluster.nodes[0].data.display().to_string();
     let address_in_use = cluster.nodes[0].address.clone();
@@ -159,7 +159,7 @@ async fn startup_failures_report_reason_and_remedy() {
     let file = files.node.display().to_string();
     check(&run_failing_server(&files, &["--data", &file]), 1, "DATA_DIRECTORY", "--data");
 
-    // The original node was not affected by any of this.
+    // The test cases modified only copies, so the original node still starts.
     cluster.nodes[1].start();
     cluster.wait_until_ready().await;
     cluster.wait_until_converged().await;

@@ -1,8 +1,8 @@
-//! Backward compatibility tests: data stored by a release opens completely and accepts new writes,
-//! and scripts written against its CLI still work.
+//! Backward compatibility tests: data stored by a release is read completely and accepts new
+//! writes, and scripts written against that release's CLI still work.
 //!
-//! `tests/compatibility/release.sh` records a release: a data set for each format, with the
-//! responses it gave, and `commands.txt`.
+//! `tests/compatibility/release.sh` records a release. It saves a data set for each storage format,
+//! the responses that the release gave for that data, and `commands.txt`.
 
 use crate::support::cluster::{free_ports, lock_cluster_slot};
 use crate::support::node::Node;
@@ -190,8 +190,7 @@ fn field(output: &CommandOutput, key: &str) -> Option<String> {
     field_of(&output.out, key)
 }
 
-/// Returns a string field of JSON output that is either one record or a list (then of its first
-/// record).
+/// Returns a string field of the JSON record in `out` or, if `out` is a list, of its first record.
 fn field_of(out: &str, key: &str) -> Option<String> {
     let value: Value = serde_json::from_str(out).ok()?;
     value.get(0).unwrap_or(&value)[key].as_str().map(str::to_owned)

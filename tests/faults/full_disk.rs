@@ -19,7 +19,7 @@ const DISK: &str = "size=400m";
 /// How long a node may take to notice that its disk is full or has space again.
 const DETECTION_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// The variable that is set when the test reruns in its own namespace.
+/// The environment variable that is set when the test reruns in its own user namespace.
 const IN_NAMESPACE: &str = "CUPO_SMALL_DISK";
 
 /// A small tmpfs, lazily unmounted on drop even if still in use.
@@ -118,7 +118,8 @@ async fn leader_with_full_disk_transfers_leadership() {
         return rerun_in_user_namespace("leader_with_full_disk_transfers_leadership").await;
     }
     let mut cluster = Cluster::start().await;
-    // Use the first node, because a graceful stop transfers leadership to the first eligible one.
+    // Put the small disk on the first node, because a leader that stops gracefully hands over to
+    // the first eligible node. That lets the loop below make this node the leader.
     let small = 0;
     let disk = small_disk(&mut cluster, small).await;
     loop {
@@ -185,8 +186,8 @@ async fn assert_booking_continues(cluster: &mut Cluster, desk: &Desk) {
     assert!(alive >= 2, "only {alive} nodes are left");
 }
 
-/// Sends writes to one node until they are rejected, or until they succeed, and returns the
-/// rejection reason.
+/// Sends writes to one node until one is rejected if `expect_rejection` is set, or until one
+/// succeeds otherwise. Returns the reason if the last write was rejected.
 async fn probe_write(
     client: &Client,
     node_index: usize,

@@ -25,7 +25,8 @@ const MEMORY_MAX: u64 = 96 << 20;
 /// The gRPC code UNIMPLEMENTED.
 const UNIMPLEMENTED: &str = "12";
 
-/// The case with only empty submessages: items of a booking, or identity headers of a peer stream.
+/// The name of the case whose message consists only of empty submessages. The client port parses
+/// them as the items of a booking, and the peer port as the identity headers of a stream.
 const EMPTY_PARTS: &str = "half a million empty parts";
 
 /// The length of a long run of garbage, in bytes.
@@ -59,8 +60,9 @@ async fn node_survives_malformed_input_and_keeps_booking() {
         for (address, path) in methods {
             let code = call(address, path, body.clone()).await;
             eprintln!("{name}: {path} returns {code:?}");
-            // UNIMPLEMENTED would mean that the input was never parsed. To a peer, empty parts are
-            // an anonymous handshake followed by no request.
+            // UNIMPLEMENTED does not count as a rejection, since it means that the input was never
+            // parsed. The peer port may return OK for the empty submessages, which it reads as an
+            // anonymous handshake followed by no request.
             let is_empty_handshake =
                 name == EMPTY_PARTS && address == &peer_address && code.as_deref() == Some("0");
             let rejected = code.is_some_and(|code| code != "0" && code != UNIMPLEMENTED);
@@ -164,7 +166,7 @@ fn malformed_bodies(rng: &mut StdRng) -> Vec<(&'static str, Bytes)> {
         let (low, high) = ((inner.len() & 0x7f) as u8 | 0x80, (inner.len() >> 7) as u8 & 0x7f);
         if inner.len() > 16_000 { inner } else { [&[0x0a, low, high][..], &inner].concat() }
     });
-    // Half a million empty items take one megabyte on the wire, and many in memory.
+    // Half a million empty items take one megabyte on the wire, but many megabytes once decoded.
     let many = [0x0a, 0].repeat(500_000);
     vec![
         ("an empty body", Bytes::new()),

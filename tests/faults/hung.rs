@@ -17,10 +17,12 @@ use wire::v1::{Consistency, GrantResponse, ListBookingsRequest, ListBookingsResp
 /// How long one request is retried.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// The deadline for a new leader: the lease, an election, and as much again for a busy machine.
+/// The time allowed for electing a new leader: the old leader's lease plus an election, doubled for
+/// a busy machine.
 const FAILOVER_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// A command's timeout, and the part of it that one hung server may consume.
+/// The timeout passed to a CLI command, in seconds. `COMMAND_DELAY_MAX` is how much of it one hung
+/// server may consume.
 const COMMAND_SECONDS: u64 = 16;
 const COMMAND_DELAY_MAX: Duration = Duration::from_secs(6);
 
@@ -43,7 +45,8 @@ async fn hung_node_costs_little_and_serves_no_stale_reads() {
 
 /// Suspends a node for a few seconds under load, and checks its responses after it resumes.
 async fn hang(cluster: &mut Cluster, desk: &Desk, hung: usize, label: &str) {
-    // Connect before it hangs, without keep-alive, so that requests sent here do arrive.
+    // Connect before the node hangs, and without keep-alive pings that would close the connection,
+    // so that later requests reach its socket.
     let address = format!("http://{}", cluster.nodes[hung].address);
     let endpoint = Endpoint::from_shared(address).expect("an address");
     let channel = endpoint.connect().await.expect("a running node accepts connections");
@@ -163,7 +166,8 @@ fn queue_reads(
     reads
 }
 
-/// Sends bookings that queue there too. Half of them time out before the node resumes.
+/// Sends bookings that queue in the hung node's sockets. Half of them time out before the node
+/// resumes.
 fn queue_bookings(
     channel: &Channel,
     desk: &Desk,

@@ -110,7 +110,8 @@ async fn node_out_of_descriptors_rejects_clients_and_recovers() {
         "no connection was rejected with {LOW_DESCRIPTOR_LIMIT} descriptors; {} were accepted",
         accepted.len()
     );
-    // Retry until the connections that were accepted only to receive an error have been closed.
+    // The node accepts a few excess connections only to send them an error. Retry until the earlier
+    // ones have closed and this call gets that error.
     let status = loop {
         let status = book_once(&desk, &address).await.expect_err("the connection limit is reached");
         if status.code() == tonic::Code::Unavailable && reason_of(&status).is_some() {

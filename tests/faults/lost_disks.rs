@@ -1,5 +1,5 @@
-//! The worst day: nodes are lost with their disks, and `cluster/docs/backup.md` is followed word by
-//! word.
+//! Disaster recovery tests: nodes are lost together with their disks, and the steps in
+//! `cluster/docs/backup.md` are run exactly as written.
 
 use crate::support::Client;
 use crate::support::country::{self, SyntheticCountry};
@@ -263,7 +263,8 @@ async fn wrong_identity_keys_are_rejected_at_restore_and_start() {
         assert!(output.err.contains(cause) && !data.exists(), "{output:?}");
     }
 
-    // Remove the key fingerprints, which data written by a released version does not have.
+    // Remove the key fingerprints, to imitate data written by an earlier release that did not store
+    // them.
     single.0.run("rm lost/node/key-fingerprints").expect_success();
     let output = single.restore(2, "--from lost");
     assert_eq!(output.stderr_field("reason"), Some("LOSS_NOT_ACCEPTED"));
@@ -295,7 +296,8 @@ async fn wrong_identity_keys_are_rejected_at_restore_and_start() {
 async fn backup_restored_again_continues_above_all_earlier_numbers() {
     let mut single = SingleNode::with_backup().await;
     let mut greatest = 0;
-    // An operator may also forget to raise the incarnation again.
+    // Incarnation 2 is used twice, because an operator may forget to increase it before a second
+    // restore.
     for incarnation in [2, 2, 3] {
         single.0.destroy_node(1);
         let restored = single.restore(incarnation, "--from copies --accept-loss").json();

@@ -26,7 +26,7 @@ use wire::v1::{
 /// The number of reports per message.
 const REPORTS: u64 = 8_000;
 
-/// The number of report messages: together they exceed the events that a node buffers for lagging
+/// The number of report messages. Together they produce more events than a node buffers for lagging
 /// watchers.
 const MESSAGES: u64 = 34;
 
@@ -149,7 +149,8 @@ impl Reports {
             service.stream_capacity(outbound).await.expect("a stream opens").into_inner();
         let (mut left, mut lost) = (messages * REPORTS, 0);
         while left > 0 {
-            // If pings time out, the connection is closed and the rest is sent again.
+            // If keep-alive pings time out, the connection closes. Count the outstanding reports as
+            // not accepted, so that the caller sends them again.
             let Some(Ok(response)) = responses.next().await else { return lost + left };
             if let Some(Message::Outcomes(batch)) = response.message {
                 for outcome in batch.outcomes {
@@ -241,7 +242,7 @@ async fn hung_watch(address: &str) -> impl Future<Output = ()> {
         let mut sender = sender.ready().await.expect("a call can be made");
         let request = http2::grpc_request(address, "/cupo.v1.ClusterService/Watch");
         let (response, mut outbound) = sender.send_request(request, false).expect("a call is sent");
-        // An empty message.
+        // An empty gRPC message: the five-byte frame header with length 0.
         outbound.send_data(bytes::Bytes::from_static(&[0; 5]), true).expect("the message is sent");
         (response.await.expect("the watch is accepted"), sender)
     };

@@ -105,8 +105,9 @@ fn string_field<'a>(value: &'a Value, key: &str) -> &'a str {
     value[key].as_str().unwrap_or_default()
 }
 
-/// Returns whether these licences satisfy an SPDX expression, in which older crates write a slash
-/// for OR. Only parentheses around a choice are understood; other nesting is rejected, not guessed.
+/// Returns whether the `allowed` licences satisfy the SPDX expression `license`. Older crates write
+/// a slash for OR. Parentheses are understood only around a list of OR alternatives; an expression
+/// with other nesting is rejected.
 fn is_allowed(license: &str, allowed: &[&str]) -> bool {
     let license = license.replace('/', " OR ");
     let one = |one: &str| allowed.contains(&one.trim().trim_end_matches('+'));

@@ -4,7 +4,7 @@ use super::tidy::{non_test_lines, sources};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-/// Rust files in one folder.
+/// Maximum number of Rust files in one folder.
 const FOLDER_FILES_MAX: usize = 30;
 
 /// The top-level modules of a crate, each with the others that it uses.

@@ -36,7 +36,8 @@ fn sources_follow_conventions() {
     assert!(found.is_empty(), "\n{found}");
 }
 
-/// An ignored test whose requirement `tests/run.sh` does not know would never run.
+/// `tests/run.sh` runs ignored tests by the requirement named in `#[ignore = "needs ..."]`, so a
+/// test with an unknown requirement would never run.
 #[test]
 fn ignored_tests_name_a_requirement_known_to_the_runner() {
     let runner =

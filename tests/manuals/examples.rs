@@ -171,8 +171,9 @@ async fn the_python_and_javascript_examples_find_a_place_and_book_it() {
     assert_examples_book(&[("python", "python3", &["-c"]), ("js", "node", &javascript)]).await;
 }
 
-/// Runs the API manual's first example in each language against a demo, with this interpreter and
-/// these arguments.
+/// Runs the API manual's first example in each language against a demo, and asserts that it makes a
+/// booking. Each item of `interpreters` is a language, its interpreter and the interpreter's
+/// arguments.
 async fn assert_examples_book(interpreters: &[(&str, &str, &[&str])]) {
     let _permit = lock_cluster_slot().await;
     let folder = tempfile::tempdir().expect("a temporary directory");

@@ -19,7 +19,7 @@ fn relative_links_and_anchors_resolve() {
     assert!(count > 100, "only {count} links were found");
 }
 
-/// A path in backticks starts at the repository root or at `crates/`.
+/// Source paths in backticks must exist, relative to the repository root or to `crates/`.
 #[test]
 fn source_paths_exist() {
     let (mut count, mut missing) = (0, Vec::new());
@@ -117,6 +117,6 @@ fn is_source_path(span: &str) -> bool {
     let is_path = span.contains('/') && !span.contains([' ', '*']) && !span.starts_with('/');
     let extension = Path::new(span).extension().and_then(|extension| extension.to_str());
     let is_source = matches!(extension, Some("rs" | "proto" | "sh" | "js"));
-    // `foo/` stands for any module in the coding conventions.
+    // Skip `foo/`, which the coding conventions use as a placeholder for any module.
     is_path && !span.starts_with("foo/") && (is_source || span.contains("/src/"))
 }

@@ -175,7 +175,8 @@ fn configuration_reference_is_current() {
     check_page("cluster/docs/configuration.md", &parts);
 }
 
-/// Returns every setting of a minimal configuration. It sets `callers` to enable the rate limits.
+/// Returns the value of every setting in a minimal configuration. That configuration sets
+/// `callers`, because the default rate limits apply only then.
 fn default_settings() -> BTreeMap<String, String> {
     let folder = tempfile::tempdir().expect("a temporary directory");
     for (file, text) in [

@@ -1,5 +1,5 @@
-//! Bootstrap is complete only with a policy: it needs an operator as author, resumes if
-//! interrupted, and cannot be repeated once finished.
+//! Tests cluster bootstrap, which is complete only once a policy is installed. Bootstrap needs an
+//! operator as author, resumes if interrupted, and cannot be repeated once finished.
 
 use crate::support::Cluster;
 

@@ -1,4 +1,5 @@
-//! `cupo facility add` for wards, and the hint of `cupo place slots` on an empty day.
+//! Tests adding a ward with `cupo facility add`, and the hint that `cupo place slots` prints for a
+//! day without free slots.
 
 use crate::support::program::CommandOutput;
 use crate::support::{Cluster, SyntheticCountry};

@@ -50,7 +50,8 @@ async fn upgrade(packed: &Path) {
     let (first, second) = ((last + 1) % 3, (last + 2) % 3);
     replace(&mut cluster, &desk, first, None).await;
     replace(&mut cluster, &desk, second, None).await;
-    // Right after a release, both binaries have the same newest feature level.
+    // Right after a release, both binaries support the same newest feature level, so `new` may
+    // equal `old`.
     let new = known_level(&cluster, first).await;
     assert!(new >= old, "the current binary supports level {new}, the release {old}");
     let early = cluster.cli(&UPGRADE).await;
@@ -101,7 +102,7 @@ async fn replace(cluster: &mut Cluster, desk: &Desk, index: usize, program: Opti
     wait_for_booking(desk, &format!("after node {} was replaced", index + 1)).await;
 }
 
-/// Waits until the load is granted another place.
+/// Waits until the background load has booked or held at least one more place.
 async fn wait_for_booking(desk: &Desk, when: &str) {
     let (before, deadline) = (desk.history.granted(), Instant::now() + READY_TIMEOUT);
     while desk.history.granted() == before {

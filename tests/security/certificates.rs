@@ -1,5 +1,5 @@
-//! Under booking load, a cluster moves to TLS, renews all its certificates and revokes some. Only
-//! the revoked ones are rejected.
+//! Tests a cluster that enables TLS, renews all its certificates and revokes some, all under
+//! booking load. Only the revoked certificates may be rejected.
 
 use crate::faults::network::{namespaced_cluster, run_in_namespaces};
 use crate::support::client::with_deadline;
@@ -106,7 +106,8 @@ async fn certificate_changes_reject_only_revoked_callers() {
     certificates.run_command("author operator:1");
     certificates.run_command("facility OCIMB000011");
 
-    // Restart node by node. On one machine the others can still use plaintext meanwhile.
+    // Restart the nodes one at a time. All run on one machine, so the nodes without TLS can still
+    // connect in plaintext meanwhile.
     for node_index in 0..3 {
         certificates.enable_tls(&cluster.nodes[node_index]);
         cluster.nodes[node_index].stop().await;
@@ -121,7 +122,8 @@ async fn certificate_changes_reject_only_revoked_callers() {
 
     let granted = desk.history.granted();
     certificates.nodes(90);
-    // Two renewals between two polls of the files would count as one.
+    // Wait for the reload before renewing again: nodes poll their TLS files, so two renewals
+    // between polls would count as one reload.
     wait_until("every node has its new files", async || reload_count(&cluster) >= 1).await;
     certificates.run_command("author operator:1");
     let follower = (cluster.leader().await + 1) % 3;

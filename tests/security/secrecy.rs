@@ -1,7 +1,7 @@
-//! Tests that personal identifiers never pass the gateway. People are registered, affiliated,
-//! verified, mistyped and erased by CURP, and names, social security numbers and fingerprints are
-//! sent in rejected requests and in sealed envelopes. Afterwards, no file or response of the
-//! cluster may contain any of them.
+//! Tests that personal identifiers never get past the gateway. The test registers, affiliates,
+//! verifies and erases people by CURP (the Mexican personal ID code), and sends mistyped CURPs. It
+//! also sends names, social security numbers and fingerprints, in invalid requests and in sealed
+//! envelopes. Afterwards, no file or response of the cluster may contain any of these identifiers.
 
 use crate::support::client::request_id;
 use crate::support::program::{cupo, run};
@@ -21,7 +21,8 @@ use wire::v1::person_reference::Person as Named;
 /// The operator who makes the registry calls.
 const OPERATOR: v1::Author = v1::Author { principal: 3, role: v1::Role::Operator as i32 };
 
-/// Number of people. All are registered and affiliated; some are verified, mistyped or erased.
+/// Number of test people. All are registered and affiliated; some are also verified, erased, or
+/// sent with a mistyped CURP.
 const PEOPLE: usize = 300;
 
 /// Number of people who get a sealed note. Small, because each takes six CLI runs.
@@ -69,8 +70,8 @@ async fn no_file_or_response_contains_a_personal_identifier() {
     assert_eq!(secrets.find(transcript.as_bytes()), None, "a response leaked an identifier");
 }
 
-/// Anyone who reads a token in a log could impersonate its subject. Checks a valid token, another
-/// cluster's, a modified one and a malformed one.
+/// Tokens must never be logged, because anyone who reads one could impersonate its subject. The
+/// test sends a valid token, another cluster's token, a modified token and a malformed token.
 #[tokio::test(flavor = "multi_thread")]
 async fn no_log_contains_a_bearer_token() {
     let key_dir = TempDir::new().expect("a temporary directory");
@@ -183,7 +184,7 @@ async fn send_invalid_requests(channel: &Channel, subject: &TestPerson) -> Strin
             register(channel, person).await.expect_err("the identifier is rejected")
         );
     }
-    // An unsealed note is rejected as an envelope.
+    // A plaintext note sent in place of a sealed envelope is rejected.
     let attach = v1::AttachEnvelopeRequest {
         name: "bookings/0".to_owned(),
         sealed: subject.note().into(),
@@ -234,9 +235,9 @@ async fn verify_people(channel: &Channel, subjects: &[TestPerson]) -> String {
     transcript
 }
 
-/// Seals a note with each person's identifiers for the hospital where they are booked, attaches it
-/// and releases it. Returns the CLI output. The desk's and hospital's own files are outside the
-/// cluster and are not scanned.
+/// For each person, books a bed, seals a note with their identifiers for the booked hospital,
+/// attaches the envelope to the booking, and releases it to the hospital. Returns the CLI output.
+/// The desk's and hospital's own files are outside the cluster and are not scanned.
 async fn exchange_notes(
     cluster: &Cluster,
     country: &SyntheticCountry,

@@ -279,8 +279,9 @@ impl Drop for Cluster {
     }
 }
 
-/// Returns the first of a run of free ports whose peer ports are free too. The search starts at an
-/// offset derived from the process ID, so that concurrent test runs do not collide.
+/// Returns the first of `NODES_MAX` consecutive free ports whose peer ports are free too. The
+/// search starts at an offset derived from the process ID, so that concurrent test runs do not
+/// collide.
 pub fn free_ports() -> u16 {
     let free = |port: u16| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).is_ok();
     let steps = (PORTS.end - PORTS.start) / 10;

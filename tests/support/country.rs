@@ -181,8 +181,8 @@ pub async fn report(client: &Client, facility: &str) -> BTreeMap<String, u32> {
     BTreeMap::from([(format!("{facility}/services/{WARD}"), BEDS)])
 }
 
-/// Reports all beds of a hospital's ward as free to the given cluster incarnation. Returns the
-/// reason if the report is rejected.
+/// Reports all beds of a hospital's ward as free, in a report addressed to the given incarnation of
+/// the cluster. Returns the error reason if the report is rejected.
 pub async fn send_report(
     client: &Client,
     facility: &str,

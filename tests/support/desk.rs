@@ -24,8 +24,8 @@ pub const HOLD_SECONDS: u32 = 5;
 /// Pause between two patients at one desk.
 const PAUSE: Duration = Duration::from_millis(5);
 
-/// Number of contended places. They fill up quickly, and requests rejected there must never take
-/// effect.
+/// Number of places that half of all requests compete for. These places fill up quickly, which
+/// tests that the resulting rejections have no effect.
 const CONTENDED_PLACES: usize = 64;
 
 /// A client that holds and books places at the synthetic country's facilities.

@@ -18,9 +18,9 @@ pub struct Node {
     pub address: String,
     /// The node's configuration file.
     pub config: PathBuf,
-    /// The cluster file, if not the one next to the node's configuration.
+    /// The path of `cluster.toml`, or `None` to use the file next to the node's configuration.
     pub cluster: Option<PathBuf>,
-    /// The binary to run, if not the one just built.
+    /// The binary to run, or `None` to run the binary built from this workspace.
     pub program: Option<PathBuf>,
     /// A command that wraps the binary, for example to set resource limits. Empty by default. It
     /// must `exec` the binary, not run it as a child.

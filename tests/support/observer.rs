@@ -15,7 +15,8 @@ use wire::v1::{
 /// How long the ledger retains ended commitments.
 const RETENTION: Duration = Duration::from_secs(600);
 
-/// A person number. Each request uses a new one, so a booking identifies the request that made it.
+/// A person number. Each request uses a new number, so the person of a booking identifies the
+/// request that created the booking.
 pub type Person = Vec<u8>;
 
 /// The outcome of one request, as the client observed it.
@@ -186,7 +187,8 @@ pub async fn check_history(
     violations
 }
 
-/// Returns the violations among live commitments: never requested, still held, or over capacity.
+/// Returns a message for each live commitment that was never requested or is still an unexpired
+/// hold, and for each place booked beyond its capacity.
 fn check_live_commitments(
     country: &SyntheticCountry,
     records: &Records,

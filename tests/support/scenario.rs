@@ -41,8 +41,8 @@ pub struct Scenario {
 }
 
 impl Scenario {
-    /// Creates a scenario that lasts `seconds`, or `CUPO_SECONDS` if set. `command` is printed for
-    /// reproducing it.
+    /// Creates a scenario that lasts `seconds`, or `CUPO_SECONDS` if set. `command` is the shell
+    /// command that runs the test; it is printed with the seed so that a failure can be reproduced.
     pub fn generate(seconds: u64, command: &str) -> Self {
         let (seed, seconds) = (seed(), env_number("CUPO_SECONDS").unwrap_or(seconds));
         let repro_command = format!("CUPO_SEED={seed} CUPO_SECONDS={seconds} {command}");
@@ -50,9 +50,9 @@ impl Scenario {
         Self { seed, seconds, repro_command }
     }
 
-    /// Injects faults one after another under load, heals what remains, and checks the history.
-    /// Every kind occurs once, in random order, before any repeats. `inject` must wait for the
-    /// duration of its fault.
+    /// Injects faults one after another under load, calls `heal` to clear any remaining fault, and
+    /// checks the history. Each of the `kinds` kinds of fault occurs once, in random order, before
+    /// any kind repeats. `inject` must not return until its fault has lasted its full duration.
     pub async fn run_with_faults<F: Debug>(
         self,
         cluster: &mut Cluster,

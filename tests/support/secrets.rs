@@ -8,7 +8,7 @@ use std::path::Path;
 /// The surname of all test people, chosen not to occur in the binary, its libraries or its files.
 const SURNAME: &str = "Tecuanhuehuetzin";
 
-/// A fictitious person with every kind of identifier that must not pass the gateway.
+/// A fictitious person with every kind of identifier that must never get past the gateway.
 #[derive(Clone, Debug)]
 pub struct TestPerson {
     /// Their CURP.
@@ -22,7 +22,7 @@ pub struct TestPerson {
 }
 
 impl TestPerson {
-    /// Creates a person who is distinct for each `number` below 1,000.
+    /// Creates a test person. Each `number` below 1,000 gives a different person.
     pub fn new(number: usize) -> Self {
         let scrambled = |offset: usize| (number * 131 + offset * 29 + offset * offset * 7) as u8;
         let minutiae = (0..48).map(scrambled);

@@ -163,7 +163,8 @@ impl Drop for Terminal {
 /// A command in a manual.
 struct DocumentedCommand {
     line: String,
-    /// The error reason that the manual says it fails with, if any.
+    /// The error reason with which the command must fail according to the manual, or `None` if it
+    /// must succeed.
     reason: Option<String>,
 }
 

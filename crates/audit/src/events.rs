@@ -11,7 +11,8 @@ pub(crate) struct EventSummary {
 }
 
 /// Counts a batch's events (`Events` in `cupo/internal/v1/stored.proto`). Checks that revisions are
-/// within `first..=last`, that timestamps are not before `since`, and that neither decreases.
+/// within `first..=last`, that timestamps are not before `since`, and that both are in
+/// non-decreasing order.
 ///
 /// # Errors
 /// A description of the first violation.
@@ -46,7 +47,8 @@ pub(crate) fn count(
     Ok(EventSummary { events, moment })
 }
 
-/// Returns an event's revision and timestamp as offsets from its batch's.
+/// Returns an event's revision and timestamp, as offsets from the batch's base revision and base
+/// timestamp.
 fn read_deltas(mut input: Input<'_>) -> Result<(u64, u64), &'static str> {
     let (mut revision, mut moment) = (0, 0);
     while let Some((number, wire_type)) = input.key()? {

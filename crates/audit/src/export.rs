@@ -3,9 +3,9 @@
 //! An export has the magic number, a text header, the journal's batches, and a text trailer. A
 //! signed head follows every [`BATCHES_PER_HEAD`](crate::limits::BATCHES_PER_HEAD) batches and the
 //! last batch. The trailer is signed by the exporting node and covers the header. If the export
-//! does not start at revision 1, the header includes the tree's peaks up to that point. They need
-//! no signature of their own, because the root computed from them and the batches must match the
-//! signed one.
+//! does not start at revision 1, the header includes the peaks (see [`Frontier`]) of the Merkle
+//! tree over the earlier batches. The peaks need no signature of their own, because the root
+//! computed from them and the exported batches must match the signed root.
 
 use crate::chain::{GENESIS, Hash};
 use crate::frame::{self, Kind, MAGIC};

@@ -1,14 +1,14 @@
 //! The Merkle tree over the batches, hashed as in RFC 6962 §2.1.
 //!
 //! This is a custom implementation, because `ct-merkle` keeps all leaves in memory and depends on
-//! another version of the digest traits. Here a node stores the tree's nodes in its index (one row
-//! per batch), and an auditor needs only the frontier.
+//! another version of the digest traits. Here a cluster node stores the subtree hashes in its
+//! on-disk index (one row per batch), and an auditor needs only the [`Frontier`].
 
 use crate::chain::Hash;
 use sha2::{Digest, Sha256};
 
 /// Returns a batch's leaf hash, computed from its revisions and the chain head after it. The head
-/// covers the batch's bytes, so a proof does not need them.
+/// is a hash over the batch's bytes, so a proof does not need to include those bytes.
 #[must_use]
 pub fn leaf(first: u64, last: u64, head: &Hash) -> Hash {
     let mut bytes = [0; 49];
@@ -54,8 +54,8 @@ impl Frontier {
         &self.peaks
     }
 
-    /// Adds a leaf and calls `on_complete` for every subtree that it completes, from the leaf
-    /// upwards. These are the nodes that the caller must store to serve proofs.
+    /// Adds a leaf and calls `on_complete` with the root of every subtree that the leaf completes,
+    /// from the leaf upwards. The caller must store these hashes to serve proofs.
     pub fn push(&mut self, leaf: Hash, mut on_complete: impl FnMut(&Hash)) {
         let mut top = leaf;
         on_complete(&top);

@@ -29,8 +29,8 @@ struct Discovery<T> {
 }
 
 impl HttpClient {
-    /// Creates a client for this URL and those it refers to. Trusts the CAs in a PEM file, or else
-    /// the system's.
+    /// Creates a client for `address` and for the URLs that its responses refer to. It trusts the
+    /// CAs in the PEM file `authorities`, or the system's CAs if that is `None`.
     ///
     /// # Errors
     /// If the URL or the CA file is invalid.
@@ -57,7 +57,7 @@ impl HttpClient {
     /// Returns the HTTP agent after checking that the URL is secure.
     ///
     /// # Errors
-    /// If it is not.
+    /// If the URL is not HTTPS, unless both it and the issuer are on localhost.
     pub fn agent(&self, address: &str) -> Result<&Agent, Texts<String>> {
         check(address, self.is_loopback).map(|()| &self.agent)
     }

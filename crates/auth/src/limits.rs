@@ -38,7 +38,8 @@ pub const BUILT_IN_KEYS_MAX: usize = 8;
 /// The capacity of the cache of validated tokens.
 pub const CACHED_TOKENS_MAX: usize = 16_384;
 
-/// The maximum concurrent Llave MX sign-ins. Further citizens must retry.
+/// The maximum concurrent sign-ins through Llave MX, the Mexican government's citizen login. Any
+/// further citizens must retry.
 pub const SIGN_INS_MAX: usize = 64;
 
 /// The interval at which files are reloaded.
@@ -47,8 +48,8 @@ pub const FILE_INTERVAL: Duration = Duration::from_secs(1);
 /// The minimum interval between reloads of a file triggered by unknown key ids.
 pub const FILE_INTERVAL_MIN: Duration = Duration::from_millis(100);
 
-/// The regular refresh interval of a remote issuer's keys, and so the longest that a retired key
-/// stays accepted.
+/// The regular refresh interval of a remote issuer's keys. It is therefore also the longest time
+/// for which a retired key is still accepted.
 pub const KEYS_INTERVAL: Duration = Duration::from_secs(15 * 60);
 
 /// The minimum interval between fetches of an issuer's keys triggered by unknown key ids.

@@ -1,7 +1,7 @@
 //! Reports a panic in the tasks that reload certificates, issuers and keys.
 //!
-//! Without them a node would keep trusting revoked credentials, so a server registers a handler
-//! that ends its process.
+//! If one of these tasks died, the node would keep trusting revoked credentials, so a server
+//! registers a handler that ends its process.
 
 use std::sync::OnceLock;
 
@@ -13,7 +13,8 @@ pub fn on_panic(handler: fn(&'static str)) {
     HANDLER.get_or_init(|| handler);
 }
 
-/// Calls the handler if it is dropped by a panic. A task holds one for as long as it runs.
+/// A guard that calls the registered handler if it is dropped during a panic. Each reload task
+/// holds one for as long as it runs.
 pub(crate) struct Guard(pub &'static str);
 
 impl Drop for Guard {
@@ -47,7 +48,8 @@ mod tests {
         });
         task.await.unwrap_err();
         let mut reported = REPORTED.lock().unwrap().clone();
-        // A failing test elsewhere in this process may drop a real task while it unwinds.
+        // Ignore real reload tasks, which a failing test elsewhere in this process may drop while
+        // it unwinds.
         reported.retain(|task| !task.ends_with("-reload"));
         assert_eq!(reported, ["thread", "task"]);
     }

@@ -37,8 +37,8 @@ impl TestBed {
         args: BenchAppointments,
         loaded_at: Moment,
     ) -> Result<(), DemoError> {
-        // Run these before publishing schedules, which remove many slots of the pool and would
-        // cause rejections.
+        // Measure transfers and two-leg bookings first. Publishing schedules removes many of the
+        // slots in `self.pool`, and booking those slots would be rejected.
         for (name, change) in [("move", Change::Move), ("two-sided", Change::TwoSided)] {
             let (plain, other) = interleave(
                 args.seconds,

@@ -35,7 +35,7 @@ pub(super) const SEED: u64 = 1;
 /// Number of connections to each server.
 const CONNECTIONS: usize = 4;
 
-/// Maximum duration of the bulk echo baseline, which is stable by then.
+/// Maximum duration of the bulk measurement against the echo server, whose rate is stable by then.
 const ECHO_MAX: Duration = Duration::from_secs(30);
 
 /// Pause before a killed server is restarted: longer than an election.
@@ -235,8 +235,8 @@ impl TestBed {
         self.failover(failovers).await
     }
 
-    /// Measures single bookings, alternating with the echo baseline. Returns their ratio for each
-    /// number of calls in flight.
+    /// Measures single bookings, alternating with calls to the echo server. Returns the booking
+    /// rate divided by the echo rate, for each number of calls in flight.
     async fn unary(&self, args: &BenchUnary) -> Result<BTreeMap<String, f64>, DemoError> {
         let mut ratios = BTreeMap::new();
         let steady = args.scale.steady;

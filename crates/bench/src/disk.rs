@@ -9,7 +9,8 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 use tonic::transport::Channel;
 
-/// Reports the disk usage of all servers, and the revision of one, at every interval until dropped.
+/// Calls `report` once per `interval` with the disk usage of all servers and the revision of
+/// `server`. Runs until the future is dropped.
 pub async fn watch(
     disks: &[PathBuf],
     server: &Channel,

@@ -2,8 +2,8 @@
 //! searches, referrals, patient verification and failover time. Each result is one line of JSON on
 //! stdout.
 //!
-//! Start at [`run`]. Each line states what counts as an operation. A booking is one command that
-//! holds and confirms at once; in steady-state mode, half of the operations are cancellations. The
+//! Start at [`run`]. Each result line states what counts as an operation. A booking is one command
+//! that holds and confirms at once; with `--steady`, half of the operations are cancellations. The
 //! echo server is the baseline: it takes calls of the same size but does no work.
 
 mod appointments;

@@ -9,7 +9,8 @@ use demo::{Connections, DemoError, Layout};
 use serde_json::json;
 use std::{fs, io};
 
-/// Lifts the rate limits of every node: a single login sends all measured bookings.
+/// Raises every node's per-caller rate limit, because all measured bookings are sent with the same
+/// token.
 pub fn lift_rate_limits(layout: &Layout) -> io::Result<()> {
     layout.nodes().iter().try_for_each(|node| {
         let text = fs::read_to_string(&node.config)?;

@@ -15,8 +15,8 @@ const LATENCY_MICROS_MAX: u64 = 60_000_000;
 pub struct Measurement {
     /// Number of acknowledged operations. Each is a separate command.
     pub operations: u64,
-    /// Number of those operations that were bookings (or reports, in that benchmark). The rest are
-    /// cancellations.
+    /// Number of acknowledged operations that count towards the rate: bookings, or reports in the
+    /// report benchmark. Cancellations are not included.
     pub counted: u64,
     /// Number of operations that the ledger rejected.
     pub rejected: u64,
@@ -96,7 +96,8 @@ impl Measurement {
             *self.failures.entry(cause.clone()).or_default() += count;
         }
         self.elapsed = self.elapsed.max(other.elapsed);
-        // This can fail only if the bounds differ, and they are equal.
+        // Adding histograms fails only if their bounds differ, and all measurements use the same
+        // bounds.
         let _ = self.latency.add(&other.latency);
     }
 

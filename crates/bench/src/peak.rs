@@ -22,7 +22,8 @@ use wire::v1::{self, Specialty};
 /// Number of searches per booking.
 const SEARCHES_PER_BOOKING: u32 = 10;
 
-/// Maximum number of calls in flight. Calls that are due beyond it count as failed.
+/// Maximum number of calls in flight. A call that is due while this many are in flight is skipped
+/// and counted as failed.
 const IN_FLIGHT_MAX: usize = 2_048;
 
 /// The specialties searched for, with equal probability.
@@ -156,8 +157,8 @@ async fn run_open_loop(
     })
 }
 
-/// Builds a search for six places with three days each, within half a year. Half of the searches
-/// ask for mornings only.
+/// Builds a slot search near a random one of `places`. It asks for six candidates with three days
+/// of slots each, within the next half year. Half of the searches ask for mornings only.
 fn search(rng: &mut SeededRng, places: &[v1::Position], now: Moment) -> v1::SearchPlacesRequest {
     let slot = v1::SlotNeed {
         specialty: (*rng.pick(&SPECIALTIES)).into(),

@@ -9,7 +9,7 @@ use wire::v1;
 use wire::v1::people_service_client::PeopleServiceClient;
 use wire::v1::person_reference::Person;
 
-/// The institution that all of them are affiliated with.
+/// The institution that all benchmark people are affiliated with.
 pub const INSTITUTION: &str = "IMS";
 
 /// Number of lines per feed part.
@@ -39,8 +39,8 @@ pub async fn feed(connections: &Connections, people: u32) -> Result<Arc<[String]
     Ok(curps)
 }
 
-/// Picks the person for a worker's call. The order visits everyone before repeating and avoids
-/// consecutive entries.
+/// Picks the person for call `number` of `worker`. Successive calls jump through the list by a
+/// large prime, so they visit everyone before repeating and avoid adjacent entries.
 pub fn pick<T>(people: &[T], worker: usize, number: usize) -> Option<&T> {
     let index = worker.wrapping_mul(104_729).wrapping_add(number.wrapping_mul(7_919));
     people.get(index.checked_rem(people.len())?)

@@ -1,4 +1,4 @@
-//! A pool of places to book. Each appears as many times as its capacity.
+//! A pool of places to book. Each place appears once per unit of its capacity.
 
 use demo::bootstrap::{PublishedAgenda, slot_number};
 use std::sync::atomic::{AtomicUsize, Ordering};

@@ -23,7 +23,8 @@ use wire::v1::referral_service_client::ReferralServiceClient;
 
 impl TestBed {
     /// Measures plain bookings alternately with bed referrals near hospitals across the country. A
-    /// referral counts if its response has a place that is held and offered.
+    /// referral counts towards the rate only if its response shows that a place was held and
+    /// offered.
     pub(super) async fn refer(&self, args: &BenchUnary) -> Result<(), DemoError> {
         let connections = self.leader().await?;
         let places: Arc<[v1::Position]> = positions(&connections).await?.into();
@@ -80,9 +81,9 @@ pub(super) async fn positions(connections: &Connections) -> Result<Vec<v1::Posit
     }
 }
 
-/// Keeps `calls.in_flight` referrals in flight and counts those that get a bed held. Withdraws them
-/// afterwards, outside the measurement. Otherwise tens of thousands would fill the same hospitals,
-/// and later searches would run without free beds.
+/// Keeps `calls.in_flight` referrals in flight and counts those that get a bed held. Then withdraws
+/// all the referrals, outside the measured time. Otherwise tens of thousands of referrals would
+/// fill the same hospitals, and later searches would find no free beds.
 async fn refer(
     connections: &Connections,
     places: &Arc<[v1::Position]>,
@@ -152,8 +153,8 @@ async fn withdraw(connections: &Connections, referred: Vec<Vec<String>>) {
     while workers.join_next().await.is_some() {}
 }
 
-/// Builds an anonymous bed referral near a hospital. Its triage is green, so one place is held
-/// while it is offered.
+/// Builds an anonymous bed referral near a hospital. Its triage level is green, so the cluster
+/// holds a single place while offering the referral to a hospital.
 fn referral_request(near: v1::Position) -> v1::CreateReferralRequest {
     let bed = v1::BedNeed { area: v1::BedArea::General.into(), ..Default::default() };
     let kind = Some(v1::need::Kind::Bed(bed));

@@ -20,7 +20,8 @@ use wire::v1;
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::need::Kind;
 
-/// Number of results requested: the same as the SQL query of the compared systems returns.
+/// Number of results requested. It matches the number of rows that the SQL query returns in the
+/// systems that cupo is compared with.
 const LIMIT: i32 = 8;
 
 impl TestBed {
@@ -60,8 +61,8 @@ impl TestBed {
     }
 }
 
-/// Runs a measurement on one thread, as `pgbench` does for the compared systems, which leaves the
-/// other cores to the servers.
+/// Runs a measurement on one thread, which leaves the other cores to the servers. `pgbench` does
+/// the same for the systems that cupo is compared with.
 pub(super) async fn on_one_thread<T: Send + 'static>(
     measure: impl AsyncFnOnce() -> Result<T, DemoError> + Send + 'static,
 ) -> Result<T, DemoError> {
@@ -119,7 +120,8 @@ fn search_request(near: v1::Position, kind: Kind) -> v1::SearchPlacesRequest {
     v1::SearchPlacesRequest {
         need: Some(v1::Need { kind: Some(kind), near: Some(near), ..Default::default() }),
         limit: LIMIT,
-        // Return only the columns that the compared systems' query returns.
+        // Request only the basic fields, to match the columns that the SQL query returns in the
+        // systems that cupo is compared with.
         view: v1::CandidateView::Basic.into(),
         ..Default::default()
     }

@@ -1,6 +1,6 @@
 //! The public holidays of the Ley Federal del Trabajo, artículo 74, as amended in the Diario
-//! Oficial of 30 September 2024. Election days (fracción IX) are set by other laws: an operator
-//! enters them as holidays of each institution.
+//! Oficial of 30 September 2024. Election days (fracción IX) are not included, because other laws
+//! set their dates: an operator enters them as holidays of each institution.
 
 use crate::local::{LocalDate, Weekday};
 

@@ -28,8 +28,10 @@ impl Lane {
         self == Self::All || self == Self::Practitioner(shift.practitioner.0)
     }
 
-    /// Returns whether an extra session replaces this lane's regular slots at that time. Another
-    /// practitioner's session is a substitution, unless the day's `regular` shifts run in parallel.
+    /// Returns whether an extra session replaces this lane's regular slots at that time. It always
+    /// does if it belongs to this lane, or if either has no practitioner. Another practitioner's
+    /// session counts as a substitution and replaces them too, unless the day's `regular` shifts
+    /// overlap each other (practitioners work in parallel).
     pub fn is_replaced_by<'a>(
         self,
         extra: &Shift,
@@ -48,7 +50,7 @@ impl Lane {
     }
 }
 
-/// Returns the end of a time range, in minutes after the midnight before its start.
+/// Returns the end minute of a time range, plus 24 hours if the range crosses midnight.
 pub(crate) const fn end(from_minute: u16, until_minute: u16) -> u16 {
     if until_minute > from_minute { until_minute } else { until_minute.saturating_add(DAY_MINUTES) }
 }

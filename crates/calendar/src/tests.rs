@@ -28,7 +28,8 @@ fn from_jiff(civil: jiff::civil::DateTime) -> (LocalDate, LocalTime) {
     )
 }
 
-/// Checks both conversions: `second` as a timestamp, and `second` as a local time.
+/// Checks both conversions against jiff: `second` as a timestamp to local time, and `second` read
+/// as a local time to a timestamp.
 fn check(zone: Zone, jiff_zone: &TimeZone, second: i64) {
     let at = Timestamp::from_second(second).unwrap();
     let local = zone.local(moment(at));
@@ -61,7 +62,8 @@ fn matches_jiff_around_every_clock_change() {
             .map(|transition| transition.timestamp().as_second())
             .take_while(|at| *at < YEARS.end)
         {
-            // Local time is up to eight hours behind UTC.
+            // Local time is up to eight hours behind UTC, so start early enough to cover the change
+            // in both directions of conversion.
             for second in (at - 10 * 3_600..at + 2 * 3_600).step_by(1_800) {
                 check(zone, &jiff_zone, second - 1);
                 check(zone, &jiff_zone, second);

@@ -25,7 +25,8 @@ pub fn clinic(code: &str, specialty: i32, is_remote: bool) -> ServiceRecord {
     ServiceRecord { code: code.to_owned(), kind, ..Default::default() }
 }
 
-/// Returns the facility's current record with one service. Importing it changes nothing else.
+/// Returns an import record with the facility's current details and `service` as its only service.
+/// Importing the record adds that service and changes nothing else.
 #[must_use]
 pub fn with_service(facility: &Facility, service: ServiceRecord) -> FacilityRecord {
     FacilityRecord {

@@ -2,7 +2,8 @@
 
 use std::time::Duration;
 
-/// The minimum delay before retrying all servers. An election takes several of these.
+/// The minimum pause between two rounds of attempts on all servers. A leader election lasts several
+/// such pauses.
 pub const RETRY_PAUSE: Duration = Duration::from_millis(50);
 
 /// The maximum retry delay, whatever a server advises. An election ends sooner than most advised
@@ -11,9 +12,9 @@ pub const RETRY_PAUSE_MAX: Duration = Duration::from_millis(500);
 
 const _: () = assert!(RETRY_PAUSE.as_millis() <= RETRY_PAUSE_MAX.as_millis());
 
-/// The deadline is divided by this to get one server's timeout before failover. That is enough for
-/// a cross-country response or a short election, and limits the cost of a hung server. The timeout
-/// doubles with each round of the servers.
+/// The timeout of a whole call is divided by this number to get the time allowed to one server
+/// before failover. The result is enough for a cross-country response or a short election, and
+/// limits the time lost on a hung server. The time allowed doubles with each round of the servers.
 pub const ATTEMPT_TIMEOUT_DIVISOR: u32 = 8;
 
 /// The minimum timeout per server, however short the deadline.

@@ -256,8 +256,8 @@ impl Session {
         A: Future<Output = Result<Response<T>, Status>>,
     {
         let mut result = self.try_in_turn(purpose, attempt).await;
-        // A server waits for a leader until the deadline, so it has not reported a lack of quorum
-        // yet.
+        // A server without a leader waits for one until the deadline, so the call can time out
+        // before any server reports a lack of quorum. Check for that separately.
         if let Err(ClientError::Timeout { no_quorum: no_quorum @ false, .. }) = &mut result {
             *no_quorum = self.lacks_quorum().await;
         }

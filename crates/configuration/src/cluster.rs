@@ -17,7 +17,8 @@ use std::path::Path;
 pub struct Cluster {
     /// The cluster name: 1 to 32 lower-case letters, digits and hyphens.
     pub name: String,
-    /// The incarnation of the cluster with that name, starting at 1.
+    /// The cluster's incarnation number. It starts at 1, and must be raised whenever a lost cluster
+    /// is restored under the same name.
     pub incarnation: u64,
     /// The offset from each node's client port to its peer port.
     pub peer_port_offset: u16,
@@ -40,7 +41,8 @@ pub struct Consensus {
     /// The minimum time that a follower waits after the leader lease expires before starting an
     /// election.
     pub election_minimum_milliseconds: u64,
-    /// The maximum such wait. Also the leader lease: how long a follower tolerates silence.
+    /// The maximum time that a follower waits after the leader lease expires. It is also the length
+    /// of the lease: how long a follower tolerates silence from the leader.
     pub election_maximum_milliseconds: u64,
 }
 
@@ -188,11 +190,11 @@ pub fn is_cluster_name(name: &str) -> bool {
     (1..=limits::CLUSTER_NAME_BYTES_MAX).contains(&name.len()) && name.chars().all(is_allowed)
 }
 
-/// Rejects unreachable or conflicting member addresses. Each member needs its client port and a
-/// peer port at the offset above it (pass 0 if the offset is unknown).
+/// Rejects unreachable or conflicting member addresses. Each member needs its client port, and a
+/// peer port that is `peer_port_offset` higher (pass 0 if the offset is unknown).
 ///
 /// # Errors
-/// The first invalid address.
+/// Fails for the first invalid address.
 pub fn check_addresses(
     members: &[(u64, SocketAddr)],
     peer_port_offset: u16,

@@ -25,6 +25,6 @@ pub const KEEP_ALIVE_INTERVAL: Duration = Duration::from_secs(2);
 /// timeout.
 pub const KEEP_ALIVE_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// The maximum per-caller quota of places. All of a caller's places are scanned whenever it
-/// requests more.
+/// The highest allowed value for a caller's quota of places. It is limited because all of a
+/// caller's places are scanned whenever the caller requests more.
 pub const QUOTA_PLACES_MAX: u64 = 16_384;

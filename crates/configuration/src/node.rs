@@ -67,9 +67,10 @@ pub struct Node {
 pub struct Admission {
     /// Commands per second of all callers together.
     pub commands_per_second: u64,
-    /// Commands per second of one desk. If set, also the default of the next four.
+    /// Commands per second of one caller with the desk role. If set, it is also the default for the
+    /// anonymous, citizen, facility and operator limits.
     pub caller_commands_per_second: u64,
-    /// Commands per second of one address, for unauthenticated callers.
+    /// Commands per second from one IP address, for unauthenticated callers.
     pub anonymous_commands_per_second: u64,
     /// Commands per second of one citizen.
     pub citizen_commands_per_second: u64,
@@ -103,11 +104,11 @@ pub struct Tls {
     pub key: PathBuf,
     /// The certificates of the trusted CAs.
     pub authorities: PathBuf,
-    /// Their revocation lists; empty for none.
+    /// The revocation lists of the trusted CAs; empty for none.
     pub revoked: PathBuf,
     /// A publicly trusted certificate chain, presented to callers that request its host name.
     pub public_certificate: PathBuf,
-    /// The key of that certificate.
+    /// The private key of `public_certificate`.
     pub public_key: PathBuf,
 }
 

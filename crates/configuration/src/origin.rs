@@ -158,7 +158,8 @@ fn wrong_type(
     }
 }
 
-/// Describes a value by its type. Tables are flattened, so a key without a value is a table.
+/// Describes a value by its type, for an error message. Tables are flattened into their entries, so
+/// `None` means that the key names a table.
 fn found(value: Option<&Value>) -> Texts<String> {
     i18n::unexpected_value(match value.map(|value| &value.kind) {
         Some(ValueKind::Boolean(flag)) => Unexpected::Bool(*flag),

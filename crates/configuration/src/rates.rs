@@ -1,10 +1,10 @@
-//! Rate limits: how unset ones follow from those that the operator set.
+//! Derives the rate limits that the operator left unset from those that the operator set.
 
 use crate::cluster::check_range;
 use crate::origin::{Origin, SourcedValue};
 use crate::{Admission, ConfigurationError};
 
-/// A rate, in commands per second, that no node reaches.
+/// A rate, in commands per second, so high that no node reaches it. It stands for "no limit".
 const UNLIMITED: u64 = 1_000_000;
 
 const TOTAL: &str = "admission.commands_per_second";
@@ -20,7 +20,8 @@ const PER_CALLER: [&str; 5] = [
     "admission.operator_commands_per_second",
 ];
 
-/// The rate limits of unauthenticated loopback callers. Only explicit settings apply to them.
+/// The rate limits of unauthenticated loopback callers. The built-in defaults do not apply to these
+/// callers, only limits that the operator set explicitly.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LoopbackRates {
     /// Commands per second of the whole node.
@@ -46,8 +47,9 @@ impl Admission {
         ]
     }
 
-    /// Adjusts the unset limits, here and in `values`, so that none undercuts an explicit one.
-    /// A node that authenticates no callers has no default limits.
+    /// Derives the limits that the operator left unset, and updates them in `self` and in `values`.
+    /// A default never prevents a caller from reaching an explicitly set limit. On a node that does
+    /// not authenticate callers, the defaults are unlimited.
     pub(crate) fn resolve_rates(&mut self, authenticates: bool, values: &mut [SourcedValue]) {
         let is_set =
             |key| values.iter().any(|value| value.key == key && value.origin != Origin::Default);

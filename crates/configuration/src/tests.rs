@@ -221,7 +221,8 @@ fn assert_example_is_valid(directory: &str) {
 #[test]
 fn default_rate_limits_yield_to_explicit_ones() {
     const OFF: u64 = 1_000_000;
-    // Node, institution, desk, anonymous, citizen, facility, operator; then the loopback limits.
+    // Returns the total, institution, desk, anonymous, citizen, facility and operator limits,
+    // followed by the two loopback limits (total and per caller).
     let rates = |callers: &str, admission: &str| {
         let node = format!("{NODE}callers = {callers:?}\n[admission]\n{admission}");
         let files = Files::new(CLUSTER, &node);

@@ -3,6 +3,6 @@
 /// Maximum size of a message with one checkpoint chunk and its metadata, in bytes.
 pub const CHUNK_MESSAGE_BYTES_MAX: usize = replica::codec::limits::CHUNK_BYTES_MAX + 4_096;
 
-/// Maximum number of history pages fetched for one referral. That is 10,000 events, more than an
-/// hour at one decision per second, and about as much as a user can read.
+/// Maximum number of history pages fetched for one referral. That is 10,000 events, which covers
+/// more than an hour at one routing decision per second and is about as much as a user can read.
 pub const HISTORY_PAGES_MAX: usize = 20;

@@ -121,7 +121,8 @@ pub async fn bootstrap_cluster(
         let mut request = tonic::Request::new(InitializeRequest { members });
         request.set_timeout(READY_TIMEOUT);
         let response = ClusterServiceClient::new(connections.channel(0)).initialize(request).await;
-        // A cluster restarted on existing data may not have known its leader when it was polled.
+        // Ignore the error if a leader appears anyway: servers restarted on existing data already
+        // form a cluster, but may not have known their leader when they were polled.
         if let Err(error) = response
             && wait_for_server(&connections.channel(0), true).await.is_err()
         {
@@ -152,7 +153,7 @@ pub async fn load_country(
 ) -> Result<LoadedCountry, DemoError> {
     let mut establishments: Vec<Establishment> = country.establishments().collect();
     for (establishment, number) in establishments.iter_mut().zip(1..) {
-        // No real area code begins with a zero.
+        // Use a fictitious telephone number: no real area code begins with a zero.
         establishment.record.profile.telephone = Since(Text::new(&format!("000 {number:07}")).ok());
         establishment.record.profile.address =
             Since(Text::new(&format!("Calle del Ejemplo {number}")).ok());
@@ -217,7 +218,8 @@ async fn publish(
         }
     }
     let outcomes = feed.send(items).await?;
-    // Existing data may already have the slots of some days.
+    // Tolerate overlaps, because an earlier demo on the same data may have published the slots of
+    // some days.
     check_outcomes(&outcomes, &[ErrorReason::AgendaOverlaps])?;
     for (outcome, shape) in outcomes.iter().zip(shapes) {
         if let Some(number) = outcome.agenda {
@@ -244,8 +246,8 @@ async fn report(
             let name =
                 format!("facilities/{}/services/{}", establishment.record.clues, service.code);
             let mut simulated = SimulatedWard::new(beds, rng);
-            // Use the time as the sequence number, so that it exceeds those of an earlier demo on
-            // the same data.
+            // Use the time as the report's sequence number, so that it exceeds the sequence numbers
+            // of an earlier demo on the same data.
             simulated.resume(now.seconds(), 0);
             items.push(Item::Report(report_message(&name, incarnation, &simulated.count())));
             let facility = format!("facilities/{}", establishment.record.clues);
@@ -253,7 +255,8 @@ async fn report(
         }
     }
     let outcomes = feed.send(items).await?;
-    // With existing data, the cluster knows reports and commitments that this ward does not.
+    // Tolerate `WatermarkWentBack`: after an earlier demo on the same data, the cluster has reports
+    // and commitments that the new simulated ward does not know about.
     check_outcomes(&outcomes, &[ErrorReason::WatermarkWentBack])?;
     Ok(())
 }

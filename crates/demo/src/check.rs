@@ -94,8 +94,8 @@ pub struct Capacities {
 }
 
 impl Capacities {
-    /// Collects the capacities of a loaded country. A ward's capacity is the number of beds in its
-    /// first report, because during a check there are no walk-ins and no discharges.
+    /// Collects the capacities of a loaded country. A ward's capacity is the number of available
+    /// beds in its first report, because `--check` simulates no walk-ins and no discharges.
     #[must_use]
     pub fn from_country(country: &LoadedCountry) -> Self {
         let slots = country.agendas.iter().map(|a| (a.number, u64::from(a.shape.capacity)));

@@ -45,18 +45,18 @@ const REDRAW: Duration = Duration::from_secs(1);
 /// several pages.
 const COUNT_EVERY: u32 = 5;
 
-/// Minimum interval between kills of the leader during a check.
+/// Minimum interval between kills of the leader with `--check`.
 const KILL_EVERY_MIN: Duration = Duration::from_secs(10);
 
-/// How long to wait for the last killed server to recover before the check reads.
+/// How long to wait for the last killed server to recover before reading the nodes' final state.
 const RECOVERY_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Ward behaviour in a normal demo, with walk-ins and discharges.
 const DEMO_HABITS: WardRates =
     WardRates { notice: 60, arrive: 10, leave: 6, clean: 30, walk_in: 5 };
 
-/// Ward behaviour during a check: no walk-ins and no discharges, so that live commitments can be
-/// counted.
+/// Ward behaviour with `--check`: no walk-ins and no discharges, so that each ward's capacity stays
+/// fixed and can be compared with its live commitments.
 const CHECK_HABITS: WardRates =
     WardRates { notice: 60, arrive: 10, leave: 0, clean: 30, walk_in: 0 };
 
@@ -164,8 +164,9 @@ impl DemoRun<'_> {
         self.verify(&mut screen, &loaded, &history).await
     }
 
-    /// Issues a token for each role, and returns the staff's facility: a hospital with intensive
-    /// care. Its wards are not simulated, so that the user can report its beds.
+    /// Issues a token for each role, and returns the facility that the staff tokens belong to,
+    /// preferably a hospital with intensive care. That facility's wards are not simulated, so that
+    /// the user can report their beds by hand.
     async fn sign_in(
         &self,
         session: &Session,
@@ -379,7 +380,7 @@ async fn free_beds(
 }
 
 const _: () = {
-    // The last killed server must have time to restart before the check reads.
+    // The last killed server must have time to restart before the nodes' final state is read.
     assert!(KILL_EVERY_MIN.as_millis() > 2 * RESTART_PAUSE.as_millis());
     assert!(CHECK_DURATION.as_millis() >= 5 * KILL_EVERY_MIN.as_millis());
 };

@@ -14,8 +14,9 @@ const CONNECT_TIMEOUT: Duration = Duration::from_millis(500);
 /// Interval and timeout of HTTP/2 keep-alive pings.
 const KEEP_ALIVE: Duration = Duration::from_secs(2);
 
-/// HTTP/2 flow-control window in bytes. An adaptive window starts at 64 KiB, so hundreds of
-/// responses arrive in tiny frames, which the HTTP/2 client treats as an attack and disconnects.
+/// HTTP/2 flow-control window in bytes. It is fixed because an adaptive window starts at 64 KiB:
+/// hundreds of responses then arrive in tiny frames, and the HTTP/2 client treats that as an attack
+/// and disconnects.
 const WINDOW_BYTES: u32 = 4 << 20;
 
 /// Connections to a set of servers, opened on first use and reopened after a failure.

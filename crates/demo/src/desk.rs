@@ -38,7 +38,8 @@ const TRIES_MAX: usize = 6;
 /// Maximum timer ticks per second. Very short intervals are not accurate.
 const TICKS_PER_SECOND: u32 = 100;
 
-/// The oldest bookings are cancelled once more are live than are made in this many seconds.
+/// Limits the number of live bookings to `rate * LIVE_SECONDS`. Beyond that, each new booking
+/// cancels the oldest one.
 const LIVE_SECONDS: u32 = 60;
 
 /// The load generator: all simulated desks.

@@ -126,8 +126,8 @@ impl Feed {
             sent -= count.min(sent);
             outcomes.extend(response.outcomes.into_iter().take(count));
             if !all_final {
-                // Later items may have been applied. The server deduplicates them by sequence
-                // number.
+                // Fail, so that all pending items are resent. Later items may already have been
+                // applied, but the server deduplicates them by sequence number.
                 return Err(Status::unavailable("an item failed with a retryable error"));
             }
         }

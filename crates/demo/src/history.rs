@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
 
-/// A person number. Each request uses a new one, so a booking identifies the request that made it.
+/// A person number. Each request uses a new number, so the person of a booking identifies the
+/// request that created the booking.
 pub type Person = [u8; 16];
 
 /// The outcome of one request, as the client observed it.

@@ -37,7 +37,7 @@ pub struct Logins {
 
 impl Logins {
     /// Creates certificates and a token issuer, and configures the servers to use them. Replaces
-    /// those of an earlier demo on the same data.
+    /// the certificates and keys of any earlier demo on the same data.
     ///
     /// # Errors
     /// Returns any I/O error.
@@ -77,8 +77,9 @@ impl Logins {
         Ok(Self { directory, issuer })
     }
 
-    /// Issues one token per role: staff of `facility`, and `person` as the citizen. The files are
-    /// named `desk.token` and so on, and only their owner can read them.
+    /// Issues one token per role. The desk and ward tokens belong to staff of `facility`, and the
+    /// citizen token to `person`. The files are named `desk.token` and so on, and only their owner
+    /// can read them.
     ///
     /// # Errors
     /// Returns any I/O error.
@@ -87,7 +88,8 @@ impl Logins {
         facility: Option<Clues>,
         person: Option<PersonId>,
     ) -> io::Result<()> {
-        // A principal number identifies one person across roles, so each role gets its own.
+        // A principal number identifies the same person in every role, so give each role a
+        // different number.
         let author = |role| Author { principal: role as u64, role };
         let citizen = person.map_or(author(Role::Citizen), CitizenSignIn::author);
         for (name, author, facility, person) in [

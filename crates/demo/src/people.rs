@@ -1,5 +1,5 @@
-//! The demo's patients. Each is registered, consents to care at any institution, and is booked on
-//! that legal basis under the default policy.
+//! The demo's patients. Each patient is registered and consents to care at any institution. Under
+//! the default policy, that consent is the legal basis for their bookings.
 
 use super::connections::Connections;
 use super::desk::with_retry;
@@ -19,7 +19,7 @@ use wire::v1::policy_service_client::PolicyServiceClient;
 /// The author of feeds and policy changes.
 pub const OPERATOR: v1::Author = v1::Author { principal: 1, role: v1::Role::Operator as i32 };
 
-/// The author of bookings. Only the same author may cancel them.
+/// The author of the demo's bookings. A booking can be cancelled only by the author who made it.
 pub const DESK: v1::Author = v1::Author { principal: 1, role: v1::Role::Desk as i32 };
 
 /// Expiry of the consents: 1 January 2100.
@@ -65,7 +65,8 @@ async fn put_policy(connections: &Connections, policy: v1::Policy) -> Result<(),
 /// Fails if the cluster rejects a request or does not respond to any retry.
 pub async fn register_with_consent(session: &Session) -> Result<Person, ClientError> {
     let newcomer = v1::TemporaryIdentifier {
-        // Register them as foreigners, so that no CURP has to be made up.
+        // Register the patient as a foreigner, so that no CURP (Mexican personal ID code) has to be
+        // made up.
         kind: v1::Standing::Foreigner.into(),
         clues: "OCIMB900001".to_owned(),
         label: Uuid::now_v7().simple().to_string(),
@@ -97,8 +98,8 @@ async fn register(
 /// The fictitious CURP of the demo's signed-in citizen.
 const CITIZEN: &str = "XEXA400101HDFBBB01";
 
-/// Returns the sample CURP of the citizen's child, who is 6 to 15 years old on `today`. It changes
-/// once a decade, so a demo on existing data finds the same child.
+/// Returns a sample CURP for the citizen's child, who is 6 to 15 years old on `today`. The CURP
+/// changes only once a decade, so a demo restarted on existing data finds the same child.
 fn child_curp(today: LocalDate) -> String {
     let year: u32 = today.to_string()[..4].parse().expect("a date starts with its year");
     let born = (year - 6) / 10 * 10 % 100;
@@ -134,8 +135,8 @@ pub async fn register_citizen(session: &Session) -> Result<Person, ClientError> 
         ..Default::default()
     };
     let issued = session.send(call!(PeopleServiceClient::change_credential, issue));
-    // Ignore errors: existing data already has both, and otherwise the web UI shows that they are
-    // missing.
+    // Ignore errors: after an earlier demo on the same data, the credential and the link to the
+    // child already exist. After any other failure, the web UI shows that they are missing.
     drop((issued.await, added.await));
     Ok(number)
 }

@@ -1,7 +1,8 @@
 //! Publishes recurring schedules for the demo's clinics, so that their slots never run out.
 //!
-//! The first days were published as agendas in bulk, which loads a country in seconds. The
-//! schedules define the same slots and take them over with their bookings.
+//! Bootstrap publishes the first days of slots as agendas, in bulk, because that takes only seconds
+//! for the whole country. The schedules define the same slots, and so take over those slots
+//! together with their bookings.
 
 use super::bootstrap::AGENDA_DAYS;
 use calendar::{Weekday, WeeklyPattern};
@@ -18,8 +19,9 @@ use wire::v1::{GetSchedulesRequest, PublishScheduleRequest, Quotas, Shift};
 /// Pause between two clinics, which leaves CPU for the desks on a small machine.
 const PAUSE: std::time::Duration = std::time::Duration::from_millis(20);
 
-/// Quotas for the first three slots of each shift. There is no channel quota, so a desk can book
-/// whatever an anonymous search finds.
+/// Quotas that reserve three slots of each shift: for a walk-in, a first visit and a follow-up. No
+/// slots are reserved for the desk or app channel, so a desk can book any slot that an anonymous
+/// search finds.
 const QUOTAS: Quotas = Quotas { walk_in: 1, desk: 0, app: 0, first_visit: 1, follow_up: 1 };
 
 /// Publishes the schedules of a country that was loaded at `loaded_at`, one clinic at a time.
@@ -30,12 +32,12 @@ pub async fn publish(
     stop: CancellationToken,
 ) {
     let mut all: Vec<_> = country.establishments().collect();
-    // The manual's examples are in Oaxaca.
+    // Publish Oaxaca's clinics first, because the manual's examples use them.
     all.sort_by_key(|clinic| clinic.record.clues.state() != "OC");
     for clinic in all {
         match stop.run_until_cancelled(publish_clinic(&session, &clinic, loaded_at)).await {
             Some(Ok(())) => tokio::time::sleep(PAUSE).await,
-            // The clinic keeps its existing slots.
+            // Only log the error, because the clinic keeps its existing slots.
             Some(Err(error)) => {
                 print_stderr(&format!("cupo schedule publish {}: {error}", clinic.record.clues))
             }

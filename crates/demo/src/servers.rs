@@ -1,7 +1,7 @@
 //! Runs three server processes and supervises them.
 //!
-//! A server that exits unexpectedly is restarted after a pause. Servers exit on purpose after a
-//! fatal error, and `kill -9` from another terminal looks the same.
+//! A server that exits without being asked to is restarted after a pause, whether it exited after a
+//! fatal error or was killed with `kill -9` from another terminal.
 
 use super::layout::Layout;
 use i18n::process;

@@ -27,8 +27,9 @@ use wire::v1::{
     Event, Heartbeat, StreamCapacityRequest, StreamCapacityResponse,
 };
 
-/// Maximum number of hospitals with their own stream; the others keep their first report. Each
-/// stream costs a task and a buffer at both ends, and the demo shares one machine with its servers.
+/// Maximum number of hospitals that get their own stream. The other hospitals send no reports after
+/// their first. Each stream costs a task and a buffer at both ends, and the demo shares one machine
+/// with its servers.
 pub const STREAMS_MAX: usize = 256;
 
 /// Interval between simulation steps of a hospital's wards.
@@ -113,7 +114,7 @@ impl Hospital {
         let mut responses = client.stream_capacity(ReceiverStream::new(queue)).await?.into_inner();
         let mut incarnation = None;
         let mut idle_rounds = 0;
-        // Stagger the hospitals' rounds.
+        // Start after a random delay, so that the hospitals do not all run their rounds at once.
         let offset = Duration::from_millis(u64::from(self.rng.below(2_000)));
         let mut rounds = tokio::time::interval_at(Instant::now() + offset, ROUND);
         loop {

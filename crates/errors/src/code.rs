@@ -22,8 +22,8 @@ pub enum Code {
 }
 
 impl Code {
-    /// Returns the exit status for a status code that comes without a known reason, as from a proxy
-    /// or a newer server.
+    /// Returns the exit status for the gRPC status code `number`. It is used when an error has no
+    /// reason that this version knows, for example if it comes from a proxy or a newer server.
     #[must_use]
     pub const fn exit(number: i32) -> Exit {
         match number {

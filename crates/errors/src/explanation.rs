@@ -30,7 +30,7 @@ pub trait Explain {
 }
 
 impl Explanation {
-    /// An explanation by its texts.
+    /// Creates an explanation without a request ID.
     pub fn new(
         exit: Exit,
         reason: &str,

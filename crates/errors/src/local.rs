@@ -70,10 +70,11 @@ pub enum LocalError {
         /// The reason and its remedy.
         problem: Texts<String>,
     },
-    /// The caller is not an operator, which the cluster's initial policy needs as its author.
+    /// The caller is not an operator. Bootstrapping a cluster installs an initial policy, whose
+    /// author must be an operator.
     #[error("bootstrapping a cluster installs a policy, whose author must be an operator")]
     NoOperator,
-    /// No context has this name.
+    /// No CLI context (a saved set of connection settings) has this name.
     #[error("there is no context {name:?}")]
     NoContext {
         /// The requested name.

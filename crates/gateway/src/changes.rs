@@ -1,5 +1,6 @@
-//! Notifies open web pages that a resource changed, without the data: they fetch it again with
-//! their own permissions. One watch serves all subscribers, and runs only while there are any.
+//! Notifies open web pages that a resource changed. A notification carries no data: each page
+//! fetches the resource again with its own permissions. One watch on the replica serves all
+//! subscribers, and runs only while there are any.
 
 use crate::limits::READINESS_INTERVAL;
 use crate::state::GatewayState;
@@ -18,7 +19,7 @@ type Subscribers = BTreeMap<String, watch::Sender<()>>;
 #[derive(Clone)]
 pub struct Changes {
     gateway: Arc<GatewayState>,
-    /// [`Changes::follow`] runs exactly while this is not empty.
+    /// The subscribers. The [`Changes::follow`] task runs exactly while this map is not empty.
     subscribers: Arc<Mutex<Subscribers>>,
 }
 
@@ -60,7 +61,8 @@ impl Changes {
         }
     }
 
-    /// If the watch fails, all streams end; their pages reconnect and reload.
+    /// Watches the replica's events and notifies the subscribers of each changed resource. If the
+    /// watch fails, all streams end, and their pages reconnect and reload.
     async fn follow(self, mut watch: Option<replica::Watch>) {
         let mut next_check = Instant::now() + READINESS_INTERVAL;
         while let Some(watch) = watch.as_mut().filter(|_| !*self.gateway.closing.borrow()) {
@@ -89,8 +91,8 @@ impl Changes {
     }
 }
 
-/// Returns the resources that an event changes. Read events change none, or a page would trigger
-/// its own reload.
+/// Returns the resources that an event changes. Events that only record a read change no resource;
+/// otherwise loading a page would trigger its own reload.
 fn changed_resources(view: &View, event: &Event) -> Vec<String> {
     if matches!(event.kind, EventKind::Disclosed { .. } | EventKind::Denied { .. }) {
         return Vec::new();

@@ -1,5 +1,5 @@
-//! Audit logging of reads of personal data. A disclosure is committed and journalled first, so that
-//! the person can see who accessed their data.
+//! Audit logging of reads of personal data. A disclosure is committed and journalled before the
+//! data is returned, so that the person can see who accessed their data.
 
 use crate::admission::CallContext;
 use crate::errors::ApiError;
@@ -24,8 +24,8 @@ use wire::v1::ErrorReason;
 pub(crate) struct Reader<'a> {
     /// The reader's identity.
     pub author: Option<&'a v1::Author>,
-    /// The institution on whose behalf, and with whose legal basis, the data is read; empty if
-    /// readers act in their own right.
+    /// The institution on whose behalf, and with whose legal basis, the data is read; empty if the
+    /// reader does not act for an institution.
     pub institution_code: &'a str,
 }
 
@@ -46,8 +46,7 @@ impl Reader<'_> {
 }
 
 impl GatewayState {
-    /// Journals a read of a person's data, and returns a view that is at least as new as that
-    /// record.
+    /// Journals a read of a person's data, and returns a view that includes the journalled read.
     pub(crate) async fn disclose(
         &self,
         call: &CallContext,
@@ -64,8 +63,8 @@ impl GatewayState {
         self.view_at_least(call, revision).await.ok_or_else(|| ErrorReason::OutcomeUnknown.into())
     }
 
-    /// Journals a read of a registered person's history, which reveals their care. An unregistered
-    /// id needs no record.
+    /// Journals a read of a registered person's history, which reveals the care that they received.
+    /// For an unregistered person ID, it only checks ownership and journals nothing.
     pub(crate) async fn record_history_read(
         &self,
         call: &CallContext,
@@ -81,7 +80,8 @@ impl GatewayState {
         self.disclose(call, &subject, reader, Purpose::ReferralDocuments).await.map(drop)
     }
 
-    /// Journals a read of a list of people, made in the reader's own right.
+    /// Journals one read for each registered person in a list, made by a reader who does not act
+    /// for an institution.
     pub(crate) async fn record_people_read(
         &self,
         call: &CallContext,
@@ -119,8 +119,8 @@ impl GatewayState {
         self.record_reads(call, author, vec![Operation::RecordExport(export)]).await.map(drop)
     }
 
-    /// Journals, asynchronously, that data about people was returned without a legal basis of its
-    /// own.
+    /// Journals in the background that data about these people was returned by a call that checks
+    /// no legal basis for the read.
     pub(crate) fn record_disclosure_async(
         &self,
         call: &CallContext,
@@ -143,8 +143,9 @@ impl GatewayState {
         self.record_reads_async(call, commands.collect());
     }
 
-    /// Journals a list read by an identified caller. Facility staff read their lists all day, so
-    /// they produce only one event per interval.
+    /// Journals one read for each person in a list that an identified caller received. Facility
+    /// staff read their lists all day, so each of them produces at most one event per person per
+    /// `READ_INTERVAL`.
     pub(crate) fn record_listed_people(
         &self,
         call: &CallContext,
@@ -162,8 +163,8 @@ impl GatewayState {
         );
     }
 
-    /// Journals a read of a facility's whole list. Its own staff produce one event for the list,
-    /// not one per person.
+    /// Journals a read of a facility's whole list. A read by the facility's own staff produces one
+    /// event for the list, and any other read produces one event per person.
     pub(crate) fn record_facility_listing(
         &self,
         call: &CallContext,
@@ -176,7 +177,8 @@ impl GatewayState {
         }
     }
 
-    /// Journals, at most once per interval, a read of a facility's bookings or events.
+    /// Journals a read of a facility's bookings or events, at most once per reader per
+    /// `READ_INTERVAL`.
     pub(crate) fn record_list_read(&self, call: &CallContext, facility: FacilityId) {
         let author = call.caller.author;
         if author.is_some()
@@ -197,8 +199,8 @@ impl GatewayState {
         if records.is_empty() {
             return;
         }
-        // The reads have already happened, so the call's deadline and the end of a representation
-        // must not reject them.
+        // The reads have already happened and must be recorded. Clear each record's deadline and
+        // representative, so that the ledger cannot reject it because either has expired.
         for record in &mut records {
             (record.not_after, record.caller.representative.0) = (Moment::ZERO, None);
         }
@@ -210,8 +212,9 @@ impl GatewayState {
         self.reads.record_in_background(&self.replica, records, call.deadline);
     }
 
-    /// Commits read records and returns the revision of the last one. They have no request id: each
-    /// retry is a new read, because the legal basis of the first may have ended.
+    /// Commits read records and returns the revision of the last one. The records have no request
+    /// ID, so a retry is checked as a new read, because the legal basis of the first attempt may
+    /// have ended since.
     pub(crate) async fn record_reads(
         &self,
         call: &CallContext,

@@ -70,8 +70,9 @@ impl Identified {
         registered.copied().unwrap_or(self.current)
     }
 
-    /// Returns the person and their tokens under older keys. `None` if there are none, or another
-    /// gateway already writes a newer key's token.
+    /// Returns the person and their tokens that were derived from older keys. Returns `None` if
+    /// there are no such tokens, or if another gateway has already registered the person under a
+    /// key newer than this node's current one.
     pub fn outdated_links(&self, view: &View) -> Option<(PersonId, Vec<Link>)> {
         let newest = self.link(view);
         let person =

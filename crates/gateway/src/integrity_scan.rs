@@ -1,5 +1,5 @@
-//! One shared integrity check of a node's data. It outlives its callers, because checking years of
-//! journal takes longer than any deadline.
+//! One integrity check of a node's data, shared by all callers. It keeps running after they give
+//! up, because checking years of journal takes longer than any call's deadline.
 
 use crate::errors::ApiError;
 use replica::{Instant, IntegrityReport};

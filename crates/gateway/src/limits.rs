@@ -12,11 +12,11 @@ pub(crate) const COUNTS_MAX: usize = 1_000;
 /// The maximum operations or items per stream message, equal to the replica's limit per call.
 pub(crate) const BATCH_MAX: usize = 8_192;
 
-/// The maximum messages per stream awaiting their outcome. The next batches fill while one is
-/// committed; more would only wait in another queue.
+/// The maximum messages per stream that await their outcome. This many let the next batches fill
+/// while one batch is being committed; any more would only wait in another queue.
 pub(crate) const STREAM_MESSAGES_IN_FLIGHT_MAX: usize = 16;
 
-/// The maximum people verified per request: one waiting room.
+/// The maximum people verified per request: enough for everyone in a waiting room.
 pub(crate) const VERIFY_MAX: usize = 256;
 
 /// The maximum entries per page.
@@ -56,30 +56,34 @@ pub(crate) const CANDIDATES_DEFAULT: usize = 10;
 /// The maximum callers with their own rate-limit bucket. Further callers share one.
 pub(crate) const CALLERS_MAX: usize = 200_000;
 
-/// Seconds of unused rate limit that a caller may spend at once: a page makes many calls.
+/// How many seconds' worth of its rate limit a caller may spend in one burst. Bursts are allowed
+/// because loading one page makes many calls.
 pub(crate) const RATE_BURST_SECONDS: u32 = 20;
 
-/// Seconds of calls that may wait for a rate limit. Further calls are rejected.
+/// How many seconds' worth of calls may be delayed by a rate limit. Further calls are rejected.
 pub(crate) const RATE_QUEUE_SECONDS: u32 = 5;
 
-/// The maximum calls of one citizen that run or wait in the shared queue: a slow one and one more.
+/// The maximum calls of one citizen that may run or wait in the shared queue. Two allow one slow
+/// call and another alongside it.
 pub(crate) const CITIZEN_CALLS_MAX: usize = 2;
 
-/// The minimum number of non-citizen callers needed to fill the concurrency limit. The queue holds
-/// this multiple of the limit.
+/// The minimum number of non-citizen callers needed to fill the concurrency limit, so each may use
+/// at most this fraction (a quarter) of it. The shared queue holds this many times the limit.
 pub(crate) const CALLERS_TO_SATURATE_MIN: usize = 4;
 
-/// The calls that any caller may have open, running or waiting: enough to load one screen.
+/// The number of open calls, running or waiting, that every caller is allowed at least: enough to
+/// load one screen.
 pub(crate) const CALLER_QUEUE_MIN: usize = 32;
 
-/// The new commitments counted for quotas per step, during which the ledger is blocked.
+/// The number of new commitments that the quota check scans per step. The ledger is locked during
+/// each step.
 pub(crate) const QUOTA_SCAN_STEP: usize = 1_024;
 
 /// How often the rate-limit state of idle callers is evicted.
 pub(crate) const CALLERS_EVICTION_INTERVAL: Duration = Duration::from_secs(60);
 
-/// The divisor for the part of a deadline that is reserved for returning the response, which is
-/// useless if late.
+/// A call's timeout divided by this number is the time reserved for returning the response, because
+/// a late response is useless.
 pub(crate) const RESPONSE_MARGIN_DIVISOR: u32 = 20;
 
 /// The maximum time reserved for returning the response.
@@ -97,13 +101,16 @@ pub(crate) const BOOKING_BYTES_MAX: usize = 2 << 20;
 /// The maximum bytes of a cluster administration request.
 pub(crate) const CLUSTER_BYTES_MAX: usize = 64 << 10;
 
-/// The maximum bytes of a message about people. One part of a feed has 256 lines.
+/// The maximum bytes of a message about people; enough for one part of an affiliation feed, which
+/// has 256 lines.
 pub(crate) const PEOPLE_BYTES_MAX: usize = 256 << 10;
 
-/// The maximum bytes of a consent or policy message. A policy has rules and cohorts.
+/// The maximum bytes of a consent or policy message; enough for a policy with all its rules and
+/// cohorts.
 pub(crate) const PERMISSION_BYTES_MAX: usize = 64 << 10;
 
-/// The maximum bytes of a referral message. A counter-referral lists a few places.
+/// The maximum bytes of a referral message; enough for a counter-referral, which lists a few
+/// places.
 pub(crate) const REFERRAL_BYTES_MAX: usize = 16 << 10;
 
 /// The maximum bytes of a JSON request, equal to the largest message limit. The service's own limit
@@ -120,13 +127,15 @@ pub(crate) const EXPORT_CHUNK_BYTES: usize = 1 << 20;
 /// The journal batches read per step for an auditor: a few milliseconds of work.
 pub(crate) const JOURNAL_BATCHES_PER_STEP: usize = 256;
 
-/// How often followers of the journal poll its end; equal to its sync interval.
+/// How often a stream that follows the journal polls for new entries; equal to the journal's sync
+/// interval.
 pub(crate) const JOURNAL_POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 /// The maximum bytes of a call's headers. A token may take half.
 pub(crate) const HEADER_BYTES_MAX: u32 = 2 * auth::limits::TOKEN_BYTES_MAX as u32;
 
-/// The header bytes that HTTP/2 decodes, so that oversized headers get a descriptive error.
+/// The maximum header bytes that HTTP/2 decodes. It is well above `HEADER_BYTES_MAX`, so that
+/// oversized headers reach the gateway and get a descriptive error.
 pub(crate) const HEADER_BYTES_DECODED_MAX: u32 = 8 * HEADER_BYTES_MAX;
 
 /// The maximum bytes of an `Idempotency-Key`, as in other public APIs.
@@ -138,10 +147,10 @@ pub(crate) const LINGER_TIMEOUT: Duration = Duration::from_secs(30);
 /// The idle time after which a lingering connection closes early.
 pub(crate) const LINGER_IDLE_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// The flow-control window per stream: one bulk message and the next.
+/// The flow-control window per stream: large enough for two consecutive bulk messages.
 pub(crate) const WINDOW_PER_STREAM_BYTES: u32 = 1 << 20;
 
-/// The flow-control window per connection: several bulk streams.
+/// The flow-control window per connection: large enough for several bulk streams.
 pub(crate) const WINDOW_PER_CONNECTION_BYTES: u32 = 4 << 20;
 
 /// The interval between keep-alive pings on an idle connection.
@@ -170,12 +179,13 @@ pub(crate) const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(10);
 /// How long accepting pauses after the system ran out of descriptors.
 pub(crate) const ACCEPT_PAUSE: Duration = Duration::from_millis(100);
 
-/// The maximum stranded bookings per response. Each needs a search for alternatives.
+/// The maximum stranded bookings per response. It is low because each one needs a search for
+/// alternative places.
 pub(crate) const STRANDED_MAX: usize = 100;
 /// The alternative places listed for each stranded booking.
 pub(crate) const ALTERNATIVES_MAX: usize = 3;
-/// The free slots tried per service for alternatives. A room may have few hours with the right
-/// specialist.
+/// The free slots tried per service when searching for alternatives. Many are tried because the
+/// right specialist may work only a few of a consulting room's hours.
 pub(crate) const ALTERNATIVE_SLOTS_TRIED: usize = 128;
 
 /// How often a stream checks that its caller's credentials are still valid.
@@ -184,9 +194,11 @@ pub(crate) const CREDENTIAL_CHECK_INTERVAL: Duration = Duration::from_secs(1);
 /// How often readiness is evaluated for the health service.
 pub(crate) const READINESS_INTERVAL: Duration = Duration::from_millis(250);
 
-/// How long before a teleconsultation its link and number are revealed, to allow a camera test.
+/// How long before a teleconsultation its video link and phone number are revealed, to allow a
+/// camera test.
 pub(crate) const CONNECT_EARLY_SECONDS: u64 = 15 * 60;
-/// How long after its end they remain available, because consultations run late.
+/// How long after a teleconsultation's scheduled end its link and number remain available, because
+/// consultations run late.
 pub(crate) const CONNECT_LATE_SECONDS: u64 = 3_600;
 
 /// The maximum affected appointments listed for a schedule change; fits in the 4 MiB that clients
@@ -201,11 +213,12 @@ const _: () = {
     assert!(BATCH_MAX * 2 <= ledger::limits::STREAM_WINDOW as usize);
 };
 
-/// The interval during which one event covers a reader's repeated reads of a list. Screens reload
-/// on every change.
+/// The interval within which a reader's repeated reads of a list are journalled as a single event.
+/// Without it, screens that reload on every change would flood the journal.
 pub const READ_INTERVAL: Duration = Duration::from_secs(10 * 60);
 
-/// The maximum recent reads cached for deduplication. Beyond it, some are journalled again.
+/// The maximum recent reads cached for deduplication. Beyond this limit, some repeated reads are
+/// journalled again.
 pub const RECENT_READS_MAX: usize = 1 << 18;
 
 /// The maximum read records queued while there is no quorum. Further ones are only counted in the
@@ -215,7 +228,8 @@ pub const PENDING_READS_MAX: usize = 1 << 16;
 /// The queued read records proposed per batch.
 pub const READS_PER_STEP: usize = 256;
 
-/// The maximum appointments in a calendar. Phones fetch all of them each time.
+/// The maximum appointments in a calendar feed. It is limited because phones fetch the whole feed
+/// on every refresh.
 pub const CALENDAR_ENTRIES_MAX: usize = 1_000;
 
 /// How far ahead a service's calendar extends.

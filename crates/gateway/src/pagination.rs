@@ -97,7 +97,8 @@ impl PageCapacity {
         Self { entries, bytes: PAGE_BYTES_MAX }
     }
 
-    /// Reserves space for an entry and returns whether it fits. The first one always does.
+    /// Reserves space for an entry and returns whether it fits. The first entry of a page is
+    /// accepted whatever its size.
     pub fn try_add(&mut self, entry: &impl Message) -> bool {
         // Allow for the field tag and length prefix.
         let bytes = entry.encoded_len() + 8;

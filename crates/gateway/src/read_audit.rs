@@ -31,7 +31,8 @@ impl ReadAudit {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Returns whether no recent event already covers this read.
+    /// Remembers this read, and returns whether it is new: true unless the same read was seen
+    /// within `READ_INTERVAL`.
     pub fn is_new(&self, read: impl Hash, now: Instant) -> bool {
         let State { recent, order, .. } = &mut *self.state();
         while let Some(&(time, oldest)) = order.front()
@@ -54,8 +55,8 @@ impl ReadAudit {
         state.pending.extend(records.into_iter().take(capacity));
     }
 
-    /// Proposes read records, and queues them again unless they certainly committed. A duplicate is
-    /// better than a loss.
+    /// Proposes read records, and returns whether they certainly committed. If not, it queues them
+    /// again, because journalling a read twice is better than losing it.
     pub async fn record(
         &self,
         replica: &Replica,

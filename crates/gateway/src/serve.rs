@@ -64,7 +64,7 @@ pub enum ServeError {
     #[error("cannot read the message descriptors: {0}")]
     Descriptors(#[from] tonic_reflection::server::Error),
     /// A method has no row in the access table.
-    #[error("{method} has no access rule: add a row to gateway/src/authorization.rs")]
+    #[error("{method} has no access rule: add a row to gateway/src/admission/roles.rs")]
     MissingAccessRule {
         /// The method's name.
         method: String,
@@ -162,7 +162,8 @@ impl Gateway {
             .add_service(admitted(CLUSTER_BYTES_MAX).named_layer(access))
             .add_service(health)
             .add_service(reflection().build_v1()?)
-            // Python's client still requests the older version.
+            // Also serve `v1alpha` reflection, because the Python gRPC client still requests that
+            // older version.
             .add_service(reflection().build_v1alpha()?);
         Ok((routes, reporter))
     }

@@ -13,9 +13,9 @@ use std::time::Duration;
 /// The gateway's settings.
 #[derive(Clone, Debug)]
 pub struct Settings {
-    /// How many commands unauthenticated loopback callers may send together.
+    /// The rate limit for all unauthenticated loopback callers together.
     pub loopback_limit: RateLimit,
-    /// How many commands one such caller may send, counted by address.
+    /// The rate limit for one unauthenticated loopback caller, identified by its address.
     pub loopback_limit_per_caller: RateLimit,
     /// The limits of all other callers.
     pub rate_limits: RateLimits,
@@ -77,7 +77,8 @@ pub struct Attestation {
     pub signer: Signer,
 }
 
-/// The commands in the largest message. A smaller burst would always reject it.
+/// The number of commands in the largest stream message. A rate limit with a smaller burst would
+/// always reject such a message.
 const MESSAGE_COMMANDS_MAX: NonZeroU32 =
     NonZeroU32::new(BATCH_MAX as u32).expect("the batch limit is not zero");
 
@@ -86,7 +87,7 @@ const MESSAGE_COMMANDS_MAX: NonZeroU32 =
 pub struct RateLimit {
     /// Commands per second.
     pub per_second: NonZeroU32,
-    /// The burst size in commands; at least one stream message.
+    /// The burst size in commands; at least as many as the largest stream message holds.
     pub burst: NonZeroU32,
 }
 
@@ -99,14 +100,15 @@ impl RateLimit {
     }
 }
 
-/// Commands per second that a node accepts. The shipped values are in `configuration`.
+/// The commands per second that a node accepts. A real node's defaults are defined in the
+/// `configuration` crate.
 #[derive(Clone, Copy, Debug)]
 pub struct RateLimits {
     /// For all callers together. Citizens and anonymous callers share half of it.
     pub total: NonZeroU32,
     /// For all callers of one institution.
     pub institution: NonZeroU32,
-    /// For one address, for anonymous callers.
+    /// For the anonymous callers at one IP address.
     pub anonymous: NonZeroU32,
     /// For one citizen.
     pub citizen: NonZeroU32,

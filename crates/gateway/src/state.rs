@@ -95,7 +95,8 @@ impl GatewayState {
     }
 
     /// Proposes commands, except those that fail ownership checks or exceed the caller's quota. All
-    /// client commands pass through here. A rejection is confirmed against a linearizable view.
+    /// client commands pass through here. Before a command is rejected, the checks are repeated
+    /// against a linearizable view, because the local view may be stale.
     pub async fn propose(
         &self,
         caller: &CallerIdentity,
@@ -286,8 +287,8 @@ impl GatewayState {
     }
 }
 
-/// Returns the ownership error of a command, if any. An already applied request gets its cached
-/// response, even if its resource no longer exists.
+/// Returns the ownership error of a command, if any. A request that was already applied passes even
+/// if its resource no longer exists, so that it gets its cached response.
 fn ownership_error(caller: &CallerIdentity, view: &View, command: &Command) -> Option<ApiError> {
     match resources::of_operation(view, &command.operation) {
         Ok(target) => target.iter().find_map(|target| caller.authorize(view, target).err()),

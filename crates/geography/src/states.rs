@@ -16,8 +16,8 @@ pub struct State {
     /// Whether its health services were transferred to IMSS-Bienestar. Otherwise the state runs
     /// them.
     pub handed_over: bool,
-    /// The main towns, with neighbours adjacent in the list. Rural sites are placed between
-    /// adjacent towns.
+    /// The main towns, ordered so that neighbours are adjacent in the list. Synthetic data places
+    /// rural facilities between adjacent towns.
     pub towns: &'static [Town],
 }
 

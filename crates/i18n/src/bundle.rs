@@ -11,7 +11,7 @@ use std::sync::OnceLock;
 /// The messages of one Fluent file.
 pub struct Bundle {
     fluent: FluentBundle<FluentResource>,
-    /// Every id, with its text once it has been formatted without arguments.
+    /// Every message id, with a cache for the message's text formatted without arguments.
     texts: BTreeMap<String, OnceLock<String>>,
 }
 
@@ -43,9 +43,11 @@ impl Bundle {
                 return Err(SyntaxError::Duplicate(message.id.name.to_owned()));
             }
         }
-        // Arguments are strings, so the locale is only needed to construct the bundle.
+        // All arguments are passed as strings, so the locale does not affect formatting. It is
+        // needed only to construct the bundle.
         let mut fluent = FluentBundle::new_concurrent(vec![Default::default()]);
-        // Isolation marks would end up in terminals, CSV files and text messages.
+        // Do not wrap arguments in Unicode bidi isolation marks, which would end up in terminals,
+        // CSV files and text messages.
         fluent.set_use_isolating(false);
         fluent.add_resource_overriding(resource);
         Ok(Self { fluent, texts })
@@ -56,7 +58,8 @@ impl Bundle {
         self.texts.keys().map(String::as_str)
     }
 
-    /// The bundle's own copy of `id`, if it has that message.
+    /// Returns the bundle's own copy of the string `id`, or `None` if the bundle has no such
+    /// message.
     pub(crate) fn id(&self, id: &str) -> Option<&str> {
         self.texts.get_key_value(id).map(|(id, _)| id.as_str())
     }

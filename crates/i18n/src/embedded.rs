@@ -13,7 +13,8 @@ macro_rules! areas {
     };
 }
 
-/// Sorted, so that the last area that is a prefix of an id is also the longest.
+/// The name of each Fluent file (an area) and its source in each language. The list is sorted, so
+/// the last area that is a prefix of a message id is also the longest one.
 const AREAS: &[(&str, Texts<&str>)] = areas! {
     "api" "auth" "cli" "client" "column" "config" "demo" "document" "fact" "field" "help"
     "help-bench" "help-booking" "help-consent" "help-credential" "help-facility" "help-place"
@@ -25,7 +26,8 @@ const AREAS: &[(&str, Texts<&str>)] = areas! {
 static BUNDLES: [Texts<OnceLock<Bundle>>; AREAS.len()] =
     [const { Texts { es: OnceLock::new(), en: OnceLock::new() } }; AREAS.len()];
 
-/// The file in which `id` belongs.
+/// Returns the parsed file that should contain the message `id`: the one whose name is the longest
+/// prefix of the id.
 pub fn bundle(id: &str, language: Language) -> Option<&'static Bundle> {
     let is_prefix = |area| id.strip_prefix(area).is_some_and(|rest| rest.starts_with('-'));
     let index = AREAS.iter().rposition(|(area, _)| is_prefix(*area))?;

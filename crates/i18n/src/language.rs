@@ -57,7 +57,7 @@ impl Texts<String> {
 }
 
 impl Language {
-    /// What `--lang` takes.
+    /// Returns the two-letter language code that the `--lang` option accepts.
     #[must_use]
     pub const fn code(self) -> &'static str {
         match self {

@@ -13,7 +13,8 @@ pub struct Message(&'static str);
 pub type Arguments<'a> = [(&'a str, &'a dyn Argument)];
 
 impl Message {
-    /// Use [`t!`](crate::t) instead, so that the catalogue's test finds the id.
+    /// Creates a message from its id. Use [`t!`](crate::t) instead: the catalogue's test finds the
+    /// ids in use by searching for that macro.
     #[doc(hidden)]
     #[must_use]
     pub const fn new(id: &'static str) -> Self {
@@ -103,7 +104,8 @@ pub trait Localize {
     /// Formats a message.
     fn localize_with(&self, message: Message, arguments: &Arguments<'_>) -> String;
 
-    /// Lets [`t!`](crate::t) take a value or a reference to it.
+    /// Returns `self`. Method-call auto-referencing lets [`t!`](crate::t) accept either a value or
+    /// a reference to it.
     #[doc(hidden)]
     fn as_localizer(&self) -> &Self {
         self

@@ -5,7 +5,8 @@ use std::sync::OnceLock;
 
 use crate::Language;
 
-/// Returns the language of the first setting that names one, or Spanish. `C` and `POSIX` name none.
+/// Returns the language of the first setting that names a supported language, or Spanish if none
+/// does. The locales `C` and `POSIX` name no language.
 fn choose<'a>(settings: impl IntoIterator<Item = Option<&'a str>>) -> Language {
     settings.into_iter().flatten().find_map(Language::of_tag).unwrap_or_default()
 }
@@ -42,7 +43,7 @@ pub fn current() -> Language {
     CURRENT.get().copied().unwrap_or_default()
 }
 
-/// Says a text in the language of this process.
+/// Returns a message's text in the process's language.
 #[must_use]
 pub fn localize(message: Message) -> &'static str {
     message.into_language(current())

@@ -10,7 +10,7 @@ const INPUT_OUTPUT: i32 = 5;
 const TOO_MANY_FILES: i32 = 24;
 
 /// Describes an I/O error in every language. An error of an unknown kind, or one that carries its
-/// own description, keeps its English text, which still helps in a search.
+/// own description, keeps its English text, which users can still search for.
 #[must_use]
 pub fn io_error(error: &Error) -> Texts<String> {
     let description = describe(error).filter(|_| error.get_ref().is_none());
@@ -24,7 +24,8 @@ pub fn io_error(error: &Error) -> Texts<String> {
     }
 }
 
-/// The English text of any error, with the I/O error that caused it, if any, localized.
+/// Returns an error's text for every language. The text stays in English, except that an I/O error
+/// in its chain of sources is localized.
 #[must_use]
 pub fn error_chain(error: &(dyn std::error::Error + 'static)) -> Texts<String> {
     let mut chain = std::iter::successors(Some(error), |error| error.source());
@@ -40,7 +41,8 @@ fn describe(error: &Error) -> Option<Message> {
         (_, Some(NOT_PERMITTED)) => t!("system-not-permitted"),
         (_, Some(INPUT_OUTPUT)) => t!("system-input-output"),
         (_, Some(TOO_MANY_FILES)) => t!("system-too-many-files"),
-        // What `read_to_string` returns; other invalid data come with a description.
+        // `read_to_string` returns this for invalid UTF-8. Other `InvalidData` errors carry their
+        // own description, which `io_error` uses instead.
         (ErrorKind::InvalidData, None) => t!("system-invalid-utf8"),
         (ErrorKind::NotFound, _) => t!("system-not-found"),
         (ErrorKind::PermissionDenied, _) => t!("system-permission-denied"),

@@ -9,11 +9,12 @@ use serde::de::{self, DeserializeOwned, Expected, IntoDeserializer, Unexpected, 
 use std::fmt;
 use toml::Value;
 
-/// Deserializes a TOML document. `custom` lists the messages whose English text the deserializers
-/// of `T` pass to `Error::custom`.
+/// Deserializes a TOML document. If a deserializer of `T` passes the English text of a message to
+/// `Error::custom`, list that message in `custom` so that it can be localized.
 ///
 /// # Errors
-/// The position and the problem in every language. Details of syntax errors stay in English.
+/// Returns the error's position and description in every language. Details of syntax errors stay in
+/// English.
 pub fn from_toml<T: DeserializeOwned>(text: &str, custom: &[Message]) -> Result<T, Texts<String>> {
     toml::from_str(text).map_err(|error| {
         let table = text.parse().ok().map(Value::Table);
@@ -63,7 +64,8 @@ fn describe(
 ) -> Texts<String> {
     let english = error.message();
     let custom = custom.iter().find(|message| message.into_language(Language::En) == english);
-    // The second pass counts only if it stopped at the same error.
+    // Use the typed error from the second deserialization only if it is the same error as the first
+    // one.
     let typed = typed.filter(|typed| typed.original.to_string() == english);
     let problem = (custom.map(|message| (*message).into()))
         .or_else(|| typed?.localized)
@@ -73,7 +75,8 @@ fn describe(
     };
     let line = before.matches('\n').count() + 1;
     let column = before.chars().rev().take_while(|letter| *letter != '\n').count() + 1;
-    // The library prints a heading, three lines that quote the file, and the problem.
+    // The `toml` crate prints a heading, three lines that quote the file, and the problem. Keep
+    // only the three quoted lines.
     let excerpt: String = error.to_string().split_inclusive('\n').skip(1).take(3).collect();
     Texts::each(|language| {
         let heading = t!(language, "toml-position", line, column);

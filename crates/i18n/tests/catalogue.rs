@@ -1,4 +1,5 @@
-//! The languages agree with each other and with the code that uses them.
+//! Tests that all languages have the same messages and variables, and that these match the code
+//! that uses them.
 
 use i18n::{Bundle, Language, Message, Texts, t};
 use std::collections::{BTreeMap, BTreeSet};
@@ -9,7 +10,8 @@ type Variables = BTreeSet<String>;
 /// Prefixes of the messages whose arguments are only known at run time, not at the call site.
 const RUN_TIME_ARGUMENTS: [&str; 3] = ["reason-", "problem-", "reminder-text-"];
 
-/// Messages that quote a library's English error in English only, so their variables may differ.
+/// Messages whose English version quotes a library's error and whose Spanish version does not, so
+/// their variables may differ between languages.
 const QUOTES_ENGLISH: [&str; 6] = [
     "cli-json-invalid",
     "identity-facility-key-file-not",
@@ -138,7 +140,8 @@ fn calls(source: &str) -> Vec<Call> {
         let id = parts.next()?.trim_matches('"').to_owned();
         let names = parts.filter_map(|part| {
             let (name, rest) = part.split_at(part.find(|c| !is_name(c)).unwrap_or(part.len()));
-            // Anything else follows a comma inside a value, as between a closure's parameters.
+            // A part that is not `name` or `name = value` comes from a comma inside a value, such
+            // as between a closure's parameters. Skip it.
             let is_argument = !name.is_empty() && (rest.is_empty() || rest.starts_with(" ="));
             is_argument.then(|| name.to_owned())
         });

@@ -1,4 +1,4 @@
-//! Errors of the system and of libraries are localized by their type.
+//! Tests that operating system and TOML errors are localized according to their kind.
 
 use serde::Deserialize;
 use std::io;

@@ -19,7 +19,7 @@ pub(crate) fn date_and_time(seconds: u64) -> String {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Day(pub i32);
 
-/// The ledger counts days from 2000, credentials from 1970.
+/// Converts a ledger day, which counts from 2000, to this crate's day, which counts from 1970.
 impl From<ledger::model::Day> for Day {
     fn from(day: ledger::model::Day) -> Self {
         Self(Self::number(2000, 1, 1) + i32::from(day.0))

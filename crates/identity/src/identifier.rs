@@ -4,7 +4,8 @@ use crate::curp::Curp;
 use crate::nss::Nss;
 use crate::temporary::Temporary;
 
-/// An identifier of a person. It never leaves the gateway; only its [token](crate::Keys) does.
+/// An identifier of a person. It never leaves the gateway; only its [token](crate::Keys), a keyed
+/// pseudonym, does.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Identifier {
     /// The national population registry code.
@@ -16,9 +17,9 @@ pub enum Identifier {
 }
 
 impl Identifier {
-    /// Returns the token input: the kind's number, then the bytes that distinguish identifiers of
-    /// that kind. In a temporary identifier, both parts before the label have a fixed length, so
-    /// the encoding is unambiguous.
+    /// Returns the byte strings from which the token is computed: a tag for the kind of identifier,
+    /// the facility code (temporary identifiers only), and the identifier itself. The tag and the
+    /// facility code have fixed lengths, so their concatenation is unambiguous.
     pub(crate) fn token_input(&self) -> [&[u8]; 3] {
         match self {
             Self::Curp(curp) => [&[1], &[], curp.as_bytes()],

@@ -25,7 +25,8 @@ pub const KEY_VERSIONS_MAX: usize = 8;
 /// file be rejected before parsing.
 pub const KEY_FILE_BYTES_MAX: usize = 64 * 1024;
 
-/// Maximum keys published at once: one key per year for a lifetime of cards.
+/// Maximum keys published at once. At one new key per year, this is enough for the cards issued
+/// over a lifetime.
 pub const PUBLISHED_KEYS_MAX: usize = 64;
 
 /// Maximum bytes of a signed credential, so that verifiers can reject longer input without parsing

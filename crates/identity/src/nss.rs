@@ -108,7 +108,7 @@ mod tests {
         ) {
             let Some(valid) = (0..10).map(|d| format!("{body}{d}")).find(|t| Nss::parse(t).is_ok())
             else {
-                // All zeros.
+                // No check digit gave a valid NSS, which happens only if all ten digits are zero.
                 return Ok(());
             };
             let mut wrong = valid.into_bytes();

@@ -36,7 +36,7 @@ impl<const BYTES: usize> RandomBytes<BYTES> {
 
 impl<const BYTES: usize> fmt::Debug for RandomBytes<BYTES> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Fresh(…)")
+        f.write_str("RandomBytes(…)")
     }
 }
 

@@ -95,7 +95,7 @@ pub fn write_secret(file: &Path, bytes: &[u8]) -> Result<(), LocalError> {
     write_all().map_err(|error| LocalError::Unwritable { file: display_name(file), error })
 }
 
-/// Returns an invalid-file error from a Spanish and an English message.
+/// Returns an invalid-file error from a bilingual message. Same as [`invalid_texts`].
 pub fn invalid(file: &Path, problem: Texts<String>) -> LocalError {
     invalid_texts(file, problem)
 }

@@ -6,21 +6,22 @@ use crate::values;
 use i18n::t;
 use ledger::model::ServiceCode;
 
-/// Words that a name may have and its code may omit.
+/// Connecting words that are ignored when a service name is compared with a service code.
 const CONNECTORS: [&str; 7] = ["de", "del", "la", "el", "y", "e", "and"];
 
-/// The code that a name spells: `Medicina Interna` is `medicina-interna`. `None` if the name has no
-/// Latin letter or digit, or is too long for a code.
+/// Converts a service name to a code: `Medicina Interna` becomes `medicina-interna`. Returns `None`
+/// if the name has no Latin letter or digit, or is too long for a code.
 #[must_use]
 pub fn code(name: &str) -> Option<ServiceCode> {
     ServiceCode::parse(&name.to_ascii_lowercase())
         .or_else(|| ServiceCode::parse(&normalize(name).to_ascii_lowercase().replace(' ', "-")))
 }
 
-/// Finds a service, `facilities/{clues}/services/{code}`, among the `existing` ones.
+/// Finds the service `name` (`facilities/{clues}/services/{code}`) among the `existing` services.
 ///
-/// If the facility has no service with that code, the result is its only service whose code names
-/// the same thing, such as `cardiology` for `cardiologia`, and a warning states the match.
+/// If the facility has no service with that exact code, but exactly one whose code means the same,
+/// such as `cardiology` for `cardiologia`, returns that service and adds a warning about the
+/// substitution.
 pub fn resolve<'a>(
     name: &str,
     existing: impl IntoIterator<Item = &'a String>,

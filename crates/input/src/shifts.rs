@@ -144,7 +144,8 @@ impl table::Column for Column {
     }
 }
 
-/// Occurrences of a weekday within a month, starting at 1; 5 means the last.
+/// A list of weeks of the month. 1 to 4 select the first to fourth occurrence of a weekday in the
+/// month, and 5 selects the last.
 pub type Weeks = Vec<u32>;
 
 /// Parses weeks of the month, such as `1, 3` or `last`.
@@ -248,8 +249,8 @@ impl<'a> Cells<'a> {
         })
     }
 
-    /// Parses the cells as a closure or, if a slot length is given, an extra session. Without hours
-    /// it lasts all day.
+    /// Parses the cells as a schedule exception: an extra session if a slot length is given,
+    /// otherwise a closure. An exception without hours lasts all day.
     ///
     /// # Errors
     /// Returns the first invalid column and its error.
@@ -270,7 +271,8 @@ impl<'a> Cells<'a> {
         })
     }
 
-    /// The start and end, from their own columns or else from the column with both.
+    /// Returns the start and end minutes, from the `From` and `To` columns or, if both are empty,
+    /// from the `Hours` column.
     fn hours(&self) -> Result<[u32; 2], (Column, ValueError)> {
         let range = |text: &str| span(shift_hours::range(text)?).map_err(|(_, error)| error);
         let ends = [Column::From, Column::To];
@@ -279,7 +281,8 @@ impl<'a> Cells<'a> {
         }
         let [from, to] = ends.map(|column| self.read(column, hour));
         let span = span([from?, to?]).map_err(|(end, error)| (ends[end], error))?;
-        // If both times have their own columns, this one may hold a label such as "matutino".
+        // If `From` and `To` are given, `Hours` may hold a label such as "matutino". If it holds a
+        // time range instead, the two must agree.
         if self.read(Column::Hours, range).is_ok_and(|other| other != span) {
             let differs = invalid(t!("input-differs-columns"));
             return Err((Column::Hours, differs));

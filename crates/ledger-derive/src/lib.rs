@@ -1,11 +1,12 @@
-//! `#[derive(Digestible)]`, for use inside the `ledger` crate. The generated code is part of the
-//! storage format, which `ledger/src/digest/mod.rs` specifies and tests.
+//! The `Digestible` derive macro, for use inside the `ledger` crate. The generated code is part of
+//! the storage format, which `ledger/src/digest/mod.rs` specifies and tests.
 
 use proc_macro2::TokenStream;
 use quote::{format_ident, quote};
 use syn::{Data, DataEnum, DeriveInput, Error, Fields, parse_macro_input, parse_quote};
 
-/// Feeds an enum's discriminant, then the fields in declaration order.
+/// Derives `Digestible`. The generated code feeds the digester an enum's discriminant (if the enum
+/// has several variants), then the fields in declaration order.
 #[proc_macro_derive(Digestible)]
 pub fn derive_digestible(input: proc_macro::TokenStream) -> proc_macro::TokenStream {
     let DeriveInput { ident, mut generics, data, .. } = parse_macro_input!(input);

@@ -45,7 +45,7 @@ impl ApplyContext<'_> {
         self.record_denial(person, action, rejection);
     }
 
-    /// Emits a `Denied` event for the person if the rejection is a legal denial.
+    /// Emits a `Denied` event for the person if the rejection is for lack of a legal basis.
     pub(crate) fn record_denial(
         &mut self,
         person: Option<PersonId>,

@@ -16,8 +16,8 @@ use crate::state::{
 };
 use alloc::vec::Vec;
 
-/// Minimum eviction budget for old request IDs per log entry, so that they are also evicted under
-/// light load.
+/// How many old request IDs one log entry may evict, at the least. Larger entries may evict more,
+/// but this minimum keeps eviction going under light load.
 const REQUESTS_EVICTED_MIN: usize = 64;
 
 /// The replicated state. A clone is cheap and unaffected by later writes, so it serves readers as

@@ -20,7 +20,8 @@ pub enum Limit {
     Municipality = 6,
     /// The number of beds of a service.
     Beds = 7,
-    /// The number of exceptions in a report, or an exception above its watermark.
+    /// The number of exceptions in a ward's report, or an exception above the report's
+    /// `accounted_through`.
     Exceptions = 8,
     /// A report's totals by physical state and by usability differ.
     BedTotals = 9,

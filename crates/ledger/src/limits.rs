@@ -1,16 +1,17 @@
 //! All limits of the ledger, with their rationale. Reaching a limit causes a clear rejection, never
 //! a crash.
 
-/// Bytes of a name. The longest in the published catalogue has 164.
+/// Maximum bytes of a name. The longest name in the published catalogue has 164.
 pub const NAME_BYTES_MAX: usize = 200;
 
-/// Bytes of an IANA zone name. The longest today, `America/Argentina/ComodRivadavia`, has 32.
+/// Maximum bytes of an IANA zone name. The longest today, `America/Argentina/ComodRivadavia`, has
+/// 32.
 pub const ZONE_BYTES_MAX: usize = 48;
 
-/// Bytes of a service's code within its facility.
+/// Maximum bytes of a service's code within its facility.
 pub const SERVICE_CODE_BYTES_MAX: usize = 48;
 
-/// Bytes of a free-text reason: enough for a sentence, but not for a clinical note.
+/// Maximum bytes of a free-text reason: enough for a sentence, but not for a clinical note.
 pub const REASON_BYTES_MAX: usize = 200;
 
 /// Maximum number of institutions. The CLUES catalogue has about twenty.
@@ -32,8 +33,8 @@ pub const BEDS_PER_SERVICE_MAX: u32 = 10_000;
 /// Maximum live commitments per bed service: twice the maximum number of beds.
 pub const LIVE_PER_WARD_MAX: usize = 20_000;
 
-/// Maximum exceptions in a ward's report (commitments below its watermark that it does not
-/// include). A ward with more should report a lower watermark.
+/// Maximum exceptions in a ward's report (commitments numbered up to its `accounted_through` that
+/// it does not include). A ward with more should report a lower `accounted_through`.
 pub const EXCEPTIONS_MAX: usize = 256;
 
 /// Maximum slots per agenda. For comparison, a month of 10-minute slots is 4,464 around the clock
@@ -49,14 +50,15 @@ pub const AGENDAS_PER_SERVICE_MAX: usize = 1_024;
 /// Maximum patients per slot. One is usual; a group session has dozens.
 pub const SLOT_CAPACITY_MAX: u8 = 200;
 
-/// Agenda IDs skipped on restoration, to cover those published after the backup. It exceeds a year
-/// of publications nationwide and allows 255 restorations.
+/// The number of agenda IDs skipped when a backup is restored, so that the IDs of agendas published
+/// after the backup are not reused. It exceeds a year of publications nationwide and allows 255
+/// restorations.
 pub const RESTORED_AGENDAS_SKIPPED: u32 = 1 << 24;
 
 /// How far ahead an agenda may reach, in seconds: two years.
 pub const AGENDA_AHEAD_SECONDS_MAX: u64 = 2 * 366 * 86_400;
 
-/// Shifts of one service: three for each day of the week, in three seasons.
+/// Maximum shifts per service: enough for three on each day of the week, in three seasons.
 pub const SHIFTS_MAX: usize = 64;
 
 /// Maximum holidays per institution: enough for several years.
@@ -71,11 +73,11 @@ pub const SLOTS_PER_SCHEDULE_MAX: u64 = 65_536;
 /// How long before a session's first slot its counter opens, in seconds.
 pub const COUNTER_OPENS_SECONDS: u64 = 3_600;
 
-/// The gap between two slots, in seconds, from which they count as separate sessions.
+/// Two slots belong to separate sessions if the gap between them is at least this many seconds.
 pub const SESSION_PAUSE_SECONDS: u32 = 3_600;
 
-/// Maximum seconds after its end for which a slot can be booked at the counter. It is needed
-/// because some services never close.
+/// Maximum seconds after a slot's end during which it can still be booked at the counter. That is
+/// normally possible until the session ends, but the sessions of some services never end.
 pub const COUNTER_LATE_SECONDS_MAX: u64 = 12 * 3_600;
 
 /// Maximum overbooking percentage. With it, the largest slot capacity still fits in a byte.
@@ -88,13 +90,13 @@ pub const ATTENDANCE_VISITS_MIN: u32 = 50;
 /// The number of visits at which attendance counts are halved, to give recent visits more weight.
 pub const ATTENDANCE_VISITS_MAX: u32 = 1_000;
 
-/// Bytes of the link or the telephone number of a teleconsultation.
+/// Maximum bytes of the link or the telephone number of a teleconsultation.
 pub const CONTACT_BYTES_MAX: usize = 200;
 
 /// Maximum UTC offset changes within a booking horizon. A year has two.
 pub const OFFSETS_MAX: usize = 32;
 
-/// People on the waiting list of one service.
+/// Maximum people on the waiting list of one service.
 pub const WAITING_ENTRIES_MAX: usize = 1_000;
 
 /// Maximum waiting-list entries tried in the commit that frees a slot. A worker tries the rest.
@@ -112,13 +114,15 @@ pub const WAITING_HOLD_SECONDS: u32 = 3_600;
 /// Minimum lead time of an offered slot, in seconds: enough to answer and to travel.
 pub const WAITING_NOTICE_SECONDS: u64 = 2 * WAITING_HOLD_SECONDS as u64;
 
-/// Separate visits that a patient can book at one service on one day without asking for `another`.
+/// Maximum separate visits that a patient can book at one service on one day, unless the request
+/// sets `Hold::allow_conflict`.
 pub const DAILY_VISITS_MAX: usize = 2;
 
 /// Visits that start less than this many seconds apart count as being on one day.
 pub const SAME_DAY_SECONDS: u64 = 12 * 3_600;
 
-/// Maximum visits per series, with one bit each in its outcome: five months of dialysis.
+/// Maximum visits per series, because the command's outcome has one bit per visit. It is enough for
+/// five months of dialysis.
 pub const SERIES_VISITS_MAX: usize = u64::BITS as usize;
 
 /// Maximum places that one command can take atomically.
@@ -181,15 +185,15 @@ pub const RADIUS_SECONDS_MAX: u32 = 86_400;
 pub const RADIUS_GROWTH_MAX: u8 = 10;
 
 /// Maximum deadlines processed at the start of one log entry, so that many deadlines at 08:00 do
-/// not stall the cluster. The rest are processed with the next entry, and every check compares
-/// deadlines itself.
+/// not stall the cluster. The rest are processed with the next entry. That delay is safe, because
+/// every check compares the deadline with the current time itself.
 pub const EXPIRIES_PER_ENTRY_MAX: usize = 1_024;
 
 /// Retention of an ended commitment in seconds, so that a late confirmation gets *expired* rather
 /// than *unknown*. Its history stays in the journal.
 pub const ENDED_SECONDS: u64 = 600;
 
-/// Retention of an ended commitment in seconds once [corrections](crate::acts::Correct) are
+/// Retention of an ended commitment in seconds once [corrections](crate::operations::Correct) are
 /// enabled. It is also the window for correcting a mistake.
 pub const CORRECTION_SECONDS: u64 = 2 * 3_600;
 
@@ -200,8 +204,9 @@ pub const ENDED_MAX: u64 = 262_144;
 pub const COMMITMENTS_MAX: u64 = 50_000_000;
 
 /// Maximum request IDs retained: a day and a half at 1.2 million daily bookings with a hold and a
-/// confirmation each. When it is reached, the oldest are evicted and the floor rises. Requests
-/// older than the floor are rejected, so a retry never books twice.
+/// confirmation each. At the limit, the oldest IDs are evicted and the *floor* (the oldest ID
+/// timestamp still accepted) rises past them. Requests older than the floor are rejected, so a
+/// retry never books twice.
 pub const REQUESTS_MAX: usize = 4_194_304;
 
 /// Retention of a request ID in seconds, unless it is evicted early.
@@ -212,8 +217,8 @@ pub const REQUEST_AHEAD_SECONDS: u64 = 300;
 
 /// Maximum bulk streams retained. A stream idle for [`REQUEST_SECONDS`] is evicted. At the limit,
 /// the least recently used one is evicted if it has been idle for longer than
-/// [`REQUEST_AHEAD_SECONDS`]. The floor rises past an evicted stream, so its commands are never
-/// applied twice.
+/// [`REQUEST_AHEAD_SECONDS`]. The oldest stream ID timestamp still accepted then rises past the
+/// evicted stream, so its commands are never applied twice.
 pub const STREAMS_MAX: usize = 8_192;
 
 /// Number of most recent outcomes cached per stream. A sender may have this many commands in
@@ -229,10 +234,10 @@ pub const STREAM_SEQUENCE_MAX: u64 = (1 << 48) - 1;
 /// them.
 pub const REPORT_SEQUENCE_MAX: u64 = (1 << 62) - 1;
 
-/// Bytes of a facility's street address.
+/// Maximum bytes of a facility's street address.
 pub const ADDRESS_BYTES_MAX: usize = 300;
-/// Bytes of a facility's telephone number: twice the length of one with country code, area code and
-/// extension.
+/// Maximum bytes of a facility's telephone number: twice the length of a number with country code,
+/// area code and extension.
 pub const TELEPHONE_BYTES_MAX: usize = 48;
 
 /// Maximum outcomes cached across all streams.
@@ -277,27 +282,29 @@ pub const SCOPE_INSTITUTIONS_MAX: usize = 32;
 /// Maximum consents in the ledger.
 pub const CONSENTS_MAX: u64 = 200_000_000;
 
-/// Affiliation feeders in a policy: a few for each institution and state.
+/// Maximum staff logins that a policy may allow to send affiliation feeds: a few for each
+/// institution and state.
 pub const FEEDERS_MAX: usize = 256;
 
-/// Maximum live commitments that depend on one consent, order or request. It is approximate for
-/// groups and arrived patients, and bounds the work done when the basis is revoked.
+/// Maximum live commitments that depend on one consent, judicial order or consent request. It
+/// bounds the work done when that legal basis is revoked. The limit is only approximate for groups
+/// of commitments and for patients who have arrived.
 pub const COMMITMENTS_PER_BASIS_MAX: usize = 256;
 
-/// Bytes of a court's name or of a case's number.
+/// Maximum bytes of a court's name or of a case number.
 pub const REFERENCE_BYTES_MAX: usize = 120;
 
 /// Maximum judicial orders retained, including ended ones, which auditors can always see.
 pub const ORDERS_MAX: u64 = 1_000_000;
 
-/// Orders about one person that are in force or waiting for a countersignature.
+/// Maximum judicial orders per person that are in force or waiting for a countersignature.
 pub const ORDERS_PER_PERSON_MAX: usize = 16;
 
 /// Maximum orders retained per person, including ended ones. All are scanned on every decision
 /// about that person.
 pub const ORDERS_KEPT_PER_PERSON_MAX: usize = 256;
 
-/// Consent requests that wait for an answer.
+/// Maximum consent requests that wait for an answer.
 pub const CONSENT_REQUESTS_MAX: u64 = 1_000_000;
 
 /// Maximum pending consent requests per person. A request that no longer has a hold is evicted for
@@ -308,7 +315,8 @@ pub const CONSENT_REQUESTS_PER_PERSON_MAX: usize = 8;
 /// journal, so that this limit never blocks an emergency.
 pub const JUSTIFICATIONS_MAX: u64 = 1_000_000;
 
-/// Bytes of a sealed envelope: NOM-004's transfer note in structured fields takes a few kilobytes.
+/// Maximum bytes of a sealed envelope. The transfer note that NOM-004 requires takes a few
+/// kilobytes as structured fields.
 pub const ENVELOPE_BYTES_MAX: usize = 20_480;
 
 /// Maximum envelope keys per facility: a new one each year, plus older ones that envelopes in
@@ -358,8 +366,8 @@ pub const REFERRALS_MAX: u64 = 2_000_000;
 /// Maximum open referrals per person.
 pub const REFERRALS_PER_PERSON_MAX: usize = 8;
 
-/// Maximum open referrals per person in an emergency. It is high enough that unclosed referrals
-/// never block one in practice.
+/// Maximum open referrals per person when the new referral is an emergency. It is high enough that
+/// referrals left open never block an emergency in practice.
 pub const URGENT_REFERRALS_PER_PERSON_MAX: usize = 64;
 
 /// Maximum offers retained per referral. Finished ones are evicted, oldest first.
@@ -381,7 +389,7 @@ pub const DECISION_EXCLUDED_MAX: usize = 32;
 /// oldest may get an offer again.
 pub const SKIPPED_SERVICES_MAX: usize = 256;
 
-/// Institutions with times of their own in a policy.
+/// Maximum institutions with their own referral time limits in a policy.
 pub const REFERRAL_INSTITUTIONS_MAX: usize = 64;
 
 /// Minimum seconds before a search is escalated. Even immediate cases get this long, so that the
@@ -418,12 +426,13 @@ const _: () = {
     assert!(SLOT_CAPACITY_MAX < u8::MAX);
     assert!(ORDERS_PER_PERSON_MAX < ORDERS_KEPT_PER_PERSON_MAX);
     assert!(LIVE_PER_WARD_MAX >= 2 * BEDS_PER_SERVICE_MAX as usize);
-    // A record table grows by factors of sixteen until an index fits, which fails for the largest
-    // indexes.
+    // A `PersistentArray` grows by factors of sixteen until an index fits, which fails for the
+    // largest indexes, so sequence numbers must stay below them.
     assert!(STREAM_SEQUENCE_MAX < u64::MAX >> 4);
-    // Every open offer is kept.
+    // A referral must be able to retain all of its open offers.
     assert!(INVITATIONS_MAX <= OFFER_CANDIDATES_MAX && OFFER_CANDIDATES_MAX < OFFERS_MAX);
     assert!(OFFER_CANDIDATES_MAX <= CANDIDATES_MAX);
-    // The window must be able to replay a whole log entry of one stream.
+    // A stream's cached outcomes must suffice to answer the retry of a whole log entry of its
+    // commands.
     assert!(STREAM_WINDOW >= 2 * COMMANDS_PER_ENTRY_MAX as u64);
 };

@@ -80,7 +80,8 @@ pub enum Done {
         referral: ReferralId,
         /// Its stage.
         stage: Stage,
-        /// Its round, which the next proposal must name.
+        /// The referral's round (its count of changes), which the next command that proposes offers
+        /// must quote.
         round: u32,
         /// The hold or booking that it depends on.
         commitment: Option<CommitmentId>,
@@ -99,7 +100,7 @@ pub enum Done {
 pub struct Granted {
     /// The first item's commitment; the others are consecutive.
     pub first: CommitmentId,
-    /// The fencing token of all of them.
+    /// The fencing token shared by these commitments, which a confirmation must present.
     pub fencing: Revision,
     /// The number of items.
     pub items: u8,

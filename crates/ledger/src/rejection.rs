@@ -31,7 +31,8 @@ pub enum Rejection {
     13 RequestReused,
     /// The command's deadline passed before it was applied.
     14 TooLate,
-    /// The maximum number of bulk streams were all active in the last few minutes.
+    /// The limit on bulk streams was reached, and none can be evicted because all were active in
+    /// the last few minutes.
     15 TooManyStreams,
     /// The command needs a feature level that is not enabled yet.
     16 UpgradeUnfinished {
@@ -87,9 +88,10 @@ pub enum Rejection {
         /// The current incarnation.
         1 one incarnation: u64,
     },
-    /// The report's watermark is lower than the previous report's.
+    /// The report's watermark (`accounted_through`, the highest commitment number that it includes)
+    /// is lower than the previous report's.
     42 WatermarkWentBack {
-        /// The previous watermark.
+        /// The previous report's `accounted_through`.
         1 one accounted_through: u64,
     },
     /// The report accounts for commitments that were never granted.
@@ -233,7 +235,8 @@ pub enum Rejection {
     101 SameWard,
     /// The booking does not have the status that the correction would undo.
     102 NotRecorded,
-    /// Another slot that was booked with this one has no free slot at the new time.
+    /// Another slot that was booked together with this one cannot move with it, because its service
+    /// has no free slot at the new time.
     103 SideCannotFollow,
 
     // People.
@@ -330,7 +333,8 @@ pub enum Rejection {
     146 NoEnvelope,
     /// The envelope is encrypted with a key that is not one of the facility's.
     147 WrongEnvelopeKey,
-    /// The command is made on behalf of a different person than the record's, or names no person.
+    /// The command is made on behalf of someone other than the person that the record belongs to,
+    /// or it names no person.
     148 OtherPerson,
     /// The booking lost its legal basis, and the patient has not yet decided whether to keep it.
     149 AwaitingDecision {
@@ -372,7 +376,7 @@ pub enum Rejection {
         /// The service.
         1 one service: ServiceId,
     },
-    /// The person holds a place of this kind already, by another referral.
+    /// The person already holds a place of this kind through another referral.
     167 AlreadyHeld {
         /// The other referral.
         1 one referral: ReferralId,
@@ -425,8 +429,8 @@ macro_rules! define {
 rejections!(define);
 
 impl Rejection {
-    /// Returns the legal denial, if the rejection is for lack of a legal basis. Such attempts are
-    /// recorded as events.
+    /// Returns the [`Denial`] that explains why there is no legal basis, or `None` for any other
+    /// rejection. Such attempts are recorded as events.
     #[must_use]
     pub const fn denial(&self) -> Option<Denial> {
         Some(match self {

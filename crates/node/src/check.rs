@@ -33,7 +33,7 @@ pub fn check(config: &Configuration) -> Result<(), StartError> {
 /// Contacts the token issuers and the sign-in providers of the web UI.
 ///
 /// # Errors
-/// The first one that cannot be reached or used.
+/// Fails for the first issuer or provider that cannot be reached or used.
 pub fn check_providers(config: &Configuration) -> Result<(), StartError> {
     if let Some(authenticator) = keys::authenticator(config)? {
         authenticator

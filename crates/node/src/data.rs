@@ -24,7 +24,7 @@ pub(super) struct DataDirectory {
     pub store_id: u128,
     /// The node's signing key.
     pub signer: Signer,
-    /// Held until the process ends.
+    /// The exclusive lock on the directory, held until the process ends.
     pub lock: DirectoryLock,
 }
 

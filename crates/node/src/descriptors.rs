@@ -14,8 +14,8 @@ pub(super) fn connections_max() -> usize {
     connections
 }
 
-/// Returns the number of descriptors available to clients; `None` means unlimited. Clients get at
-/// least a quarter, even if the limit barely exceeds the reserve.
+/// Returns the number of descriptors available to clients. A `descriptor_limit` of `None` means
+/// unlimited. Clients get at least a quarter of the limit, even if it barely exceeds the reserve.
 fn client_connection_limit(descriptor_limit: Option<u64>) -> usize {
     let descriptor_limit = descriptor_limit
         .and_then(|descriptor_limit| usize::try_from(descriptor_limit).ok())

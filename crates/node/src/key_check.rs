@@ -1,7 +1,8 @@
-//! Rejects identity keys other than those that the data were written with, at start and at restore.
-//! With other keys every registered CURP would become a new person.
+//! Checks, at start and at restore, that the identity keys are the ones that the data were written
+//! with. With other keys, every registered CURP would be taken for a new person.
 //!
-//! Nodes also compare keys with each other, but that cannot detect a change on all of them.
+//! Nodes also compare keys with each other, but that cannot detect keys that changed on all nodes
+//! at once.
 
 use crate::data::IDENTITY_DIR;
 use crate::error::StartError;
@@ -19,7 +20,8 @@ use store::{StoreError, key_fingerprints};
 /// How a restore checks the identity keys.
 #[derive(Default)]
 pub struct KeyOptions {
-    /// The CURP of a registered person, which the keys must find.
+    /// The CURP of a registered person. Looking it up with the configured keys must find that
+    /// person.
     pub known_curp: Option<Curp>,
     /// Whether to restore although the keys do not match.
     pub accept_other_keys: bool,
@@ -28,7 +30,7 @@ pub struct KeyOptions {
 /// What the operator should know about the keys of a restore that proceeds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum KeyWarning {
-    /// The data record no fingerprints to compare with.
+    /// The keys could not be verified, because the restored data contain no key fingerprints.
     Unverified,
     /// The keys do not match.
     Mismatch(KeyMismatch),
@@ -60,8 +62,8 @@ impl KeyRecord {
         Self { recorded: recorded(&*disk), disk, configured }
     }
 
-    /// Rejects a changed key that people depend on. Removing a key is how a rotation ends, so that
-    /// is only logged.
+    /// Rejects a changed key if registered people's tokens were derived from it. A removed key is
+    /// only logged, because removing the old key is the last step of a key rotation.
     pub fn check(&self, replica: &Replica, data: &Path) -> Result<(), StartError> {
         let unchanged =
             self.recorded.iter().all(|(version, key)| self.configured.get(version) == Some(key));
@@ -108,8 +110,8 @@ pub(crate) fn restore(
         let tokens = keys.map(|keys| keys.all(&curp.into())).unwrap_or_default();
         tokens.into_iter().any(|Token { version, bytes }| is_registered(view, version, bytes))
     });
-    // Without fingerprints, an absent key may have been retired long ago. The keys are certainly
-    // wrong only if they have no version in common with any person.
+    // Without recorded fingerprints, a missing key may simply have been retired long ago. In that
+    // case the keys are certainly wrong only if no person's token uses any of their versions.
     let is_certain = !recorded.is_empty() || (keys.is_some() && !fit.any_present);
     match mismatch(fit) {
         Some(mismatch) if is_certain && !options.accept_other_keys => Err(mismatch),

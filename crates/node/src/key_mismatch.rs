@@ -8,7 +8,7 @@ use i18n::{Texts, t};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}", self.texts().en)]
 pub enum KeyMismatch {
-    /// A key has another secret.
+    /// A configured key has a different secret than the data's key of the same version.
     Different {
         /// The key's version.
         version: u32,
@@ -17,10 +17,10 @@ pub enum KeyMismatch {
     Missing {
         /// The key's version.
         version: u32,
-        /// The people who are known only by absent keys.
+        /// The number of people who can be found only with keys that are missing.
         people: u64,
     },
-    /// The keys do not find the CURP that the operator gave.
+    /// Looking up the CURP that the operator gave finds no person with these keys.
     UnknownCurp,
 }
 

@@ -9,15 +9,15 @@ pub const PEER_MESSAGE_BYTES_MAX: usize = replica::limits::PEER_BODY_BYTES_MAX +
 /// connection is never the bottleneck.
 pub const PEER_WINDOW_BYTES: u32 = 8 << 20;
 
-/// The maximum bytes of entries that may be queued ahead of a heartbeat. A slow link needs one
-/// heartbeat interval to send them.
+/// The maximum bytes of entries that may be queued ahead of a heartbeat: as much as a slow link can
+/// send in one heartbeat interval.
 pub const PEER_HEARTBEAT_BYTES_MAX: usize = 256 << 10;
 
 /// The maximum number of peers with cached connections; more than a cluster has members.
 pub const PEERS_MAX: usize = 64;
 
 /// The maximum consensus calls in flight to one peer. Appends are few; gossip and read-index calls
-/// are small. No stream of any kind allows more.
+/// are small. This is also the highest limit of any kind of peer stream.
 pub const PEER_CONSENSUS_CALLS_MAX: usize = 64;
 
 /// The maximum forwarded batches in flight to one peer. The replica's own limit is lower.

@@ -3,7 +3,7 @@
 use std::io::{self, IsTerminal};
 use tracing_subscriber::EnvFilter;
 
-/// Log targets of released versions, each with the target that logs those events today.
+/// Log targets that released versions used, each paired with the target that now logs those events.
 const MOVED_TARGETS: [(&str, &str); 3] =
     [("access", "auth"), ("pages", "web"), ("gateway", "workers")];
 
@@ -18,8 +18,8 @@ pub(crate) fn init(setting: &str) {
         .init();
 }
 
-/// Repeats each directive for a moved target under its current name. The copies come first, so a
-/// directive that names the current target overrides them.
+/// For each filter directive that names a target in `MOVED_TARGETS`, adds a copy for the current
+/// target. The copies come first, so a directive that names the current target overrides them.
 fn with_moved_targets(setting: &str) -> String {
     let copies = setting.split(',').filter_map(|directive| {
         let (target, level) = directive.split_at(directive.find('=').unwrap_or(directive.len()));

@@ -54,8 +54,8 @@ pub(super) async fn serve(config: &Configuration) -> Result<Exit, StartError> {
     key_record.check(&replica, &config.node.data)?;
 
     let (stop_peers, stop_clients) = (CancellationToken::new(), CancellationToken::new());
-    // A multi-machine cluster never accepts plaintext peers; a single-machine one may be migrating
-    // to TLS.
+    // A cluster on several machines never accepts plaintext peers. A cluster on one machine does,
+    // because it may be in the middle of migrating to TLS.
     let on_one_machine = address.ip().is_loopback();
     let peer_acceptor = tls.as_ref().map(|tls| tls.for_peers(on_one_machine));
     let peer_server = PeerServer::new(peer_identity, replica.clone(), stop_peers.clone());

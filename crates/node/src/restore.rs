@@ -26,10 +26,10 @@ use store::identity::{DirectoryLock, Identity, claim_identity, read_identity};
 pub use crate::key_mismatch::KeyMismatch;
 pub use key_check::{KeyOptions, KeyWarning};
 
-/// The subdirectory that holds a backup. No node stores its own data there, so a node directory
-/// given by mistake is not overwritten.
+/// The subdirectory that holds a backup. No node stores its own data there, so writing a backup
+/// into a node's directory by mistake overwrites nothing.
 pub const BACKUP_DIR: &str = "copy";
-/// The maximum age of surviving data, in incarnations.
+/// How many incarnations back to search when identifying the incarnation of surviving data.
 const INCARNATIONS_SEARCHED_MAX: usize = 10_000;
 
 /// The actual or predicted result of a restore.
@@ -95,7 +95,7 @@ pub struct RestorePlan {
     /// The fingerprints of the node's identity keys.
     identity_keys: Fingerprints,
     key_warning: Option<KeyWarning>,
-    /// Keep the source directories unchanged until the restore ends.
+    /// Locks that keep the source directories unchanged until the restore ends.
     _locks: Vec<DirectoryLock>,
 }
 
@@ -241,7 +241,8 @@ fn sources_in(
     Ok(sources)
 }
 
-/// Finds the incarnation of a node's data by trial, because the data stores only a hash of it.
+/// Finds the incarnation of a node's data by trying each candidate, because the data stores only
+/// the cluster ID, which is a hash that includes the incarnation.
 fn incarnation_of(
     cluster: &Cluster,
     stored: &Identity,

@@ -24,7 +24,8 @@ impl Server {
         Self { name, task: Some(task), cancel }
     }
 
-    /// Waits until the server ends although it was not stopped. Cancel safe.
+    /// Waits until the server ends without having been asked to stop, and returns the fatal error.
+    /// Cancel safe.
     pub async fn failure(&mut self) -> Fatal {
         let reason = String::from("it ended unexpectedly");
         self.join().await.err().unwrap_or(Fatal::Task { task: self.name, reason })

@@ -29,7 +29,8 @@ impl table::Column for Column {
     const REQUIRED: &'static [&'static [Self]] = &[&[Self::From], &[Self::To], &[Self::Seconds]];
 }
 
-/// The range of INEGI municipality codes: state × 1,000 + municipality number.
+/// The range of municipality codes of INEGI, Mexico's statistics institute: state × 1,000 +
+/// municipality number.
 const MUNICIPALITIES: RangeInclusive<u32> = 1_001..=32_999;
 
 /// The longest plausible travel time: three full days.

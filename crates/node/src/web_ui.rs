@@ -1,5 +1,5 @@
-//! Serves the web UI on the gateway's port. Neither crate depends on the other, so they build in
-//! parallel.
+//! Serves the web UI on the gateway's port. This adapter lives here so that the `web` and `gateway`
+//! crates do not depend on each other and can build in parallel.
 
 use crate::error::StartError;
 use auth::PublicCertificate;

@@ -2,22 +2,22 @@
 
 use std::time::Duration;
 
-/// Maximum number of appointments in one outbox. It is written whole, so a national deployment
-/// needs several.
+/// Maximum number of appointments in one outbox. Every save rewrites the whole file, so a national
+/// deployment needs several outboxes.
 pub const OUTBOX_APPOINTMENTS_MAX: usize = 1_000_000;
 
 /// Maximum size of an outbox file, in bytes.
 pub const OUTBOX_BYTES_MAX: usize = OUTBOX_APPOINTMENTS_MAX * 768;
 
-/// Maximum number of reminders sent between saves of the outbox, and so of duplicates after a
-/// crash.
+/// Maximum number of reminders sent between saves of the outbox. This also bounds how many are sent
+/// twice after a crash.
 pub const REMINDERS_UNSAVED_MAX: usize = 256;
 
 /// Maximum lead time of a reminder, in hours: thirty days.
 pub const REMINDER_HOURS_MAX: i64 = 720;
 
-/// Maximum age, in seconds, of a move or cancellation that is still announced. Without it, a new
-/// outbox would announce years of journal.
+/// Maximum age, in seconds, of a move or cancellation that is still announced. Without this limit,
+/// a new outbox would announce years of old changes from the journal.
 pub const CHANGE_NOTICE_SECONDS: u64 = 7 * 86_400;
 
 /// A patient's bookings that start within this many seconds of each other are examined together.

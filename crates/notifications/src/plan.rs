@@ -9,13 +9,14 @@ use crate::visit::{FetchedBooking, Visit};
 use ledger::model::Moment;
 use wire::v1::CommitmentStatus;
 
-/// After this many seconds an event that has not appeared is taken as lost, as after a restore.
+/// How long to wait, in seconds, for the journal event that explains why a booking ended. After
+/// that, the event is assumed to be lost, as can happen after a restore.
 const JOURNAL_LAG_SECONDS: u64 = 300;
 
 /// The options that determine when a reminder is due and its content.
 #[derive(Clone, Copy, Debug)]
 pub struct Options<'a> {
-    /// Hours before the start.
+    /// The lead times of the reminders, in hours before the start.
     pub before: &'a [u16],
     /// The quiet hours.
     pub quiet: QuietHours,
@@ -34,9 +35,10 @@ pub struct Message {
     pub zone: String,
     /// The facts that it states.
     pub facts: Facts,
-    /// The reminder that it is, or replaces, by its hours before the start.
+    /// The lead time, in hours before the start, of the reminder that this message delivers or
+    /// makes unnecessary.
     hours: Option<u16>,
-    /// The version in its id; 0 if it has none.
+    /// The version number in the message ID, or 0 if the ID has none.
     version: u64,
 }
 
@@ -58,13 +60,15 @@ impl Outbox {
         let mut messages = Vec::new();
         for visit in ended {
             if live.iter().any(|other| other.facts.number == visit.facts.number) {
-                // The visit lost a later slot, and still starts as announced.
+                // Only a later slot of the visit ended. The visit still starts as announced, so no
+                // message is needed.
                 visit.ids().into_iter().for_each(|id| drop(self.remove(id)));
             } else {
                 messages.extend(self.message(&visit, options, now));
             }
         }
-        // After a cancellation, confirm the other visits that the patient could mistake for it.
+        // After a cancellation notice, also confirm the patient's remaining visits in this group,
+        // so that the patient does not think those were cancelled.
         let confirms = !messages.is_empty();
         for visit in live {
             if confirms && visit.facts.state == State::Booked {
@@ -75,11 +79,13 @@ impl Outbox {
         messages
     }
 
-    /// The visit of one booking, unless there is nothing to decide about it in this round.
+    /// Builds the visit of a single booking. Returns `None` if the booking needs no decision in
+    /// this round.
     fn single_visit(&mut self, reading: FetchedBooking, now: Moment) -> Option<Visit> {
         let stored = self.stored.appointments.get_mut(&reading.id)?;
         if let Some(end) = reading.booking.end_time.filter(|_| stored.booked) {
-            // Wait for the journal to show the cause: it may have been moved, or its patient died.
+            // The booking has ended, but the journal has not shown why yet. Wait for that event,
+            // since the booking may have been moved or its patient may have died.
             if now.seconds().saturating_sub_signed(end.seconds) < JOURNAL_LAG_SECONDS {
                 return None;
             }
@@ -152,14 +158,14 @@ impl Outbox {
         })
     }
 
-    /// Updates the stored bookings from their visit. If the patient needs a change notice, returns
-    /// the facts they know.
+    /// Updates the stored bookings from the current state of their visit. If the patient needs a
+    /// change notice, returns the outdated details that the patient knows.
     fn sync_with_visit(&mut self, visit: &Visit) -> Option<Facts> {
         let (facts, mut outdated) = (&visit.facts, Vec::new());
         for reading in &visit.bookings {
             let own = &self.stored.facility;
-            // Another facility's outbox also sends notices about this visit, without this one
-            // knowing.
+            // If a participant is at another facility, that facility's outbox also sends notices
+            // about this visit, and this outbox cannot see them.
             let is_shared = !own.is_empty() && reading.has_participant_outside(own);
             let entry = self.stored.appointments.get_mut(&reading.id)?;
             entry.news |= entry.has_other_time();
@@ -224,8 +230,8 @@ impl Outbox {
         });
     }
 
-    /// Records that the receiver permanently rejected a message. The next change or reminder is
-    /// still sent, and covers this change.
+    /// Records that the receiver permanently rejected a message. It is not retried, but the next
+    /// change notice or reminder is still sent and includes this change.
     pub fn record_rejected(&mut self, message: &Message) {
         self.update(&message.ids, |entry| {
             (entry.dirty, entry.rejected, entry.sent) = (false, true, message.hours.or(entry.sent));
@@ -233,13 +239,13 @@ impl Outbox {
     }
 }
 
-/// Corrects facts that came from the journal, which describes a single booking: the patient knows
-/// the number, start and place of the whole visit.
+/// Completes `entry.known` if it came only from the journal. A journal event describes a single
+/// booking, whereas the patient knows the number, start and place of the whole visit.
 fn complete_known_facts(entry: &mut Appointment, reading: &FetchedBooking, facts: &Facts) {
     if !entry.known.mode.is_unread() {
         return;
     }
-    // After a change notice, the number and start are those that it stated.
+    // If a change notice was already delivered, keep the number and start that it stated.
     if entry.known.number == reading.id && !(entry.notified && entry.announced > 0) {
         entry.known.number = facts.number;
         if entry.known.start == entry.local_start() {
@@ -255,7 +261,8 @@ fn complete_known_facts(entry: &mut Appointment, reading: &FetchedBooking, facts
 /// Records that the patient knows these facts.
 fn record_known(entry: &mut Appointment, facts: &Facts) {
     let known = std::mem::replace(&mut entry.known, facts.clone());
-    // These messages state neither place nor modality.
+    // Messages about an ended or closed visit state neither place nor modality, so the patient
+    // still knows the previous ones.
     if facts.state.is_ended() || matches!(facts.state, State::Closed | State::Lapsed) {
         (entry.known.facility, entry.known.mode) = (known.facility, known.mode);
     }

@@ -60,7 +60,7 @@ struct Round<'a, E> {
     options: Options<'a>,
     outbox: &'a mut Outbox,
     counts: Counts,
-    /// New messages that were deferred since the last delivery.
+    /// The number of messages deferred for the first time since the last successful delivery.
     deferrals: usize,
     /// Whether the channel has failed, so that nothing more is sent.
     stopped: bool,
@@ -92,7 +92,8 @@ pub async fn run(
         let messages = round.plan(patient).await?;
         size += messages.len();
         batch.push(messages);
-        // One message probes a channel that has failed, before more bookings are read.
+        // If the channel failed last time, test it with the first patient's messages before
+        // fetching more bookings.
         let is_probe = size > 0 && round.outbox.stored.backoff.failures > 0;
         if is_probe || size >= REMINDERS_UNSAVED_MAX {
             round.deliver(std::mem::take(&mut batch))?;
@@ -132,7 +133,8 @@ async fn catch_up(environment: &impl Environment, outbox: &mut Outbox) -> Result
 }
 
 impl<E: Environment> Round<'_, E> {
-    /// A patient's messages. Cancellations come first, so that the last one states what is booked.
+    /// Plans a patient's messages. Cancellations come first, so that the last message states what
+    /// is still booked.
     async fn plan(&mut self, patient: Due) -> Result<Vec<Message>, Error> {
         let mut messages = Vec::new();
         for group in patient.groups {
@@ -208,7 +210,8 @@ impl<E: Environment> Round<'_, E> {
         let now = self.environment.now();
         if let DeliveryError::Unavailable { misconfigured, retry_after, .. } = *failure {
             self.outbox.stored.backoff.fail(now, misconfigured, retry_after);
-            // Another message probes the channel next, in case this one caused the failure.
+            // Count a failure against this message, in case it was the cause, so that a different
+            // message is tried first next time.
             self.outbox.update(&message.ids, |entry| entry.backoff.failures += 1);
             self.stopped = true;
             return;
@@ -228,7 +231,7 @@ impl<E: Environment> Round<'_, E> {
 
     fn report(&mut self, message: &Message, detail: &str, is_retried: bool) {
         let Reminder { id, person, .. } = &message.reminder;
-        // A mail server's reply often repeats the recipient.
+        // Mask the person's ID, because a mail server's reply often repeats the recipient address.
         let detail = detail.replace(person, "{person}");
         let texts = match is_retried {
             true => t!("cli-stays-outbox"),

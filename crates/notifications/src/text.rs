@@ -11,8 +11,9 @@ use output::tables;
 use serde::Serialize;
 use uuid::Uuid;
 
-/// The messages. `{when}` is the day, time and number of the visit, `{was}` those that the
-/// patient knew, and `{how}` a sentence about the modality.
+/// The message templates. In their texts, `{when}` is the day, time and number of the visit,
+/// `{was}` is the day, time and number that the patient knew before, and `{how}` is a sentence
+/// about the modality.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Template {
     Reminder,
@@ -79,7 +80,7 @@ impl Template {
         })
     }
 
-    /// The value of the field `kind`.
+    /// Returns the value of [`Reminder::kind`] for messages with this template.
     pub const fn kind(self) -> &'static str {
         match self {
             Self::Reminder | Self::Confirm => "reminder",
@@ -164,7 +165,8 @@ impl MessageInputs<'_> {
             Mode::VideoAtUnit => t!(language, "reminder-video-call-own-clinic"),
             Mode::Telephone => t!(language, "reminder-telephone-call"),
             Mode::AtSpecialist => t!(language, "reminder-person-specialist-facility"),
-            // The visit that this notice replaces may have been remote.
+            // Say explicitly that the visit is in person, because the visit that this notice
+            // replaces may have been remote.
             _ if matches!(text.kind(), "moved" | "booked" | "stands") => {
                 t!(language, "reminder-person")
             }
@@ -198,14 +200,15 @@ impl MessageInputs<'_> {
         Some(language.localize_with(text.into(), arguments))
     }
 
-    /// The day, time and number in these facts.
+    /// Formats the day, time and visit number in `facts`.
     fn when(&self, facts: &Facts, language: Language) -> Option<String> {
         let (day, time) = (facts.start.get(..10)?, facts.start.get(11..16)?);
         let day = match language {
             Language::Es => day.rsplit('-').collect::<Vec<_>>().join("/"),
             Language::En => day.to_owned(),
         };
-        // A patient who connects from home may live in another time zone.
+        // Name the time zone for remote visits, because a patient who connects from home may live
+        // in another zone.
         let facility = &self.visit.first().facility;
         let clocks = match facts.mode.is_unread() || facts.mode == Mode::Clinic {
             false if facts.facility == facility.name => {

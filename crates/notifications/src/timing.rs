@@ -41,9 +41,9 @@ impl QuietHours {
         (since < self.seconds).then_some(since)
     }
 
-    /// Returns the latest reminder that is due, as hours before the start. One that would fall in
-    /// the quiet hours is due an hour before they begin, since afterwards it may be too late to
-    /// travel.
+    /// Returns the lead time, from `before`, of the latest reminder that is due. A reminder that
+    /// would fall in the quiet hours is due an hour before they begin, since after they end it may
+    /// be too late to travel.
     pub fn due(self, before: &[u16], zone: Zone, start: Moment, now: Moment) -> Option<u16> {
         let is_due = |hours: &u16| {
             let mut at = start.seconds().saturating_sub(u64::from(*hours) * u64::from(HOUR));

@@ -33,7 +33,8 @@ pub fn facility_of(response: &GetBookingResponse, stored: &Appointment) -> Optio
     let teleconsultation = response.teleconsultation.as_ref();
     let participant = teleconsultation
         .and_then(|teleconsultation| schedules::patient_slot(booking, teleconsultation));
-    // The history of an ended booking does not list its participants.
+    // The history of an ended booking does not list its participants, so fall back to the facility
+    // stored in the outbox.
     let is_stored = participant.is_none() && stored.ended && !stored.facility.is_empty();
     let place = participant
         .map_or(if is_stored { &stored.facility } else { &booking.place }, |slot| &slot.name);
@@ -60,7 +61,8 @@ impl FetchedBooking {
     fn state(&self, stored: &Appointment, now: Moment) -> Option<State> {
         let has_started = stored.start <= now.seconds();
         Some(match self.booking.status() {
-            // It was moved to a time that has passed, and the patient expects the later one.
+            // The booking was moved to a time that has already passed. It needs a message only if
+            // the patient still expects a future time.
             Status::Booked | Status::NoShow if has_started => {
                 stored.known.starts_after(now).then_some(State::Gone)?
             }
@@ -92,11 +94,12 @@ impl FetchedBooking {
         let (this, next) = (&self.booking, &next.booking);
         let times = seconds(this.slot_start_time).zip(seconds(this.slot_end_time));
         if let Some(((start, end), next_start)) = times.zip(seconds(next.slot_start_time)) {
-            // A buffer may lie between them, but no other slot.
+            // The slots are adjacent if the gap between them is shorter than a slot, which allows
+            // for a buffer.
             let gap = next_start - end;
             return this.service == next.service && (0..end - start).contains(&gap);
         }
-        // The history of an ended booking has no end time.
+        // The history of an ended booking has no end time, so compare the slot indexes instead.
         let slot = |booking: &Commitment| {
             let (agenda, index) = code(&booking.place).split_once('-')?;
             Some((agenda.parse::<u32>().ok()?, index.parse::<u32>().ok()?))
@@ -114,7 +117,7 @@ pub struct Visit {
     pub start: Moment,
     /// The current facts.
     pub facts: Facts,
-    /// The number that each of its bookings has on its own.
+    /// The visit number that each booking had before the bookings were merged into this visit.
     numbers: Vec<u64>,
 }
 
@@ -126,7 +129,8 @@ impl Visit {
         now: Moment,
     ) -> Option<Self> {
         let state = fetched.state(stored, now)?;
-        // An ended booking no longer shows which visit it belonged to.
+        // An ended booking no longer shows which visit it belonged to, so use the start and number
+        // stored in the outbox.
         let is_stored = stored.number != fetched.id || fetched.teleconsultation.sides.is_empty();
         let (start, number) = if stored.ended && state.is_ended() && is_stored {
             (Moment::from_seconds(stored.start), stored.number)

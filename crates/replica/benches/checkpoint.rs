@@ -1,5 +1,5 @@
 //! Benchmarks a country-sized checkpoint: write time, restore time, size, and how much of the next
-//! one differs.
+//! checkpoint consists of new chunks.
 //!
 //! `cargo bench -p replica --bench checkpoint --profile dev`; `CUPO_BENCH_SCALE=0.1` uses a tenth
 //! of the data.

@@ -73,9 +73,9 @@ fn main() {
 /// The facilities at which the bookings are made.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Provider {
-    /// Those of the patients' own institution.
+    /// Facilities of the patients' own institution.
     Own,
-    /// Those of another institution, which requires consent.
+    /// Facilities of another institution, where booking requires the patient's consent.
     ByConsent,
 }
 
@@ -161,7 +161,8 @@ fn random() -> u64 {
     z ^ (z >> 31)
 }
 
-/// Even-numbered facilities belong to the patients' own institution.
+/// Returns a booking for a random person at a random facility of `provider`. Even-numbered
+/// facilities belong to the patients' own institution.
 fn booking(provider: Provider) -> Operation {
     let half = random() % u64::from(FACILITIES / 2);
     let facility = 2 * half as u32 + u32::from(provider == Provider::ByConsent);
@@ -218,7 +219,8 @@ async fn bootstrap(node: &Replica) {
         Operation::FeedAffiliations(FeedAffiliations { institution, sequence, lines })
     };
     apply_all(node, (0..PEOPLE / 250).map(feed).collect()).await;
-    // Spread over many people, so that no consent exceeds its limit of bookings.
+    // Grant a consent to every person. The bookings are spread over many people, so that no consent
+    // exceeds its limit of bookings.
     let until = now().plus_seconds(365 * 86_400);
     let grant = |number| {
         let institutions = Vec::new();

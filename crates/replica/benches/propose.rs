@@ -11,7 +11,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
-/// How long each row is measured.
+/// How long each row of the result table is measured.
 const ROW_DURATION: Duration = Duration::from_secs(4);
 
 mod three;

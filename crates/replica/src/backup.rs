@@ -35,8 +35,9 @@ impl CheckpointBackup {
         Ok(Some(Self { reader, checkpoint, revision, digest, meta }))
     }
 
-    /// Adds what a backup needs on another node: the cluster ID, the note for a journal that starts
-    /// after it, and the fingerprints of the identity keys.
+    /// Adds to the metadata what is needed to restore the backup on another node: the cluster ID,
+    /// the journal note (the summary of all earlier batches, from which a new journal continues),
+    /// and the fingerprints of the identity keys.
     pub(crate) fn with_cluster_info(
         self,
         cluster: u128,

@@ -38,7 +38,7 @@ pub(crate) struct Core {
     pub metrics: watch::Receiver<Metrics>,
     /// The client for calls to other nodes.
     pub peers: Peers,
-    /// The members' clocks.
+    /// The estimates of the members' clocks.
     pub clocks: Arc<Clocks>,
     /// The state that this node publishes to readers.
     pub published: Arc<PublishedState>,
@@ -57,7 +57,8 @@ impl Core {
     }
 }
 
-/// The cluster's time: the quorum time, or this node's if there are too few samples.
+/// The cluster's clock: the time according to a quorum of the voters' clocks, or this node's own
+/// time if there are too few samples of them.
 pub(crate) struct ClusterClock {
     pub clocks: Arc<Clocks>,
     pub metrics: watch::Receiver<Metrics>,

@@ -54,7 +54,7 @@ pub enum RaiseError {
     Behind {
         /// The highest level that any member supports.
         level: FeatureLevel,
-        /// The members that do not support it or did not respond.
+        /// The members that do not support that level or did not respond.
         behind: Vec<MemberLevel>,
     },
     /// The ledger rejected the change.
@@ -150,7 +150,8 @@ pub enum ReadError {
     /// This node's view may be staler than allowed.
     #[error("this node's data may be {age:?} old, more than the allowed {age_max:?}")]
     TooOld {
-        /// The view's possible age. The maximum duration if no leader has ever been in contact.
+        /// How old the view may be. `Duration::MAX` if this node has never been in contact with a
+        /// leader.
         age: Duration,
         /// The maximum allowed age.
         age_max: Duration,
@@ -286,7 +287,7 @@ pub enum MembershipError {
     /// Another change is in progress, or this one timed out. It can be retried.
     #[error("the change is not complete ({reason}): retry to resume it")]
     Incomplete {
-        /// The step at which it stopped.
+        /// The step at which the change stopped.
         reason: String,
     },
     /// This node is stopping.
@@ -303,7 +304,8 @@ pub enum PeerError {
     /// The caller has a different cluster configuration.
     #[error("the caller has a different cluster configuration")]
     OtherFingerprint,
-    /// The call is addressed to a store that this node does not have.
+    /// The call is addressed to a store ID other than this node's, for example because the node
+    /// lost its data.
     #[error("this node's store is not the one recorded in the cluster's membership")]
     OtherStore,
     /// The caller's binary does not support the cluster's feature level.

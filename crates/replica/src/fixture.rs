@@ -122,7 +122,8 @@ impl SyntheticCountry {
         }
     }
 
-    /// xorshift64*. The distribution does not matter, as long as every run is the same.
+    /// Returns a pseudo-random number less than `below`, using xorshift64*. The distribution does
+    /// not matter, as long as every run is the same.
     const fn random(&mut self, below: u64) -> u64 {
         self.random ^= self.random >> 12;
         self.random ^= self.random << 25;

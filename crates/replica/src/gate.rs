@@ -59,14 +59,15 @@ impl Gate {
         self.diverged.load(Ordering::Acquire)
     }
 
-    /// Records the free disk space. Below the minimum, callers' commands are rejected. Below a
-    /// quarter of it, a leader's entries are rejected too, which leaves space for checkpoints.
+    /// Records the free disk space. Below `free_bytes_min`, callers' commands are rejected. Below a
+    /// quarter of that, entries replicated from the leader are rejected too, which leaves space for
+    /// checkpoints.
     pub fn set_space(&self, free_bytes: u64, free_bytes_min: u64) {
         self.full.store(free_bytes < free_bytes_min, Ordering::Release);
         self.out_of_space.store(free_bytes < free_bytes_min / 4, Ordering::Release);
     }
 
-    /// Returns whether the disk is too full even for a leader's entries.
+    /// Returns whether the disk is too full even to accept entries replicated from the leader.
     pub fn is_out_of_space(&self) -> bool {
         self.out_of_space.load(Ordering::Acquire)
     }
@@ -91,13 +92,15 @@ impl Gate {
         self.clock_skewed.load(Ordering::Acquire)
     }
 
-    /// Records that the peers have reported their last known state of this node.
+    /// Records that the startup check has passed: the peers have reported what they last knew about
+    /// this node's state.
     pub fn set_startup_checked(&self) {
         self.startup_checked.store(true, Ordering::Release);
     }
 
-    /// Returns whether the peers have reported their last known state of this node. Until then it
-    /// neither votes nor accepts entries from a leader.
+    /// Returns whether the startup check has passed: the peers have reported what they last knew
+    /// about this node's state. Until then the node neither votes nor accepts entries from a
+    /// leader.
     pub fn is_startup_checked(&self) -> bool {
         self.startup_checked.load(Ordering::Acquire)
     }
@@ -109,7 +112,8 @@ impl Gate {
 
     /// Waits until this node has no commands in flight.
     pub async fn idle(&self) {
-        // The gate owns the sender, so the wait ends only when the node is idle.
+        // `wait_for` fails only if the sender is dropped. The gate owns the sender, so the wait
+        // ends only when the node is idle.
         drop(self.idle.subscribe().wait_for(|idle| *idle).await);
     }
 }

@@ -9,9 +9,9 @@ pub const CALL_COMMANDS_MAX: usize = 8_192;
 /// The maximum encoded size of a call: the largest call at a generous 512 bytes per command.
 pub const CALL_BYTES_MAX: usize = 4 << 20;
 
-/// The maximum number of commands per group, unless a single call is larger. A group is applied
-/// without yielding, at about a microsecond per command, and other work should wait only a few
-/// milliseconds.
+/// The maximum number of commands per group (the calls that are batched into one log entry), unless
+/// a single call is larger. A group is applied without yielding, at about a microsecond per
+/// command, and other work should wait only a few milliseconds.
 pub const GROUP_COMMANDS_MAX: usize = 8_192;
 
 /// The maximum encoded size of a group, unless a single call is larger.
@@ -21,16 +21,18 @@ pub const GROUP_BYTES_MAX: usize = 2 << 20;
 /// second is synced locally. A third keeps the pipeline full when responses are late.
 pub const GROUPS_IN_FLIGHT_MAX: usize = 3;
 
-/// The minimum number of commands in a group that is sent while others are in flight. openraft 0.9
-/// has one append in flight per follower, so a smaller group would only wait there, and cost a
-/// sync.
+/// The minimum number of commands in a group that is sent while other groups are in flight.
+/// openraft 0.9 keeps only one append in flight per follower, so a smaller group would just wait
+/// behind that append and cost an extra sync.
 pub const PIPELINED_GROUP_COMMANDS_MIN: usize = 512;
 
-/// The maximum number of times that the proposer yields to ready tasks before it sends a first
-/// group. It stops as soon as a yield brings no new commands.
+/// The maximum number of times that the proposer yields to other ready tasks, to gather more
+/// commands, before it sends a group while none is in flight. It stops as soon as a yield brings no
+/// new commands.
 pub const GATHER_YIELDS_MAX: usize = 16;
 
-/// The maximum number of forwarded groups in flight. The leader groups them again.
+/// The maximum number of groups that a follower has forwarded to the leader and not yet had
+/// answered. The leader batches their commands into its own groups.
 pub const FORWARDS_IN_FLIGHT_MAX: usize = 8;
 
 /// The maximum number of commands queued on a node: two seconds at full load. Further callers are
@@ -69,10 +71,12 @@ pub const JOURNAL_QUEUE_MAX: usize = 4_096;
 /// wait to enter it.
 pub const CATCH_UP_QUEUE_MAX: usize = 64;
 
-/// The maximum number of journal entries read for one such watcher before the next is served.
+/// The maximum number of journal entries read for one watcher that is catching up, before the next
+/// watcher is served.
 pub const CATCH_UP_ENTRIES_MAX: usize = 256;
 
-/// The maximum bytes of events read for one such watcher before the next is served.
+/// The maximum bytes of events read for one watcher that is catching up, before the next watcher is
+/// served.
 pub const CATCH_UP_BYTES_MAX: usize = 1 << 20;
 
 /// The capacity of the log writer's queue. openraft has few requests open at a time.
@@ -88,22 +92,25 @@ pub const DIGESTS_MAX: usize = 1_024;
 /// The number of newest digests sent in one gossip message.
 pub const DIGESTS_PER_GOSSIP_MAX: usize = 64;
 
-/// How far an entry's timestamp may run ahead of the elapsed time and of the quorum time.
+/// How far an entry's timestamp may run ahead of each of two references: the time at the start of
+/// the leader's term plus the monotonic time elapsed since, and the quorum time (the latest time
+/// that a majority of the voters' clocks have reached).
 pub const CLOCK_AHEAD_MAX: Duration = Duration::from_secs(1);
 
-/// The maximum distance of a node's clock from the median. A node with a larger skew refuses to
-/// lead.
+/// The maximum difference between a node's clock and the median of the nodes' clocks. A node with a
+/// larger skew refuses to lead.
 pub const CLOCK_SKEW_MAX: Duration = Duration::from_millis(500);
 
-/// How long a peer's best clock sample overrides samples with an earlier time, which may only have
-/// been delayed. After that they are accepted, because a clock can be set back.
+/// How long the best sample of a peer's clock overrides new samples that show an earlier time,
+/// since those may merely have been delayed in transit. After this window they are accepted,
+/// because the peer's clock may really have been set back.
 pub const CLOCK_SAMPLE_WINDOW: Duration = Duration::from_secs(2);
 
 /// The age after which a peer's clock sample is ignored.
 pub const CLOCK_SAMPLE_AGE_MAX: Duration = Duration::from_secs(10);
 
-/// The minimum interval between two ticks, so that a tick in flight is not followed by another for
-/// the same deadline.
+/// The minimum interval between two ticks (commands that only fire due timers), so that a tick in
+/// flight is not followed by another for the same deadline.
 pub const TICK_INTERVAL_MIN: Duration = Duration::from_millis(20);
 
 /// The delay before a group is resent to a leader that did not accept it.
@@ -127,8 +134,8 @@ pub const FREE_BYTES_INTERVAL: Duration = Duration::from_millis(500);
 /// expired. A segment holds days of events, so an hour would do, but a minute costs nothing either.
 pub const RETENTION_INTERVAL: Duration = Duration::from_secs(60);
 
-/// The interval between journal syncs. Only readers of old revisions depend on it, because a
-/// restart rewrites the journal from the checkpoint and the log.
+/// The interval between journal syncs. It affects only how soon readers of the journal see new
+/// batches, not durability, because a restart rewrites the journal from the checkpoint and the log.
 pub const JOURNAL_SYNC_INTERVAL: Duration = Duration::from_millis(500);
 
 /// The maximum number of cluster members, voters and learners together.
@@ -143,18 +150,21 @@ pub const CAUGHT_UP_ENTRIES: u64 = 64;
 /// The maximum number of watchers per node.
 pub const WATCHERS_MAX: usize = 4_096;
 
-/// The epoch for a restored cluster's first number, which counts microseconds from it: 2026-01-01,
-/// in Unix seconds. Changing it would let two restores issue the same numbers.
+/// A restored cluster starts its revisions and IDs at about the number of microseconds since this
+/// epoch: 2026-01-01, in Unix seconds. Changing the epoch would let two restores issue the same
+/// numbers.
 pub const RESTORED_NUMBERS_EPOCH_SECONDS: u64 = 1_767_225_600;
 
-/// How far the clocks of two restores may differ, in seconds, if the later one has a higher
-/// incarnation.
+/// The margin for clock error that each incarnation adds to a restored cluster's first number, in
+/// seconds. A later restore with a higher incarnation still starts above an earlier one if its
+/// clock is behind by this much.
 pub const RESTORED_CLOCK_MARGIN_SECONDS: u64 = 600;
 
 /// How long a failed background task is listed in the status after its last failure.
 pub const TASK_FAILURE_SHOWN: Duration = Duration::from_secs(15 * 60);
 
-/// The maximum number of failed tasks accepted from one peer, which is more than a node has.
+/// The maximum number of task failures accepted from one peer's report. It exceeds the number of
+/// background tasks that a node has.
 pub const TASK_FAILURES_MAX: usize = 32;
 
 const _: () = {

@@ -25,7 +25,7 @@ pub struct Member {
     pub address: String,
 }
 
-/// The identity of a cluster. Nodes communicate only if theirs are equal.
+/// The identity of a cluster. Two nodes communicate only if their cluster identities are equal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ClusterIdentity {
     /// The cluster ID: 128 random bits generated at bootstrap.

@@ -109,7 +109,7 @@ impl Reader {
         let reached = positions.wait_for(|position| position.revision >= wanted);
         if tokio::time::timeout_at(deadline, reached).await.is_ok_and(|reached| reached.is_ok()) {
             let view = self.core.published.view();
-            // The revision that the caller saw was lost in a restore.
+            // Fail if the revision that the caller saw was lost in a restore.
             let lost = view.restoration_that_lost(wanted).map(|lost| Revision(lost.first));
             return lost.map_or(Ok(view), |first| Err(ReadError::Lost { wanted, first }));
         }
@@ -117,15 +117,16 @@ impl Reader {
     }
 }
 
-/// The interval at which leadership is confirmed when there are no readers. It bounds how fresh a
-/// view is known to be.
+/// The interval at which leadership is confirmed when there are no readers. A view is only known to
+/// be current as of the last confirmation.
 const CONFIRM_INTERVAL: Duration = Duration::from_millis(250);
 
-/// Repeatedly confirms leadership for waiting readers. One round serves all readers that were
-/// waiting when it started, and establishes the freshness of this node's view.
+/// Repeatedly asks the leader to confirm its leadership with a quorum, on behalf of waiting
+/// readers. One round serves all readers that were waiting when it started, and establishes how
+/// fresh this node's view is.
 ///
-/// A message from the leader would not be enough: it may have been delayed, and another node may
-/// lead by then.
+/// Merely receiving a message from the leader would not prove freshness: the message may have been
+/// delayed, and another node may lead by then.
 pub(crate) struct ReadIndexTask {
     core: Core,
     heartbeat: Duration,

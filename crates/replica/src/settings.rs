@@ -10,8 +10,9 @@ use std::time::Duration;
 pub struct Settings {
     /// This node's ID.
     pub node: NodeId,
-    /// The store ID: a random non-zero number that is saved with the data, so it changes if the
-    /// data is lost. Members use it to identify each other's data.
+    /// The store ID: a random non-zero number that is saved with the node's data, so it changes if
+    /// the data is lost. Members use it to detect that a peer no longer has the data it joined
+    /// with.
     pub store: u128,
     /// The cluster ID and configuration fingerprint, equal on all nodes.
     pub cluster_identity: ClusterIdentity,
@@ -22,8 +23,9 @@ pub struct Settings {
     /// The highest feature level that this node supports: the binary's, or a lower one to emulate
     /// an older version.
     pub level: FeatureLevel,
-    /// The fingerprints of the keys that turn people's identifiers into tokens, by version. Members
-    /// with different keys for a version would map one person to two. Empty if there are no keys.
+    /// The fingerprints of the keys that turn people's identifiers into tokens, by key version. If
+    /// members had different keys for one version, they would register the same person as two
+    /// people. Empty if there are no keys.
     pub identity_keys: BTreeMap<u32, u64>,
     /// The heartbeat interval and election timeouts.
     pub election: ElectionTiming,

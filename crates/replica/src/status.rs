@@ -39,7 +39,8 @@ pub struct Status {
     pub queued: usize,
     /// Whether the disk has too little free space to accept commands.
     pub disk_full: bool,
-    /// Whether this node's clock is too far from the others' to lead.
+    /// Whether this node's clock differs so much from the other nodes' clocks that it must not
+    /// lead.
     pub clock_skewed: bool,
     /// Whether nodes disagree about the state and no majority is known.
     pub diverged: bool,

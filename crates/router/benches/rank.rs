@@ -235,8 +235,9 @@ impl SyntheticCountry {
         put
     }
 
-    /// Returns a report with the same share of free beds as in the PostGIS comparison query: about
-    /// a quarter of the wards have some, but only one in 2,000 for the last bed type.
+    /// Returns a report with the same share of free beds as in the PostGIS query that this
+    /// benchmark is compared with: about a quarter of the wards have free beds, but only one in
+    /// 2,000 of the wards of the last (rare) bed type.
     fn report(&mut self, service: ServiceId) -> Operation {
         let rare = service.0 % SERVICES == SERVICES - 1;
         let available = if rare {

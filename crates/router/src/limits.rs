@@ -9,37 +9,41 @@ pub const INSTITUTIONS_MAX: usize = 32;
 /// Maximum additional same-day visits per search.
 pub const SAME_DAY_MAX: usize = 3;
 
-/// Seconds between two such visits, to get from one room to the next.
+/// The minimum gap between two same-day visits, in seconds, so that the patient can get from one
+/// room to the next.
 pub const SAME_DAY_APART_SECONDS: u64 = 15 * 60;
 
 /// Maximum free places counted per service. Beyond it the exact number does not matter.
 pub const FREE_COUNTED_MAX: u32 = 1_000;
 
-/// Maximum slots scanned per service. A month of ten rooms has fewer; a service that is full for
-/// longer has no place to offer.
+/// Maximum slots scanned per service. A service with ten rooms has fewer slots than this in a
+/// month, and a service that is full for longer is treated as having no place to offer.
 pub const SLOTS_SCANNED_MAX: u32 = 16_384;
 
 /// Maximum services scanned only to count their exclusion reasons.
 pub const SURVEYED_MAX: usize = 4_096;
 
-/// Places considered in a search for a referral, unless the policy invites more at once: the one
-/// that gets the offer and the next best. The decision record contains the cost of each.
+/// The number of places that a search for a referral ranks: the place that gets the offer, and the
+/// runners-up. More are ranked if the policy invites more facilities at once. The decision record
+/// contains the cost of each.
 pub const PLACES_CONSIDERED: usize = 5;
 
 /// Minimum seconds between journal records that no place was found for a referral. The journal
 /// should explain a wait without repeating it every second.
 pub const NO_PLACE_REPEAT_SECONDS: u64 = 15 * 60;
 
-/// Maximum referrals scanned per pass. Each class's queue gets an equal share, and the share that
-/// short queues leave goes to long ones. A referral further back is not next for any place.
+/// Maximum referrals scanned per pass. Each service class has its own queue and gets an equal
+/// share; what short queues do not use goes to the long ones. A referral further back in its queue
+/// is not next in line for any place.
 pub const REFERRALS_SCANNED_MAX: usize = 16_384;
 
-/// Maximum referrals searched for per pass. At tens of microseconds each, that takes no longer than
-/// committing the previous proposals.
+/// Maximum referrals for which one pass searches for a place. At tens of microseconds per search,
+/// the pass takes no longer than committing the previous pass's proposals.
 pub const PLANNED_MAX: usize = 256;
 
-/// Maximum referrals remembered as scanned: those that are searching and as many recent ones.
-/// Evicting one only costs another scan.
+/// Maximum referrals whose last planning attempt is remembered: room for all the searching
+/// referrals that a pass scans, plus as many that searched recently. Evicting an entry only causes
+/// that referral to be planned once more.
 pub const REMEMBERED_MAX: usize = 2 * REFERRALS_SCANNED_MAX;
 
 const _: () = assert!(PLANNED_MAX <= REFERRALS_SCANNED_MAX);

@@ -5,7 +5,8 @@ use std::io;
 /// A failed storage operation. Each variant needs a different reaction from the caller.
 #[derive(Debug, thiserror::Error)]
 pub enum StoreError {
-    /// The disk is full. The failed operation has no effect, and the structure stays usable.
+    /// The disk is full. The failed operation has no effect, and the log, journal or checkpoint
+    /// store stays usable.
     #[error("no space left for {file}: free space on its disk, then try again")]
     Full {
         /// The file that could not grow.
@@ -42,7 +43,8 @@ pub enum StoreError {
         format: u32,
     },
     /// A sync failed. The disk's content is unknown from then on, because the operating system may
-    /// have dropped the unwritten pages. The structure rejects all further work.
+    /// have dropped the unwritten pages. The affected log, journal or checkpoint store rejects all
+    /// further work.
     #[error("{file} could not be synced: stop the node, verify the data on disk, then rejoin")]
     SyncFailed {
         /// The file whose sync failed.
@@ -63,7 +65,7 @@ pub enum StoreError {
     /// An index or revision does not continue the stored sequence.
     #[error("{what} must be {expected} here, not {given}")]
     OutOfOrder {
-        /// A description of the number.
+        /// Which index or revision is out of order, as a phrase for the error message.
         what: &'static str,
         /// The value that would continue the stored sequence.
         expected: u64,
@@ -104,8 +106,8 @@ impl StoreError {
         }
     }
 
-    /// Describes the error without the recovery advice for a node. Use it for data that does not
-    /// belong to a running node.
+    /// Describes the error without the advice on how to recover the node. Use it for data that does
+    /// not belong to a running node.
     #[must_use]
     pub fn describe(&self) -> String {
         match self {

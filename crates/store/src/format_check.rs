@@ -45,7 +45,8 @@ mod tests {
     use sha2::{Digest, Sha256};
     use std::sync::Arc;
 
-    /// Sets a file's format to 2, and lets `fix_checksum` fix its checksum.
+    /// Sets a file's format version to 2, then passes the bytes through `fix_checksum` and writes
+    /// the result back.
     fn bump_format(disk: &MemoryDisk, file: &str, fix_checksum: impl Fn(&[u8]) -> Vec<u8>) {
         let mut bytes = vec![0; usize::try_from(disk.size(file).unwrap()).unwrap()];
         disk.read_at(file, 0, &mut bytes).unwrap();

@@ -6,15 +6,16 @@
 //!
 //! # Invariants
 //! - Data confirmed by `sync` survives any later power cut, including one during recovery.
-//! - A purge mark is durable before any purged byte is deleted, and purged entries stay invisible.
+//! - The record of a purge is durable before any purged byte is deleted, and purged entries stay
+//!   invisible.
 //! - A checkpoint gets its final name only after every chunk it refers to is durable.
 //! - Corruption of synced data is an explicit error whenever later data shows that it was synced.
 //!   Only the unconfirmed tail of the last segment is truncated.
-//! - After a failed sync, a structure rejects all further work.
+//! - After a failed sync, the affected log, journal or checkpoint store rejects all further work.
 //! - Memory is bounded by [`limits`].
 //!
-//! Corruption of the last synced group, with nothing written after it, cannot be distinguished from
-//! a write torn by a power cut.
+//! If the records of the last sync are corrupted and nothing was written after them, that cannot be
+//! distinguished from a write torn by a power cut.
 //!
 //! # Must not use
 //! Clocks, threads, random numbers, consensus, or any knowledge of what the bytes mean.

@@ -4,13 +4,15 @@
 /// rare, and small enough that pruning frees space in useful steps.
 pub const SEGMENT_BYTES: u64 = 64 << 20;
 
-/// The number of zero bytes that the log preallocates at a time. The sync that includes them takes
-/// half a millisecond longer, once in 50 syncs of 5 KB. It took 3 ms longer with 1 MiB and 17 ms
-/// longer with 4 MiB, and the syncs in between were no faster.
+/// The number of zero bytes that the log preallocates at a time. The sync that writes the zeros
+/// takes half a millisecond longer, which happens once in 50 syncs of 5 KB each. In measurements it
+/// took 3 ms longer with 1 MiB and 17 ms longer with 4 MiB, and the syncs in between were no
+/// faster.
 pub const PREALLOCATE_BYTES: u64 = 256 << 10;
 
-/// Space is preallocated only if it would serve at least this many syncs of the current size. The
-/// zeros must be written too, and from 100 KB per sync they cost as much as they save.
+/// Space is preallocated only if it would last for at least this many syncs as large as the current
+/// one. The zeros must be written too, so at 100 KB or more per sync they cost as much time as they
+/// save.
 pub const PREALLOCATE_SYNCS_MIN: u64 = 4;
 
 /// The maximum configurable segment size, because offsets within a segment are 32-bit.
@@ -53,7 +55,8 @@ pub const META_BYTES_MAX: u64 = 16 << 20;
 /// The maximum size of a whole manifest.
 pub const MANIFEST_BYTES_MAX: u64 = 512 << 20;
 
-/// The number of retained checkpoints: the newest, and the one that a peer may still be reading.
+/// The number of retained checkpoints: the newest, and the previous one, which a peer may still be
+/// reading.
 pub const CHECKPOINTS_KEPT: usize = 2;
 
 /// The maximum length of an index key. sled stores keys inline in its tree nodes.
@@ -66,14 +69,14 @@ pub const INDEX_VALUE_BYTES_MAX: u64 = 64 << 10;
 /// The maximum number of entries that one index read returns.
 pub const INDEX_RANGE_MAX: u64 = 10_000;
 
-/// sled's segment size: the largest at which its file still shrinks.
+/// sled's segment size, in bytes: the largest size at which sled's database file still shrinks.
 pub const INDEX_SEGMENT_BYTES: usize = 8 << 20;
 
 /// The size of sled's page cache.
 pub const INDEX_CACHE_BYTES: u64 = 64 << 20;
 
-/// The maximum size of a journal's summary of its pruned batches: the peaks of a Merkle tree and a
-/// few numbers.
+/// The maximum size of [`JournalStart::note`](crate::journal::JournalStart::note), the summary of a
+/// journal's pruned batches. It holds the subtree roots (peaks) of a Merkle tree and a few numbers.
 pub const NOTE_BYTES_MAX: usize = 4 << 10;
 
 /// The maximum size of the identity file, which is a few lines of text.

@@ -10,7 +10,8 @@ use ledger::model::{
 };
 use ledger::operations::PutFacility;
 
-/// Maximum number of facilities, because their numbers form the five-digit serial of a CLUES.
+/// Maximum number of facilities. A facility's number becomes the five-digit serial in its CLUES
+/// (facility code).
 pub const ESTABLISHMENTS_MAX: u32 = 99_999;
 
 /// A synthetic country, defined by a seed and a size.
@@ -85,8 +86,9 @@ impl SyntheticCountry {
     }
 }
 
-/// Units transferred to IMSS-Bienestar keep their state-services CLUES as an alias: 10,503 of
-/// 10,573 real units have one.
+/// Returns the former CLUES (facility code) of a facility that was transferred from the state
+/// health services to IMSS-Bienestar, as an alias. 99 % of these facilities get an alias, as 10,503
+/// of the 10,573 real ones have.
 fn former_code(site: &Site, institution: &str, serial: u32, rng: &mut SeededRng) -> Vec<Alias> {
     let day = u64::from(rng.below(HANDOVER_DAYS));
     if institution != "IMB" || !rng.percent(99) {

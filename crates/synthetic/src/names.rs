@@ -28,8 +28,8 @@ const KINDS: [(FacilityKind, u32); 5] = [
     (FacilityKind::ThirdLevel, 15),
 ];
 
-/// Weights of the institutions, per thousand. The first entry stands for the operator of the
-/// state's own health services.
+/// Weights of the institutions, per thousand. The empty code stands for whichever institution runs
+/// the state's own health services (`IMB` or `SSA`).
 const INSTITUTIONS: [(&str, u32); 9] = [
     ("", 560),
     ("IMO", 120),
@@ -55,7 +55,7 @@ pub fn institution(site: &Site, facility_kind: FacilityKind, rng: &mut SeededRng
     let state_operator = if site.state.handed_over { "IMB" } else { "SSA" };
     let chosen = INSTITUTIONS[rng.weighted(INSTITUTIONS.iter().map(|(_, weight)| *weight))].0;
     match (chosen, facility_kind) {
-        // The rural programme has no urban units and no high-specialty hospitals.
+        // `IMO`, the rural programme, has no urban units and no high-specialty hospitals.
         ("IMO", FacilityKind::FirstLevel | FacilityKind::CommunityHospital) if !site.urban => "IMO",
         ("" | "IMO", _) => state_operator,
         // Universities do not run first-level units.

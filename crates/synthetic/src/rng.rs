@@ -19,8 +19,8 @@ impl SeededRng {
         Self(source)
     }
 
-    /// Returns a number below `bound`, or 0 if `bound` is 0. The relative bias of the
-    /// multiplication is below `bound` / 2^32.
+    /// Returns a number below `bound`, or 0 if `bound` is 0. It scales a random `u32` by
+    /// multiplication, which has a relative bias below `bound` / 2^32.
     pub fn below(&mut self, bound: u32) -> u32 {
         let scaled = u64::from(self.0.next_u32()) * u64::from(bound);
         u32::try_from(scaled >> 32).unwrap_or(0)

@@ -28,8 +28,9 @@ const fn ventilated(area: BedArea, age: AgeGroup) -> BedType {
     BedType { ventilator: true, ..non_censable(area, age) }
 }
 
-/// A ward's code, bed type, share of the hospital's beds per thousand, and the minimum hospital
-/// size that has it. Intensive, emergency, labour and newborn beds are not censable.
+/// A ward's code, its bed type, its share of the hospital's beds per thousand, and the minimum
+/// number of beds that a hospital needs to have this ward. Intensive, emergency, labour and newborn
+/// beds are not censable (not counted as inpatient beds in the hospital census).
 type WardShare = (&'static str, BedType, u32, u32);
 
 const WARDS: [WardShare; 11] = [
@@ -56,7 +57,8 @@ const WARDS: [WardShare; 11] = [
     ("bed-psychiatric", bed(BedArea::Psychiatric, AgeGroup::Adult), 20, 150),
 ];
 
-/// Specialties of hospitals and clinics, with their API numbers.
+/// Specialties of hospitals and clinics: the service code, and the specialty's number in the API's
+/// `Specialty` enum.
 const SPECIALTIES: [(&str, u16); 14] = [
     ("internal-medicine", 3),
     ("paediatrics", 4),
@@ -74,7 +76,7 @@ const SPECIALTIES: [(&str, u16); 14] = [
     ("clinical-nutrition", 42),
 ];
 
-/// The usual shifts: morning, afternoon and short morning.
+/// The start and end hours of the usual shifts: morning, afternoon and short morning.
 const SHIFTS: [[u32; 2]; 3] = [[8, 14], [14, 20], [9, 13]];
 
 /// Generates the services of a facility of this kind.

@@ -9,7 +9,7 @@ use ledger::model::Position;
 pub struct Site {
     /// The state.
     pub state: &'static State,
-    /// The town that it is in, or the nearer of the two that it is between.
+    /// The town that the facility is in. For a rural site between two towns, the nearer town.
     pub town: &'static Town,
     /// INEGI's code: state × 1000 + municipality.
     pub municipality: u16,
@@ -25,8 +25,8 @@ const HUNDREDTH: i32 = 10_000;
 /// A town's radius, in micro-degrees: about 5 km.
 const TOWN_RADIUS: u32 = 45_000;
 
-/// Maximum distance of a village from the line between two towns, in micro-degrees: about 4 km.
-/// More would put some in the sea.
+/// Maximum distance of a village from the line between two towns, in micro-degrees: about 4 km. A
+/// larger distance would put some villages in the sea.
 const VILLAGE_RADIUS: u32 = 35_000;
 
 /// Returns the number of towns in all states.

@@ -1,9 +1,10 @@
 //! A simulated ward that follows the report reconciliation protocol.
 //!
-//! It learns of commitments late, counts only some of them, and admits walk-ins that cupo does not
-//! know about. Each report states which commitments it accounts for: all up to a watermark, except
-//! those for which no bed is set aside yet. A bed that is set aside is never reported as available,
-//! so the ledger can safely subtract the commitments that the report does not account for.
+//! The ward learns of commitments late, sets beds aside for only some of them at first, and admits
+//! walk-ins that cupo does not know about. Each report states which commitments it accounts for:
+//! all those numbered up to a watermark, except those for which no bed is set aside yet. A bed that
+//! is set aside is never reported as available, so the ledger can safely subtract the commitments
+//! that the report does not account for.
 
 use super::rng::SeededRng;
 use ledger::limits::EXCEPTIONS_MAX;
@@ -63,7 +64,7 @@ enum Stage {
     Held,
     Expected,
     Arrived,
-    /// The discharge was reported but is not confirmed yet.
+    /// The ward has reported the discharge, but cupo has not yet told it that the commitment ended.
     Leaving,
 }
 
@@ -95,8 +96,7 @@ pub enum WardEvent {
     Arrived(u64),
     /// The patient of the commitment with this ID was discharged.
     Discharged(u64),
-    /// The bed of the commitment with this number, which ended since the last report, is free
-    /// again.
+    /// The commitment with this number ended after the last report, and its bed is free again.
     Returned(u64),
     /// The bed count changed.
     Counted,
@@ -166,7 +166,8 @@ impl SimulatedWard {
         self.received_through = self.received_through.max(number);
         self.pending.remove(&number);
         if self.counted.remove(&number).is_some() {
-            // Used or not, the bed is checked before it becomes available again.
+            // Mark the bed as dirty even if it was never used, because it is checked before it
+            // becomes available again.
             self.dirty.push(number);
         }
     }
@@ -260,8 +261,9 @@ impl SimulatedWard {
         }
     }
 
-    /// Cleans beds. A bed is returned by its commitment number if the last report accounted for
-    /// that commitment and had no dirty beds. Any other is returned with the next count.
+    /// Cleans each dirty bed with probability `rates.clean`. A cleaned bed produces a `Returned`
+    /// event if the last report accounted for its commitment and had no dirty beds. Any other
+    /// cleaned bed sets `count_changed`, so that the next report includes it.
     fn clean_beds(
         &mut self,
         rates: WardRates,

@@ -37,7 +37,8 @@ impl Measure {
     ];
 }
 
-/// Level of consciousness (ACVPU). The discriminants are part of the public API.
+/// Level of consciousness on the ACVPU scale (alert, confused, voice, pain, unresponsive). The
+/// discriminants are part of the public API.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[repr(u8)]
 pub enum Consciousness {

@@ -15,8 +15,8 @@ pub struct Rule {
     pub condition: Condition,
     /// The guideline that the rule comes from.
     pub source: Source,
-    /// Whether the level is a reference value: the source names the finding, and this table maps it
-    /// to one of the five levels.
+    /// Whether the level is only a reference value, that is, this table's own interpretation: the
+    /// source names the finding, and this table maps it to one of the five levels.
     pub is_reference: bool,
     /// The rule's description.
     pub description: Message,

@@ -128,7 +128,8 @@ async fn booking(context: &RequestContext<'_>) -> PageResult {
     context.page(&t!(context, "web-auditor-booking-id", id), body)
 }
 
-/// Lists the events at a `facility`, those by an `author`, or else the consent withdrawals.
+/// Lists the events at the facility in the `facility` field, or those by the author in the `author`
+/// field. If neither field is set, lists the consent withdrawals.
 async fn journal(context: &RequestContext<'_>) -> PageResult {
     let filter_fields = context.fields.only(&["facility", "author"]);
     let author = filter_fields.has("author").then(|| values::author(filter_fields.text("author")));
@@ -173,7 +174,8 @@ async fn journal(context: &RequestContext<'_>) -> PageResult {
     context.page(&title, body)
 }
 
-/// Returns the revision in `last`, or else the last revision in the minute `until`.
+/// Returns the newest revision to show. If the `until` field has a time, that is the last revision
+/// up to the end of that minute, found by binary search. Otherwise it is the `last` field.
 async fn last_revision(context: &RequestContext<'_>) -> Result<Option<u64>, PageError> {
     if !context.fields.has("until") {
         return Ok(context.fields.parsed("last"));

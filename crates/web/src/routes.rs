@@ -104,8 +104,9 @@ impl WebUi {
         .await
     }
 
-    /// Serves an asset. It is cacheable only if the version matches, because during an upgrade a
-    /// page from one server may request it from another.
+    /// Serves a static asset. It is cacheable only if the version in the URL matches this server's,
+    /// because during an upgrade a page from one server may fetch its assets from another server
+    /// with different ones.
     fn asset(
         &self,
         context: &RequestContext<'_>,

@@ -5,8 +5,8 @@ use i18n::{Message, Texts, t};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
-/// The texts of release 01c256d, by which translations in TOML are keyed. Frozen: only the ids
-/// may change.
+/// The Spanish texts of release 01c256d, each mapped to its current message ID. Translations in
+/// TOML use these texts as keys, so the texts must never change; only the message IDs may.
 const RELEASED_TEXTS: &str = include_str!("released_texts.tsv");
 
 /// One additional language of the web UI. Missing texts fall back to Spanish.
@@ -16,9 +16,10 @@ pub struct Translation {
     pub tag: String,
     /// The language's name in that language.
     pub name: String,
-    /// Its messages, by the ids of the catalogue.
+    /// The translated messages, keyed by the message IDs of the built-in catalogue.
     pub(crate) bundle: &'static i18n::Bundle,
-    /// The texts of a TOML file, for values that are not messages.
+    /// The translations from a TOML file, keyed by Spanish text. They are used for displayed values
+    /// that have no message ID.
     texts: BTreeMap<String, &'static str>,
 }
 
@@ -31,11 +32,11 @@ struct TranslationFile {
 }
 
 impl Translation {
-    /// Parses a translation in TOML, keyed by released Spanish texts. Call it once, at start-up:
-    /// the texts are never freed.
+    /// Parses a translation in TOML, keyed by the Spanish texts in [`RELEASED_TEXTS`]. Call it only
+    /// at start-up, because the texts are never freed.
     ///
     /// # Errors
-    /// What is wrong with the file.
+    /// Returns a description of what is wrong with the file.
     pub fn parse(text: &str) -> Result<Self, Texts<String>> {
         let TranslationFile { tag, name, texts } = i18n::from_toml(text, &[])?;
         let placeholders = |text: &str| text.matches("{}").count();
@@ -49,11 +50,12 @@ impl Translation {
         Self { tag, name, bundle, texts }.checked()
     }
 
-    /// Parses a translation in Fluent, which has `language-tag`, `language-name` and any messages
-    /// of the catalogue. Unknown ids are ignored, so that one file serves several releases.
+    /// Parses a translation in Fluent. The file must define `language-tag` and `language-name`, and
+    /// may define any messages of the built-in catalogue. Unknown IDs are ignored, so that one file
+    /// serves several releases.
     ///
     /// # Errors
-    /// What is wrong with the file.
+    /// Returns a description of what is wrong with the file.
     pub fn parse_fluent(text: &str) -> Result<Self, Texts<String>> {
         let bundle = bundle(text.to_owned())?;
         for message in bundle.ids().filter_map(Message::find) {
@@ -112,7 +114,8 @@ fn released_texts() -> impl Iterator<Item = (&'static str, &'static str, Vec<&'s
 fn to_fluent(texts: &BTreeMap<String, String>) -> String {
     let mut messages = BTreeMap::new();
     for (spanish, id, variables) in released_texts() {
-        // A word is also found under its capitalized form, in which most pages show it.
+        // For a `word-*` message, also look for a translation of the capitalised text, since that
+        // is how most pages show it.
         let capitalized = || texts.get(&capitalize(spanish)).filter(|_| id.starts_with("word-"));
         let Some(translated) = texts.get(spanish).or_else(capitalized) else { continue };
         let mut variables = variables.into_iter();

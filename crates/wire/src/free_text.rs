@@ -4,13 +4,14 @@ use crate::input::{FieldError, Problem};
 use i18n::t;
 use ledger::model::Text;
 
-/// The class of each CURP character: letter, digit or either (RENAPO's rule, 2018).
+/// The kind of character at each position of a CURP (RENAPO's rule, 2018): `A` is a letter, `0` a
+/// digit, and `X` either.
 const CURP_SHAPE: &[u8; 18] = b"AAAA000000AAAAAAX0";
 /// The state codes used in a CURP, including the code for birth abroad.
 const CURP_STATES: &[u8] = b"ASBCBSCCCLCMCSCHDFDGGTGRHGJCMCMNMSNTNLOCPLQTQRSPSLSRTCTSTLVZYNZSNE";
 /// Digits of an NSS.
 const NSS_DIGITS: usize = 11;
-/// Digit groups of a printed NSS: 12-34-56-7890-1.
+/// The lengths of the digit groups in a printed NSS, such as 12-34-56-7890-1.
 const NSS_GROUPS: [usize; 5] = [2, 2, 2, 4, 1];
 
 /// Parses free text, which may be empty.
@@ -30,7 +31,7 @@ pub fn read<const MAX: usize>(field: &str, input: &str) -> Result<Text<MAX>, Fie
 
 /// Returns whether the text contains something that looks like a CURP or an NSS. A mistyped CURP
 /// still identifies a person, so its check digit is ignored. An NSS's check digit is verified,
-/// because other numbers have the same length.
+/// because other kinds of number also have eleven digits.
 fn contains_identifier(text: &str) -> bool {
     let words = text.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
     let words: Vec<&[u8]> = words.map(str::as_bytes).collect();
@@ -38,8 +39,9 @@ fn contains_identifier(text: &str) -> bool {
     has_ungrouped || (0..words.len()).any(|first| starts_with_grouped_identifier(&words[first..]))
 }
 
-/// Returns whether the leading words form a CURP or NSS written in groups. Ordinary words can match
-/// the same pattern, so a CURP's sex and state codes are checked too.
+/// Returns whether the first words, joined together, form a CURP or NSS that was written with
+/// separators. Ordinary words and numbers can have the shape of a CURP, so its sex and state codes
+/// are checked too.
 fn starts_with_grouped_identifier(words: &[&[u8]]) -> bool {
     let mut joined = Vec::with_capacity(CURP_SHAPE.len());
     for word in words {

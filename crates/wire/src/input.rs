@@ -92,13 +92,15 @@ pub enum Problem {
     Json(Texts<String>),
     /// A value that is inconsistent with another field or with stored state.
     Inconsistent(Texts<String>),
-    /// Disclosure of a patient's records, which an emergency does not justify.
+    /// A policy rule that allows disclosing a patient's records on an emergency basis, which is
+    /// never permitted.
     Emergency,
     /// A latitude or longitude that is out of range.
     Position,
     /// An invalid IANA time zone.
     Zone,
-    /// A resource of a facility other than the one the stream was opened for.
+    /// The field names a resource of a different facility than the one that the stream was opened
+    /// for.
     OtherFacility,
     /// Two mutually exclusive fields are both set.
     MutuallyExclusive {
@@ -113,7 +115,7 @@ pub enum Problem {
 }
 
 impl Problem {
-    /// What is wrong.
+    /// Returns a description of the problem in each language.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match self {

@@ -12,8 +12,8 @@ pub const SECONDS_MAX: i64 = 253_402_300_799;
 /// The longest duration in seconds, as limited by `google.protobuf.Duration`: 10,000 years.
 pub const DURATION_SECONDS_MAX: i64 = 315_576_000_000;
 
-/// Maximum bytes of input echoed in an error. Longer text is truncated, so that an error is never
-/// larger than its cause.
+/// Maximum bytes of input echoed in an error. Longer text is truncated, so that a large input does
+/// not produce a large error.
 pub const ECHO_BYTES_MAX: usize = 80;
 
 /// Bytes of a person ID.

@@ -34,7 +34,8 @@ pub fn day_text(day: Day) -> String {
     if day == Day::MAX {
         return String::new();
     }
-    // A day starts at the same UTC hour all year, before noon, so the UTC date is the day's date.
+    // A `Day` starts at midnight in central Mexico, which is in the UTC morning all year, so the
+    // UTC date of its start is the same date.
     let text = text(day.start());
     text.get(..DATE_CHARACTERS).unwrap_or_default().to_owned()
 }

@@ -1,5 +1,6 @@
-//! Passes unary calls through tonic as raw bytes. Tonic is generic over both message types, so it
-//! would otherwise be compiled again for each method in each calling crate.
+//! Passes unary calls through tonic as raw bytes. Tonic's call code is generic over the request and
+//! response types, so with typed messages it would be compiled again for each method in each
+//! calling crate.
 
 use prost::Message;
 use prost::bytes::{Buf, BufMut, Bytes};

@@ -1,9 +1,9 @@
-//! The review worker, which runs on the leader. It detects an affiliation that ends before an
-//! appointment, before the patient arrives.
+//! The review worker, which runs on the leader. It detects that a patient's affiliation will end
+//! before their appointment, so that this is resolved before they arrive.
 //!
 //! It repeatedly scans all commitments in batches, because the ledger has no index from a person to
-//! their bookings for this purpose. It is stateless and decides nothing: its findings are proposed
-//! and validated by the ledger.
+//! their bookings for this purpose. It is stateless and decides nothing: it proposes its findings,
+//! and the ledger validates them.
 
 use crate::limits::{REVIEW_INTERVAL, REVIEWED_AT_ONCE, REVIEWS_AT_ONCE};
 use crate::quarantine::Quarantine;
@@ -13,8 +13,9 @@ use ledger::operations::ReviewBooking;
 use ledger::{Operation, View};
 use wire::names;
 
-/// How far ahead of an appointment the patient is asked, as a multiple of the policy's decision
-/// time. This leaves an institution time to renew the affiliation.
+/// How long before an appointment its booking is reviewed and the patient is asked to decide, as a
+/// multiple of the policy's `decide_seconds`. Not asking earlier leaves an institution time to
+/// renew the affiliation.
 const NOTICE_FACTOR: u64 = 2;
 
 /// The review worker's definition.
@@ -25,8 +26,8 @@ pub(crate) const REVIEW: ScanWorker<CommitmentId> = ScanWorker {
     busy: REVIEW_INTERVAL,
 };
 
-/// Returns reviews for those of the next commitments that need a new legal basis, and the position
-/// to resume from.
+/// Scans a batch of commitments starting at `from`. Returns a review operation for each one that
+/// needs a new legal basis, and the position to resume from.
 fn scan(
     view: &View,
     from: CommitmentId,

@@ -2,48 +2,50 @@
 
 use std::time::Duration;
 
-/// How long the service index stays in use after the catalogue changes, so that an import does not
-/// cause a rebuild on every search.
+/// How long an outdated service index stays in use after it was built, so that a catalogue import
+/// does not cause a rebuild on every search.
 pub(crate) const SERVICE_INDEX_AGE_MAX: Duration = Duration::from_secs(1);
 
-/// The base interval at which the leader checks for searching referrals; short enough to feel
-/// immediate.
+/// The base interval at which the leader checks for referrals in the `Searching` stage; short
+/// enough to feel immediate.
 pub(crate) const DISPATCH_INTERVAL: Duration = Duration::from_millis(20);
 
-/// The ratio of idle time to planning time after a pass that found nothing. A long queue without
-/// capacity uses at most a tenth of a core.
+/// The ratio of idle time to planning time after a pass that found nothing. A long queue of
+/// referrals for which no place is free then uses at most a tenth of a core.
 pub(crate) const DISPATCH_IDLE_FACTOR: u32 = 9;
 
-/// The interval and batch size of the leader's review of bookings: a million per minute, using
-/// under 1% of a core.
+/// The interval between two batches of the leader's review of bookings. With [`REVIEWED_AT_ONCE`]
+/// bookings per batch, it scans a million per minute, using under 1% of a core.
 pub(crate) const REVIEW_INTERVAL: Duration = Duration::from_millis(250);
 
-/// See [`REVIEW_INTERVAL`].
+/// The number of bookings that the review scans per batch. See [`REVIEW_INTERVAL`].
 pub(crate) const REVIEWED_AT_ONCE: usize = 4_096;
 
-/// The maximum reviews proposed at once when a whole institution's patients are affected, because
-/// bookings queue behind them.
+/// The maximum number of reviews proposed at once. A whole institution's patients may be affected
+/// together, and new bookings would have to wait behind their reviews.
 pub(crate) const REVIEWS_AT_ONCE: usize = 256;
 
 /// The delay after a clinic scan that found nothing to do.
 pub(crate) const CLINICS_INTERVAL: Duration = Duration::from_millis(250);
 
-/// The services per scan step. The country's 310,000 take ten steps.
+/// The number of services that the clinic worker scans per step. The country's 310,000 services
+/// take ten steps.
 pub(crate) const CLINICS_AT_ONCE: usize = 32_768;
 
-/// The operations tried per scan step. An offer without a legal basis is retried in every round.
+/// The maximum number of operations that the clinic worker dry-runs per step. The limit is needed
+/// because an offer that lacks a legal basis is tried again in every scan.
 pub(crate) const CLINIC_ATTEMPTS_AT_ONCE: usize = 4_096;
 
-/// The operations proposed at once. Bookings queue behind them, and a year of slots for each must
-/// fit in one call.
+/// The maximum number of operations that the clinic worker proposes at once. New bookings wait
+/// behind them, and all must fit in one call even if each opens a year of slots.
 pub(crate) const CLINIC_OPERATIONS_AT_ONCE: usize = 64;
 
-/// The free slots tried for a waiting patient. More than one, because they may have another
-/// appointment at that time.
+/// The number of free slots tried for a waiting patient. More than one is tried, because the
+/// patient may have another appointment at the time of the first.
 pub(crate) const WAITING_SLOTS_TRIED: usize = 4;
 
-/// The preferred distance, in seconds, between a slot that did not suit and the next offer: another
-/// shift.
+/// The preferred minimum distance, in seconds, between a slot that did not suit a patient and the
+/// next slot offered, so that the new slot falls in another shift.
 pub(crate) const OFFER_SPACING_SECONDS: u64 = 6 * 3_600;
 
 /// The local hours during which a patient who left an offer unanswered may get the next one.

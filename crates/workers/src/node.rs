@@ -15,17 +15,17 @@ pub type Observer = Box<dyn Fn(&[Command], &Result<Vec<Applied>, ProposeError>) 
 
 /// The node that runs the workers.
 pub struct Node {
-    /// The replica that they read from and propose to.
+    /// The replica that the workers read from and propose to.
     pub replica: Replica,
     /// The cluster's clock.
     pub clock: Arc<dyn Clock>,
-    /// The search index, shared with the searches of callers.
+    /// The search index, shared with the searches that API callers run.
     pub search_index: Arc<SearchIndex>,
-    /// Where they scan and plan.
+    /// Where the workers run their scanning and planning.
     pub executor: Executor,
     /// Becomes true when the node stops.
     pub closing: watch::Receiver<bool>,
-    /// Lets a simulation record their proposals.
+    /// Lets a simulation record the workers' proposals.
     pub observer: Option<Observer>,
 }
 
@@ -34,7 +34,8 @@ impl Node {
         self.replica.status().role == Role::Leader
     }
 
-    /// Returns the later of the log's time and the cluster's.
+    /// Returns the current time: the timestamp of the view's last entry or the cluster's clock,
+    /// whichever is later.
     pub(crate) fn now(&self, view: &View) -> Moment {
         view.moment().max(self.clock.now())
     }

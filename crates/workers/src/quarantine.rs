@@ -15,7 +15,7 @@ pub(crate) struct Quarantine {
     failures: TaskFailures,
     /// When each item may be tried again.
     until: BTreeMap<u64, Instant>,
-    /// When the next error of each item is recorded.
+    /// For each item, the earliest time at which another error is recorded for it.
     reported: BTreeMap<u64, Instant>,
 }
 

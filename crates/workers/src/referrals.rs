@@ -1,10 +1,10 @@
-//! The dispatcher, which runs on the leader: it finds places for searching referrals and proposes
-//! offers.
+//! The dispatcher, which runs on the leader: it finds places for referrals in the `Searching` stage
+//! and proposes offers.
 //!
-//! It decides nothing itself. Each proposal names the round that it was planned for, so repeats
-//! after a crash and concurrent workers are harmless, and its own state (`DispatchQueue`) can be
-//! discarded. Proposals are applied in priority order, so a freed place goes to the next referral
-//! without a race.
+//! It decides nothing itself. Each proposal names the referral's round of offers that it was
+//! planned for, so a proposal repeated after a crash or by a concurrent worker is harmless, and the
+//! dispatcher's own state (`DispatchQueue`) can be discarded. Proposals are applied in priority
+//! order, so a freed place goes to the next referral without a race.
 
 use crate::limits::{DISPATCH_IDLE_FACTOR, DISPATCH_INTERVAL};
 use crate::node::Node;
@@ -77,7 +77,7 @@ async fn plan(
 ) -> (PlanningPass, Quarantine) {
     let view = node.replica.view();
     if view.referrals_at(Stage::Searching).next().is_none() {
-        // There is no state to keep, and the service index is not built until needed.
+        // No referral is searching, so discard the queue and avoid building the service index.
         return (PlanningPass::empty(), quarantine);
     }
     let (index, now) = (node.search_index.get(&view).await, node.now(&view));
@@ -110,7 +110,8 @@ async fn propose(node: &Node, proposals: Vec<MakeOffers>) -> Vec<ReferralId> {
     match node.propose(TASK, commands.collect()).await {
         Some(applied) => {
             let outcomes = proposed.iter().zip(&applied);
-            // Rejected because another command got there first.
+            // A proposal is rejected if another command changed the referral or took the place
+            // first, so plan those referrals again.
             let rejected =
                 outcomes.filter(|(_, result)| matches!(result.outcome, Outcome::Rejected(_)));
             rejected.map(|(id, _)| *id).collect()

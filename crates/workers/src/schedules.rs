@@ -25,8 +25,9 @@ use wire::names;
 pub(crate) const CLINICS: ScanWorker<ServiceId> =
     ScanWorker { first: ServiceId(0), scan_fn: scan, idle: CLINICS_INTERVAL, busy: Duration::ZERO };
 
-/// Returns the operations due at the next services, and the position to resume from. Operations
-/// that would be rejected are omitted, because they would fill the log on every round.
+/// Scans a batch of services starting at `from`. Returns the operations that are due, and the
+/// position to resume from. Operations that would be rejected are omitted, because they would be
+/// added to the log again on every scan.
 fn scan(
     view: &View,
     from: ServiceId,
@@ -97,7 +98,8 @@ fn waiting_list_operations(
         if view.is_entry_exhausted(id, entry, now) {
             operations.push(Operation::LeaveWaiting(LeaveWaiting { service: id, person }));
         } else if view.earliest_opening(id) < until && view.held_for(entry, now).is_none() {
-            // Otherwise one night would use up all the offers of a sleeping patient.
+            // Make no offer at night to a patient who left the last one unanswered. Otherwise all
+            // of their offers would expire while they sleep.
             if !(view.ignored_last_offer(entry) && is_night(view, service, now)) {
                 let booker = view.booker(Some(entry.author), None);
                 let free = free_by_booker[usize::from(booker.is_public)]
@@ -122,8 +124,9 @@ fn is_night(view: &View, service: &Service, now: Moment) -> bool {
     hour.is_some_and(|hour| !WAKING_HOURS.contains(&hour))
 }
 
-/// Returns the free slots to try for a waiting patient. Slots far from any that they passed up and
-/// from their other appointments come first, because nearby ones would probably not suit either.
+/// Returns the free slots to try for a waiting patient. It prefers slots that are far in time from
+/// the patient's other appointments and from the slots already offered, because a slot close to
+/// those would probably not suit the patient.
 fn candidate_slots(
     view: &View,
     entry: &WaitingEntry,

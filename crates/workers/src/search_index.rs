@@ -36,12 +36,12 @@ impl SearchIndex {
         }
     }
 
-    /// Returns the index for a view. During an import it may lag briefly; closures are still seen
-    /// through the view.
+    /// Returns the index for a view. During a catalogue import the index may lag briefly, but
+    /// searches still see closures, which they read from the view.
     ///
     /// # Panics
-    /// If building the first index panics, because an empty one would report that no place is free.
-    /// Later failures keep the previous index in use.
+    /// If building the first index panics, because an empty index would report that no place is
+    /// free. If a later build fails, the previous index stays in use.
     pub async fn get(&self, view: &Arc<View>) -> Arc<ServiceIndex> {
         if let Some(index) = self.fresh(view) {
             return index;

@@ -1,8 +1,8 @@
 //! Restarts a background worker that panics.
 //!
-//! A worker skips a single bad item by itself (`quarantine.rs`). One that keeps panicking is
-//! stalled, and the node reports that it is not ready. The process stays up: workers act on
-//! replicated state, so the same panic would stop each new leader in turn and end all booking.
+//! A worker skips a single bad item by itself (`quarantine.rs`). A worker that keeps panicking is
+//! marked as stalled, and the node reports that it is not ready. The process stays up: workers act
+//! on replicated state, so the same panic would stop each new leader in turn and end all booking.
 
 use replica::{ProposeError, Replica, TaskFailures};
 use std::pin::pin;

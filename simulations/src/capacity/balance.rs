@@ -47,8 +47,8 @@ impl Balance {
 pub enum Cell {
     /// The exact count.
     Count(u64),
-    /// Hidden, either because it is small or because it would reveal a small count. Which of the
-    /// two is not shown, as that would leak information too.
+    /// The count is hidden, either because it is small or because a small count could be derived
+    /// from it. The table does not say which reason applies, as that would leak information too.
     Suppressed,
 }
 
@@ -78,7 +78,8 @@ impl CountCube {
         Self { size, counts }
     }
 
-    /// Returns every line along each axis: its cells, followed by their total.
+    /// Returns every line of the cube. A line is a run of cells along one axis, followed by the
+    /// cell that holds their total.
     fn lines(&self) -> Vec<Vec<CellIndex>> {
         let along = |axis: usize| {
             let mut across = self.size;
@@ -111,8 +112,8 @@ pub struct PublishedTables {
 }
 
 impl PublishedTables {
-    /// Suppresses small counts, and then enough other cells that they cannot be derived from this
-    /// rule and the published values.
+    /// Suppresses small counts. Then suppresses further cells until a reader who knows this rule
+    /// cannot derive the small counts from the published values.
     fn of(cube: &CountCube) -> Self {
         let first = cube.counts.iter().map(|(at, count)| match count {
             1..MIN_PUBLISHED_COUNT => (*at, Cell::Suppressed),
@@ -121,7 +122,9 @@ impl PublishedTables {
         let mut published = Self { size: cube.size, cells: first.collect() };
         let lines = cube.lines();
         while let Some(revealed) = published.revealed_cell(cube, &lines) {
-            // A cell that was suppressed to hide it may itself be derivable from another line.
+            // Prefer a cell in line with the revealed count. If none is left, take a cell in line
+            // with any suppressed cell, because a cell suppressed to hide the count may itself be
+            // derivable from another line.
             let is_revealed = |at: &CellIndex| *at == revealed;
             let is_suppressed = |at: &CellIndex| !matches!(published.cells[at], Cell::Count(_));
             let next = published.next_to_suppress(cube, &lines, is_revealed);
@@ -141,8 +144,8 @@ impl PublishedTables {
         published
     }
 
-    /// Picks the next cell to suppress, in a line that contains a cell matching `crosses`: the
-    /// smallest non-zero count. Zeros come last, because they hide less.
+    /// Picks the next cell to suppress: the smallest published count in any line that contains a
+    /// cell matching `crosses`. Zeros are picked last, because suppressing them hides less.
     fn next_to_suppress(
         &self,
         cube: &CountCube,
@@ -154,8 +157,8 @@ impl PublishedTables {
         left.min_by_key(|at| (cube.counts[*at] == 0, cube.counts[*at], **at)).copied()
     }
 
-    /// Returns a small count that the published values reveal or nearly reveal: its possible range
-    /// is narrower than [`MIN_PUBLISHED_COUNT`].
+    /// Returns the index of a small count that the published values reveal or nearly reveal,
+    /// meaning that its range of possible values is narrower than [`MIN_PUBLISHED_COUNT`].
     fn revealed_cell(&self, cube: &CountCube, lines: &[Vec<CellIndex>]) -> Option<CellIndex> {
         let small = |at: &CellIndex| (1..MIN_PUBLISHED_COUNT).contains(&cube.counts[at]);
         let bounds = self.bounds(lines);
@@ -163,7 +166,8 @@ impl PublishedTables {
         small.find(|(_, (low, high))| high - low < MIN_PUBLISHED_COUNT).map(|(at, _)| at)
     }
 
-    /// Returns the possible range of every cell, by narrowing until nothing changes.
+    /// Returns the lowest and highest value that a reader could deduce for each cell. Applies
+    /// `narrow` to all lines until no range changes.
     fn bounds(&self, lines: &[Vec<CellIndex>]) -> BTreeMap<CellIndex, (u64, u64)> {
         const MOST: u64 = u32::MAX as u64;
         let first = self.cells.iter().map(|(at, cell)| match cell {
@@ -200,7 +204,8 @@ fn narrow(bounds: &mut BTreeMap<CellIndex, (u64, u64)>, line: &[CellIndex]) {
     bounds.insert(*sum, (least, most));
     for at in parts {
         let (l, h) = bounds[at];
-        // Subtract the other cells' ranges, as they were at the start of this line.
+        // A cell equals the total minus the other cells. Use the ranges that the other cells had
+        // before this loop.
         let narrowed = (l.max(least.saturating_sub(high - h)), h.min(most.saturating_sub(low - l)));
         bounds.insert(*at, narrowed);
     }

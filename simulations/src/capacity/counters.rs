@@ -232,8 +232,8 @@ impl Counters {
         sum
     }
 
-    /// Returns a category's number of requests on a day, and of those without a timely, nearby
-    /// place.
+    /// Returns two counts for a category on one day: all requests, and the requests that got no
+    /// timely, nearby place.
     #[must_use]
     pub fn day(&self, category: Category, day: u32) -> [u64; 2] {
         self.daily.get(&(category, day)).copied().unwrap_or_default()
@@ -290,8 +290,8 @@ impl Placement {
     }
 }
 
-/// Returns the target time for booking a place, in seconds: the IMSS triage times for beds. Visits
-/// are not urgent and have the whole agenda horizon.
+/// Returns the target time for booking a place, in seconds. Beds use the IMSS triage times. Visits
+/// are not urgent, so their target is `VISIT_LATEST_SECONDS`.
 fn target_seconds(kind: NeedKind, triage: Triage) -> u64 {
     match kind {
         NeedKind::Bed { .. } => ReferralTimes::standard().within.of(triage).max(60),

@@ -6,12 +6,12 @@ use ledger::model::{
 };
 use std::fmt;
 
-/// The share of patients who consent to care at another institution. Emergencies cross institutions
-/// in every mode, as the law requires (LGS art. 55), so the modes differ only in the effect of
-/// consent.
+/// The share of patients who consent to care at another institution. Emergency patients may go to
+/// any institution in every mode, as the General Health Law requires (LGS art. 55), so the modes
+/// differ only in the effect of consent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ExchangeMode {
-    /// No patient consents: each institution treats only its own.
+    /// No patient consents: except in emergencies, each institution treats only its own patients.
     Alone,
     /// This many patients per thousand consent.
     Consent(u16),

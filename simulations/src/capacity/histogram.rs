@@ -63,7 +63,7 @@ mod tests {
         for number in [9, 1, 5, 5, 7, 3, 100, 2, 8, 4] {
             histogram.add(number);
         }
-        // 1 2 3 4 5 5 7 8 9 100
+        // The sorted values are 1 2 3 4 5 5 7 8 9 100.
         for (permille, expected) in [(0, 1), (100, 1), (500, 5), (600, 5), (601, 7), (900, 9)] {
             assert_eq!(histogram.quantile(permille), Some(expected), "{permille}");
         }

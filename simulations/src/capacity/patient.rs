@@ -16,8 +16,8 @@ pub struct Patient {
     pub need: PatientNeed,
     /// The triage level.
     pub triage: Triage,
-    /// Consent threshold, 1 to 1,000: the patient consents in modes where at least this many per
-    /// thousand do.
+    /// Consent threshold, from 1 to 1,000. The patient consents in every exchange mode whose
+    /// consent rate per thousand is at least this value.
     pub consent_threshold: u16,
     /// Length of stay in a bed, in seconds.
     pub stay_seconds: u32,

@@ -23,7 +23,8 @@ pub struct Scenario {
     pub initial_patients: Vec<InitialPatient>,
     /// Facilities that close.
     pub closures: Vec<Closure>,
-    /// Returns whether a facility, by index, does not report on a day.
+    /// Given a day and a facility's index, returns whether that facility sends no reports on that
+    /// day.
     pub is_silent: Box<dyn Fn(u32, usize) -> bool + Sync>,
     /// The source of patients.
     pub demand: Box<dyn Demand + Sync>,
@@ -102,8 +103,8 @@ pub struct Assumption {
 const INSTITUTIONS: [(&str, &[&str]); 3] = [
     ("IMS", &["IMS"]),
     ("IST", &["IST"]),
-    // The provider for everyone else: IMSS-Bienestar, its rural programme, and the state and
-    // municipal services that it takes over or works alongside.
+    // IMSS-Bienestar serves everyone not covered by IMSS or ISSSTE. It includes its rural
+    // programme, and the state and municipal health services that it takes over or works alongside.
     ("IMB", &["IMB", "IMO", "SSA", "SME", "SMM"]),
 ];
 

@@ -20,7 +20,8 @@ pub async fn run_workers(replica: Replica, trace: Trace, counters: Counters) {
             );
         }
     });
-    // A simulated node is aborted, never closed, but the workers stop if the sender is dropped.
+    // Keep the sender alive, because the workers stop if it is dropped. It never sends: a simulated
+    // node is aborted, never closed gracefully.
     let (_sender, closing) = watch::channel(false);
     let executor = Executor::Inline;
     let search_index =

@@ -8,7 +8,8 @@ use std::time::Duration;
 /// The start time of every run: a day in 2027.
 pub const START_SECONDS: u64 = 1_800_000_000;
 
-/// Clocks further ahead than this could distort the log's time if they were a majority.
+/// The clock offset, in seconds, above which a clock counts as far ahead. If most clocks are far
+/// ahead, they can distort the log's time.
 pub const FAR_AHEAD_SECONDS: u64 = 2;
 /// Maximum clock drift, fast or slow.
 pub const DRIFT_MAX_PARTS_PER_MILLION: u64 = 20_000;
@@ -27,7 +28,7 @@ pub struct NodeClock {
 #[derive(Clone, Copy, Default)]
 struct ClockError {
     jump_micros: i64,
-    /// Drift in parts per million, applied since the start of the run.
+    /// Drift in parts per million. It applies to all the time since the start of the run.
     drift: i64,
 }
 

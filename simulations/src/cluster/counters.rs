@@ -45,7 +45,7 @@ pub enum Activity {
     Denied,
     /// An emergency patient was sent to a full ward.
     Overcapacity,
-    /// A weekly agenda gained or lost weeks.
+    /// An existing agenda was published again with more or fewer weeks of slots.
     WeeksChanged,
 }
 
@@ -269,9 +269,9 @@ impl CallResult {
 }
 
 impl Activity {
-    /// Returns the activities that a hundred runs must cover. It omits rejected bed confirmations,
-    /// which no client causes, and network faults on rare calls (membership changes and checkpoint
-    /// transfers).
+    /// Returns the activities that must each occur at least once in a hundred runs. The list omits
+    /// rejected bed confirmations, which no client causes, and network faults on rare calls
+    /// (membership changes and checkpoint transfers).
     pub fn expected() -> Vec<Self> {
         let mut expected = vec![
             Self::Cut,

@@ -54,7 +54,7 @@ pub const fn ward(facility: u32) -> ServiceId {
     ServiceId(2 * facility)
 }
 
-/// Returns a facility's index, by which its places are numbered.
+/// Returns a facility's index, which is also the ID of its agenda.
 pub const fn facility_of(facility: FacilityId) -> u32 {
     facility.0
 }

@@ -1,5 +1,6 @@
-//! The simulated gateway: personal identifiers, and the tokens and envelopes made from them. All
-//! names contain canary strings, for which every disk and message is scanned.
+//! The simulated gateway: personal identifiers, and the tokens and envelopes made from them. Every
+//! name and CURP contains a canary: a fixed string for which all disks and messages are scanned to
+//! detect leaks.
 
 use super::clients::people::PEOPLE;
 use super::country::clues;
@@ -16,7 +17,7 @@ const NAME_CANARY: &str = "Plantada";
 const KEYS: &str = "current = 1\n[[key]]\nversion = 1\n\
     secret = \"8f3a1c5e7b9d02f4a6c8e0b1d3f5a7c9e1b3d5f7091b2d3f4a5c6e7f80917263\"\n";
 
-/// Returns the link to a person: the token of their CURP.
+/// Returns the link for person `number`: the keyed token that stands for their CURP in the ledger.
 pub fn link(number: u32) -> Link {
     static LINKS: OnceLock<Vec<Link>> = OnceLock::new();
     let links = LINKS.get_or_init(|| {
@@ -42,8 +43,9 @@ fn curp(number: u32) -> String {
     all.into_iter().find(|curp| Curp::parse(curp).is_ok()).unwrap_or(stem)
 }
 
-/// Returns a patient's identifying data sealed for the first facility, and its hash. All bookings
-/// share one envelope, because no node can open it to notice.
+/// Returns an envelope with a patient's identifying data, sealed for the first facility, and the
+/// envelope's hash. All bookings reuse this envelope, which is harmless because nodes cannot open
+/// it.
 pub fn envelope() -> (Sealed, [u8; 32]) {
     static SEALED: OnceLock<(Sealed, [u8; 32])> = OnceLock::new();
     let make = || {

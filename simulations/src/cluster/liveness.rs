@@ -16,8 +16,9 @@ use std::time::Duration;
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
 /// Maximum staleness that a healthy node can serve locally.
 const MAX_STALENESS: Duration = Duration::from_secs(1);
-/// Time limit for a leadership transfer: the longest lease of any settings, plus the vote. Without
-/// a transfer, the followers' election timeout would add at least 300 ms.
+/// Time limit for a leadership transfer: the longest leader lease that any node's settings allow,
+/// plus time for the vote. If the followers had to wait for their election timeout instead, that
+/// would take at least 300 ms more.
 const TRANSFER_TIMEOUT: Duration = Duration::from_millis(650);
 
 /// Time for a node to notice that its disk has free space again. It checks twice a second.

@@ -36,7 +36,7 @@ pub struct Machine {
     pub checkpoint: CheckpointPolicy,
     segment_bytes: u64,
     ring: RingLimits,
-    /// Whether a requested checkpoint has not been observed yet.
+    /// Whether a checkpoint was requested and the observer has not yet seen it.
     pub checkpoint_requested: bool,
     /// Whether its disk is nearly full or read-only.
     pub disk_restricted: bool,
@@ -126,7 +126,8 @@ impl Background for Workers {
                 if owed > 0 {
                     tokio::time::sleep(Duration::from_micros(owed)).await;
                 }
-                // Until this point, a power cut could still lose what the last sync was writing.
+                // Make the syncs durable only now, so that a power cut during the simulated latency
+                // can still lose their data.
                 disk.complete_syncs();
                 announcements.run();
             }
@@ -340,7 +341,8 @@ impl Machine {
         copy
     }
 
-    /// Flips a bit in one of the sealed files. Returns false if there is none.
+    /// Flips a bit in a random file that is no longer written to: a checkpoint file, or any segment
+    /// but the newest. Returns false if there is no such file.
     pub fn corrupt(&mut self, seed: u64) -> bool {
         let mut files = Vec::new();
         for directory in ["log", "journal", "checkpoints"] {

@@ -45,18 +45,20 @@ struct State {
     conditions: NetworkConditions,
     /// The running nodes, by ID.
     nodes: BTreeMap<u64, Node>,
-    /// Blocked directions, each with the ID of its cut.
+    /// The blocked directions as (from, to) node IDs, each mapped to the ID of the cut that blocks
+    /// it.
     cut: BTreeMap<(u64, u64), u64>,
     /// Number of cuts and install traps so far, used as the next ID.
     cuts: u64,
     /// IDs of the cuts that blocked a message and of the traps that fired.
     triggered: BTreeSet<u64>,
     trap: Option<InstallTrap>,
-    /// Nodes whose power was cut by a trap, not yet handled by the supervisor.
+    /// Nodes whose power was cut by an `InstallTrap`, and that the supervisor has not handled yet.
     trapped: Vec<u64>,
     /// Number of install calls that each node has received for the last offered checkpoint.
     installs: BTreeMap<u64, u32>,
-    /// The places where a canary was found.
+    /// Descriptions of the files and messages in which a canary (a planted personal identifier) was
+    /// found.
     leaks: Vec<String>,
     /// Number of checkpoints that each node has installed.
     installed: BTreeMap<u64, u64>,
@@ -170,7 +172,8 @@ impl Mesh {
         }
     }
 
-    /// Returns the places where a canary was found.
+    /// Returns descriptions of the files and messages in which a canary (a planted personal
+    /// identifier) was found.
     pub fn leaks(&self) -> Vec<String> {
         self.state().leaks.clone()
     }
@@ -204,8 +207,9 @@ impl Mesh {
         duplicate
     }
 
-    /// Tracks a node's progress with an offered checkpoint, and fires the trap. On the first
-    /// install call, a node only prepares and responds that it is not ready.
+    /// Counts a node's install calls for an offered checkpoint, and fires the `InstallTrap`, if one
+    /// is set, from the second call on. On the first install call, a node only prepares and
+    /// responds that it is not ready.
     fn track_install(self: &Arc<Self>, to: u64, call: PeerCall) {
         let mut state = self.state();
         let times = match call {
@@ -243,7 +247,7 @@ impl Mesh {
         self.state().nodes.get(&id).cloned()
     }
 
-    /// Returns the response that the active mutant forges for this call, if any.
+    /// Returns the response that the active injected bug (`Mutant`) forges for this call, if any.
     fn forged(&self, call: PeerCall) -> Option<Bytes> {
         self.mutant?.forged(call, self.trace.micros())
     }

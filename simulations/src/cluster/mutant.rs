@@ -34,8 +34,8 @@ pub enum Mutant {
     LevelsLie,
 }
 
-/// The time range, in microseconds, in which appends are discarded. Some are accepted before it, so
-/// that followers can be elected.
+/// The time range of a run, in microseconds, during which `AppendsAcknowledgedUnread` discards
+/// appends. It starts late so that followers first accept some entries and can be elected.
 const DISCARD_WINDOW: Range<u64> = 3_000_000..12_000_000;
 
 impl Mutant {

@@ -140,7 +140,8 @@ enum Effect {
     Missed,
     /// It had an effect if the cut or trap with this ID was triggered.
     Cut(u64),
-    /// It had an effect if this machine's disk has failed more operations than these.
+    /// It had an effect if the disk of the machine with this ID fails any further operation. The
+    /// counters are the disk's failure counts when the fault was injected.
     Disk(u64, FaultCounters),
 }
 
@@ -177,7 +178,8 @@ impl Nemesis {
     /// Injects faults until `until`.
     pub async fn run(&mut self, world: &mut World, until: Instant) {
         if world.level_raised || world.mutant == Some(Mutant::LevelsLie) {
-            // Raise the level first, because all nodes are rarely reachable once faults begin.
+            // Raise the feature level first: it needs all nodes to be reachable, which is rare once
+            // faults begin.
             self.raise_level(world).await;
         }
         while Instant::now() < until {
@@ -307,7 +309,8 @@ impl Nemesis {
         }
     }
 
-    /// Times half of the power cuts to occur during a sync, when they do the most harm.
+    /// Half of the time, waits up to 30 ms until the node's disk is syncing, because that is when a
+    /// power cut does the most harm.
     async fn wait_for_a_sync(&mut self, world: &mut World, id: u64) {
         if self.rng.random_ratio(1, 2) {
             for _ in 0..100 {
@@ -338,7 +341,8 @@ impl Nemesis {
         was_running
     }
 
-    /// Schedules a restart. Half of the restarts come before an election starts.
+    /// Schedules a restart after a random delay. Half of the delays are short enough for the node
+    /// to be back before an election starts.
     fn schedule_restart(&mut self, world: &mut World, id: u64) {
         let millis = match self.rng.random_ratio(1, 2) {
             true => self.rng.random_range(20..=400),
@@ -364,7 +368,7 @@ impl Nemesis {
         while world.rolled_back == Some(id) && Instant::now() < until {
             wait(world, Duration::from_millis(100)).await;
         }
-        // A node that cannot start yet is detected later.
+        // The node may be unable to start yet, in which case its rollback is detected only later.
         world.rolled_back != Some(id)
     }
 

@@ -11,7 +11,7 @@ pub struct Observer {
     counters: Counters,
     /// Terms in which a leader was seen.
     terms: BTreeSet<u64>,
-    /// The newest term with a leader, and that leader's voters.
+    /// The newest term with a leader, and the IDs of the voters according to that leader.
     voters: (u64, Vec<u64>),
     nodes: BTreeMap<u64, NodeSnapshot>,
 }

@@ -9,7 +9,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 pub struct RecordedRequest {
     /// The client's number.
     pub client: u32,
-    /// The author's principal. Each request for a place has its own.
+    /// The author's principal. Each request for a place uses a different principal.
     pub principal: u64,
     /// The requested operation.
     pub operation: Operation,

@@ -83,7 +83,8 @@ const PLANNING_TIME: Duration = Duration::from_millis(500);
 const OFFER_TIMEOUT: Duration = Duration::from_secs(7);
 /// Time limit for a checkpoint and the following purge in an idle cluster.
 const PURGE_TIMEOUT: Duration = Duration::from_secs(1);
-/// How late a timer may fire, in microseconds. A follower learns of it after its leader.
+/// How late a ledger timer may fire, in microseconds. It allows for a follower learning of the
+/// timer's effect after the leader does.
 const LATE_MICROS: u64 = 2_000_000;
 
 /// Runs one simulation.
@@ -148,7 +149,8 @@ async fn simulate(config: RunConfig, seed: Seed) -> RunResult {
     let mut idle_logs = BTreeMap::new();
     if recovery_error.is_none() {
         idle_logs = checkpoint_all(&mut world).await;
-        // The checkpoints may have revealed corruption, so wait for recovery again.
+        // Taking the checkpoints may have made a node find corruption and exit, so wait for
+        // recovery again.
         recovery_error = wait_for_recovery(&mut world, &desks).await;
     }
     let histories = histories(&world).await;
@@ -198,8 +200,8 @@ fn spawn_clients(context: &ClientContext, seed: Seed, until: Instant) -> (Tasks,
     (desks, wards)
 }
 
-/// Loads the initial data, and returns whether that succeeded. Most clusters that run only the
-/// newest binary start at its feature level, as with `cupo cluster init`.
+/// Loads the initial data, and returns whether that succeeded. If all nodes run the newest binary,
+/// usually raises the feature level first, as `cupo cluster init` does.
 async fn load_initial_data(world: &World, seed: Seed) -> bool {
     let is_newest = world.level_raised && seed.stream("first level").random_ratio(3, 4);
     for _ in 0..50 {
@@ -243,7 +245,8 @@ async fn wait_for_recovery(
 /// Runs the idle phase, in which timers must fire without client requests. Returns a description if
 /// one did not.
 async fn run_idle_phase(world: &mut World, trace: &Trace) -> Option<String> {
-    // Let the current leader see that there is no capacity before adding some.
+    // Let the current leader first plan the searching referrals without free beds, so that it has
+    // to replan them once beds are added.
     tokio::time::sleep(PLANNING_TIME).await;
     if let Some(replica) = world.replicas().first() {
         add_capacity(replica).await;
@@ -289,8 +292,8 @@ fn starved_referrals(world: &World) -> BTreeSet<(ReferralId, u32)> {
     waiting.map(|(id, referral)| (id, referral.round)).collect()
 }
 
-/// Requests a checkpoint from every node and waits for the purge. Returns each log's status before
-/// that.
+/// Requests a checkpoint from every node and waits for the logs to be purged. Returns each node's
+/// log status from before its checkpoint.
 async fn checkpoint_all(world: &mut World) -> BTreeMap<u64, LogStatus> {
     let mut idle_logs = BTreeMap::new();
     for replica in world.replicas() {

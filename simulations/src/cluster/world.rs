@@ -19,7 +19,7 @@ use std::time::Duration;
 use store::StoreError;
 use store::disk::MemoryDisk;
 
-/// How long nodes use the clock readings of their peers, plus a margin.
+/// How long a node keeps using a clock reading that it received from a peer, plus a margin.
 const CLOCK_READING_LIFETIME: Duration = Duration::from_secs(11);
 
 /// All machines, their network, and the violations found while supervising them.
@@ -75,8 +75,8 @@ impl World {
             violations: Vec::new(),
         };
         (1..=nodes).for_each(|id| world.add_machine(id));
-        // Most clusters start with a mix of two releases, and few of those reach the newest feature
-        // level.
+        // Start a third of the runs with only the newest binary. The others start with a mix of two
+        // releases, and few of those ever reach the newest feature level.
         world.level_raised = mutant.is_none() && seed.stream("level").random_ratio(1, 3);
         let mut rng = seed.stream("programs");
         (1..=nodes).for_each(|id| world.install_binary(id, &mut rng));
@@ -98,7 +98,7 @@ impl World {
 
     /// Destroys a machine and schedules its replacement. Does nothing during another replacement or
     /// while another disk is corrupt, because losing a majority is unrecoverable. Returns whether
-    /// it did.
+    /// the machine was destroyed.
     pub fn lose(&mut self, id: u64) -> bool {
         if self.operator.is_busy() || self.corrupted.is_some_and(|corrupted| corrupted != id) {
             return false;
@@ -117,9 +117,11 @@ impl World {
         true
     }
 
-    /// Rolls a machine's disk back to an older copy and restarts its node. Returns whether it did.
-    /// Requires a healthy cluster, because nodes remember their peers' progress only since they
-    /// started. Skips the leader, because peers know only the progress that it last announced.
+    /// Rolls a machine's disk back to an older copy and restarts its node. Returns whether the disk
+    /// was rolled back. Peers detect a rollback from the progress that they remember for the node.
+    /// So the cluster must be healthy, because peers forget that progress when they restart, and
+    /// the node must not be the leader, because peers know only the progress that the leader last
+    /// announced.
     pub fn roll_back_disk(&mut self, id: u64, copy: MemoryDisk) -> bool {
         let healthy = self.corrupted.is_none()
             && !self.operator.is_busy()
@@ -133,9 +135,9 @@ impl World {
         true
     }
 
-    /// Flips a bit in a sealed file, and returns whether it did. Only one machine is corrupted at a
-    /// time, because corruption on a majority is unrecoverable. The tail of a log is skipped,
-    /// because corruption there looks like a torn write.
+    /// Flips a bit in a file that is no longer written to, and returns whether a bit was flipped.
+    /// Only one machine is corrupted at a time, because corruption on a majority is unrecoverable.
+    /// The tail of a log is skipped, because corruption there looks like a torn write.
     pub fn corrupt(&mut self, id: u64, seed: u64) -> bool {
         let flipped =
             self.corrupted.is_none() && !self.operator.is_busy() && self.machine(id).corrupt(seed);
@@ -312,7 +314,8 @@ impl World {
             return;
         }
         let mesh = self.mesh.clone();
-        // The data of a failed sync is lost. A power cut makes that visible.
+        // After a disk error, cut the power instead of only killing the process, so that the data
+        // of a failed sync is really lost.
         match fatal {
             Fatal::Disk { .. } => self.machine(id).power_cut(&mesh),
             _ => self.machine(id).kill(&mesh),

@@ -1,4 +1,5 @@
-//! `simulations hunt`: runs seeds until a mutant built into this binary is detected.
+//! `simulations hunt`: runs seeds until they detect a source mutant, which is a deliberate bug
+//! compiled into this binary.
 
 use super::mutants::source::{Tier, load_mutants};
 use super::run::node_count;
@@ -18,7 +19,7 @@ pub struct Arguments {
     name: String,
 }
 
-/// Timeout of one run: a hundred times its duration on an idle machine.
+/// Timeout of one run: a hundred times as long as a run takes on an idle machine.
 const RUN_TIMEOUT: Duration = Duration::from_secs(30);
 /// Number of commands in each model test scenario.
 const COMMANDS: u64 = 1_500;

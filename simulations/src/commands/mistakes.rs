@@ -1,5 +1,5 @@
-//! `simulations mistakes`: tests the model test. Runs each deliberately wrong model and prints the
-//! seed that detects it.
+//! `simulations mistakes`: checks that the model test can detect errors. Runs it with each
+//! deliberately wrong model (`ModelMutant`) and prints the seed that detects the error.
 
 use super::{outln, parse_seed_count};
 use crate::model::ModelMutant;

@@ -83,7 +83,8 @@ fn explain(failure: &Failure) {
          --commands {commands}"
     );
     eprintln!("shrinking …");
-    // Each shrunk scenario may panic again, and one message is enough.
+    // Silence panics: every shrunk scenario may repeat the original panic, whose message was
+    // already printed.
     std::panic::set_hook(Box::new(|_| {}));
     let shorter = shrink(scenario, None);
     if let Some(mismatch) = replay(&shorter, None) {

@@ -10,8 +10,8 @@ use std::time::Instant;
 
 /// Maximum number of violations shown per seed.
 const SHOWN_MAX: usize = 5;
-/// From this many seeds on, every expected activity must have occurred, because one that never
-/// occurs is never checked.
+/// In a run of at least this many seeds, every expected activity must occur, because an activity
+/// that never occurs is never checked.
 const FULL_COVERAGE_SEEDS: u64 = 100;
 
 /// The seeds to run, and their parameters.
@@ -58,8 +58,8 @@ pub const fn node_count(seed: u64, requested: u64) -> u64 {
     }
 }
 
-/// Runs the seeds. Exits with 1 on a violation, or if an expected activity never occurred in many
-/// seeds.
+/// Runs the seeds. Exits with 1 on a violation, or if at least `FULL_COVERAGE_SEEDS` seeds ran and
+/// an expected activity never occurred.
 pub fn run(arguments: &Arguments) -> ExitCode {
     let started = Instant::now();
     let totals = Mutex::new(Totals::default());

@@ -48,7 +48,8 @@ impl Draft<'_> {
         AgendaShape { start, step_seconds, length_seconds, columns, row_seconds, rows, capacity }
     }
 
-    /// Changes the shape to daily rows that start in the past. One of them may be in progress.
+    /// Changes the shape to one row of slots per day, starting one to three days ago. Today's row
+    /// may already be in progress.
     fn start_in_past(&mut self, shape: &mut AgendaShape) {
         let days = self.rng.between(1, 3);
         shape.rows = days as u16 + 1;

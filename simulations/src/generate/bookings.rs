@@ -168,8 +168,8 @@ impl Draft<'_> {
         })
     }
 
-    /// Generates a death record. Most retract a death as a mistake, so that the scenario keeps its
-    /// people.
+    /// Generates a `RecordDeath` operation. Most of these retract an earlier death as a mistake, so
+    /// that the scenario does not run out of living people.
     pub fn record_death(&mut self) -> Operation {
         let dead = self.model.people.iter().filter(|(_, person)| person.dead);
         let dead: Vec<PersonId> = dead.map(|(id, _)| *id).collect();

@@ -124,7 +124,7 @@ impl Draft<'_> {
     }
 
     fn alias(&mut self) -> Alias {
-        // Codes far from the others are usually not registered yet.
+        // Usually pick a high facility number, whose CLUES is unlikely to be registered yet.
         let number = self.rng.below(40_000);
         let clues = if self.rng.once_in(12) { self.clues() } else { clues(1_000 + number) };
         Alias { clues, since: self.now }

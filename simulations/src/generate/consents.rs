@@ -63,7 +63,8 @@ impl Draft<'_> {
         Since(evidence.filter(|_| self.rng.once_in(one_in)))
     }
 
-    /// Picks a consent that usually matches `filter`, and otherwise any or one that does not exist.
+    /// Picks a consent: usually one that matches `filter`, sometimes any consent, and an unused ID
+    /// if there is none to pick.
     fn consent(&mut self, filter: fn(&Consent) -> bool) -> ConsentId {
         let any = self.rng.once_in(4);
         let all = self.model.consents.iter().filter(|(_, consent)| any || filter(consent));
@@ -198,7 +199,7 @@ impl Draft<'_> {
         let none = JustificationId(self.model.next_justification);
         let justification = self.rng.pick(&pending).filter(|_| !self.rng.once_in(8));
         let justification = justification.unwrap_or(none);
-        // Every other emergency is declared an error.
+        // Half of the emergencies are justified as declared in error.
         let reason = match justification.0 % 2 {
             0 => JustificationReason::LifeInDanger,
             _ => JustificationReason::DeclaredInError,

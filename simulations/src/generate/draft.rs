@@ -27,8 +27,8 @@ impl Draft<'_> {
         FacilityId(if self.rng.once_in(20) { existing } else { self.rng.below(existing) })
     }
 
-    /// Picks a service that usually matches `filter`, and occasionally any or one that does not
-    /// exist.
+    /// Picks a service: usually an open one that matches `filter`, occasionally any service or an
+    /// ID that does not exist.
     pub fn service(&mut self, filter: impl Fn(&crate::model::Service) -> bool) -> ServiceId {
         let existing = self.model.services.len() as u32;
         if self.rng.once_in(40) {
@@ -72,8 +72,8 @@ impl Draft<'_> {
         SlotId { agenda, index: self.rng.below(slots + out_of_range) as u16 }
     }
 
-    /// Picks a commitment that usually matches `filter`, and occasionally another, an evicted one
-    /// or one that does not exist.
+    /// Picks a commitment: usually one that matches `filter`, occasionally another commitment, one
+    /// that the ledger has evicted, or an ID that does not exist.
     pub fn commitment(&mut self, filter: impl Fn(&Commitment) -> bool) -> CommitmentId {
         let matching = |filter: &dyn Fn(&Commitment) -> bool| -> Vec<CommitmentId> {
             let existing = self.model.commitments.iter();

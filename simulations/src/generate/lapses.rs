@@ -16,7 +16,8 @@ use ledger::operations::{
 };
 use ledger::{Command, Operation};
 
-/// Number of visits. One is decided, and the others are not.
+/// Number of booked visits. The patient decides to keep the first, and makes no decision about the
+/// others.
 const VISITS: u64 = 3;
 /// The patient's time to decide, in seconds.
 const DECIDE_SECONDS: u32 = 60;
@@ -55,7 +56,8 @@ impl Draft<'_> {
             let commitment = CommitmentId(first.0 + visit);
             Operation::ReviewBooking(ReviewBooking { commitment })
         };
-        // Review each twice: a booking that already awaits a decision must not change.
+        // Review each booking twice, because a second review must not change a booking that already
+        // awaits a decision.
         operations.extend((0..VISITS).chain(0..VISITS).map(review));
         let decide = DecideBooking {
             commitment: first,

@@ -1,5 +1,5 @@
-//! Generates commands from a seed. The country is small, so that requests collide, and the weights
-//! reach every outcome of every operation.
+//! Generates commands from a seed. The country is small, so that requests compete for the same
+//! places, and the random weights are chosen to reach every outcome of every operation.
 //!
 //! Start at [`Generator::entry`]. The generator reads the model to know what exists. The caller
 //! records the entries, so that a scenario can be replayed without the generator.
@@ -39,12 +39,14 @@ use std::collections::VecDeque;
 pub const START_SECONDS: u64 = 1_800_000_000;
 /// The cluster's incarnation in every scenario.
 pub const INCARNATION: u64 = 7;
-/// Mean number of entries between two scripted scenes.
+/// Mean number of entries between two scenes. A scene is a short scripted sequence that random
+/// commands would rarely produce.
 const SCENE_EVERY: u32 = 16;
-/// Mean number of entries between two valid referral steps.
+/// Mean number of entries between two commands that advance a referral by a valid step.
 const STEP_EVERY: u32 = 4;
 
-/// Mean number of entries between two steps of a clinic with practitioners.
+/// Mean number of entries between two commands at a clinic with practitioners (see
+/// `Draft::practice`).
 const PRACTICE_EVERY: u32 = 5;
 
 /// One entry of the log.
@@ -172,8 +174,8 @@ impl Generator {
         }
     }
 
-    /// Returns the number of commands in the scenario's stress sequence, in addition to those
-    /// generated one by one.
+    /// Returns the number of commands in the scenario's stress sequence, a scripted run of commands
+    /// that comes on top of the randomly generated ones.
     #[must_use]
     pub const fn stress_commands(&self) -> u64 {
         self.stress_commands
@@ -200,7 +202,8 @@ impl Generator {
             }
         }
         let mut draft = Draft { rng: &mut self.rng, model, now: moment };
-        // Scenes are more frequent while there is no policy, so that one is soon installed.
+        // Start scripted scenes more often while there is no policy, so that a scene soon installs
+        // a policy.
         let no_policy = model.policies.is_empty();
         if draft.rng.once_in(if no_policy { SCENE_EVERY / 4 } else { SCENE_EVERY }) {
             self.queue = draft.scene().into();

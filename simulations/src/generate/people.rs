@@ -86,7 +86,8 @@ impl Draft<'_> {
         Operation::LinkPerson(LinkPerson { person: self.random_person(), link: self.link() })
     }
 
-    /// Generates an unlink, usually of the person's own links, because others are mostly rejected.
+    /// Generates an `UnlinkPerson` operation, usually for one of the person's own links, because
+    /// unlinking any other is mostly rejected.
     pub fn unlink_person(&mut self) -> Operation {
         let person = self.random_person();
         let own_links = self.model.people.get(&person).map_or(&[][..], |person| &person.links);
@@ -169,13 +170,15 @@ impl Draft<'_> {
     }
 }
 
-/// Returns the person number for an index. Some share their upper 64 bits.
+/// Returns the person number for an index. Every third number has the same upper 64 bits, to test
+/// collisions in that prefix.
 pub(super) fn person_number(index: u64) -> PersonId {
     let first = if index.is_multiple_of(3) { 0 } else { u128::from(index) << 64 };
     PersonId(NonZeroU128::MIN.saturating_add(first | u128::from(index)))
 }
 
-/// Returns the identifier token for an index. Each pair shares its upper 64 bits.
+/// Returns the identifier token for an index. Indices 2n and 2n + 1 get tokens with the same upper
+/// 64 bits, to test collisions in that prefix.
 pub(super) fn link(index: u64) -> Link {
     let token = u128::from(index / 2) << 64 | u128::from(index);
     let version = if index.is_multiple_of(7) { NonZeroU8::MAX } else { NonZeroU8::MIN };

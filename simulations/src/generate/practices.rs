@@ -75,8 +75,8 @@ impl Draft<'_> {
         Operation::TransferSeries(TransferSeries { commitment, place })
     }
 
-    /// Usually assigns the shapes and their sessions to practitioners, sometimes to two in
-    /// parallel.
+    /// Usually assigns the agenda shapes and their sessions to practitioners. Sometimes duplicates
+    /// the shapes and sessions, so that two practitioners work in parallel.
     pub(super) fn assign_practitioners(
         &mut self,
         shapes: &mut Vec<AgendaShape>,
@@ -100,10 +100,11 @@ impl Draft<'_> {
         Since(Some(Practitioners { numbers }))
     }
 
-    /// Generates three slots on each of the next three days, at the same times in every service.
-    /// Sometimes the UTC offset changes in between.
+    /// Generates a schedule with three slots on each of the next three days, at the same times in
+    /// every service. Sometimes the UTC offset changes on the third day.
     fn staffed_schedule(&mut self) -> Operation {
-        // Often the second service of a facility that has practitioners.
+        // Often pick a service at a facility that already has practitioners, so that two of its
+        // services share them.
         let staffed = self.staffed_services();
         let facility = self.rng.pick(&staffed).map(|id| self.model.services[&id].facility);
         let facility = facility.filter(|_| !self.rng.once_in(3));

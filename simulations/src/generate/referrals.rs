@@ -32,8 +32,8 @@ impl Draft<'_> {
         Operation::SetIntake(SetIntake { service, intake })
     }
 
-    /// Picks a referral that usually matches `filter`, and occasionally another, an evicted one or
-    /// one that does not exist.
+    /// Picks a referral: usually one that matches `filter`, occasionally another referral, one that
+    /// the ledger has evicted, or an ID that does not exist.
     fn referral(&mut self, filter: impl Fn(&Referral) -> bool) -> ReferralId {
         let next = self.model.next_referral;
         let existing = self.model.referrals.iter();
@@ -103,7 +103,8 @@ impl Draft<'_> {
         Operation::TriageReferral(self.triage_of(referral, triage))
     }
 
-    /// Generates a triage, sometimes with advice on nearer places for an emergency.
+    /// Generates a triage operation, sometimes with an initial offering that proposes nearer places
+    /// for an emergency.
     fn triage_of(&mut self, referral: ReferralId, triage: Option<Triage>) -> TriageReferral {
         let (suggested, advised) = (self.suggestion(), self.rng.once_in(3));
         let initial_offering = InitialOffering(advised.then(|| self.offering(true, &[])));
@@ -125,8 +126,8 @@ impl Draft<'_> {
         Operation::MakeOffers(MakeOffers { referral: id, round, offering })
     }
 
-    /// Generates a search result. It sometimes includes a ward from `declined` that has already
-    /// declined.
+    /// Generates an offering: the candidate places that a search found, and how to offer them. It
+    /// sometimes includes one of the wards in `declined`, which have already declined the referral.
     fn offering(&mut self, urgent: bool, declined: &[ServiceId]) -> Offering {
         let mode = [OfferMode::Held, OfferMode::Held, OfferMode::Invited, OfferMode::Invited];
         let notify = self.rng.once_in(if urgent { 2 } else { 20 });

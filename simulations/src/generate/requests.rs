@@ -30,7 +30,8 @@ impl Sender {
         let mut retry = self.sent_commands[index].clone();
         match draft.rng.below(10) {
             0 => retry.author = None,
-            // The deadline is not part of a command's identity.
+            // Change only the deadline, which is ignored when a retry is compared with the original
+            // command.
             1 => retry.not_after = draft.not_after(),
             2 => {
                 let other = draft.rng.below(self.sent_commands.len() as u32) as usize;
@@ -42,7 +43,8 @@ impl Sender {
         Some(retry)
     }
 
-    /// Stores a command for later retries. Those stored long enough become expired requests.
+    /// Stores a command for later retries. A command that stays stored long enough is retried after
+    /// its request ID has expired.
     pub fn remember(&mut self, command: &Command) {
         if command.request == RequestId::Natural {
             return;
@@ -91,8 +93,8 @@ impl Sender {
     }
 }
 
-/// Generates a UUIDv7 for about now. Occasionally it is too old, too far ahead, at either limit, or
-/// not version 7.
+/// Generates a UUIDv7 whose timestamp is about now. Occasionally the timestamp is too old, too far
+/// ahead, or exactly at one of these limits, or the UUID is not version 7.
 fn uuid(draft: &mut Draft<'_>) -> u128 {
     let now = draft.now.micros() / 1_000;
     let day = REQUEST_SECONDS * 1_000;

@@ -21,7 +21,7 @@ use ledger::{Command, Operation};
 struct Scene {
     person: PersonId,
     place: Place,
-    /// The expiry of a consent that is too short.
+    /// A time a few seconds ahead, used as the expiry of a legal basis that ends too early.
     soon: Moment,
     hold: CommitmentId,
     consent: ConsentId,

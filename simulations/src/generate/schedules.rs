@@ -15,7 +15,8 @@ use ledger::operations::{
 use std::sync::Arc;
 
 impl Draft<'_> {
-    /// Generates a scheduling operation, or occasionally raises the feature level that these need.
+    /// Generates a scheduling operation with `generate`, or occasionally raises the feature level
+    /// to one that supports schedules.
     pub fn scheduling(&mut self, generate: fn(&mut Self) -> Operation) -> Operation {
         if self.model.level < FeatureLevel::NEWEST && self.rng.once_in(60) {
             let levels =
@@ -31,8 +32,8 @@ impl Draft<'_> {
         let (version, horizon, mut shapes) = self.slot_layout(service);
         let mut sessions = self.sessions(&shapes);
         let practitioners = self.assign_practitioners(&mut shapes, &mut sessions);
-        // Give different slots a different schedule, because a repeated request is recognised by
-        // its schedule.
+        // Randomise the schedule's fields, because a repeated request is recognised by its
+        // schedule, so requests with different slots need different schedules.
         let [horizon_days, release_minute] = [(); 2].map(|()| self.rng.bits() as u16);
         let schedule = Schedule { horizon_days, release_minute, ..Schedule::default() };
         let timetable = Arc::new(Timetable { schedule, horizon, version, ..Timetable::default() });
@@ -151,7 +152,8 @@ impl Draft<'_> {
         Operation::Hold(hold)
     }
 
-    /// Generates a transfer of one booking of a group to other slots of its service.
+    /// Generates a transfer of one booking, from a group of bookings made together, to other slots
+    /// of its service.
     pub fn transfer_group(&mut self) -> Operation {
         let commitment =
             self.commitment(|item| item.status == Status::Booked && item.joint.count > 1);
@@ -171,8 +173,9 @@ impl Draft<'_> {
         Some(self.model.services[&self.model.agendas.get(&slot.agenda)?.service].facility)
     }
 
-    /// Often generates a session for each shape. The first may be at its hundredth slot, where a
-    /// single no-show allows overbooking.
+    /// Often generates a session for each agenda shape. Sometimes the first session starts 99 slots
+    /// early, so that the shape begins at the session's hundredth slot, where a single no-show is
+    /// enough to allow overbooking.
     fn sessions(&mut self, shapes: &[AgendaShape]) -> Since<Sessions> {
         let one_in = if !self.model.level.supports(Feature::Quotas) { 20 } else { 2 };
         if !self.rng.once_in(one_in) {
@@ -211,7 +214,7 @@ impl Draft<'_> {
         item.unwrap_or_else(|| self.service(|service| service.ward.is_none()))
     }
 
-    /// Picks a service and a person, usually one who is on its waiting list.
+    /// Picks a service and a person, usually a person who is on that service's waiting list.
     pub(super) fn waiting_entry(&mut self) -> (ServiceId, PersonId) {
         let services = self.model.services.iter();
         let existing: Vec<_> = services
@@ -253,8 +256,8 @@ impl Draft<'_> {
         )
     }
 
-    /// Generates weekly rows from a few of a service's existing rows and a new one, each in most of
-    /// the next weeks.
+    /// Generates weekly rows of slots. Takes up to two of the service's existing agenda shapes and
+    /// one new shape, repeats each for a few weeks, and drops some rows at random.
     fn weeks(&mut self, service: ServiceId) -> Vec<AgendaShape> {
         let previous = self.model.agendas.values().filter(|item| item.service == service);
         let previous = previous.map(|item| item.shape).filter(|shape| shape.columns < 9).take(2);

@@ -22,14 +22,15 @@ use ledger::{Command, Operation};
 
 /// Number of kinds of stress sequence. Consecutive seeds cycle through them.
 pub const STRESS_KINDS: u64 = 10;
-/// The kind of sequence that runs before there is a policy.
+/// The kind of stress sequence (`seed % STRESS_KINDS`) that must run before any policy is
+/// installed.
 const BEFORE_POLICY: u64 = 9;
 
 pub(super) const TELE: ServiceKind = ServiceKind::Teleconsultation(Specialty(3));
 const BED: ServiceKind = ServiceKind::Bed(BedType::standard(BedArea::General));
 /// The facility number used by stress sequences.
 const FIRST_CODE: u32 = 900_000;
-/// The code of an institution with a single patient. `PATIENT` is that patient's number.
+/// The code of an institution that covers a single patient, whose person index is `PATIENT`.
 pub(super) const OWN_INSTITUTION: &str = "ZZA";
 pub(super) const PATIENT: u64 = 2_000_000;
 
@@ -98,8 +99,9 @@ impl Draft<'_> {
         requests.map(|request| Command { request, ..Command::unkeyed(Operation::Tick) }).collect()
     }
 
-    /// Makes more holds expire at once than one entry processes. The rest must behave as expired.
-    /// Each hold has two beds, which end together.
+    /// Makes more holds expire at once than the ledger processes in one entry. The holds that it
+    /// has not processed yet must still behave as expired. Each hold has two beds, which end
+    /// together.
     fn mass_expiry(&self) -> Vec<Entry> {
         let icu = self.next_service();
         let holds = EXPIRIES_PER_ENTRY_MAX + 40;
@@ -133,7 +135,8 @@ impl Draft<'_> {
         vec![self.single_entry(commands), Entry { moment: due, commands: confirms.collect() }]
     }
 
-    /// Overbooks a slot, with a reason, until its counter would overflow.
+    /// Overbooks a slot, giving an overcapacity reason, until the slot's 8-bit booking counter
+    /// would overflow.
     fn overbook_slot(&self) -> Vec<Command> {
         let tele = self.next_service();
         let mut commands =

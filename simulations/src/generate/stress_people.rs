@@ -28,7 +28,7 @@ const FIRST_PERSON: u64 = 1_000_000;
 const FIRST_LINK: u64 = 1_000_000;
 /// Number of beds in the ward that everyone books.
 const BEDS: u32 = 1_000;
-/// Number of affiliations of each of two people who are then merged.
+/// Number of affiliations of each of the two people merged in `many_institutions`.
 const INSTITUTIONS: (usize, usize) = (9, 8);
 
 impl Draft<'_> {
@@ -137,15 +137,16 @@ impl Draft<'_> {
         commands
     }
 
-    /// Books more commitments on one consent than allowed, and merges its person into one who has
-    /// the maximum number of consents.
+    /// Books more commitments on one consent than allowed. Then tries to merge that patient into
+    /// the person from `many_consents`, who has the maximum number of consents, and revokes the
+    /// consent.
     fn many_commitments_on_one_consent(&self, bed: ServiceId) -> Vec<Command> {
         let person = person_number(FIRST_PERSON + 1);
         let mut commands = vec![register(1, PersonStatus::Registered)];
         commands.push(self.consent_command(person, Purposes::ALL));
         commands.extend(vec![request_bed(person, bed, Terms::Book); COMMITMENTS_PER_BASIS_MAX + 1]);
         commands.push(merge(1, 0));
-        // The other person's consents were granted before this one.
+        // This consent's ID follows those of the consents granted in `many_consents`.
         let consent = ConsentId(self.model.next_consent + CONSENTS_PER_PERSON_MAX as u64);
         let (bookings, channel, witness) = (Some(Disposition::Release), Channel::App, None);
         let revoke = RevokeConsent { consent, bookings, channel, witness };
@@ -153,8 +154,8 @@ impl Draft<'_> {
         commands
     }
 
-    /// Adds a one-bed service of each area next to a ward: one more than a person may have open
-    /// consent requests for.
+    /// Adds one-bed services, each of a different bed area, to the facility of `ward`. Their number
+    /// is one more than the limit on a person's open consent requests.
     fn kinds_of_beds(&self, ward: ServiceId) -> Vec<Command> {
         let areas = BedArea::ALL.into_iter().zip(extra_bed_services(ward));
         let services = areas.map(|(area, service)| {
@@ -169,7 +170,8 @@ impl Draft<'_> {
         [Command::unkeyed(Operation::PutFacility(put))].into_iter().chain(reports).collect()
     }
 
-    /// Creates a consent request for one person for each of those beds.
+    /// Makes one person request each bed added by `kinds_of_beds`, which exceeds the limit on open
+    /// consent requests.
     fn many_consent_requests(ward: ServiceId) -> Vec<Command> {
         let ask = |bed| hold(person_number(FIRST_PERSON + 2), bed);
         let registered = [register(2, PersonStatus::Registered)];

@@ -15,7 +15,8 @@ impl Draft<'_> {
         })
     }
 
-    /// Generates an acknowledgement, usually of an ended commitment that awaits one.
+    /// Generates a ward's acknowledgement that a bed is free again, usually for an ended commitment
+    /// whose bed the ward has not returned yet.
     pub fn acknowledge(&mut self) -> Operation {
         let waits = |ward: &Ward| !ward.awaiting_return().is_empty();
         let service = self.service(|service| service.ward.as_ref().is_some_and(waits));
@@ -60,7 +61,8 @@ impl Draft<'_> {
         Operation::Report(report)
     }
 
-    /// Generates a census time: now, recently, or at the limit of the allowed skew.
+    /// Generates the time at which the beds were counted: now, recently, or at or just beyond the
+    /// allowed clock skew.
     fn census_time(&mut self, service: ServiceId) -> Moment {
         let ward = self.model.services.get(&service).and_then(|s| s.ward.as_ref());
         let last = ward.map_or(Moment::ZERO, |ward| ward.counted.unwrap_or(ward.reported_at));

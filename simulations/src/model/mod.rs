@@ -42,7 +42,8 @@ pub struct Model {
     pub moment: Moment,
     /// The revision of the last command.
     pub revision: Revision,
-    /// The revision of the last completed command, excluding one that is being applied.
+    /// The revision of the last completed command. Unlike `revision`, it does not include the
+    /// command being applied.
     finished: Revision,
     /// The cluster's incarnation.
     pub incarnation: u64,
@@ -110,7 +111,8 @@ pub struct Model {
     pub requests: Requests,
     /// The author of the command being applied.
     author: Option<Author>,
-    /// The caller context of that command: the author's facility and the person they act for.
+    /// The caller context of the command being applied: the author's facility and the person they
+    /// act for.
     caller: CallerContext,
     mutant: Option<ModelMutant>,
 }

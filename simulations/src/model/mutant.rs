@@ -6,19 +6,23 @@
 pub enum ModelMutant {
     /// A hold is still live at its deadline.
     HoldOutlivesDeadline,
-    /// A report's watermark accounts for one commitment too few.
+    /// A report is taken to account for one commitment fewer than its watermark
+    /// (`accounted_through`) says.
     WatermarkOffByOne,
-    /// A report also accounts for its exceptions.
+    /// A report is taken to account even for the commitments that it lists as exceptions.
     ExceptionsIgnored,
-    /// An accounted commitment's bed becomes free when it ends, before the ward confirms that.
+    /// When a commitment that the last report accounts for ends, its bed becomes free before the
+    /// ward acknowledges that.
     AccountedBedFreedEarly,
-    /// A returned bed still counts after a newer report.
+    /// A bed that the ward acknowledged as free is still added to the free beds after a newer
+    /// report.
     ReturnOutlivesReport,
-    /// A report with the last one's sequence number is applied again.
+    /// A report with the same sequence number as the previous report is applied again.
     ReportRepeated,
     /// A report with unchanged counts refreshes the ward's report time.
     UnchangedReportRefreshes,
-    /// An old census counts as being as fresh as the report that carries it.
+    /// A report's freshness is taken from when it arrived, even if its beds were counted long
+    /// before.
     OldCensusRefreshes,
     /// A ward's report becomes stale a second too early.
     StaleTooEarly,
@@ -30,7 +34,7 @@ pub enum ModelMutant {
     ReusedIdAccepted,
     /// A rejection is not cached under its request ID.
     RejectionNotCached,
-    /// A request exactly as old as the window is too old.
+    /// A request ID exactly as old as the deduplication window is rejected as too old.
     WindowTooShort,
     /// Two items of one command can both take the last free place.
     EarlierItemsIgnored,
@@ -40,7 +44,8 @@ pub enum ModelMutant {
     BookableAtStart,
     /// A bed becomes free when its patient is overdue.
     OverdueFreesBed,
-    /// A booking that was overdue before the policy set a limit never ends.
+    /// A booking that became overdue before the policy limited how long a booking may be overdue
+    /// never ends.
     OverdueForEver,
     /// A cancellation does not cancel the rest of its group.
     CancelledAlone,
@@ -66,7 +71,7 @@ pub enum ModelMutant {
     UnansweredConfirmed,
     /// A proposal for an earlier round of a referral is applied.
     StaleProposalApplied,
-    /// The advice sent with a referral is ignored.
+    /// The initial offering sent with a referral is ignored.
     AdviceIgnored,
     /// The first acceptance leaves the other offers open.
     LostOffersStayOpen,
@@ -84,7 +89,7 @@ pub enum ModelMutant {
     NoReturnOwed,
     /// A referral that loses its booking is closed instead of searching again.
     LostPlaceCloses,
-    /// A service that ignores an offer despite free capacity keeps its reliability.
+    /// A service that ignores an offer despite having free capacity is not marked as less reliable.
     UnansweredNotPenalised,
     /// A closed referral keeps its booking.
     ClosedKeepsPlace,
@@ -112,17 +117,19 @@ pub enum ModelMutant {
     CorrectionIgnored,
     /// A place is granted for a patient who has died.
     DeadBooked,
-    /// A patient is given a second bed, or two overlapping visits, without asking for it.
+    /// A patient is given a second bed, or two overlapping visits, although the request does not
+    /// set `allow_conflict`.
     ConflictAllowed,
-    /// The next week of a shift gets a separate agenda.
+    /// The next week of a shift gets a separate agenda instead of extending the shift's weekly
+    /// agenda.
     WeekNotContinued,
-    /// A weekly agenda keeps unneeded rows at its end.
+    /// A weekly agenda keeps weeks of slots at its end that the schedule no longer needs.
     WeeksNotCut,
-    /// A weekly agenda is evicted entirely with its first week.
+    /// A whole weekly agenda is evicted when only its first week is over.
     AllWeeksEvicted,
     /// A practitioner can have patients in two services at once.
     PractitionerIgnored,
-    /// A booking does not narrow its patient's waiting-list entry.
+    /// A booking does not narrow the time range of its patient's waiting-list entry.
     EntryNotNarrowed,
 }
 

@@ -44,9 +44,10 @@ impl Model {
         }
     }
 
-    /// Returns a ward's number of free beds and of commitments without a bed. Free beds are those
-    /// reported or returned since, minus unconfirmed beds and minus commitments that the report
-    /// does not account for.
+    /// Returns a ward's number of free beds, and its number of commitments for which there is no
+    /// bed. Free beds are those in the last report, plus those acknowledged as free since, minus
+    /// reported beds beyond the confirmed number, minus live commitments that the report does not
+    /// account for.
     #[must_use]
     pub fn beds_at(&self, service: ServiceId) -> (u32, u32) {
         let Some(ward) = self.services.get(&service).and_then(|s| s.ward.as_ref()) else {
@@ -180,7 +181,8 @@ impl Model {
         let seen = agenda.served.iter().filter(|index| begun && **index == slot.index).count();
         let free = self.free_of(agenda, slot.index, (taken + seen) as u64);
         let has_capacity = overcapacity || usize::from(free) > in_command;
-        // A slot's commitments are counted in a byte, even over capacity.
+        // The ledger counts a slot's commitments in one byte, so that limit applies even with
+        // `overcapacity`.
         let countable = taken + in_command < usize::from(u8::MAX);
         if !has_capacity || !countable {
             return Err(Rejection::Taken);
@@ -257,8 +259,9 @@ impl Model {
         id
     }
 
-    /// Ends a commitment. This never adds to a ward's reported beds: the commitment is either no
-    /// longer subtracted, or its bed returns when the ward next reports or acknowledges it.
+    /// Ends a commitment. This never adds to a ward's reported beds. If the last report does not
+    /// account for the commitment, it simply stops being subtracted. Otherwise its bed becomes free
+    /// when the ward next reports or acknowledges that bed.
     pub(super) fn end(&mut self, id: CommitmentId, ending: Ending) {
         let now = self.moment;
         let Some(commitment) = self.commitments.get_mut(&id) else { return };

@@ -38,7 +38,7 @@ pub struct Service {
     pub open: bool,
     /// Its intake rules.
     pub intake: Intake,
-    /// Its reliability record.
+    /// Its record of unreliable behaviour, such as ignoring offers.
     pub trust: Unreliability,
     /// Its ward, if it is a bed service.
     pub ward: Option<Ward>,
@@ -57,7 +57,7 @@ pub struct Ward {
     pub registered: Registered,
     /// The last report.
     pub statement: Option<WardReport>,
-    /// A reported number of beds above the confirmed one.
+    /// The ward's claim to have more beds than the confirmed number, if it has reported more.
     pub claim: Option<ExcessClaim>,
     /// The time of the last fresh report or heartbeat. Zero from the service's closure until it
     /// reports again.
@@ -66,13 +66,13 @@ pub struct Ward {
     pub counted: Option<Moment>,
     /// The number of the newest commitment.
     pub last_number: u64,
-    /// The newest commitment's number when the ward last had free beds.
+    /// The value of `last_number` when the ward last had free beds.
     pub eased_through: u64,
     /// Number of patients whose arrival status contradicts the last report.
     pub contradicted: u32,
     /// Commitments that the last report accounts for and that have ended since.
     pub ended_since: BTreeSet<u64>,
-    /// Those of them whose bed the ward has acknowledged as free.
+    /// The commitments in `ended_since` whose bed the ward has acknowledged as free.
     pub given_back: BTreeSet<u64>,
 }
 
@@ -110,7 +110,8 @@ pub struct Agenda {
     pub served: Vec<u16>,
     /// Blocked slots that the schedule no longer has.
     pub dropped: BTreeSet<u16>,
-    /// For a weekly agenda, the number of rows that were evicted.
+    /// For a weekly agenda, the number of past weeks of slots that have been evicted. `None` for
+    /// other agendas.
     pub weeks_over: Option<u16>,
     /// The practitioner of each slot that has one.
     pub practitioners: BTreeMap<u16, u32>,
@@ -121,7 +122,7 @@ pub struct Agenda {
 pub struct Commitment {
     /// The held or booked place.
     pub place: Place,
-    /// Its number in its ward, or 0 for a slot.
+    /// Its sequential number among its ward's commitments, or 0 for a slot.
     pub number: u64,
     /// Its status.
     pub status: Status,
@@ -154,14 +155,15 @@ impl Ward {
         })
     }
 
-    /// Returns the accounted commitments that have ended and whose beds the ward has not
-    /// acknowledged as free.
+    /// Returns the numbers of the commitments that the last report accounts for, that have ended
+    /// since, and whose beds the ward has not acknowledged as free.
     #[must_use]
     pub fn awaiting_return(&self) -> BTreeSet<u64> {
         self.ended_since.difference(&self.given_back).copied().collect()
     }
 
-    /// Clears the last report and the returns recorded since.
+    /// Clears the last report, and the records of commitments that ended and beds that were
+    /// acknowledged since that report.
     pub fn clear_report(&mut self) {
         self.statement = None;
         self.ended_since.clear();

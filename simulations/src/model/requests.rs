@@ -9,7 +9,8 @@ use ledger::model::{Author, Moment, RequestId, is_uuid_v7, uuid_millis};
 use ledger::{Command, Operation, Outcome, Rejection};
 use std::collections::BTreeMap;
 
-/// Minimum number of expired requests that an entry evicts, if there are that many.
+/// Each log entry evicts up to this many expired requests, or twice its number of commands if that
+/// is more.
 const EVICTED_MIN: usize = 64;
 /// Minimum number of cached responses per stream.
 const WINDOW_MIN: u64 = 1_024;
@@ -32,7 +33,7 @@ pub struct CachedRequest {
 pub struct Stream {
     /// The lowest sequence number that may still be retried.
     pub first: u64,
-    /// When it was last used, to the minute.
+    /// When the stream was last used. Updated at most once per `USE_SECONDS`.
     pub used: Moment,
     /// The cached responses, by sequence number.
     pub responses: BTreeMap<u64, CachedRequest>,
@@ -140,8 +141,9 @@ impl Model {
         }
     }
 
-    /// Caches a response in a stream. The stream's window slides by at most two entries per new
-    /// one, and is narrower when there are many streams.
+    /// Caches a response in a stream, and evicts at most two responses that have fallen out of the
+    /// stream's window of recent sequence numbers. The window is narrower when there are many
+    /// streams.
     fn cache_in_stream(&mut self, stream: u128, sequence: u64, entry: CachedRequest) {
         let now = self.moment;
         let streams = self.requests.streams.len() as u64 + 1;
@@ -188,8 +190,8 @@ impl Requests {
         self.streams.len() >= STREAMS_MAX
     }
 
-    /// Returns the least recently used stream. A tie goes to the newest, because the floor must
-    /// rise to its ID in any case.
+    /// Returns the least recently used stream. Among equally old streams, picks the highest ID,
+    /// because evicting them all raises `stream_floor_millis` above that ID in any case.
     fn least_recently_used(&self) -> Option<u128> {
         let streams = self.streams.iter().rev();
         streams.min_by_key(|(_, stream)| stream.used).map(|(id, _)| *id)

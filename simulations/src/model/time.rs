@@ -9,7 +9,7 @@ use ledger::model::{
     Status,
 };
 
-/// A timer. Timers with the same deadline fire in this order.
+/// A timer. Timers with the same deadline fire in the order of these variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Timer {
     Commitment(CommitmentId),
@@ -21,8 +21,9 @@ enum Timer {
 }
 
 impl Model {
-    /// Fires due timers, up to a limit per entry, and evicts commitments that ended long ago. It
-    /// can evict more than the entry can end.
+    /// Fires due timers, up to a limit per entry, and evicts commitments that ended long ago. The
+    /// eviction limit exceeds the number of commitments that one entry can end, so eviction keeps
+    /// up.
     pub(super) fn fire_timers(&mut self, commands: usize) {
         for _ in 0..EXPIRIES_PER_ENTRY_MAX {
             match self.first_due().filter(|(moment, _)| self.is_due(*moment)) {
@@ -98,8 +99,8 @@ impl Model {
         first.into_iter().chain(unlimited).chain(eviction).min()
     }
 
-    /// Returns the newest booking that was overdue before the policy set a limit, and its new
-    /// deadline.
+    /// Returns the newest overdue booking that has no deadline, because it became overdue before
+    /// the policy set `overdue_seconds`, and the deadline that it should now get.
     fn unlimited_overdue(&self) -> Option<(CommitmentId, Moment)> {
         let seconds = self.policies.last()?.overdue_seconds.0?;
         let late = self
@@ -119,7 +120,8 @@ impl Model {
     }
 
     /// Handles a commitment's deadline. A hold expires with its group. A bed booking becomes
-    /// overdue and keeps its bed until the policy makes it a no-show.
+    /// overdue and keeps its bed until the policy's `overdue_seconds` have passed, when it ends as
+    /// a no-show.
     fn commitment_due(&mut self, id: CommitmentId) {
         let Some(commitment) = self.commitments.get_mut(&id) else { return };
         if commitment.status == Status::Held {
@@ -139,8 +141,9 @@ impl Model {
         together.into_iter().for_each(|member| self.end(member, Ending::Expired));
     }
 
-    /// Handles an agenda, or one week of it, that is long past: ends one booking per call, newest
-    /// first, and then evicts it.
+    /// Handles an agenda, or one week of a weekly agenda, that is long past. Each call ends one of
+    /// its live bookings as unreported, newest first. When none is left, evicts the agenda or the
+    /// week.
     fn agenda_due(&mut self, id: AgendaId) {
         let (row, shape) = (self.agendas[&id].next_evicted_row(), self.agendas[&id].shape);
         let is_past =

@@ -83,8 +83,8 @@ impl Model {
         }
     }
 
-    /// Applies a manual count, which has no watermark: all patients who had arrived by then count
-    /// as in a bed.
+    /// Applies a manual bed count. Unlike a report, it does not say which commitments it accounts
+    /// for, so it is taken to account for the patients who had arrived by the time of the count.
     pub(super) fn count_beds(&mut self, operation: &CountBeds) -> Result<Done, Rejection> {
         let ward =
             self.open_service(operation.service)?.ward.clone().ok_or(Rejection::WrongKind)?;
@@ -194,9 +194,10 @@ impl Model {
         self.change_ward(operation.service, |ward| ward.contradicted = contradicted);
     }
 
-    /// Returns the number of patients who contradict a report: arrived ones that it omits or that
-    /// exceed its occupied beds, and overdue ones who seem to be in a bed because no empty one is
-    /// set aside for them.
+    /// Returns the number of patients whose status contradicts a report. These are arrived patients
+    /// that the report does not account for, arrived patients beyond its number of occupied beds,
+    /// and overdue patients who seem to be in a bed because the report has no empty bed set aside
+    /// for them.
     fn count_contradictions(&self, report: &Report) -> u32 {
         let in_ward = |c: &&Commitment| c.place == Place::Bed(report.service) && c.status.is_live();
         let (counted, missed): (Vec<_>, Vec<_>) =

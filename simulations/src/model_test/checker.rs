@@ -75,8 +75,8 @@ impl ModelChecker {
         self.coverage
     }
 
-    /// Applies one entry to both. Always compares outcomes and free capacity, and periodically all
-    /// records.
+    /// Applies one entry to the ledger and the model. Always compares outcomes and free capacity,
+    /// and periodically all records.
     ///
     /// # Errors
     /// Returns the first difference.
@@ -127,7 +127,8 @@ impl ModelChecker {
         self.count_events()
     }
 
-    /// Checks that every grant and every end has exactly one event.
+    /// Checks that the events of grants, endings and corrections add up to the ledger's number of
+    /// live commitments.
     fn count_events(&mut self) -> Result<(), String> {
         for event in &self.events {
             match event.kind {

@@ -1,4 +1,5 @@
-//! Rebuilds a ledger from another one's records, through the same API that restores checkpoints.
+//! Rebuilds a ledger from the records of an existing ledger, through the same API that restores
+//! checkpoints.
 
 use ledger::model::{
     AgendaId, CommitmentId, ConsentId, ConsentRequestId, FacilityId, JustificationId, OrderId,
@@ -6,7 +7,7 @@ use ledger::model::{
 };
 use ledger::{Ledger, RestoreError, Restorer};
 
-/// Returns the ledger that a checkpoint of this one would restore.
+/// Returns the ledger that would be restored from a checkpoint of `ledger`.
 ///
 /// # Errors
 /// Fails if the records do not form a valid ledger.

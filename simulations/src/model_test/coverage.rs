@@ -28,7 +28,8 @@ impl Coverage {
         }
     }
 
-    /// Returns the number of required pairs, and how many of them were reached.
+    /// Returns the number of required (operation, outcome) pairs, and how many of them were
+    /// reached.
     #[must_use]
     pub fn summary(&self) -> (usize, usize) {
         let possible = required_outcomes();
@@ -51,8 +52,8 @@ impl Coverage {
 }
 
 impl fmt::Display for Coverage {
-    /// Writes a line with the count of each operation and outcome, followed by the unreachable
-    /// ones.
+    /// Writes one line per required operation and outcome with its count, followed by the outcomes
+    /// that the test cannot reach.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for pair in required_outcomes() {
             let count = self.reached.get(&pair).copied().unwrap_or_default();
@@ -65,7 +66,8 @@ impl fmt::Display for Coverage {
     }
 }
 
-/// Returns an outcome's name. An exceeded limit follows after a colon.
+/// Returns an outcome's name. For a rejection that names a limit, appends the limit after a colon,
+/// as in `OutOfBounds:Beds`.
 fn outcome_name(outcome: &Outcome) -> String {
     match outcome {
         Outcome::Done(done) => name(done),

@@ -21,7 +21,7 @@ use crate::model::{Model, ModelMutant};
 pub struct Report {
     /// Number of commands applied.
     pub commands: u64,
-    /// The outcomes that they reached.
+    /// The outcomes that these commands reached.
     pub coverage: Coverage,
     /// The first mismatch, with the scenario that led to it.
     pub failure: Option<Failure>,

@@ -6,8 +6,8 @@ use std::collections::BTreeSet;
 
 /// Outcomes that any command can have before its operation runs.
 const ANY: &str = "Repeated RequestTooOld RequestFromFuture RequestMalformed RequestReused TooLate";
-/// An outcome that any command can have while all streams are in use. That lasts only minutes of a
-/// scenario, so it is required of just one operation.
+/// An outcome that any command can have while all request streams are in use. That state lasts only
+/// minutes of a scenario, so only `Tick` is required to reach this outcome.
 const STREAM_LIMIT: &str = "TooManyStreams";
 /// Rejections of operations on a hold.
 const HELD: &str = "UnknownCommitment Forgotten OtherPerson NotYours FencingMismatch Expired \
@@ -16,26 +16,27 @@ const HELD: &str = "UnknownCommitment Forgotten OtherPerson NotYours FencingMism
 /// Rejections of operations on a booking.
 const BOOKED: &str = "UnknownCommitment Forgotten OtherPerson NotYours Expired AlreadyReleased \
                       AlreadyCancelled AlreadyEnded NotBooked";
-/// Rejections that few bookings of a series get.
+/// Rejections of operations on a booking that are rarely reached by operations on a series.
 const BOOKED_RARE: &str = "Forgotten OtherPerson Expired AlreadyReleased AlreadyCancelled \
                              AlreadyEnded NotBooked AlreadyArrived";
 /// Rejections of a place.
 const PLACE: &str = "UnknownService FacilityClosed ServiceClosed WrongKind CapacityUnconfirmed \
                     NeverReported StaleFacility Taken UnknownAgenda UnknownSlot SlotBegun Blocked \
                     SlotTwice";
-/// Rejections of an offered place, which is known to have existed.
+/// Rejections of a place that was offered or booked earlier, and so is known to have existed.
 const OFFERED_PLACE: &str = "FacilityClosed ServiceClosed WrongKind CapacityUnconfirmed \
                               NeverReported StaleFacility Taken UnknownAgenda SlotBegun Blocked \
                               SlotTwice";
 /// Rejections of a service that must be open.
 const OPEN: &str = "UnknownService FacilityClosed ServiceClosed";
 
-/// Rejections of a service that must have appointments, and of scheduling operations.
+/// Rejections of scheduling operations, which need an open appointment service and a high enough
+/// feature level.
 const CLINIC: &str = "UnknownService FacilityClosed ServiceClosed WrongKind UpgradeUnfinished";
 /// Rejections of operations on two people.
 const TWO_PEOPLE: &str = "UpgradeUnfinished RoleMissing UnknownPerson";
-/// Rejections of the hold through which another operation takes a slot. They are required only of
-/// `Hold` itself.
+/// Rejections that another operation can get from the hold with which it takes a slot. Only `Hold`
+/// itself is required to reach them.
 const INNER_HOLD: &str = "PersonErased UnknownPerson NotYetLawful NotCountersigned PersonDied \
                            PersonMissing PermissionTooShort RoleMissing OutOfBounds:PerBasis";
 /// Rejections of slots that are resent after they have ended, or sent to a service with too many
@@ -54,7 +55,8 @@ const CHANNEL: &str = "RoleMissing WitnessMissing OtherPerson";
 const SCOPE: &str = "OutOfBounds:Purposes OutOfBounds:ScopeInstitutions OutOfBounds:ScopeTime \
                      UnknownInstitution";
 
-/// Each operation with its outcomes. A limit follows after a colon.
+/// Each operation with its possible outcomes, as space-separated names. A rejection that names a
+/// limit has the limit after a colon, as in `OutOfBounds:Beds`.
 const OPERATIONS: &[(&str, &[&str])] = &[
     ("Tick", &["Plain", STREAM_LIMIT]),
     ("PutInstitution", &["Plain CatalogueFull:Institutions"]),

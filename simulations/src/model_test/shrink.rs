@@ -34,7 +34,8 @@ enum Strategy {
     Remove,
 }
 
-/// A command with its original entry. Commands of one entry stay together.
+/// A command with the index and timestamp of its original entry, so that `regroup` can put the
+/// commands of one entry back together.
 #[derive(Clone, Debug)]
 struct FlatCommand {
     entry: usize,

@@ -11,7 +11,8 @@ use replica::codec::{
     encode_entry, encode_events,
 };
 
-/// Applies commands to an empty ledger. A log entry has at least one command.
+/// Applies commands to an empty ledger. Does nothing if `commands` is empty, because a log entry
+/// always has at least one command.
 fn apply_commands(moment: Moment, commands: &[Command]) {
     if commands.is_empty() {
         return;

@@ -105,7 +105,8 @@ fn verify_frames<R: Read>(
         last: None,
     });
     loop {
-        // A corrupt frame is most likely a batch, so it is reported as one.
+        // Until the frame has been read, assume that it is a batch if more batches are expected, so
+        // that a corrupt frame is reported as the batch that it most likely is.
         (progress.in_batch, progress.last) = (progress.state.revision < header.last, None);
         let kind = frames.advance()?;
         progress.in_batch = kind == Kind::Batch;
@@ -140,7 +141,8 @@ impl Progress {
         let (last, content) = content.split_first_chunk().ok_or(Problem::Frame)?;
         let (head, payload) = content.split_first_chunk::<32>().ok_or(Problem::Frame)?;
         let (first, last) = (u64::from_le_bytes(*first), u64::from_le_bytes(*last));
-        // This is only the file's claim. The chain check below verifies it.
+        // Remember the batch's last revision for error reports. So far it is only what the file
+        // claims; the chain check below verifies it.
         self.last = Some(last).filter(|last| *last >= first && first == self.state.revision + 1);
         if first != self.state.revision.wrapping_add(1) || last < first {
             return Err(Problem::Gap);

@@ -129,7 +129,8 @@ fn tampering_with_fixed_checksum_breaks_the_chain() {
     let (original, starts) = export(5, 7, 3);
     for (batch, start) in starts.iter().enumerate() {
         let (content, batch) = (start + PREFIX_BYTES, batch as u64);
-        // First revision, last revision, hash, events.
+        // Tamper with each part of the batch in turn: its first revision, last revision, hash and
+        // events.
         for (at, expected) in [
             (content, Problem::Gap),
             (content + 9, Problem::Chain),

@@ -229,7 +229,7 @@ impl Provider {
     ) -> Result<ProviderResponse<T>, SignInError> {
         form.push(("client_id", &self.client));
         let text = self.web.post(address, &form).map_err(SignInError::Unavailable)?;
-        // The parser's error message could contain a token.
+        // Discard the parser's error message, because it could contain a token.
         let unexpected = |_| SignInError::Unavailable(t!("auth-unexpected-response", address));
         serde_json::from_str(text.reveal()).map_err(unexpected)
     }

@@ -98,7 +98,8 @@ impl Tls {
 }
 
 impl Acceptor {
-    /// Also presents a public certificate, if there is one.
+    /// Makes the acceptor also present `public`, if given, to clients that request one of its host
+    /// names.
     #[must_use]
     pub fn with_public(self, public: Option<PublicCertificate>) -> Self {
         Self { public, ..self }
@@ -219,8 +220,9 @@ where
     })
 }
 
-/// Waits for the server to accept or reject the client certificate. In TLS 1.3 this follows the
-/// handshake, as an alert or the first session ticket. Some servers send no tickets.
+/// Waits for the server to accept or reject the client certificate. In TLS 1.3 the verdict arrives
+/// after the handshake: an alert rejects it, and the first session ticket implies acceptance. Some
+/// servers send no tickets, so a timeout also counts as acceptance.
 async fn await_certificate_check(stream: &mut TlsStream<TcpStream>) -> io::Result<()> {
     let (socket, session) = stream.get_mut();
     let checked = async {

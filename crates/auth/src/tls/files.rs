@@ -49,7 +49,8 @@ pub enum FileProblem {
         /// The expected subject.
         expected: String,
     },
-    /// The requested certificate operation is invalid. Holds the reason in Spanish and English.
+    /// The requested certificate operation is invalid. The field gives the reason in Spanish and
+    /// English.
     InvalidRequest(Texts<String>),
 }
 

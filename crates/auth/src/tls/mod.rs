@@ -70,11 +70,12 @@ impl fmt::Debug for Tls {
 }
 
 impl Tls {
-    /// Loads the files as a starting node does, and checks what would only fail later: peers must
-    /// accept the certificate from a client, and callers for the node's address, if it is known.
+    /// Loads the files as a starting node does, and also checks two things that would otherwise
+    /// only fail later. Peers must accept the certificate as a client certificate, and it must be
+    /// valid for the node's `address`, if that is known.
     ///
     /// # Errors
-    /// What is wrong with one of the files.
+    /// If one of the files is invalid or fails these checks.
     pub fn check(
         files: &TlsFiles,
         node: &Subject,

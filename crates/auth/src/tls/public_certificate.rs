@@ -25,15 +25,16 @@ pub struct PublicCertificate(watch::Receiver<Loaded>);
 #[derive(Clone, Debug)]
 struct Loaded {
     key: Arc<CertifiedKey>,
-    /// The end of its validity, in seconds of Unix time.
+    /// The certificate's expiry, in Unix seconds.
     expires_at: u64,
 }
 
 impl PublicCertificate {
-    /// Checks that browsers would accept the files now, if they trust the issuing CA.
+    /// Checks that browsers would accept the certificate now, provided that they trust the issuing
+    /// CA.
     ///
     /// # Errors
-    /// What is wrong with one of the files.
+    /// If the certificate or the key file is unusable.
     pub fn check(certificate: &Path, key: &Path) -> Result<(), FileError> {
         Loaded::read(certificate, key)?.check_validity(certificate)
     }
@@ -87,7 +88,8 @@ impl Loaded {
             leaf.verify_for_usage(&[], &[], &[], now, usage, None, None).map(drop)
         });
         match verified {
-            // A self-signed certificate is usually marked as a CA.
+            // Accept a certificate that is marked as a CA, because self-signed certificates usually
+            // are.
             Ok(()) | Err(Error::UnknownIssuer | Error::CaUsedAsEndEntity) => Ok(()),
             Err(error) => {
                 Err(FileProblem::InvalidCertificate(CertificateRejection::from(error))

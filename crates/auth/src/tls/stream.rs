@@ -149,7 +149,8 @@ impl Stream {
         Ok(Self { transport: Transport::Tls(Box::new(stream)), certificate, invalidated })
     }
 
-    /// Wraps a connection whose peer stays trusted until it closes.
+    /// Wraps a connection whose peer stays trusted until the connection closes, without watching
+    /// for the expiry or revocation of its certificate.
     pub(crate) fn trusted(stream: TlsStream<TcpStream>) -> Self {
         Self { transport: Transport::Tls(Box::new(stream)), certificate: None, invalidated: None }
     }

@@ -268,7 +268,8 @@ async fn public_certificate_is_chosen_by_host_name_and_reloaded() {
         "with a client certificate"
     );
 
-    // A renewal replaces two files: with only the first, the old pair stays in use.
+    // A renewal replaces the certificate file and then the key file. Until both are replaced, the
+    // old pair stays in use.
     let (renewed, renewed_key) = self_signed(&folder, "renewed", |_| {});
     std::fs::rename(&renewed, &certificate).expect("a writable directory");
     tokio::time::sleep(Duration::from_secs(3)).await;

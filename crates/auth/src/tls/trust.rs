@@ -22,7 +22,8 @@ pub(crate) struct TrustStore {
     hints: Vec<DistinguishedName>,
     revoked: Vec<CertRevocationList<'static>>,
     algorithms: WebPkiSupportedAlgorithms,
-    /// Rejections already logged, because rejected clients retry repeatedly.
+    /// The rejections that were already logged. Each is logged only once, because rejected clients
+    /// retry repeatedly.
     logged_rejections: Mutex<BTreeSet<String>>,
 }
 
@@ -204,7 +205,8 @@ impl ClientCertVerifier for Verifier {
     signatures!();
 }
 
-/// A peer is identified by its node id, not its address, which may change.
+/// The server name is not checked here, because a peer is identified by its node ID, not by its
+/// address, which may change.
 impl ServerCertVerifier for Verifier {
     fn verify_server_cert(
         &self,

@@ -45,7 +45,8 @@ struct File {
 pub(crate) struct TrustedIssuer {
     /// The exact value of the `iss` claim.
     pub issuer: String,
-    /// The accepted values of `aud`. If the file sets none, the file's own audience.
+    /// The accepted values of the `aud` claim. If the issuer's section sets none, this is the
+    /// file's top-level `audience`, or else the cluster name.
     #[serde(default, rename = "audience", deserialize_with = "audiences")]
     pub audiences: Vec<String>,
     keys: Option<String>,
@@ -53,13 +54,13 @@ pub(crate) struct TrustedIssuer {
     /// The accepted signature algorithms.
     #[serde(default = "every_algorithm")]
     pub algorithms: Vec<Algorithm>,
-    /// Whether its access tokens lack the header `typ: at+jwt` (RFC 9068).
+    /// Whether this issuer's access tokens lack the header `typ: at+jwt` (RFC 9068).
     #[serde(default)]
     pub untyped: bool,
     /// The institution of all of this issuer's users.
     #[serde(default, deserialize_with = "institution")]
     pub institution: Option<InstitutionCode>,
-    /// The names of its claims.
+    /// The names of the claims in this issuer's tokens.
     #[serde(default)]
     pub claims: ClaimNames,
     /// Maps the issuer's role names to cupo's. If empty, the issuer uses cupo's names.

@@ -60,7 +60,8 @@ impl CitizenSignIn {
             return Err(t!("auth-hours-must-1-24").into());
         }
         let llave_mx = settings.llave_mx.map(|file| {
-            // The rest of the parser's message could contain a password.
+            // Keep only the part of the parser's message that names a field, because the rest could
+            // contain a password.
             let redact_error = |error: toml::de::Error| {
                 let safe_prefix = ["missing field", "unknown field"];
                 let message = error.message().split(", expected").next().unwrap_or_default();
@@ -113,7 +114,8 @@ impl CitizenSignIn {
     }
 
     /// Issues a token for a person who signed in online, and returns it with its lifetime. An
-    /// unverified account gets a separate author, because its CURP may belong to another person.
+    /// unverified account gets its own author ID instead of the person's, because the CURP that it
+    /// claims may belong to another person.
     ///
     /// # Errors
     /// If the issuer fails.
@@ -162,8 +164,8 @@ impl CitizenSignIn {
         Ok((self.issuer.issue(&claims)?, lifetime))
     }
 
-    /// Returns a citizen's author in the log, formed from the leading bits of their random person
-    /// id.
+    /// Returns the author ID under which a citizen appears in the log. It is formed from the
+    /// leading bits of their random person ID.
     #[must_use]
     pub const fn author(person: PersonId) -> Author {
         let principal = (person.0.get() >> (u128::BITS - AUTHOR_BITS)) as u64;

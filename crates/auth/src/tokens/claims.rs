@@ -19,7 +19,7 @@ pub(crate) type Claims = Map<String, Value>;
 /// Roles in order of precedence, for tokens that have several.
 const ROLES: [Role; 5] = [Role::Operator, Role::Auditor, Role::Facility, Role::Desk, Role::Citizen];
 
-/// Claims typical of access tokens; the next constant lists those typical of ID tokens.
+/// Claims typical of access tokens. `ID_TOKEN_CLAIMS` lists those typical of ID tokens.
 const ACCESS_TOKEN_CLAIMS: [&str; 2] = ["scope", "scp"];
 const ID_TOKEN_CLAIMS: [&str; 4] = ["nonce", "at_hash", "c_hash", "s_hash"];
 
@@ -86,8 +86,9 @@ fn is_access_token(claims: &Claims) -> bool {
     }
 }
 
-/// Whether Microsoft Entra ID issued the token to an application, without a user. Such a token has
-/// no scope. Unlike an ID token it states how the client authenticated (v2.0 and v1.0 claim names).
+/// Returns whether Microsoft Entra ID issued the token to an application, without a user. Such a
+/// token has no scope. Unlike an ID token, it states how the client authenticated, in the claim
+/// `azpacr` (v2.0) or `appidacr` (v1.0).
 fn is_app_only(claims: &Claims) -> bool {
     let has = |claim| claims.contains_key(claim);
     let is_marked = claims.get("idtyp").is_some_and(|kind| kind == "app");

@@ -50,7 +50,8 @@ pub struct RequestTarget {
 }
 
 impl RequestTarget {
-    /// Schemes are not compared: a proxy may have ended TLS.
+    /// Returns whether `address` has this request's host and path. Schemes are not compared,
+    /// because a proxy may have terminated TLS.
     fn matches_url(&self, address: &Uri) -> bool {
         let default_port = if address.scheme_str() == Some("http") { ":80" } else { ":443" };
         let bare = |host: &str| host.trim_end_matches(default_port).to_ascii_lowercase();

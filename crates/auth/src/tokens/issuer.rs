@@ -40,7 +40,7 @@ struct Key {
 /// The claims of a token to issue.
 #[derive(Clone, Copy, Debug)]
 pub struct TokenClaims {
-    /// The holder: a number below 2⁵² and a role.
+    /// The holder's role and principal number, which must be below 2⁵².
     pub author: Author,
     /// The holder's facility.
     pub facility: Option<Clues>,
@@ -188,8 +188,9 @@ impl TrustedIssuer {
         text
     }
 
-    /// Renames the issuer so that its tokens are accepted only for citizens, because its keys are
-    /// stored on the servers.
+    /// Turns this into the issuer for citizens, under whose name only citizens' tokens are
+    /// accepted. The restriction is needed because this issuer's private keys are stored on the
+    /// servers.
     pub(crate) fn for_citizens(self) -> Self {
         Self { for_citizens: true, ..self }
     }
@@ -211,7 +212,7 @@ impl TrustedIssuer {
         format!("{:#}\n", json!({ "keys": keys }))
     }
 
-    /// The `kid` of the tokens that it issues.
+    /// Returns the key ID (`kid`) of the tokens that this issuer signs.
     pub(crate) fn key_id(&self) -> Option<String> {
         self.keys.first()?.public_jwk().ok()?.common.key_id
     }

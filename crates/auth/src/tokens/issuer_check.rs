@@ -8,7 +8,7 @@ use crate::tokens::keys::Keys;
 use i18n::{Texts, t};
 use jsonwebtoken::Algorithm;
 
-/// Checks everything that needs no network.
+/// Runs all checks of the issuer settings that need no network access.
 pub(crate) fn settings(callers: &CallersConfig) -> Result<(), Texts<String>> {
     for (issuer, keyring) in &callers.issuers {
         check_built_in_audience(issuer).map_err(|problem| with_issuer_name(issuer, &problem))?;
@@ -36,7 +36,8 @@ fn with_issuer_name(issuer: &TrustedIssuer, problem: &Texts<String>) -> Texts<St
     t!("auth-issuer-name-problem", name = format!("{:?}", issuer.issuer), problem)
 }
 
-/// cupo's own issuer always sets `aud` to the cluster in its name.
+/// Checks that a built-in issuer's tokens have an accepted audience. Such an issuer always sets
+/// `aud` to the cluster name that is part of its own name.
 fn check_built_in_audience(issuer: &TrustedIssuer) -> Result<(), Texts<String>> {
     let Some(name) = issuer.issuer.strip_prefix(BUILT_IN_PREFIX) else { return Ok(()) };
     let (cluster, accepted) = (name.trim_end_matches(CITIZENS_SUFFIX), &issuer.audiences);
@@ -58,7 +59,7 @@ fn usable_key(issuer: &TrustedIssuer, keys: &Keys) -> Result<(), Texts<String>> 
     Err(t!("auth-none-keys", algorithms = format!("{algorithms:?}")))
 }
 
-/// The node must accept the tokens that it gives to citizens.
+/// Checks that the node trusts the tokens that it issues to citizens.
 fn citizen_issuer(callers: &CallersConfig, citizens: &CitizenSignIn) -> Result<(), Texts<String>> {
     let (name, key) = (citizens.issuer().name(), citizens.issuer().key_id());
     let Some((issuer, keyring)) = callers.issuers.iter().find(|(issuer, _)| issuer.issuer == name)

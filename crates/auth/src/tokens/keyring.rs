@@ -1,5 +1,5 @@
-//! An issuer's keys, refreshed by a dedicated thread. Calls never wait for an issuer whose key is
-//! cached.
+//! An issuer's keys, refreshed by a dedicated thread. A call never waits for the issuer if its
+//! token's key is cached.
 
 use crate::http_client::{self, HttpClient};
 use crate::limits::{
@@ -53,7 +53,7 @@ impl Source {
     /// Rejects a URL that may not be fetched.
     ///
     /// # Errors
-    /// The reason.
+    /// If the URL is neither HTTPS nor on localhost, or the CA file is invalid.
     pub fn check(&self) -> Result<(), Texts<String>> {
         match self {
             Self::File(_) => Ok(()),

@@ -54,7 +54,8 @@ impl TokenCache {
             entries.retain(|_, entry| entry.is_valid(now));
         }
         if entries.len() >= CACHED_TOKENS_MAX {
-            // More active tokens than capacity: drop them all, to be verified again.
+            // There are more valid tokens than the cache can hold, so drop them all. Each is
+            // verified again on its next use.
             entries.clear();
         }
         entries.insert(digest, Entry { token, keyring, keys });

@@ -146,7 +146,8 @@ impl WeeklyPattern {
         Ok(fits.then_some(start.seconds()))
     }
 
-    /// Appends a run, as another row of the last agenda if it is that agenda's next day.
+    /// Appends a run of slots to `shapes`: as another row of the last agenda if it continues that
+    /// agenda on the next day, and otherwise as one or more new agendas.
     fn append(&self, shapes: &mut Vec<AgendaShape>, run: Run) {
         let start = Moment::from_seconds(run.start);
         if let Some(last) = shapes.last_mut()

@@ -13,7 +13,8 @@ use ledger::model::{
 };
 use std::collections::BTreeSet;
 
-/// The bit of [`Shift::month_weeks`] for a month's last Monday, Tuesday and so on.
+/// The bit of [`Shift::month_weeks`] that selects the last occurrence of a weekday in the month,
+/// such as the last Monday.
 const LAST_WEEK: u8 = 1 << 4;
 
 /// A clinic's time zone and its institution's own holidays.
@@ -41,8 +42,8 @@ impl Calendar<'_> {
     }
 }
 
-/// Generates all slots from `now` to the horizon. Slots up to `open_until` stay open even if the
-/// horizon is shorter.
+/// Generates all slots from `now` to the schedule's horizon, or to `open_until` if that is later,
+/// so that slots that are already open stay open.
 ///
 /// # Errors
 /// Fails if a shift has no slots or exceeds a limit.
@@ -76,9 +77,11 @@ pub fn roll(
 pub struct Layout {
     /// The horizon up to which slots were generated.
     pub horizon: Horizon,
-    /// The rows of slots, by practitioner and then by time.
+    /// The slots, ordered by practitioner and then by time. Each shape is one row: a run of evenly
+    /// spaced slots from one shift on one day.
     pub shapes: Vec<AgendaShape>,
-    /// The practitioner of each row, if the layout is by practitioner and the schedule names any.
+    /// The practitioner of each entry of `shapes`, if slots were generated per practitioner and the
+    /// schedule names any.
     pub practitioners: Option<Practitioners>,
 }
 
@@ -116,7 +119,8 @@ impl Layout {
         extend(schedule, calendar, [now, current.until.max(now)], current, by_practitioner)
     }
 
-    /// Returns the layout's [`sessions`] starting at `from`, by practitioner if its slots are.
+    /// Like [`sessions`], from `from` to this layout's horizon. If the layout's slots were
+    /// generated per practitioner, so are the sessions.
     ///
     /// # Errors
     /// Same as [`sessions`].
@@ -228,7 +232,8 @@ fn offsets(zone: Zone, from: Moment, until: Moment) -> Vec<Offset> {
     changes
 }
 
-/// Returns the rows of slots that start in `from..until`, in order.
+/// Returns the lane's slots that start in `from..until`, in order, as rows (runs of evenly spaced
+/// slots).
 fn rows(
     schedule: &Schedule,
     calendar: Calendar<'_>,
@@ -240,7 +245,7 @@ fn rows(
     let [first, last] = [from, until].map(|moment| zone.local(moment).date.day().0);
     let (mut regular, mut extra) = (Vec::new(), Vec::new());
     let (mut closed, mut replaced) = (Vec::new(), Vec::new());
-    // A night shift of the previous day extends into the first day.
+    // Start one day early, because a night shift of the previous day may extend into the first day.
     for day in (first.saturating_sub(1)..=last).map(Day) {
         let span = |from, until| {
             Ok::<_, PatternError>((at(zone, day, from)?, at(zone, day, end(from, until))?))
@@ -268,7 +273,8 @@ fn rows(
     let mut rows = subtract_spans(regular, replaced);
     rows.extend(extra);
     let mut rows = subtract_spans(rows, closed);
-    // Shifts may first collide after the period that `overlap` checks. The earlier one wins.
+    // Two shifts may overlap for the first time after the two years that `overlap` checks. In that
+    // case the earlier shift keeps its slots, and the later one loses those that overlap.
     let mut end = Moment::ZERO;
     rows.retain_mut(|row| {
         let left = row.within(from.max(end), until);
@@ -355,7 +361,8 @@ fn steady_midnight(offsets: &[Offset], until: Moment, day: Day) -> Option<Moment
     utc_midnight.checked_add_signed(-i64::from(current_offset.seconds)).map(Moment::from_seconds)
 }
 
-/// Returns the row of a shift on one day, or two rows if clocks change during it.
+/// Returns the slots of a shift on one day, as one row of evenly spaced slots, or two rows if
+/// clocks change during the shift.
 fn session(
     shift: &Shift,
     zone: Zone,
@@ -435,8 +442,9 @@ pub fn overlap(shifts: &[Shift], today: Day) -> Option<([usize; 2], LocalDate)> 
     Some(([pair[0].2, pair[1].2], LocalDate::from_day(pair[1].3)))
 }
 
-/// Returns the visits of a series, all at the local time of the first. They fall on `weekdays` (or
-/// on the first visit's weekday if that is 0), every `every_weeks` weeks.
+/// Returns the start times of a series of visits, all at the same local time as `first`. They fall
+/// on the days in the bit mask `weekdays` (or on the first visit's weekday if it is 0), every
+/// `every_weeks` weeks.
 pub fn series(
     zone: Zone,
     first: Moment,

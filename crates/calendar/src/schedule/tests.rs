@@ -93,7 +93,8 @@ fn closures_remove_slots_and_extra_sessions_replace_them() {
 fn daily_roll_releases_each_slot_once_in_every_zone() {
     let schedule = Schedule { shifts: vec![DAILY, NIGHT], release_minute: 420, ..hours(DAILY, 30) };
     for zone in MEXICAN_ZONES {
-        // The year in which daylight saving was abolished, and the next.
+        // Start in 2022, the year in which daylight saving was abolished, and continue through the
+        // next year.
         let now = moment(zone, "2022-01-01", "07:00");
         let (mut horizon, mut rolled) = lay_out(&schedule, zone.into(), now, Moment::ZERO).unwrap();
         for _ in 0..700 {

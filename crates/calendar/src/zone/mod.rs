@@ -75,8 +75,8 @@ impl Zone {
         self.moment_or_next(date, LocalTime::new(0, 0, 0).ok()?).ok()
     }
 
-    /// Converts a timestamp to local time. Later timestamps are clamped to the end of the year
-    /// 9999.
+    /// Converts a timestamp to local time. Timestamps after the year 9999 are clamped to the end of
+    /// that year.
     #[must_use]
     pub fn local(self, moment: Moment) -> Local {
         let zoned = utc(moment).with_timezone(&self.0);

@@ -36,7 +36,8 @@ fn zones_have_expected_winter_and_summer_offsets() {
             assert_eq!(local.offset_seconds, hours * 3_600, "{zone} {year}-{day}");
         }
     }
-    // The last summer with daylight saving, then every one until 2035 without.
+    // These zones had daylight saving for the last time in the summer of 2022. The loops below
+    // check the years up to 2035.
     check("America/Mexico_City", 2022, -6, -5);
     check("America/Merida", 2022, -6, -5);
     check("America/Monterrey", 2022, -6, -5);

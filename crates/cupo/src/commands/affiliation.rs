@@ -93,7 +93,7 @@ async fn feed(context: &Context, args: &FeedArgs) -> Result<Exit, CommandError> 
     Ok(Exit::Success)
 }
 
-/// The counters of a sent feed.
+/// The totals accumulated while sending a feed file.
 #[derive(Default)]
 struct FeedCounters {
     parts: u64,
@@ -103,7 +103,8 @@ struct FeedCounters {
     revision: u64,
 }
 
-/// Sends the parts that were not already sent. If interrupted, the error explains how to resume.
+/// Sends the lines in parts numbered from `first`, skipping the parts up to `newest`, which the
+/// cluster already has. If a part fails, the error explains how to resume.
 async fn send(
     context: &Context,
     args: &FeedArgs,
@@ -151,11 +152,11 @@ async fn send_part(
         // Each part is a separate request. Its sequence number makes it idempotent.
         request_id: Uuid::now_v7().to_string(),
     };
-    rpc!(context, send, PeopleServiceClient::feed_affiliations, request)
+    request!(context, send, PeopleServiceClient::feed_affiliations, request)
 }
 
 async fn get_feeds(context: &Context) -> Result<GetFeedsResponse, CommandError> {
     let consistency = Some(Consistency { want: Some(Want::Linearizable(true)) });
     let request = GetFeedsRequest { consistency };
-    Ok(rpc!(context, read, PeopleServiceClient::get_feeds, request)?)
+    Ok(request!(context, read, PeopleServiceClient::get_feeds, request)?)
 }

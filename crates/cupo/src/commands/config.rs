@@ -33,7 +33,7 @@ pub struct CheckArgs {
 }
 
 sheet! {
-    /// A value with its origin.
+    /// A configuration value and the source that set it.
     CONFIG_VALUE config_value(value: &SourcedValue) {
         "key" t!("column-explained-key") => Cell::text(&value.key);
         "value" t!("column-explained-value") => Cell::text(&value.value);

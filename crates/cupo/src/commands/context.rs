@@ -169,8 +169,8 @@ impl Context {
             .with_tls(cluster, authority, identity)?
             .with_metadata("x-cupo-facility", facility.map(|clues| clues.to_string()))
             .with_metadata("x-cupo-person", common.for_person.map(|person| person.to_string()));
-        // Send the token only to its own cluster, since another could replay it there. A client
-        // certificate already authenticates the caller.
+        // Send the token only to the cluster that it was saved for, since another server could
+        // replay it to impersonate the caller. With `--certificate`, no token is needed.
         let can_send_token =
             common.certificate.is_none() && client::is_subset(cluster, saved_cluster);
         if let Some(token) = saved.token.filter(|_| can_send_token) {
@@ -233,7 +233,7 @@ impl Context {
         Ok(Exit::Success)
     }
 
-    /// Prints a message for the user, given in Spanish and English, separately from the data.
+    /// Prints a message for the user to stderr, in the context's language.
     pub fn print_notice(&self, texts: Texts<String>) {
         output::print_stderr(&texts.into_language(self.language));
     }

@@ -120,7 +120,8 @@ pub enum EnvelopeKey {
 }
 
 sheet! {
-    /// A booking's envelope. One that was only written to a file has no revision.
+    /// The hash of a booking's envelope. The revision is empty if the envelope was only written to
+    /// a file and not sent to the cluster.
     SEALED sealed_row(name: &str, sha256: &[u8], revision: Option<u64>) {
         "name" t!("column-sealed-name") => Cell::text(name);
         "sha256" t!("column-sealed-sha256") => Cell::Text(audit::hexadecimal(sha256));
@@ -160,7 +161,7 @@ pub(super) async fn run(
             let (author, request_id) = context.author_and_request_id();
             let name = booking_name(*booking);
             let request = ShredEnvelopeRequest { name, policy_version: None, author, request_id };
-            let response = rpc!(context, send, BookingServiceClient::shred_envelope, request)?;
+            let response = request!(context, send, BookingServiceClient::shred_envelope, request)?;
             context.print_changed(&request.name, response.revision)
         }
     }
@@ -187,15 +188,16 @@ async fn key(context: &Context, command: &EnvelopeKey) -> Result<Exit, CommandEr
                 author,
                 request_id,
             };
-            rpc!(context, send, CatalogueServiceClient::publish_envelope_key, request)?;
+            request!(context, send, CatalogueServiceClient::publish_envelope_key, request)?;
             std::io::stdout().write_all(public.to_text().as_bytes())?;
         }
     }
     Ok(Exit::Success)
 }
 
-/// Reads the key from a file, or fetches the newest key of the booking's facility. In that case the
-/// booking must belong to the given person, or the facility could not decrypt the envelope.
+/// Reads the public key from `file` or, without a file, fetches the newest key of the booking's
+/// facility. When fetching, it also checks that the booking belongs to the given person, since
+/// otherwise the facility could not decrypt the envelope.
 async fn public_key(
     context: &Context,
     file: Option<&Path>,
@@ -215,7 +217,7 @@ async fn public_key(
     let name: Vec<&str> = parts.by_ref().take(2).collect();
     let consistency = Some(Consistency { want: Some(Want::Linearizable(true)) });
     let request = GetFacilityRequest { name: name.join("/"), consistency };
-    let response = rpc!(context, read, CatalogueServiceClient::get_facility, request)?;
+    let response = request!(context, read, CatalogueServiceClient::get_facility, request)?;
     let facility = response.facility.ok_or(ClientError::IncompleteResponse { what: "facility" })?;
     let newest = facility.envelope_keys.first();
     let newest = newest.ok_or(LocalError::NoFacilityKey { facility: facility.name })?;
@@ -261,7 +263,7 @@ async fn attach(context: &Context, booking: u64, file: &Path) -> Result<Exit, Co
         author,
         request_id,
     };
-    let response = rpc!(context, send, BookingServiceClient::attach_envelope, request)?;
+    let response = request!(context, send, BookingServiceClient::attach_envelope, request)?;
     context.print_changed(&request.name, response.revision)
 }
 
@@ -270,7 +272,7 @@ async fn release(context: &Context, booking: u64, to: &Path) -> Result<Exit, Com
     let name = booking_name(booking);
     let request =
         ReleaseEnvelopeRequest { name: name.clone(), policy_version: None, author, request_id };
-    let response = rpc!(context, send, BookingServiceClient::release_envelope, request)?;
+    let response = request!(context, send, BookingServiceClient::release_envelope, request)?;
     files::write(to, &response.sealed)?;
     context.print_record(&SEALED, &sealed_row(&name, &response.sha256, Some(response.revision)))?;
     Ok(Exit::Success)

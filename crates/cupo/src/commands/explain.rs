@@ -35,8 +35,9 @@ pub fn parse_target(text: &str) -> Result<ExplainTarget, ValueError> {
     target.ok_or_else(|| invalid(t!("cli-specify-1234-referrals")))
 }
 
-/// Prints a referral's full history from the journal and, for each decision, its inputs, its costs,
-/// and whether recomputing gives the same costs. Succeeds only if they match.
+/// Prints a referral's full history from the journal and, for each routing decision, its inputs,
+/// its costs, and whether recomputing the costs gives the same result. The exit code is a failure
+/// if any recomputation differs.
 ///
 /// # Errors
 /// Fails if a call fails.
@@ -98,7 +99,7 @@ fn print_tables(context: &Context, history: &[v1::Event]) -> Result<(), CommandE
     Ok(())
 }
 
-/// Fetches a referral's history, up to a page limit that keeps it readable.
+/// Fetches a referral's history, up to `HISTORY_PAGES_MAX` pages so that the output stays readable.
 async fn history(
     context: &Context,
     name: &str,
@@ -110,7 +111,7 @@ async fn history(
             page_size: HISTORY_PAGE_MAX,
             page_token: history.next_page_token.clone(),
         };
-        let page = rpc!(context, read, ReferralServiceClient::list_referral_history, request)?;
+        let page = request!(context, read, ReferralServiceClient::list_referral_history, request)?;
         history.events.extend(page.events);
         (history.revision, history.first_revision) = (page.revision, page.first_revision);
         history.next_page_token = page.next_page_token;
@@ -130,7 +131,7 @@ async fn referral_of(context: &Context, booking: u64) -> Result<Option<String>, 
         author: context.session.author(),
         institution_code: context.session.institution(),
     };
-    let response = rpc!(context, read, BookingServiceClient::list_booking_history, request)?;
+    let response = request!(context, read, BookingServiceClient::list_booking_history, request)?;
     let mut events = response.histories.iter().flat_map(|history| &history.events);
     Ok(events.find_map(|event| match &event.happening {
         Some(Happening::Referral(change)) => Some(change.name.clone()),

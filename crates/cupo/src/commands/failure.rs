@@ -53,13 +53,14 @@ pub enum CommandError {
     /// The server did not start.
     #[error(transparent)]
     Start(#[from] StartError),
-    /// A directory has no usable checkpoint backup.
+    /// A backup directory has no usable checkpoint.
     #[error(transparent)]
     Backup(#[from] BackupError),
-    /// The remaining data cannot be restored.
+    /// The cluster cannot be restored from the data that is left.
     #[error(transparent)]
     Restore(#[from] RestoreError),
-    /// A restore is possible but was rejected.
+    /// A restore was refused because the cluster still has a quorum or the operator has not
+    /// accepted the data loss.
     #[error(transparent)]
     RestoreRejected(#[from] RestoreRejection),
     /// An export cannot be written or fails verification.

@@ -109,8 +109,8 @@ pub fn login(common: &GlobalOptions, args: &Login) -> Result<Exit, CommandError>
         }
     };
     let claims = UnverifiedClaims::read(tokens.access.reveal());
-    // cupo's own issuer uses the `--author` format as the subject. Other issuers' subjects are
-    // opaque.
+    // In tokens from cupo's own issuer, the subject has the `--author` format, so save it as the
+    // author. The subjects of other issuers are opaque.
     let author = claims.as_ref().and_then(|claims| claims.text("sub"));
     let author = author.filter(|subject| values::author(subject).is_ok()).map(str::to_owned);
     let changed = Contexts::update(|contexts| {

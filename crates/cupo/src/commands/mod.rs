@@ -3,9 +3,9 @@
 //!
 //! The entry points are [`Command`] and [`run`].
 
-/// Calls a cluster RPC with the command's identity, deadline and language. Use `ask` for writes and
-/// `read` for reads.
-macro_rules! rpc {
+/// Calls a cluster RPC with the command's identity, deadline and language. Pass `send` as the
+/// second argument for writes, and `read` for reads.
+macro_rules! request {
     ($context:expr, $way:ident, $client:ident :: $call:ident, $request:expr) => {{
         let request = &$request;
         $context.session.$way(client::call!($client::$call, request)).await
@@ -198,8 +198,8 @@ pub fn run(
     cli_definition: clap::Command,
 ) -> Result<Exit, CommandError> {
     if !matches!(command, Command::Server(_) | Command::Config(_)) {
-        // Only warn here. `server` and `config` reject unknown variables, because a misconfigured
-        // node does harm.
+        // Other commands only warn about unknown environment variables. `server` and `config`
+        // reject them instead, because a misconfigured node does harm.
         for UnknownVariable { name, nearest } in configuration::unknown_in_environment() {
             Notice::UnknownVariable { name, nearest }.print(process::current());
         }

@@ -81,23 +81,24 @@ pub(super) async fn run(context: &Context, command: &OrderCommand) -> Result<Exi
                 author,
                 request_id,
             };
-            let response = rpc!(context, send, PolicyServiceClient::enter_order, request)?;
+            let response = request!(context, send, PolicyServiceClient::enter_order, request)?;
             context.print_id(response.id, response.revision)
         }
         OrderCommand::Countersign { id } => {
             let request = CountersignOrderRequest { id: *id, policy_version, author, request_id };
-            let response = rpc!(context, send, PolicyServiceClient::countersign_order, request)?;
+            let response =
+                request!(context, send, PolicyServiceClient::countersign_order, request)?;
             context.print_id(*id, response.revision)
         }
         OrderCommand::End { id } => {
             let request = EndOrderRequest { id: *id, policy_version, author, request_id };
-            let response = rpc!(context, send, PolicyServiceClient::end_order, request)?;
+            let response = request!(context, send, PolicyServiceClient::end_order, request)?;
             context.print_id(*id, response.revision)
         }
         OrderCommand::List(page) => {
             let (page_size, page_token) = (page.page_size, page.page_token.clone());
             let request = ListOrdersRequest { page_size, page_token, author };
-            let page = rpc!(context, read, PolicyServiceClient::list_orders, request)?;
+            let page = request!(context, read, PolicyServiceClient::list_orders, request)?;
             let rows: Vec<_> = page.orders.iter().map(tables::order).collect();
             context.print_table(&tables::ORDER, &rows)?;
             context.print_list_footer(rows.len(), page.next_page_token);
@@ -119,14 +120,14 @@ pub(super) async fn justification(
             let (author, request_id) = context.author_and_request_id();
             let (id, reason) = (*id, *reason);
             let request = JustifyRequest { id, reason, policy_version: None, author, request_id };
-            let response = rpc!(context, send, PolicyServiceClient::justify, request)?;
+            let response = request!(context, send, PolicyServiceClient::justify, request)?;
             context.print_id(id, response.revision)
         }
         JustificationCommand::List(page) => {
             let (page_size, page_token) = (page.page_size, page.page_token.clone());
             let author = context.session.author();
             let request = ListJustificationsRequest { page_size, page_token, author };
-            let page = rpc!(context, read, PolicyServiceClient::list_justifications, request)?;
+            let page = request!(context, read, PolicyServiceClient::list_justifications, request)?;
             let rows: Vec<_> = page.justifications.iter().map(tables::justification).collect();
             context.print_table(&tables::JUSTIFICATION, &rows)?;
             context.print_list_footer(rows.len(), page.next_page_token);

@@ -31,7 +31,7 @@ pub enum PersonCommand {
     Show(PersonArgs),
     #[command(about = localize(t!("help-person-link")))]
     Link {
-        /// The identifier.
+        /// The identifier to link to the person.
         #[command(flatten)]
         identifier: PersonArgs,
         #[arg(long, value_parser = values::person, value_name = "UUID",
@@ -40,7 +40,7 @@ pub enum PersonCommand {
     },
     #[command(about = localize(t!("help-person-unlink")))]
     Unlink {
-        /// The identifier.
+        /// The identifier to unlink from the person.
         #[command(flatten)]
         identifier: PersonArgs,
         #[arg(long, value_parser = values::person, value_name = "UUID",
@@ -102,7 +102,8 @@ sheet! {
 }
 
 sheet! {
-    /// The revision of an erasure. The ID is omitted, because it no longer identifies anyone.
+    /// The revision at which a person was erased. The person's ID is omitted, because it no longer
+    /// identifies anyone.
     ERASED erased(revision: u64) {
         "revision" t!("column-erased-revision") => Cell::Number(revision);
     }
@@ -123,7 +124,7 @@ pub(super) async fn run(context: &Context, command: &PersonCommand) -> Result<Ex
             let person = Some(person_reference(args)?);
             let request =
                 RegisterPersonRequest { person, author, request_id, policy_version: None };
-            rpc!(context, send, PeopleServiceClient::register_person, request)
+            request!(context, send, PeopleServiceClient::register_person, request)
         }
         PersonCommand::Link { identifier, to } => {
             let request = LinkPersonRequest {
@@ -133,7 +134,7 @@ pub(super) async fn run(context: &Context, command: &PersonCommand) -> Result<Ex
                 request_id,
                 policy_version: None,
             };
-            rpc!(context, send, PeopleServiceClient::link_person, request)
+            request!(context, send, PeopleServiceClient::link_person, request)
         }
         PersonCommand::Unlink { identifier, from } => {
             let request = UnlinkPersonRequest {
@@ -143,7 +144,7 @@ pub(super) async fn run(context: &Context, command: &PersonCommand) -> Result<Ex
                 request_id,
                 policy_version: None,
             };
-            rpc!(context, send, PeopleServiceClient::unlink_person, request)
+            request!(context, send, PeopleServiceClient::unlink_person, request)
         }
         PersonCommand::Died { person, mistake } => {
             let request = RecordDeathRequest {
@@ -153,7 +154,7 @@ pub(super) async fn run(context: &Context, command: &PersonCommand) -> Result<Ex
                 request_id,
                 policy_version: None,
             };
-            rpc!(context, send, PeopleServiceClient::record_death, request)
+            request!(context, send, PeopleServiceClient::record_death, request)
         }
         PersonCommand::Merge { duplicate, into } => {
             let request = MergePersonsRequest {
@@ -163,7 +164,7 @@ pub(super) async fn run(context: &Context, command: &PersonCommand) -> Result<Ex
                 request_id,
                 policy_version: None,
             };
-            rpc!(context, send, PeopleServiceClient::merge_persons, request)
+            request!(context, send, PeopleServiceClient::merge_persons, request)
         }
     };
     let response = response?;
@@ -183,7 +184,7 @@ async fn represent(context: &Context, args: &Represent) -> Result<PersonResponse
             request_id,
             policy_version,
         };
-        return Ok(rpc!(context, send, PeopleServiceClient::remove_representative, request)?);
+        return Ok(request!(context, send, PeopleServiceClient::remove_representative, request)?);
     };
     let until_date = args.until.map(|day| day.to_string()).unwrap_or_default();
     let request = AddRepresentativeRequest {
@@ -195,14 +196,14 @@ async fn represent(context: &Context, args: &Represent) -> Result<PersonResponse
         request_id,
         policy_version,
     };
-    Ok(rpc!(context, send, PeopleServiceClient::add_representative, request)?)
+    Ok(request!(context, send, PeopleServiceClient::add_representative, request)?)
 }
 
 async fn show(context: &Context, args: &PersonArgs) -> Result<Exit, CommandError> {
     let (author, institution_code) = (context.session.author(), context.session.institution());
     let person = Some(person_reference(args)?);
     let request = GetPersonRequest { person, institution_code, author };
-    let response = rpc!(context, read, PeopleServiceClient::get_person, request)?;
+    let response = request!(context, read, PeopleServiceClient::get_person, request)?;
     let person = response.person.unwrap_or_default();
     context.print_record(&tables::PERSON, &tables::person(&person))?;
     Ok(Exit::Success)
@@ -212,7 +213,7 @@ async fn erase(context: &Context, args: &PersonArgs) -> Result<Exit, CommandErro
     let (author, request_id) = context.author_and_request_id();
     let person = Some(person_reference(args)?);
     let request = ErasePersonRequest { person, author, request_id, policy_version: None };
-    let response = rpc!(context, send, PeopleServiceClient::erase_person, request)?;
+    let response = request!(context, send, PeopleServiceClient::erase_person, request)?;
     context.print_record(&ERASED, &erased(response.revision))?;
     Notice::Erased.print(context.language);
     Ok(Exit::Success)

@@ -44,8 +44,8 @@ pub enum PolicyCommand {
     Sample,
 }
 
-/// Maximum size of a policy file, in bytes. The maximum number of rules and cohorts needs a tenth
-/// of it.
+/// Maximum size of a policy file, in bytes. A policy with the maximum number of rules and cohorts
+/// needs a tenth of this.
 const POLICY_FILE_BYTES_MAX: usize = 256 << 10;
 
 sheet! {
@@ -114,7 +114,7 @@ async fn put(
     let (author, request_id) = context.author_and_request_id();
     let policy = Some(policy);
     let request = PutPolicyRequest { policy, policy_version, author, request_id };
-    Ok(rpc!(context, send, PolicyServiceClient::put_policy, request)?)
+    Ok(request!(context, send, PolicyServiceClient::put_policy, request)?)
 }
 
 /// Prints the policy as a TOML file that can be applied again or, in machine-readable formats, as
@@ -146,5 +146,5 @@ pub(crate) async fn get_active(context: &Context) -> Result<GetPolicyResponse, C
 async fn get(context: &Context, version: u32) -> Result<GetPolicyResponse, CommandError> {
     let consistency = Some(Consistency { want: Some(Want::Linearizable(true)) });
     let request = GetPolicyRequest { version, consistency };
-    Ok(rpc!(context, read, PolicyServiceClient::get_policy, request)?)
+    Ok(request!(context, read, PolicyServiceClient::get_policy, request)?)
 }

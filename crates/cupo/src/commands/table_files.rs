@@ -43,8 +43,8 @@ impl Context {
         }
     }
 
-    /// Runs a reader and prints its warnings, also if it fails: a mistyped heading often explains
-    /// the failure.
+    /// Runs `read` and prints the warnings that it collects, even if it fails, because a warning
+    /// about a mistyped heading often explains the failure.
     pub(crate) fn with_warnings<T>(&self, read: impl FnOnce(&mut Warnings) -> T) -> T {
         let mut warnings = Warnings::default();
         let result = read(&mut warnings);

@@ -53,7 +53,7 @@ pub(super) async fn run(context: &Context, args: &PersonVerify) -> Result<Exit, 
         consistency: staleness
             .map(|duration| Consistency { want: Some(Want::MaxStaleness(duration)) }),
     };
-    let response = rpc!(context, read, PeopleServiceClient::verify, request)?;
+    let response = request!(context, read, PeopleServiceClient::verify, request)?;
     if context.format == Format::Table {
         let text = sentence(&response, &args.institution, args.generation > 0);
         let staleness_note = staleness_note(&response, args.max_staleness.is_some());

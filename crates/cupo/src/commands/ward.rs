@@ -197,7 +197,7 @@ async fn send(
     let (author, first) = context.author_and_request_id();
     let request_id = if is_first { first } else { Uuid::now_v7().to_string() };
     let request = ReportCapacityRequest { counts, policy_version: None, author, request_id };
-    Ok(rpc!(context, send, CapacityServiceClient::report_capacity, request)?.wards)
+    Ok(request!(context, send, CapacityServiceClient::report_capacity, request)?.wards)
 }
 
 async fn table(
@@ -211,7 +211,8 @@ async fn table(
         context.with_warnings(|warnings| counts::read_counts(&bytes, facility, warnings))?;
     let mut wards = BTreeMap::new();
     for clues in counts.iter().map(|count| count.clues).collect::<BTreeSet<_>>() {
-        // The table may name a facility by a former code.
+        // Build the names from the code in the table, which may be a former code, so that they
+        // match the table's rows.
         let facility_stub = Facility { name: format!("facilities/{clues}"), ..Default::default() };
         let beds = match get::beds(context, &facility_stub).await {
             Err(CommandError::Client(error)) if error.explain().exit == Exit::NotFound => {
@@ -309,7 +310,8 @@ fn remark(ward: &CountedWard, outcome: &Outcome) -> Texts<String> {
     let confirm = format!("cupo facility confirm {place} --beds N");
     let beds = ward.capacity.clone().unwrap_or_default();
     let reserved = beds.reported_available.unwrap_or_default().saturating_sub(beds.available);
-    // Repeating the last count also repeats its excess over the registered beds.
+    // The outcome of a repeated count does not say that it exceeds the registered beds, so infer
+    // that from the ward's capacity.
     let excess_over = (reserved > beds.committed && beds.registered > 0).then_some(beds.registered);
     let held_above = outcome.claim_held_above.or(excess_over);
 

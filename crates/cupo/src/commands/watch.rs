@@ -159,8 +159,9 @@ where
     }
 }
 
-/// Explains a timeout. Servers wait for a revision that they have not reached, so if none has
-/// reached it, reports that instead.
+/// Refines the error of a watch that timed out while opening. A server waits until it reaches the
+/// requested revision, so if no server has reached it, returns `RevisionAhead` instead of the
+/// timeout.
 async fn explain_timeout(context: &Context, revision: u64, error: ClientError) -> ClientError {
     if !matches!(error, ClientError::Timeout { .. }) {
         return error;

@@ -66,7 +66,7 @@ fn proof(proof: v1::CallerProof) -> Cell {
 /// # Errors
 /// Fails if the call fails.
 pub async fn whoami(context: &Context) -> Result<Exit, CommandError> {
-    let response = rpc!(context, read, AccessServiceClient::get_caller, GetCallerRequest {})?;
+    let response = request!(context, read, AccessServiceClient::get_caller, GetCallerRequest {})?;
     context.print_record(&CALLER, &caller(&response))?;
     Ok(Exit::Success)
 }
@@ -79,7 +79,7 @@ pub async fn run(context: &Context, command: AccessCommand) -> Result<Exit, Comm
     let AccessCommand::End { whose } = command;
     let (author, request_id) = context.author_and_request_id();
     let request = EndLoginsRequest { whose, author, request_id, policy_version: None };
-    let response = rpc!(context, send, AccessServiceClient::end_logins, request)?;
+    let response = request!(context, send, AccessServiceClient::end_logins, request)?;
     let name = whose.or(author).as_ref().map(author_text);
     context.print_changed(&name.unwrap_or_default(), response.revision)
 }

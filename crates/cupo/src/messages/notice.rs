@@ -12,7 +12,8 @@ pub enum Notice {
     NothingFound,
     /// No place matches the need.
     NoPlace {
-        /// Whether no facility offers such a place at all, free or taken.
+        /// Whether no facility offers this kind of place at all, as opposed to all such places
+        /// being taken.
         nowhere: bool,
     },
     /// No triage rule matched.
@@ -82,7 +83,7 @@ pub enum Notice {
     VerifiedFrom {
         /// The export's first revision.
         first: u64,
-        /// The node that signed the earlier part.
+        /// The node whose signature vouches for the revisions before `first`.
         node: u64,
         /// That node's public key.
         key: String,
@@ -163,7 +164,7 @@ pub enum Notice {
         /// The code.
         code: String,
     },
-    /// The provider did not renew a token; its error in both languages.
+    /// The identity provider refused to renew a token, with this error.
     NotRenewed(Texts<String>),
     /// A watch has started.
     Watching {
@@ -238,7 +239,7 @@ fn conflict(name: &str, place: &str, starts: &str) -> Texts<String> {
             if joined.is_empty() { (*part).to_owned() } else { format!("{joined}, {part}") }
         },
     );
-    // Not every caller may see the location.
+    // The place and start are empty if the caller is not allowed to see them.
     let location = if location.is_empty() { location } else { format!(" ({location})") };
     t!("notice-person-also-cannot-both", name, at = location, command, number)
 }

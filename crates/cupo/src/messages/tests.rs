@@ -1,4 +1,4 @@
-//! The help agrees with the program.
+//! Tests that the help texts match the program's behaviour.
 
 use i18n::t;
 

@@ -47,9 +47,10 @@ fn token(seconds: u64) -> String {
     issuer.issue(&login).expect("the token is issued")
 }
 
-/// A mock provider that confirms on the second poll and issues short-lived tokens until they are
-/// renewed. It requires PKCE, as Keycloak can. It rejects the client `blocked` at sign-in and the
-/// client `expired` at renewal.
+/// A mock identity provider. It approves the device code on the second poll and issues a
+/// short-lived token, which a renewal replaces with a long-lived one. It requires PKCE, as Keycloak
+/// can be set to do. It rejects the client `blocked` at sign-in and the client `expired` at
+/// renewal.
 async fn mock_provider(
     State((provider, forms)): State<(String, Recorded<Fields>)>,
     uri: Uri,

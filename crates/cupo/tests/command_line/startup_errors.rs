@@ -8,7 +8,8 @@ use std::process::{Child, Stdio};
 use std::sync::Mutex;
 use std::time::{Duration, Instant};
 
-/// A node's files in a temporary directory, with ports that were just free.
+/// A node's files in a temporary directory, configured with ports that were free when it was
+/// created.
 struct NodeFixture {
     folder: tempfile::TempDir,
     port: u16,
@@ -78,8 +79,8 @@ fn is_listening(port: u16) -> bool {
         .is_ok_and(|stream| stream.local_addr().ok() != stream.peer_addr().ok())
 }
 
-/// Returns a free port whose peer port, 100 higher, is also free. Each is given to only one test,
-/// which could otherwise mistake another test's server for its own.
+/// Returns a free port whose peer port, 100 higher, is also free. No port is returned twice, so
+/// that a test cannot mistake another test's server for its own.
 fn free_port() -> u16 {
     static ALLOCATED: Mutex<BTreeSet<u16>> = Mutex::new(BTreeSet::new());
     for _ in 0..100 {

@@ -8,7 +8,8 @@ use i18n::{Localize, Message};
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-/// An error's metadata, under its public keys. Message templates refer to the keys in braces.
+/// An error's metadata, keyed by the names documented in the public API. Message templates use
+/// these keys as their variables.
 pub type Metadata = BTreeMap<String, String>;
 
 /// The catalogue entry for one error reason.
@@ -22,8 +23,8 @@ pub struct Reason {
     pub code: Code,
     /// The CLI's exit status.
     pub exit: Exit,
-    /// The delay after which the same request may be retried. Set only if nothing was decided and a
-    /// retry can help.
+    /// The delay after which the same request may be retried. Set only if the error is not a final
+    /// answer to the request and a retry can help.
     pub retry_after: Option<Duration>,
     /// The template that describes the error.
     pub description: Message,
@@ -58,7 +59,8 @@ impl Reason {
     #[must_use]
     pub fn message(&self, metadata: &Metadata, language: Language) -> String {
         let message = sentence(&self.description(metadata, language));
-        // A nested problem message already includes its own hint.
+        // If the description embeds a `problem` message, that message already includes a hint, so
+        // do not add another.
         if self.description.variables(language).contains(&"problem") {
             return message;
         }
@@ -120,7 +122,8 @@ fn localize(message: Message, metadata: &Metadata, language: Language) -> String
     language.localize_with(message, &arguments)
 }
 
-/// The value under `key` as it appears in a sentence; empty if there is none.
+/// Returns the metadata value under `key` for use in a message: its localised phrase if it has one,
+/// otherwise the raw value. A missing key counts as an empty value.
 fn value<'a>(key: &str, metadata: &'a Metadata, language: Language) -> &'a str {
     let value = metadata.get(key).map_or("", String::as_str);
     table::phrase(key, value).map_or(value, |word| word.into_language(language))

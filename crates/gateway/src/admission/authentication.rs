@@ -25,7 +25,8 @@ pub(crate) enum Authentication {
     Token(Caller),
 }
 
-/// A request extension in which admission leaves the caller for code that runs outside of it.
+/// A request extension in which admission stores how the call was authenticated, so that code
+/// outside the admission layer can read it.
 pub(crate) type AuthenticationSlot = Arc<OnceLock<Authentication>>;
 
 /// The error code for a token and a certificate that belong to different callers.
@@ -126,7 +127,7 @@ fn caller_from_certificate(
     if local.is_some_and(|local| local != cluster) {
         return Err(AuthError::WrongAudience);
     }
-    // A connection may outlive its certificate.
+    // Check the expiry on every call, because a connection may outlive its certificate.
     if Moment::from_seconds(certificate.expires_at) <= now {
         return Err(AuthError::Expired);
     }
@@ -136,7 +137,8 @@ fn caller_from_certificate(
 }
 
 /// Combines a token with the connection's certificate. A facility's system may forward its staff's
-/// tokens; otherwise both must identify the same caller.
+/// tokens over its own certificate. In all other cases, the token and the certificate must identify
+/// the same caller.
 fn combine_credentials(
     token: Caller,
     certificate_caller: Option<Caller>,

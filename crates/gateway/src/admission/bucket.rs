@@ -19,7 +19,7 @@ pub(super) struct Buckets<K: Copy + Eq + Hash> {
     limiter: DefaultKeyedRateLimiter<Option<K>, StateInformationMiddleware>,
 }
 
-/// Commands were rejected; they would fit after this time.
+/// The error for commands that exceed the rate limit: the time after which they would be accepted.
 #[derive(Debug)]
 pub(super) struct RetryAfter(pub Duration);
 
@@ -42,7 +42,8 @@ impl<K: Copy + Eq + Hash> Buckets<K> {
 
     /// Counts commands, and returns how long they must wait.
     pub fn take(&self, key: K, commands: NonZeroU32) -> Result<Duration, RetryAfter> {
-        // A full table does not grow: its callers then share one bucket.
+        // The table of buckets never grows beyond `CALLERS_MAX`. While it is full, all callers
+        // share the bucket of the key `None`.
         let key = Some(key).filter(|_| size_of::<K>() == 0 || self.limiter.len() < CALLERS_MAX);
         match self.limiter.check_key_n(&key, commands) {
             Ok(Ok(state)) => {
@@ -61,7 +62,8 @@ impl<K: Copy + Eq + Hash> Buckets<K> {
     }
 }
 
-/// A rate with its burst: several seconds of a low rate, one second of a high one.
+/// Returns a limit with this rate and its burst size. The burst is several seconds' worth of
+/// commands for a low rate, and one second's worth for a high rate.
 pub(super) fn with_burst(rate: NonZeroU32) -> RateLimit {
     let saved = rate.get().saturating_mul(RATE_BURST_SECONDS).min(BATCH_MAX as u32);
     RateLimit {

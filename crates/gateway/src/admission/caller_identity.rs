@@ -1,6 +1,6 @@
-//! The caller context, from credentials and the headers `x-cupo-author: desk:17`, `x-cupo-facility:
-//! OCIMB000011` and `x-cupo-person:` with a person id. Credentials take precedence, and the headers
-//! must agree with them.
+//! Determines the caller's identity from the credentials and from the headers `x-cupo-author:
+//! desk:17`, `x-cupo-facility: OCIMB000011` and `x-cupo-person:` with a person id. Credentials take
+//! precedence, and the headers must agree with them.
 
 use super::Authentication;
 use super::authentication::{REVOKED, unauthenticated};
@@ -19,7 +19,7 @@ use wire::convert::request;
 use wire::v1::ErrorReason;
 use wire::{FieldError, Problem, v1};
 
-/// The caller of a call, independent of its request message.
+/// Who makes a call, as far as is known without reading the request message.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct CallerIdentity {
     /// The author. For unauthenticated loopback callers, the request message can override it.
@@ -30,12 +30,12 @@ pub(crate) struct CallerIdentity {
     pub institution: Option<InstitutionCode>,
     /// The caller's own person id, or that of the patient being attended.
     pub person: Option<PersonId>,
-    /// Whether the request carries that person's valid signed credential.
+    /// Whether the request carries a valid signed credential of `person`.
     pub credential_presented: bool,
     /// The citizen's own person id, when acting for another person. [`CallerIdentity::check_valid`]
     /// checks that this is allowed.
     pub representative: Option<PersonId>,
-    /// Whether a helper of that person may make this call.
+    /// Whether a representative of the kind `Helper` may make this call on behalf of `person`.
     pub allows_helpers: bool,
     /// How the call is authenticated.
     pub authentication: Authentication,
@@ -81,8 +81,9 @@ impl CallerIdentity {
         })
     }
 
-    /// Checks the headers against the credentials. Staff may specify the patient, and an operator
-    /// the facility, so that facilities without credentials can be served by telephone.
+    /// Checks the identity headers against the credentials. Staff may name the patient in a header.
+    /// An operator may also name the facility, in order to act for a facility that has no
+    /// credentials and calls by telephone.
     fn authenticated_by(self, authentication: Authentication) -> Result<Self, ApiError> {
         let Some(caller) = authentication.caller() else {
             let claims_identity =
@@ -180,7 +181,8 @@ impl CallerIdentity {
         }
     }
 
-    /// Returns the patient of a request. For a citizen it defaults to the call's person.
+    /// Returns the patient of a request. If a citizen specifies none, the patient is `self.person`:
+    /// the citizen, or the person they represent.
     pub fn patient(&self, specified: Bytes) -> Bytes {
         match self.authenticated() {
             Some(Author { role: Role::Citizen, .. }) if specified.is_empty() => {

@@ -33,7 +33,7 @@ pub(crate) struct CallContext {
 /// How much of a call's deadline has passed before its service runs.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct AdmissionDelay {
-    /// The time in admission, which counts against the default deadline.
+    /// The time that the call spent in admission, which counts against the default deadline.
     pub queued: Duration,
     /// When the call arrived. A caller's own deadline counts from here, so it includes reading the
     /// body and resolving an idempotency key.

@@ -89,8 +89,8 @@ impl Admission {
         if let Some(slot) = request.extensions().get::<AuthenticationSlot>() {
             slot.get_or_init(|| authentication);
         }
-        // The call is already counted, so one with a short deadline proceeds early instead of
-        // failing.
+        // The call has already been counted against the rate limit, so cap its delay: a call with a
+        // short deadline then proceeds early instead of failing.
         let delay = delay.min(max_wait);
         if !delay.is_zero() {
             tokio::time::sleep(delay).await;
@@ -172,8 +172,8 @@ where
     }
 }
 
-/// Returns whether the transport rejected a message for its size. It sends only a code, whereas the
-/// gateway's own errors always have details.
+/// Returns whether the transport rejected a message for its size. The transport sends only a status
+/// code, whereas the gateway's own errors always have details.
 fn is_too_large(response: &Response<Body>) -> bool {
     let code = response.headers().get("grpc-status").map(|code| Code::from_bytes(code.as_bytes()));
     code == Some(Code::OutOfRange) && !response.headers().contains_key("grpc-status-details-bin")

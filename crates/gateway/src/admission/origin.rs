@@ -34,7 +34,8 @@ impl Origin {
         if !peer.is_some_and(|peer| trusted(&peer)) {
             return Self { address: peer, forwarded_by_proxy, connected: connection.is_some() };
         }
-        // The proxy itself wrote the last hop; each earlier hop was written by the one after it.
+        // The trusted proxy appended the last hop, and each earlier hop was appended by the next
+        // machine in the chain. So the client is the last hop that is not a trusted proxy.
         let hops = hops(headers);
         let caller = hops.iter().rev().find(|hop| !hop.is_some_and(|hop| trusted(&hop)));
         Self { address: caller.copied().flatten(), forwarded_by_proxy: true, connected: true }

@@ -1,8 +1,8 @@
 //! Queues calls when the concurrency limit is reached.
 //!
-//! Calls wait in arrival order; if they were rejected, the fastest retrier would win. Each caller
-//! has its own queue in front of the shared one, so that a burst from one client does not delay all
-//! others.
+//! Calls wait in arrival order. If they were rejected instead, the client that retries fastest
+//! would be served first. Each caller has its own queue in front of the shared one, so that a burst
+//! from one client does not delay all others.
 
 use super::rate_limiter::CallerKey;
 use crate::errors::ApiError;

@@ -2,7 +2,7 @@
 //!
 //! For citizens, holds and bookings count. For staff, who book for others all day, only holds
 //! count. Usage is derived from the ledger, so switching nodes or restarting does not reset a
-//! quota. Only commands in flight through other nodes are not counted.
+//! quota. The count misses only commands that are still in flight through other nodes.
 
 use crate::errors::ApiError;
 use crate::limits::{CALLERS_EVICTION_INTERVAL, QUOTA_SCAN_STEP};
@@ -25,7 +25,8 @@ pub(crate) struct Quotas {
 }
 
 struct Usage {
-    /// The first commitment not yet scanned. Ids only increase.
+    /// The first commitment not yet scanned. Commitment IDs only increase, so new commitments
+    /// always come at or after it.
     next: CommitmentId,
     /// All commitments that count against a quota, plus some stale ones.
     taken: BTreeSet<(Author, CommitmentId)>,
@@ -35,8 +36,8 @@ struct Usage {
     last_eviction: Instant,
 }
 
-/// Places requested by a command in flight. They count until the ledger has its outcome or its
-/// deadline passes, so disconnecting frees nothing.
+/// The places requested by a command in flight. They count against the quota until the ledger has
+/// the command's outcome or its deadline passes, so a caller cannot free quota by disconnecting.
 struct PendingRequest {
     request: RequestId,
     places: usize,
@@ -67,7 +68,8 @@ impl Quotas {
             }
             Operation::BookSeries(series) if is_citizen => Some(series.starts.len()),
             Operation::JoinWaiting(_) if is_citizen => Some(1),
-            // A waiting list may have created the hold beyond the citizen's quota.
+            // Confirming adds no place, but must still be checked, because a waiting list may have
+            // created the hold beyond the citizen's quota.
             Operation::Confirm(_) if is_citizen => Some(0),
             _ => None,
         }
@@ -80,8 +82,9 @@ impl Quotas {
         }
     }
 
-    /// Rejects an author's commands that exceed the quota, and counts the others. `view` must be
-    /// the node's newest. A repeated request counts once.
+    /// Checks an author's commands against the quota. Each command that exceeds it gets an error in
+    /// `errors`, and the others are counted as in flight. `view` must be the node's newest. A
+    /// repeated request counts once.
     pub fn enforce(
         &self,
         view: &View,

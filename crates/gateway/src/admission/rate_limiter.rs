@@ -68,8 +68,8 @@ pub(crate) struct RateLimiters {
     facilities: Buckets<CallerKey>,
     operators: Buckets<CallerKey>,
     institutions: Buckets<InstitutionCode>,
-    /// Citizens and anonymous callers together: accounts and addresses are cheap, so half of the
-    /// node's limit is reserved for staff.
+    /// The limit for citizens and anonymous callers together. It is half of the node's limit, which
+    /// reserves the other half for staff, because anyone can obtain more accounts and addresses.
     public: Buckets<()>,
     total: Buckets<()>,
     last_eviction: Mutex<Instant>,
@@ -105,7 +105,8 @@ impl RateLimiters {
     pub async fn throttle(&self, key: RateLimitKey, commands: usize) -> Result<(), ApiError> {
         let mut remaining = u32::try_from(commands).unwrap_or(u32::MAX);
         let waits = matches!(key.identity, CallerKey::Caller(_));
-        // One second's worth at a time fits every bucket, and lets other callers in between.
+        // Take one second's worth of commands at a time. That amount fits in every bucket, and lets
+        // other callers proceed between the steps.
         let lowest =
             self.caller_buckets(key).rate.min(self.institutions.rate).min(self.public.rate);
         let step = if waits { lowest.get() } else { remaining };

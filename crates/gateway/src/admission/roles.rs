@@ -17,9 +17,10 @@ use wire::v1::ErrorReason;
 /// The resources on which a role may use a method.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum AccessScope {
-    /// None.
+    /// No resources: the role may not call the method.
     Never,
-    /// Those of the caller, their facility or their institution, or those in their care.
+    /// Only the resources of the caller, their facility or their institution, or of patients in
+    /// their care.
     Own,
     /// All resources.
     All,
@@ -37,7 +38,8 @@ pub(crate) struct AccessRule {
     claimable_roles: Roles,
     /// Whether a citizen's account must be verified.
     needs_verified: bool,
-    /// Whether a helper may call it on behalf of the person they help.
+    /// Whether a representative of the kind `Helper` may call the method on behalf of the person
+    /// they help.
     pub allows_helpers: bool,
 }
 
@@ -90,7 +92,8 @@ const TABLE: &[(&str, &[Row])] = &[
         (PUBLIC, &["GetCaller", "GetSignInPage", "SignIn"]),
         (row([N, O, O, O, A, O]), &["EndLogins"]),
         (CONSENTING, &["ShareCalendar", "EndCalendar"]),
-        // The calendar's secret grants access.
+        // No authentication is needed, because the request carries the calendar's secret, which
+        // grants access.
         (PUBLIC, &["GetCalendar"]),
         (RECORDS, &["GetCalendarEntry"]),
     ]),
@@ -156,7 +159,7 @@ const TABLE: &[(&str, &[Row])] = &[
         (STAFF, &["RegisterPerson", "LinkPerson", "UnlinkPerson", "MergePersons"]),
         (STAFF, &["ChangeCredential", "RecordDeath", "AddRepresentative"]),
         (CONSENTING, &["RemoveRepresentative"]),
-        // Even an operator may supply only their own institution's feed.
+        // Even an operator may supply the affiliation feed of their own institution only.
         (row([N, O, O, N, O, N]), &["FeedAffiliations"]),
         (AccessRule { needs_verified: true, ..row([N, N, N, O, A, N]) }, &["ErasePerson"]),
         (PERSONAL, &["GetPerson"]),
@@ -165,12 +168,14 @@ const TABLE: &[(&str, &[Row])] = &[
     ("PolicyService", &[
         (PUBLIC, &["GetPolicy"]),
         (OPERATORS, &["PutPolicy"]),
-        // The policy names the officers. An auditor may be the second one, but never the first.
+        // The policy decides which roles may sign judicial orders. An auditor may countersign an
+        // order, but never enter one.
         (row([N, A, A, N, A, N]), &["EnterOrder"]),
         (row([N, A, A, N, A, A]), &["CountersignOrder", "EndOrder"]),
         (PATIENTS, &["Justify"]),
         (ALL_PEOPLE, &["ListOrders"]),
-        // Callers other than operators and auditors see only the justifications that they owe.
+        // Any authenticated caller may list justifications, but callers other than operators and
+        // auditors see only those that they owe.
         (AUTHENTICATED, &["ListJustifications"]),
     ]),
     ("ReferralService", &[

@@ -1,5 +1,5 @@
-//! One connection. It closes itself if the client sends no preface in time, or if it is over the
-//! limit.
+//! One client connection. It closes itself if the client does not send its first bytes (the HTTP/2
+//! preface) in time, or if it exceeds the connection limit.
 
 use super::linger::Linger;
 use auth::{Certificate, Stream};
@@ -59,9 +59,10 @@ pub struct Connection {
     close_timer: Option<Pin<Box<Sleep>>>,
     /// Whether the task has yielded to other ready tasks before the next write.
     yielded: bool,
-    /// Whether its first bytes differ from the preface of HTTP/2.
+    /// Whether the client's first bytes differ from the HTTP/2 preface, which means that it speaks
+    /// HTTP/1.
     is_http_1: bool,
-    /// Set once its sending side is shut down.
+    /// The state of the lingering close, set once the connection's sending side is shut down.
     linger: Option<Linger>,
     _permit: OwnedSemaphorePermit,
 }
@@ -138,8 +139,9 @@ impl AsyncRead for Connection {
     }
 }
 
-/// Does not offer vectored writes, so h2 coalesces responses of up to a kilobyte with what follows.
-/// Otherwise each response over 256 bytes would be sent alone, with its trailers in another write.
+/// Deliberately does not support vectored writes, so that h2 combines each response of up to a
+/// kilobyte with the following data in one write. Otherwise each response over 256 bytes would be
+/// sent alone, with its trailers in another write.
 impl AsyncWrite for Connection {
     fn poll_write(
         mut self: Pin<&mut Self>,
@@ -158,7 +160,8 @@ impl AsyncWrite for Connection {
     fn poll_shutdown(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {
         if self.linger.is_none() {
             ready!(Pin::new(&mut self.stream).poll_shutdown(context))?;
-            // HTTP/2 rejects a request without closing its connection.
+            // Only HTTP/1 needs a lingering close, because HTTP/2 rejects a request without closing
+            // the connection.
             let end = self.close_timer.as_ref().map(|end| end.deadline());
             self.linger = self.is_http_1.then(|| Linger::new(end));
         }

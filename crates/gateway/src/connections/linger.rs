@@ -24,7 +24,8 @@ impl Linger {
         Self { deadline, idle }
     }
 
-    /// Ready when the client has closed, has gone silent, or has used up its time.
+    /// Reads and discards input. It is ready once the client has closed the connection or gone
+    /// silent, or the deadline has passed.
     pub fn poll_discard(
         &mut self,
         input: &mut (impl AsyncRead + Unpin),

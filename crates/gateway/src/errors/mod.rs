@@ -136,7 +136,8 @@ impl ApiError {
     /// Returns the error metadata, keyed as in the reason's description.
     pub fn metadata(&self) -> Metadata {
         match self {
-            // The details name the field or the resource.
+            // An input error needs no metadata, because the status details (`BadRequest` or
+            // `ResourceInfo`) name the field or the resource.
             Self::Input(_) if self.reason() != ErrorReason::BiometricRefused => Metadata::new(),
             Self::RejectedAt(_, zone) => {
                 let mut facts = self.facts(Language::En);

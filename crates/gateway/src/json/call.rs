@@ -79,11 +79,11 @@ struct JsonRequest {
     body: Option<Body>,
     /// The body's `Content-Length`; 0 if there is none.
     length: u64,
-    /// The `Idempotency-Key`.
+    /// The value of the `Idempotency-Key` header.
     key: Option<HeaderValue>,
     /// The caller, once the request is admitted.
     caller: AuthenticationSlot,
-    /// The `Last-Event-ID`.
+    /// The value of the `Last-Event-ID` header.
     last_event_id: Option<String>,
 }
 
@@ -194,7 +194,8 @@ impl JsonRequest {
     }
 }
 
-/// Sets a change's request id: from its idempotency key, or else its own, or else a new one.
+/// Sets the request ID of a request that changes state. The ID is derived from the idempotency key
+/// if there is one. Otherwise the message keeps its own ID, or gets a new one if it has none.
 async fn assign_request_id(
     gateway: &GatewayState,
     message: &mut DynamicMessage,

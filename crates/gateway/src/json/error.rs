@@ -70,7 +70,8 @@ fn http_status(status: &Status) -> (StatusCode, &'static str) {
 /// The field that an error names if the headers are too large.
 const HEADERS: &str = "headers";
 
-/// The response to oversized headers. It has the reason of an oversized message, but its own text.
+/// Returns the response to oversized headers. It uses the same error reason as an oversized
+/// message, but with a different text.
 pub(super) fn headers_too_large(language: Language, is_grpc: bool) -> Response<Body> {
     let max = HEADER_BYTES_MAX as usize;
     let texts = t!("api-headers-exceed-bytes", max);

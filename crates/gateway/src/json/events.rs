@@ -53,8 +53,9 @@ fn error_event(status: &Status) -> Event {
     }
 }
 
-/// Returns the revision up to which this message completes the stream: its own, or that of its
-/// nested message. Of a multi-part message, only the last part has one.
+/// Returns the revision up to which the stream is complete after this message: the message's own
+/// `revision` field, or that of a nested message. If a response is split into several messages,
+/// only the last one has a revision.
 fn revision(message: &DynamicMessage) -> Option<u64> {
     let own_revision = |message: &DynamicMessage| {
         let is_part = |complete: &Value| complete.as_bool() == Some(false);

@@ -1,14 +1,16 @@
 //! Maps an `Idempotency-Key` to a request id, with the same result on every node.
 //!
-//! The ledger deduplicates by UUIDv7 and evicts by the time in it. A key has no time, so the nodes
-//! must agree on when it was first seen. They do so through the log:
+//! The ledger deduplicates requests by their UUIDv7, and evicts them by the timestamp in that UUID.
+//! A key contains no timestamp, so the nodes must agree on when it was first seen. They do so
+//! through the log:
 //!
 //! 1. Each attempt proposes a *claim*: a no-op whose request id consists of the current minute and
 //!    a hash of the caller and the key. The ledger keeps its receipt like any other.
-//! 2. The node then looks for the key's claims in every minute that the ledger retains. The one
+//! 2. The node then looks for the key's claims in every minute that the ledger retains. The claim
 //!    with the lowest revision wins. The log is ordered, so every attempt sees the same winner,
-//!    also when attempts race across a minute boundary or between nodes whose clocks differ.
-//! 3. The request id is derived from the winner. It has the winner's time, so both expire together.
+//!    even when attempts race across a minute boundary or between nodes whose clocks differ.
+//! 3. The request id is derived from the winning claim. It has that claim's timestamp, so both
+//!    expire together.
 //!
 //! This adds no state to the ledger and works at every feature level.
 
@@ -26,7 +28,8 @@ use uuid::{Builder, Uuid};
 use wire::v1::ErrorReason;
 use wire::{FieldError, Problem};
 
-/// The time resolution of claims. A finer one means more lookups for each request.
+/// The length of the time slots in which claims are dated. Shorter slots would mean more lookups
+/// for each request.
 const SLOT_SECONDS: u64 = 60;
 
 /// Returns the request id for an `Idempotency-Key` header value. A UUIDv7 is its own request id.
@@ -40,7 +43,8 @@ pub(super) async fn request_id(
     if let Some(id) = Uuid::try_parse_ascii(key).ok().filter(|id| is_uuid_v7(id.as_u128())) {
         return Ok(id);
     }
-    // An anonymous caller must not write to the log. It can only sign in, with a single-use code.
+    // Ignore an anonymous caller's key, because claiming it would let them write to the log. The
+    // only change that they can request is a sign-in, whose code is single-use anyway.
     if authentication == Authentication::Anonymous {
         return Ok(Uuid::now_v7());
     }
@@ -66,7 +70,8 @@ fn unquoted(header: &[u8]) -> Result<&[u8], FieldError> {
     Err(FieldError::new("Idempotency-Key", Problem::Json(texts)))
 }
 
-/// The hash of a key and of its caller: two callers may choose the same key.
+/// The hash of an idempotency key together with its caller, because two callers may choose the same
+/// key.
 struct Key([u8; 32]);
 
 impl Key {
@@ -82,11 +87,13 @@ impl Key {
         )
     }
 
-    /// The claim of an attempt at this time. It is dated at the end of its slot, so that it is
-    /// never older than a restore that preceded it.
+    /// Returns the claim for an attempt made at `now`. It is dated at the end of the current time
+    /// slot, so that its date is never earlier than a restore that happened before the attempt.
     fn claim(&self, now: Moment) -> Command {
-        // A receipt keeps a fingerprint of the author. A random author therefore makes the request
-        // id unpredictable even if the key is not, and video rooms are derived from that id.
+        // The claim's receipt keeps a fingerprint of its author, and the request ID is derived from
+        // that fingerprint. A random author therefore makes the request ID unpredictable even if
+        // the key is guessable. This matters because video room names are derived from the request
+        // ID.
         let nonce = Author { principal: Uuid::now_v7().as_u64_pair().1, role: Role::Citizen };
         let request = self.claim_id(now.seconds() / SLOT_SECONDS + 1);
         Command { request, author: Some(nonce), ..Command::unkeyed(Operation::Tick) }
@@ -123,7 +130,8 @@ mod tests {
     /// The last second of a minute.
     const START: u64 = 1_800_000_059;
 
-    /// Commits the claim of a node whose clock reads `clock` at the log's time `now`.
+    /// Commits the claim of a node whose own clock reads `clock`, in a log entry with the timestamp
+    /// `now`. Returns the key's request ID.
     fn attempt(ledger: &mut Ledger, key: &Key, clock: u64, now: u64) -> Uuid {
         let claim = key.claim(Moment::from_seconds(clock));
         let mut events = Vec::new();

@@ -190,7 +190,8 @@ impl HttpServer {
     }
 }
 
-/// Returns the request target for DPoP. Admission itself sees only the resulting RPC.
+/// Returns the HTTP method and URL against which a DPoP proof is checked. They are captured here
+/// because admission sees only the RPC that the request is translated to.
 fn target(request: &Request<Body>) -> RequestTarget {
     let host_header = || request.headers().get(header::HOST)?.to_str().ok();
     let host = request.uri().authority().map(|host| host.as_str()).or_else(host_header);

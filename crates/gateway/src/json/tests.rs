@@ -200,7 +200,7 @@ fn paths_resolve_to_their_methods() {
     }
 }
 
-/// A request that matches two bindings would reach only the first.
+/// No two bindings may match the same request, because it would only ever reach the first.
 #[test]
 fn bindings_are_unambiguous() {
     let Bindings(all) = Bindings::of(&POOL);

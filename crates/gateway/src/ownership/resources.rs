@@ -13,8 +13,9 @@ use ledger::operations::{
 };
 use ledger::{Operation, Rejection, View};
 
-/// Builds the match: first operations that access one resource, grouped by lookup method, then the
-/// others.
+/// Expands to the `match` from an operation to its resources. The block in braces lists the
+/// operations that access one resource, as `resolver_method field: Operations;`. Ordinary match
+/// arms for the other operations follow it.
 macro_rules! touched {
     ($read:ident, $act:ident, { $($how:ident $field:ident: $($name:ident)+;)* } $($others:tt)*) => {
         match $act {
@@ -56,7 +57,8 @@ pub(crate) fn of_operation(view: &View, act: &Operation) -> Result<Vec<Resource>
         Operation::LeaveWaiting(act) => vec![waiting_entry(view, act.service, act.person)?],
         Operation::RequestReferral(act) => referral_request(act.origin, act.person),
 
-        // A person who consents or registers is present with the staff who record it.
+        // A person who consents or registers is assumed to be present with the staff who record it,
+        // so the staff need not cover them.
         Operation::GrantConsent(act) => vec![Resource::Patient(act.person)],
         Operation::RegisterPerson(act) => vec![Resource::Patient(act.person)],
         Operation::DisputeConsent(act) => {
@@ -64,7 +66,8 @@ pub(crate) fn of_operation(view: &View, act: &Operation) -> Result<Vec<Resource>
             vec![Resource::Record(consent.person)]
         }
         Operation::AnswerConsentRequest(act) => vec![read.consent_request(act.request)?],
-        // The ledger checks an institution's legal basis, so no ownership of the record is needed.
+        // For a read on behalf of an institution, the ledger checks that institution's legal basis,
+        // so the caller need not own the record.
         Operation::Disclose(act) if act.institution.is_some() => {
             vec![Resource::Patient(act.person)]
         }
@@ -86,7 +89,8 @@ pub(crate) fn of_operation(view: &View, act: &Operation) -> Result<Vec<Resource>
         Operation::FeedAffiliations(act) => vec![Resource::Feed(act.institution)],
         Operation::EndLogins(act) => vec![Resource::Login(act.author)],
 
-        // The policy names the officers.
+        // Judicial orders need no ownership check, because the ledger checks that the policy allows
+        // the caller's role to sign them.
         Operation::EnterOrder(_) | Operation::CountersignOrder(_) | Operation::EndOrder(_) => {
             Vec::new()
         }
@@ -152,7 +156,7 @@ impl Resolver<'_> {
         Ok(Resource::Facility(service.facility))
     }
 
-    /// A visit and the following visits of its series.
+    /// Returns the resources of a visit and of the following visits of its series.
     fn series(&self, id: CommitmentId) -> Result<Vec<Resource>, Rejection> {
         let following = self.0.this_and_following(id).into_iter().skip(1);
         std::iter::once(id).chain(following).map(|visit| self.booking(visit)).collect()
@@ -177,8 +181,8 @@ impl Resolver<'_> {
         touched.extend(act.person.map(Resource::Patient));
         touched.extend(act.overcapacity.as_ref().map(|_| Resource::Overcapacity));
         touched.extend(act.triage.map(|_| Resource::Triage));
-        // A full ward must take an emergency, but only the clinic itself may overbook its
-        // appointments.
+        // Another facility's staff may book a bed over capacity, because a full ward must take an
+        // emergency. Only the clinic itself may overbook its appointment slots.
         for place in act.items.iter().flat_map(|item| &item.candidates) {
             if act.overcapacity.is_some() && matches!(place, Place::Slot(_)) {
                 touched.push(Resource::Facility(self.place(*place)?));
@@ -215,8 +219,10 @@ impl Resolver<'_> {
         Ok(Resource::CareParties(CareParties::referral(self.0, record)))
     }
 
-    /// Keeping a booking whose consent was withdrawn overrides the withdrawal, so staff need to
-    /// cover the person. Other staff record a new consent, which the person can see and dispute.
+    /// Returns the resources for a decision about a booking whose consent was withdrawn. Keeping
+    /// the booking overrides the withdrawal, so it also requires access to the person's record.
+    /// Staff without that access must instead record a new consent, which the person can see and
+    /// dispute.
     fn decision(&self, act: &DecideBooking) -> Result<Vec<Resource>, Rejection> {
         let booking = self.0.commitment(act.commitment);
         let withdrawn =
@@ -225,7 +231,8 @@ impl Resolver<'_> {
         Ok([self.booking(act.commitment)?].into_iter().chain(record).collect())
     }
 
-    /// Closing a referral because its patient died records the death.
+    /// Returns the resources for closing a referral. Closing it because the patient died also
+    /// records the death, so it then requires access to the death record.
     fn closing(&self, act: &CloseReferral) -> Result<Vec<Resource>, Rejection> {
         let patient = self.0.referral(act.referral).and_then(|referral| referral.person);
         let death = patient.filter(|_| act.exit == EarlyCloseReason::Died).map(Resource::Death);
@@ -238,7 +245,8 @@ impl Resolver<'_> {
         )))
     }
 
-    /// A consent request concerns the staff who handle the holds that wait for its answer.
+    /// Returns the resource for answering a consent request. Its parties are those of the holds
+    /// that wait for the answer, or just the patient if there are no such holds.
     fn consent_request(&self, id: ConsentRequestId) -> Result<Resource, Rejection> {
         let view = self.0;
         let person = view.consent_request(id).ok_or(Rejection::UnknownConsentRequest)?.person;
@@ -254,7 +262,8 @@ impl Resolver<'_> {
         Ok(care.map_or(Resource::Patient(person), Resource::CareParties))
     }
 
-    /// An emergency is justified by the author who declared it.
+    /// Returns the resource for justifying an emergency. Its parties are the patient and the author
+    /// who declared the emergency.
     fn owed(&self, id: JustificationId) -> Result<Resource, Rejection> {
         let owed =
             self.0.justifications_from(id).next().filter(|(candidate_id, _)| *candidate_id == id);
@@ -263,7 +272,8 @@ impl Resolver<'_> {
         Ok(Resource::CareParties(CareParties { person, author, ..CareParties::default() }))
     }
 
-    /// Only the facility that received an offer may answer it.
+    /// Returns the resource for answering an offer: the facility that received the offer, because
+    /// only that facility may answer it.
     fn offer(&self, id: ReferralId, number: u32) -> Result<Resource, Rejection> {
         let record = self.0.referral(id).ok_or_else(|| self.0.missing_referral(id))?;
         self.service(record.offer(number).ok_or(Rejection::UnknownOffer)?.service)

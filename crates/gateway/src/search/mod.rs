@@ -62,7 +62,8 @@ impl GatewayState {
         let detail = detail(input.view)?;
         check_person_exists(view, &query.requester, now)?;
         let index = self.service_index.get(view).await;
-        // The full view counts free slots per day instead.
+        // Only the basic view needs the router to count free slots. The full view counts them per
+        // day below.
         let count_free_slots = detail == CandidateView::Basic;
         let ranking = router::rank(&index, view, &Query { count_free_slots, ..query.clone() }, now);
         if detail == CandidateView::Basic {
@@ -116,8 +117,8 @@ fn days(
     slots::free_days(view, matched.service, &hours, window, limit, (query.booker, now)).0
 }
 
-/// Checks that the patient exists. Otherwise the search would exclude everything without reporting
-/// that the person is unknown.
+/// Checks that the patient, if any, exists. Otherwise the search would exclude every place without
+/// reporting that the person is unknown.
 fn check_person_exists(view: &View, requester: &Requester, now: Moment) -> Result<(), ApiError> {
     let Some((institution, _)) = view.institutions().next().filter(|_| requester.person.is_some())
     else {
@@ -166,7 +167,9 @@ fn query(view: &View, input: &v1::SearchPlacesRequest, now: Moment) -> Result<Qu
     let person = request::person("person", &input.person)?;
     // Only an identified author may declare an emergency.
     let triage = request::triage("triage", input.triage)?.filter(|_| author.is_some());
-    // Results must be bookable, so exclude a last place to which another patient is invited.
+    // Unless the caller is a facility or an operator, give the search a queue priority. It then
+    // excludes a service's last free place if another patient is invited to it, because the caller
+    // could not book that place.
     let waits = author.is_none_or(|item| !matches!(item.role, Role::Facility | Role::Operator));
     Ok(Query {
         requester: Requester { person, triage, request_consent: input.ask },

@@ -19,13 +19,14 @@ pub(crate) fn zone_of(view: &View, service: &Service) -> Result<Zone, FieldError
     zone.ok_or_else(|| FieldError::new("facility.time_zone", Problem::Zone))
 }
 
-/// Returns the caller's role for slot quotas when acting as `author`.
+/// Describes the caller, acting as `author`, for the checks of slot quotas.
 pub(crate) fn booker(view: &View, call: &CallContext, author: Option<Author>) -> Booker {
     view.booker(author, call.caller.facility.and_then(|code| view.resolve(&code)))
 }
 
-/// Returns the start of a service's first slot that `booker` can still book. At the service's own
-/// counter it may be in the past.
+/// Returns the time from which to list a service's slots for `booker`. This is `now`, except that
+/// staff at the facility's own counter can still book a slot that has already started, in which
+/// case it is that slot's start.
 pub(crate) fn bookable_from(view: &View, id: ServiceId, booker: Booker, now: Moment) -> Moment {
     let own = view.service(id).filter(|service| booker.counter == Some(service.facility));
     let begun = own.into_iter().flat_map(|service| service.agendas.iter()).filter_map(|id| {
@@ -151,8 +152,8 @@ pub(crate) fn blocked_times(
     times.collect()
 }
 
-/// Returns up to `limit` next days on which a service has acceptable free slots, and the time from
-/// which there may be more.
+/// Returns up to `limit` upcoming days on which a service has free slots within `hours`. If the
+/// scan stopped early, it also returns the time from which to continue.
 pub(crate) fn free_days(
     view: &View,
     id: ServiceId,
@@ -167,7 +168,8 @@ pub(crate) fn free_days(
     let Some(zone) = zone else { return Default::default() };
     let agendas = service.agendas.iter().filter_map(|id| Some((*id, view.agenda(*id)?)));
     let agendas: Vec<_> = agendas.collect();
-    // The service's own counter may have slots earlier than other callers can book.
+    // Skip ahead to the service's earliest open slot, except for staff at the facility's own
+    // counter, who may be able to book earlier slots than other callers.
     let skips = booker.counter != Some(service.facility) && earliest >= now;
     let earliest = if skips { earliest.max(view.earliest_opening(id)) } else { earliest };
     let (mut days, mut scanned) = (Vec::new(), 0);

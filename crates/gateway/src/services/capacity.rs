@@ -153,8 +153,8 @@ async fn list_capacities(
     Ok(v1::ListCapacitiesResponse { capacities, next_page_token, revision: view.revision().0 })
 }
 
-/// Lists a service's slots by time, or its days with free slots. A slot name as parent means its
-/// service.
+/// Lists a service's slots by time, or its days with free slots. If `parent` names a slot, the
+/// slots of that slot's service are listed.
 async fn list_slots(
     gateway: &GatewayState,
     call: &CallContext,

@@ -162,8 +162,8 @@ async fn import(
         match read_row(row) {
             Err(error) => outcomes.push(outcome::invalid_input(sequence.into(), &error.into())),
             Ok(mut put) => {
-                // Drop addresses below the required level, so that the same file can be imported
-                // during an upgrade.
+                // Drop the facility's address if the cluster's feature level does not support
+                // addresses yet, so that the same file can be imported during an upgrade.
                 put.profile.address.0.take_if(|_| !level.supports(Feature::FacilityAddresses));
                 proposed_rows.push(outcomes.len());
                 outcomes.push(v1::Outcome { sequence: sequence.into(), ..Default::default() });
@@ -281,8 +281,8 @@ async fn list_institutions(
 }
 
 impl GatewayState {
-    /// Returns the view and start key of a page. The view has the requested consistency, and is
-    /// never older than the previous page's.
+    /// Returns the view and start key of a page. For the first page, the view has the requested
+    /// consistency. For a later page, it is at least as new as the previous page's view.
     pub(super) async fn page<K: PageKey>(
         &self,
         call: &CallContext,

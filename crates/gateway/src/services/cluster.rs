@@ -362,7 +362,8 @@ mod tests {
         assert_eq!(reused.code(), Code::InvalidArgument);
         let existing = member(3);
         assert_eq!(check(2, 3), Err(MembershipError::Duplicate { existing }.into()));
-        // A new node, one that is catching up, and a change that was interrupted half-way.
+        // All three are allowed: a new node, a learner that is catching up, and the retry of a
+        // replacement that was interrupted half-way.
         for (dead, new) in [(2, 5), (2, 4), (9, 3)] {
             assert_eq!(check(dead, new), Ok(()), "{dead} {new}");
         }

@@ -30,7 +30,8 @@ pub(super) fn publish(
     Ok(Operation::PublishEnvelopeKey(PublishEnvelopeKey { facility, clues, public, fingerprint }))
 }
 
-/// Attaches an envelope. Its format and recipient key can be checked; its contents cannot.
+/// Attaches an envelope to a booking. The gateway can check the envelope's format and recipient
+/// key, but not its encrypted contents.
 pub(super) async fn attach(
     gateway: &GatewayState,
     call: &CallContext,
@@ -74,9 +75,10 @@ pub(super) async fn release(
         let revision = gateway.record_reads(call, author, vec![operation]).await?;
         let view =
             gateway.view_at_least(call, revision).await.ok_or(ErrorReason::OutcomeUnknown)?;
-        // It may have just been destroyed.
+        // The envelope may have been destroyed right after its release.
         let envelope = view.envelope(commitment).ok_or(Rejection::NoEnvelope)?;
-        // Or it was replaced, and the new one needs its own release.
+        // The envelope may also have been replaced since its release. In that case loop again,
+        // because the new envelope needs its own release.
         if released_hash(gateway, call, revision).await? == envelope.hash {
             return Ok(v1::ReleaseEnvelopeResponse {
                 sealed: envelope.sealed.bytes().to_vec().into(),

@@ -11,8 +11,9 @@ use wire::v1;
 use wire::v1::ErrorReason;
 
 impl GatewayState {
-    /// Replaces people's tokens under older keys with tokens under the current key. Once everyone
-    /// is migrated, the old key can be removed, and a leaked copy reveals nothing.
+    /// Replaces people's tokens that were derived from older keys with tokens derived from the
+    /// current key. Once everyone is migrated, the old key can be removed, and a leaked copy of it
+    /// reveals nothing.
     pub(super) async fn migrate_tokens<'a>(
         &self,
         call: &CallContext,

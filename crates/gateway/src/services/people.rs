@@ -245,8 +245,8 @@ impl GatewayState {
         parse_reference(self.settings.identity_keys.as_deref(), field, value)
     }
 
-    /// Parses a reference that must be an identifier, because a person id cannot be used to
-    /// register.
+    /// Parses a reference that must be an identifier such as a CURP. A person ID is rejected,
+    /// because it cannot be registered or linked.
     fn identified(
         &self,
         field: &str,
@@ -340,8 +340,8 @@ impl FeedLine {
     fn to_affiliation(&self, view: &View, request: u128) -> AffiliationLine {
         let (person, link) = match &self.subject {
             PersonRef::Number(id) => (*id, None),
-            // Gives the same result whether or not the person is registered yet, because a part may
-            // be sent twice.
+            // This yields the same line whether or not the person is registered yet, which matters
+            // because a part of a feed may be sent twice.
             PersonRef::Identified(identity) => {
                 (identity.person_id(view, request), Some(identity.link(view)))
             }

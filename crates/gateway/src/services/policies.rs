@@ -30,7 +30,9 @@ impl PolicyService for Policies {
         let put = async {
             let operation = |view: &View, input: &v1::PutPolicyRequest| {
                 let mut policy = policy::read(input.policy.as_ref())?;
-                // The shipped policy spells out the default, and must load at every level.
+                // The policy file shipped with cupo states the default evidence rules explicitly.
+                // Drop them if the feature level does not support such rules, so that the file
+                // loads at every level.
                 if !view.level().supports(Feature::ConsentEvidence) {
                     policy.evidence.0.take_if(|rules| *rules == EvidenceRules::DEFAULT);
                 }

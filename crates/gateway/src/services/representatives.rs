@@ -62,8 +62,8 @@ pub(super) async fn remove(
     gateway.change(call, input, operation).await
 }
 
-/// Returns the first day of the month in which a person comes of age. The exact day would reveal
-/// their birthday in the log.
+/// Returns the first day of the month in which a person comes of age. The exact day is not used,
+/// because it would reveal their birthday in the log.
 fn adult((year, month): (u16, u8)) -> Option<Day> {
     let year = (i32::from(year) + ADULT_YEARS).max(2_000);
     LocalDate::new(year, month.into(), 1).ok().map(LocalDate::day)

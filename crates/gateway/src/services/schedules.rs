@@ -184,7 +184,7 @@ async fn change(
     let schedule = existing.map(|existing| existing.schedule.clone());
     let mut schedule = edit(EditContext { schedule, today, zone, is_staffed, repeated })?;
     check_contact(&schedule, service.profile.kind)?;
-    // Keep yesterday's, which may extend past midnight.
+    // Drop past closures and extra sessions, but keep yesterday's, which may extend past midnight.
     let yesterday = Day(today.0.saturating_sub(1));
     schedule.closures.retain(|closure| closure.last >= yesterday);
     schedule.extras.retain(|extra| extra.last >= yesterday);
@@ -199,7 +199,8 @@ async fn change(
     let (operation, mut after) = tried.await.map_err(|_| Rejection::Internal)??;
     let mut revision = view.revision();
     if !options.preview {
-        // The ledger has no time zones, so it detects only bookings that lose their slot.
+        // The ledger knows no time zones, so it detects only bookings that lose their slot. Check
+        // here for bookings whose local time would change.
         operation.check_stranded(
             shifted_appointments(&view, &view, id, zone, now).into_keys().collect(),
         )?;
@@ -266,8 +267,9 @@ fn in_use(view: &View, id: ServiceId, now: Moment) -> BTreeSet<SlotId> {
     items
 }
 
-/// Returns the future appointments whose local time differs from that in `before`, each with the
-/// timestamp that has its original local time.
+/// Returns the future appointments whose local time has changed, because `zone` now has a different
+/// UTC offset than the schedule in `before` assumed. Each is mapped to the timestamp that would
+/// give it its original local time.
 fn shifted_appointments(
     before: &View,
     view: &View,
@@ -312,7 +314,8 @@ fn affected(
     (messages.collect(), total)
 }
 
-/// Whether a schedule names practitioners that its slots, made at an older level, do not have.
+/// Returns whether a schedule names practitioners that its slots lack, because the slots were
+/// generated at an older feature level.
 fn lacks_practitioners(view: &View, existing: &Timetable) -> bool {
     let mut shifts = existing.schedule.shifts.iter().chain(&existing.schedule.extras);
     view.level().supports(Feature::PractitionerResources)
@@ -323,7 +326,8 @@ fn lacks_practitioners(view: &View, existing: &Timetable) -> bool {
 fn message(view: &View, id: ServiceId, now: Moment) -> Option<v1::Schedule> {
     let service = view.service(id)?;
     let (existing, zone) = (service.timetable.0.as_ref()?, zone_of(view, service).ok()?);
-    // The horizon is a midnight, or near one after a change of zone: noon is surely the day before.
+    // The horizon ends at a midnight, or near one if the time zone has changed. Twelve hours
+    // earlier is therefore certain to fall on the last open day.
     let noon = Moment::from_seconds(existing.horizon.until.seconds().saturating_sub(12 * 3_600));
     let [today, last] = [now, noon].map(|moment| zone.local(moment).date);
     let holidays = (today.day().0..=last.day().0).filter_map(|day| {

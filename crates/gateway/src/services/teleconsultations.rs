@@ -43,7 +43,8 @@ pub(super) fn message(
     let shape = view.agenda(slot.agenda)?.shape;
     let start = shape.slot_start(slot.index).seconds();
     let opens = Moment::from_seconds(start.saturating_sub(CONNECT_EARLY_SECONDS));
-    // The counter can book slots that have already ended.
+    // Count from the booking time if that is later, because counter staff can book a slot that has
+    // already ended.
     let closes = shape.slot_end(slot.index).max(booking.granted).plus_seconds(CONNECT_LATE_SECONDS);
     let is_open = (opens..closes).contains(&now)
         && matches!(booking.status, Status::Booked | Status::Arrived)
@@ -74,7 +75,8 @@ pub(super) fn message(
     })
 }
 
-/// Returns a booking's video link, which reveals nothing about this or any other booking.
+/// Returns a booking's video link. Its room name is a salted hash, so it reveals nothing about this
+/// or any other booking.
 fn link(contact: &Contact, booking: CommitmentId) -> String {
     let room = Sha256::digest([contact.salt, booking.0].map(u64::to_be_bytes).concat());
     contact.link.replace(schedule::ROOM_PLACEHOLDER, &audit::hexadecimal(&room[..12]))

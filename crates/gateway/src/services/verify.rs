@@ -1,8 +1,8 @@
 //! Eligibility checks at a clinic's counter: whether a person may be seen here now, and on what
 //! legal basis.
 //!
-//! For an institution's own patients any node responds, even without a quorum. The same holds for
-//! denying another institution's patient, which is journalled asynchronously.
+//! Any node can answer for an institution's own patients, even without a quorum. It can also deny
+//! another institution's patient without a quorum, because denials are journalled asynchronously.
 
 use crate::admission::CallContext;
 use crate::disclosure::Reader;
@@ -35,7 +35,7 @@ pub(super) async fn verify_one(
     Ok(response)
 }
 
-/// Verifies a waiting room of people, all at one revision.
+/// Verifies a batch of people, such as everyone in a waiting room, all at one revision.
 pub(super) async fn verify_many(
     gateway: &GatewayState,
     call: &CallContext,
@@ -181,13 +181,15 @@ impl EligibilityCheck {
             let consent = consent.and_then(|basis| view.consent(ConsentId(basis.reference)));
             consent.is_some_and(Consent::is_lone_statement)
         };
-        // A staff statement permits no second booking, but its patient is still received.
+        // A consent backed only by one staff member's statement permits no second booking, but the
+        // patient may still be received for the existing one.
         let received =
             |rejection| permitted(Action::Receive).ok().filter(is_statement).ok_or(rejection);
         match permitted(action).or_else(received) {
             Err(rejection) => denied_response(response, &rejection),
             Ok(basis) => {
-                // One staff member's statement discloses nothing of the person's record.
+                // If the consent is backed only by one staff member's statement, hide the person's
+                // affiliations and credential status.
                 let hidden = is_statement(&basis);
                 let covering = view
                     .covering_institutions(id, now)

@@ -14,7 +14,8 @@ use wire::{InputError, v1};
 pub(super) struct Batch {
     caller: CallerIdentity,
     commands: Vec<Command>,
-    /// The outcomes of all items, once one has failed to parse; empty until then.
+    /// One outcome per item, filled in only once an item has failed to parse. It stays empty while
+    /// all items are valid.
     outcomes: Vec<v1::Outcome>,
     /// The index in `outcomes` of each command.
     command_indices: Vec<usize>,

@@ -81,7 +81,7 @@ struct Watcher {
     gateway: Arc<GatewayState>,
     watch: Watch,
     filter: EventFilter,
-    /// All events up to this revision are sent or in `rest`.
+    /// All events up to this revision have been sent or are in `pending`.
     last_revision: Revision,
     moment: Moment,
     bookmark_due: Instant,
@@ -102,7 +102,8 @@ impl Watcher {
                 self.bookmark_due = Instant::now() + BOOKMARK_INTERVAL;
                 return Ok(WatchUpdate::Events(events));
             }
-            // Check the timer first: a long backlog without matching events would never time out.
+            // Check the bookmark timer explicitly. While a long backlog of non-matching events is
+            // ready, `timeout_at` would never fire, and no bookmark would be sent.
             if Instant::now() < self.bookmark_due
                 && let Ok(batch) = timeout_at(self.bookmark_due, self.watch.next()).await
             {
@@ -120,7 +121,7 @@ impl Watcher {
 
     fn take(&mut self, batch: EventBatch) {
         self.last_revision = batch.through;
-        // A journal entry without events has no timestamp.
+        // Keep the later timestamp, because a journal entry without events has none.
         self.moment = self.moment.max(batch.moment);
         self.pending = Some(PendingEvents { events: batch.events, next: 0 });
     }
@@ -129,7 +130,8 @@ impl Watcher {
     fn part(&mut self) -> Option<v1::Events> {
         let PendingEvents { events, mut next } = self.pending.take()?;
         let EventFilter { facility, message } = self.filter;
-        // Created lazily, because holding a view forces every write to copy.
+        // Create the view lazily, because while a view exists, every write must copy the records
+        // that it changes.
         let view = LazyCell::new(|| self.gateway.replica.view());
         let message_at = |index: usize| {
             let event = events.get(index)?;

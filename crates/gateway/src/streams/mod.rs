@@ -1,6 +1,6 @@
-//! Streaming RPCs: bulk operations, facility streams, watches and checkpoint backups. None has its
-//! own task: each is polled only when its connection can take more, so a slow consumer delays only
-//! itself.
+//! Streaming RPCs: bulk operations, facility streams, watches and checkpoint backups. No stream has
+//! its own task. Each is polled only when its connection can take more data, so a slow consumer
+//! delays only itself.
 
 pub(crate) mod audit;
 pub(crate) mod backup;

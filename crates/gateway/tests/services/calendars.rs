@@ -30,7 +30,8 @@ async fn entry_count(served: &AuthenticatedNode, secret: &str) -> Result<usize, 
     response.map(|response| response.into_inner().entries.len()).map_err(|status| reason(&status))
 }
 
-/// Books a bed, a visit tomorrow, and one nine days later. Returns the prefix of the slots' names.
+/// Books a bed, a visit tomorrow, and another visit nine days after that. Returns the common prefix
+/// of the slots' names.
 async fn booked(served: &AuthenticatedNode, caller: &Connection) -> String {
     let tomorrow = served.world.nodes[0].replica.view().moment().plus_seconds(86_400);
     let shape = Some(v1::AgendaShape {

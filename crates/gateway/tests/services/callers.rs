@@ -41,7 +41,8 @@ pub struct AuthenticatedNode {
     pub world: World,
     routes: Routes,
     issuer: TrustedIssuer,
-    /// Kept alive, because dropping it counts as the node stopping.
+    /// The gateway is kept alive because dropping it would signal to its services that the node is
+    /// stopping.
     _gateway: Gateway,
 }
 

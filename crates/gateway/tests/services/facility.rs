@@ -118,7 +118,8 @@ async fn stream_accepts_reports_and_delivers_commitments() {
     use v1::commitment_change::Kind::{Arrived, Ended};
     assert_eq!(kinds, [Arrived, Ended]);
 
-    // A facility that was disconnected before the outcomes arrived can resend on any stream.
+    // A facility that was disconnected before the outcomes arrived can resend the same item on a
+    // new stream.
     let mut again = Facility::open(&world, None).await;
     again.send(vec![item(1, Item::Discharged(change.id))]).await;
     assert_eq!(again.outcomes().await[0].reason(), v1::ErrorReason::Unspecified);
@@ -231,11 +232,14 @@ async fn bed_counts_need_no_sequence_numbers() {
         (ward.outcome.as_ref().map(v1::Outcome::reason), free)
     };
     use v1::ErrorReason::{UnknownFacility, Unspecified};
-    // Six beds are two more than registered, and one is held for the expected patient.
+    // The count of six beds exceeds the four registered, so the extra two await confirmation. Of
+    // the remaining three free beds, one is booked for the expected patient, which leaves two
+    // available.
     let [known, unknown] = [(Some(Unspecified), Some(2)), (Some(UnknownFacility), None)];
     assert_eq!(wards.iter().map(summary).collect::<Vec<_>>(), [known, unknown, known, known]);
     assert_eq!(wards[2].outcome.as_ref().and_then(|result| result.claim_held_above), Some(4));
     assert_eq!(wards[3].name, ward(HOSPITAL));
-    // The hospital's own system continues with its sequence numbers.
+    // The counts above did not use up any sequence number, so the hospital's own system can
+    // continue with its next one.
     assert_eq!(world.report(HOSPITAL, 8, 2).await.newest_sequence, None);
 }

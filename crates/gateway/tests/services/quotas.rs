@@ -20,7 +20,7 @@ fn at_counter<T>(service: &str, message: T) -> Request<T> {
     request
 }
 
-/// Returns the slots listed at a service's own counter.
+/// Returns the slots of `service` that a desk at the service's own facility sees.
 async fn listed(world: &World, service: &str) -> Vec<v1::Slot> {
     let asked = v1::ListSlotsRequest { parent: service.into(), ..Default::default() };
     world

@@ -1,4 +1,5 @@
-//! Asynchronous read auditing: a facility's own reads, and reads without a quorum.
+//! Reads that are journalled asynchronously: a facility reading its own lists, and reads served
+//! while the node has no quorum.
 
 use crate::authorization::{wait_for_disclosure, with_headers};
 use crate::callers::HOSPITAL;

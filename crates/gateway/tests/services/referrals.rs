@@ -203,8 +203,8 @@ async fn agenda(world: &World) -> String {
     format!("{}/slots/{}-0", facility(ORIGIN), published.agenda)
 }
 
-/// Creates a searching referral. It is triaged in a second step, so that no place is assigned
-/// immediately.
+/// Creates a referral in the `Searching` stage. It is triaged in a second request, because a
+/// referral created with a triage level is offered a place immediately.
 async fn searching(client: &mut Client) -> v1::ReferralChangeResponse {
     let created = client.create_referral(create()).await.expect("create the referral").into_inner();
     let triaged = client.triage_referral(triage(&created.name)).await.expect("triage the referral");
@@ -676,7 +676,8 @@ async fn missing_resource_is_distinct_from_invalid_input() {
     assert_eq!(reason(&rejected), "ROLE_MISSING");
 }
 
-/// A ward that accepted has nothing left to do, even if its bed was gone by then.
+/// Once a ward has accepted an offer, the offer leaves its list, even if the bed was already gone
+/// when it accepted.
 #[tokio::test]
 async fn accepted_offer_is_no_longer_listed() {
     let (world, mut client) = ready().await;

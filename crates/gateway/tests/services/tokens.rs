@@ -30,7 +30,8 @@ pub const fn token_claims(principal: u64, role: Role) -> TokenClaims {
     }
 }
 
-/// Returns settings that accept an issuer's tokens, and trust loopback callers without one.
+/// Returns settings that accept tokens signed by `issuer`, and that trust loopback callers who
+/// present no token.
 pub fn accepting(issuer: &TrustedIssuer) -> Settings {
     let folder = tempfile::tempdir().expect("a temporary directory");
     let [keys, callers] = ["keys.json", "callers.toml"].map(|name| folder.path().join(name));
@@ -46,7 +47,8 @@ pub fn accepting(issuer: &TrustedIssuer) -> Settings {
     }
 }
 
-/// Registers a citizen and signs them in.
+/// Registers a citizen whose CURP starts with the 17 characters `first`, and signs them in. Returns
+/// their person id and connection.
 pub async fn citizen(node: &AuthenticatedNode, principal: u64, first: &str) -> (Uuid, Connection) {
     let mut registrar = PeopleServiceClient::new(node.signed_in(&token_claims(1, Role::Operator)));
     let request = v1::RegisterPersonRequest { author: None, ..register(&curp(first)) };
@@ -160,7 +162,8 @@ async fn revoked_token_is_rejected_and_a_new_one_works() {
     assert_eq!((error.code(), &*reason(&error)), (Code::Unauthenticated, "LOGIN_UNPROVEN"));
     assert!(error.message().contains("the token is revoked"), "{error:?}");
     assert_eq!(principal_of(&other).await.expect("the other token is not revoked"), Some(18));
-    // Issue times have a resolution of one second.
+    // Token issue times have a resolution of one second, so wait until a new token is dated after
+    // the revocation.
     tokio::time::sleep(Duration::from_millis(1_100)).await;
     let again = node.signed_in(&token_claims(17, Role::Desk));
     assert_eq!(principal_of(&again).await.expect("a newer token is valid"), Some(17));

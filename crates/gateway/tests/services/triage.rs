@@ -66,10 +66,11 @@ async fn suggestion_raises_urgency_until_new_findings_replace_it() {
         request_id: request_id(),
         ..triage(&name)
     };
-    // A lower human triage leaves the suggestion in force, and the response has no new suggestion.
+    // If staff assign a less urgent level, the stored suggestion still sets the urgency. The
+    // response has no new suggestion.
     let response = check(again(Blue, None), [Blue, Orange, Orange]).await;
     assert_eq!(response.suggestion, None);
-    // A more urgent human triage overrides it.
+    // If staff assign a more urgent level than the suggestion, their level sets the urgency.
     let response = check(again(Red, None), [Red, Orange, Red]).await;
     assert_eq!(response.suggestion, None);
     check(again(Yellow, None), [Yellow, Orange, Orange]).await;

@@ -50,7 +50,8 @@ impl Issuer {
         Zeroizing::new(format!("secret = \"{}\"\n", *secret))
     }
 
-    /// Returns the key id, which is included in everything that it signs.
+    /// Returns the key id, which is included in every credential and revocation list that this
+    /// issuer signs.
     #[must_use]
     pub fn key_id(&self) -> KeyId {
         KeyId::of(&self.key.verifying_key())

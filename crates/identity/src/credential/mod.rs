@@ -27,7 +27,7 @@ use std::num::NonZeroU128;
 /// The prefix of a credential's text, by which a scanner recognizes it.
 const PREFIX: &str = "CUPO1:";
 
-/// Seconds per day. CWT times are in seconds.
+/// Seconds per day, for converting days to the Unix times used in CWT (CBOR Web Token) claims.
 const DAY_SECONDS: i64 = 86_400;
 
 /// The claims of a credential. It has no name, CURP or photo, so a lost card does not reveal its
@@ -44,13 +44,16 @@ pub struct Credential {
     pub expires: Day,
 }
 
-/// The midnight after the last day that a credential gives as its expiry (`exp`). cupo uses the
-/// local date where it is presented; other verifiers use this time.
+/// The time zone of the midnight that a credential states as its expiry (the `exp` claim, at the
+/// end of its last day). Only third-party verifiers use that exact time; cupo compares the last day
+/// with the local date where the credential is presented.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Midnight {
-    /// Midnight UTC, which is afternoon or evening in Mexico. Every release accepts it.
+    /// Midnight UTC, which is afternoon or evening in Mexico. Every cupo release accepts this
+    /// expiry.
     Utc,
-    /// The latest midnight in Mexico: Tijuana's in winter. The earliest releases reject it.
+    /// The latest midnight anywhere in Mexico, which is Tijuana's in winter (UTC-8). The earliest
+    /// cupo releases reject this expiry.
     Mexico,
 }
 

@@ -19,8 +19,8 @@ pub struct PublishedKey {
     honoured_until: Day,
 }
 
-/// All trusted keys. A stolen key is left out of the next version, which invalidates everything
-/// that it signed.
+/// All trusted public keys. If a signing key is stolen, the next published set omits it, which
+/// invalidates everything signed with that key.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PublishedKeys {
     keys: Vec<(KeyId, PublishedKey)>,

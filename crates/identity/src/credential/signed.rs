@@ -8,7 +8,8 @@ use coset::{
 };
 use ed25519_dalek::{Signature, Signer, SigningKey, VerifyingKey};
 
-/// The content type. It is in the protected header, so that a list cannot pass as a credential.
+/// The type of the signed content. It is stored in the protected (signed) header, so that a
+/// revocation list cannot pass as a credential.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ContentKind {
     /// A credential. It has no content type, to keep it short.
@@ -66,7 +67,7 @@ impl SignedMessage {
         Ok(Self { message, key })
     }
 
-    /// Returns the claimed key id.
+    /// Returns the id of the key that the message claims to be signed with.
     pub(crate) fn key(&self) -> KeyId {
         self.key
     }

@@ -23,16 +23,17 @@ pub struct Verified {
     pub credential: Credential,
     /// The key that signed it.
     pub key: KeyId,
-    /// The revocation data that was available, for the caller to assess.
+    /// Whether a revocation list was checked and how old it was, so that the caller can decide how
+    /// far to trust the result.
     pub revocations: RevocationStatus,
 }
 
 /// The state of a verifier's revocation list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RevocationStatus {
-    /// There is no list, so a lost card that was replaced would pass.
+    /// The verifier has no revocation list, so it would accept a lost card that has been replaced.
     NoList,
-    /// There is a list of this age.
+    /// The verifier has a revocation list.
     List {
         /// Seconds since the list was issued; 0 if this clock is behind the issuer's.
         age_seconds: u64,
@@ -61,11 +62,12 @@ impl Verifier {
         &self.keys
     }
 
-    /// Replaces the revocation list with a signed one.
+    /// Replaces the revocation list with the signed list in `bytes`.
     ///
     /// # Errors
-    /// If it is malformed, is not signed by a published key within that key's dates, or is older
-    /// than the current list. An attacker could replay an old list that lacks a stolen card.
+    /// If the new list is malformed, is not signed by a published key within that key's dates, or
+    /// is older than the current list. Older lists are rejected because an attacker could replay
+    /// one from before a stolen card was revoked.
     pub fn set_revocation_list(&mut self, bytes: &[u8]) -> Result<&RevocationList, ListError> {
         let list = RevocationList::read(bytes, &self.keys)?;
         if let Some(current) = &self.list

@@ -51,8 +51,8 @@ impl Curp {
         Ok(Self(*code))
     }
 
-    /// Returns the date of birth. The year is in the 1900s if the homonym character is a digit, and
-    /// in the 2000s if it is a letter.
+    /// Returns the date of birth. The year is in the 1900s if the 17th character (which
+    /// distinguishes homonyms) is a digit, and in the 2000s if it is a letter.
     #[must_use]
     pub fn birth(&self) -> Day {
         birth(&self.0).expect("the date was validated by parsing")
@@ -93,7 +93,8 @@ fn characters(text: &str) -> Result<Zeroizing<[u8; CURP_CHARACTERS]>, CurpError>
     for (byte, character) in code.iter_mut().zip(text.chars()) {
         *byte = match character {
             'Ñ' | 'ñ' => ENYE,
-            // Zero is invalid in every position, so the check of that part rejects it.
+            // Characters that are not ASCII letters or digits become byte 0, which is invalid in
+            // every position, so a later check rejects them.
             other if other.is_ascii_alphanumeric() => {
                 u8::try_from(other.to_ascii_uppercase()).unwrap_or_default()
             }
@@ -103,9 +104,9 @@ fn characters(text: &str) -> Result<Zeroizing<[u8; CURP_CHARACTERS]>, CurpError>
     Ok(code)
 }
 
-/// Checks the first letter and vowel of the first surname, and the initials of the second surname
-/// and the given name. `X` replaces a missing letter, Ñ, and the vowel if the four would spell an
-/// offensive word.
+/// Checks the first four characters: the first letter and first inner vowel of the first surname,
+/// and the initials of the second surname and the given name. `X` stands in for a missing letter or
+/// an Ñ, and replaces the vowel if the four characters would spell an offensive word.
 fn check_initials(code: &[u8; CURP_CHARACTERS]) -> Result<(), CurpError> {
     let is_letter = |b: u8| b == ENYE || b.is_ascii_uppercase();
     let is_valid = is_letter(code[0])

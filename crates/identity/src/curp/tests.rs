@@ -17,7 +17,7 @@ fn curps_are_parsed_and_validated() {
     check("ÑUXX000229XOCRRRB7", Ok("2000-02-29"));
     check("ñuxx000229xocrrrb7", Ok("2000-02-29"));
     check("XOXÑ851130MJCÑNX70", Ok("1985-11-30"));
-    // 1900 had no 29 February, and a digit as homonym character means the 1900s.
+    // The 17th character is a digit, so the year is 1900, which had no 29 February.
     check("ÑUXX000229XOCRRR09", Err(CurpError::Date));
     check("AAAA991231HASBBB94", Ok("1999-12-31"));
     check("", Err(CurpError::Length { characters: 0 }));

@@ -22,8 +22,8 @@ const VERSION: u64 = 1;
 /// The size of a wrapped content key with its tag, in bytes.
 const WRAPPED_BYTES: usize = 48;
 
-/// The context that an envelope is bound to. It does not open for another booking, facility or
-/// person.
+/// The booking, facility and person that an envelope is bound to. The envelope cannot be opened
+/// with any other destination.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Destination {
     /// The commitment that the envelope belongs to.
@@ -51,11 +51,12 @@ struct WrappedKey {
     wrapped: [u8; WRAPPED_BYTES],
 }
 
-/// Seals at most 16 KiB to a facility's key. `fresh` supplies the content key and the HPKE
-/// ephemeral key.
+/// Encrypts `plaintext` (at most 16 KiB) for the facility that owns the key `to`. `fresh` supplies
+/// the random bytes for the content key and the HPKE ephemeral key.
 ///
 /// # Errors
-/// If the plaintext is too large, or the key is another facility's or unusable.
+/// If the plaintext is too large, or the key is unusable or does not belong to the destination's
+/// facility.
 pub fn seal(
     plaintext: &[u8],
     to: &FacilityPublicKey,
@@ -83,8 +84,9 @@ pub fn seal(
 /// Opens an envelope and returns its plaintext, which is zeroed on drop.
 ///
 /// # Errors
-/// If it was sealed to another key, or if it was sealed for another commitment, facility or person
-/// or was modified. The latter cases cannot be distinguished.
+/// [`OpenError::Key`] if the envelope was sealed to another key. A decryption error if it was
+/// modified, or was sealed for another commitment, facility or person; these causes cannot be told
+/// apart.
 pub fn open(
     envelope: &Envelope,
     key: &FacilityKey,
@@ -114,7 +116,8 @@ impl Destination {
 }
 
 impl Envelope {
-    /// Returns the fingerprint of the recipient key, for facilities with several keys.
+    /// Returns the fingerprint of the key that the envelope was sealed to, so that a facility with
+    /// several keys can pick the right one.
     #[must_use]
     pub fn sealed_to(&self) -> Fingerprint {
         self.key.facility_key

@@ -1,4 +1,5 @@
-//! The cipher suite: HPKE in base mode for the key, and an AEAD for the content.
+//! The cipher suite for envelopes: HPKE in base mode wraps the content key, and ChaCha20-Poly1305
+//! encrypts the content.
 
 use crate::limits::KEY_BYTES;
 use crate::random_bytes::{FixedRng, RandomBytes};

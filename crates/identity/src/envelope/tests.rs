@@ -97,7 +97,8 @@ fn sealing_rejects_oversized_input_and_a_foreign_key() {
 
 #[test]
 fn content_is_unreadable_without_its_wrapped_key() {
-    // Another envelope's key does not open it, even for the same booking.
+    // The content cannot be opened with another envelope's wrapped key, even if both envelopes are
+    // for the same booking.
     let other = std::array::from_fn(|at| at as u8 + 1);
     let other = seal(b"a name", &key(1).public(), &destination(), RandomBytes::new(other));
     let mixed = Envelope { key: other.expect("a valid key").key, ..sealed() };

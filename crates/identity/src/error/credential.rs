@@ -100,7 +100,7 @@ pub enum ListError {
     },
     /// The list has too many entries.
     Count {
-        /// The number of entries counted so far.
+        /// The number of entries read before stopping. The input may have more.
         at_least: usize,
     },
     /// The bytes are not a revocation list.

@@ -55,8 +55,8 @@ impl Token {
 }
 
 /// The secret token keys, newest first. The current key produces the tokens that are stored. During
-/// rotation, the others find tokens stored earlier or by a gateway that has already switched.
-/// Zeroized on drop.
+/// a key rotation, the other keys are used to look up tokens that were stored under an older key,
+/// or by a gateway that has already switched to a newer one. Zeroized on drop.
 pub struct Keys {
     /// Keyed HMAC instances, by descending version.
     keys: Vec<(u8, Hmac<Sha256>)>,
@@ -153,8 +153,8 @@ impl Keys {
         self.current
     }
 
-    /// Returns each key's fingerprint by version. Nodes with different keys for the same version
-    /// would register one person twice.
+    /// Returns each key's fingerprint by version, so that nodes can compare their keys. If two
+    /// nodes had different keys for the same version, they would register the same person twice.
     #[must_use]
     pub fn fingerprints(&self) -> BTreeMap<u32, u64> {
         let fingerprint = |key: &Hmac<Sha256>| {

@@ -1,8 +1,9 @@
-//! Converts a row of a hospital's own census to cupo's bed counts.
+//! Converts a row of a hospital's own bed census to cupo's bed counts.
 //!
-//! cupo counts each bed once by physical state and once by usability. A census has a single list of
-//! columns, and its free beds may or may not include the blocked ones. Its total resolves that
-//! ambiguity. Without a total, the interpretation with fewer available beds is used.
+//! cupo counts each bed twice: once by physical state and once by usability. A census has a single
+//! list of columns, and its number of free beds may or may not include the blocked beds. The census
+//! total shows which is the case. Without a total, the interpretation with fewer available beds is
+//! used.
 
 use i18n::Texts;
 use i18n::t;
@@ -10,9 +11,9 @@ use i18n::t;
 /// The numbers of one row.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Census {
-    /// The columns that cupo itself prints.
+    /// The values of the standard columns, which cupo's own ward list also prints.
     pub numbers: Numbers,
-    /// Beds out of service, which the free ones may include.
+    /// The number of out-of-service beds. The census may also count them as free.
     pub out_of_service: u32,
     /// All beds of the ward.
     pub total: Option<u32>,
@@ -99,8 +100,9 @@ mod tests {
     use proptest::prelude::*;
 
     proptest! {
-        /// Whichever of its unusable beds a hospital includes in its free ones, only the beds that
-        /// can take a patient become available; with a total, all of those do.
+        /// A hospital may count blocked or out-of-service beds as free. Either way, only beds that
+        /// can take a patient become available. If the census has a total, every such bed becomes
+        /// available.
         #[test]
         fn unusable_beds_never_become_available(
             [usable, occupied, blocked, out_of_service] in [0..40_u32, 0..40, 0..9, 0..9],

@@ -1,4 +1,4 @@
-//! Parses wards' bed counts, from a command or from a table with one row per ward.
+//! Parses the bed counts of wards, from command arguments or from a table with one row per ward.
 
 pub(crate) mod census;
 
@@ -114,13 +114,13 @@ type Row<'a> = table::Row<'a, Column>;
 /// One ward's parsed count.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Count {
-    /// The line number in the file; 0 for a command.
+    /// The line number in the file, or 0 if the count came from command arguments.
     pub line: u64,
     /// The facility.
     pub clues: Clues,
     /// The count message, without its count time.
     pub message: WardCount,
-    /// When the beds were counted; `None` for now.
+    /// When the beds were counted. `None` means the current time.
     pub counted: Option<TimeInput>,
     /// Whether the row came from a saved cupo list, which includes the time of the previous count.
     pub is_saved: bool,
@@ -267,7 +267,7 @@ fn census(row: &Row<'_>) -> Result<Census, Texts<String>> {
     Ok(Census { numbers, out_of_service, total })
 }
 
-/// Returns when a row's beds were counted, or `None` for now.
+/// Returns when a row's beds were counted. `None` means that the current time applies.
 fn counted(row: &Row<'_>, warnings: &mut Warnings) -> Result<Option<TimeInput>, Texts<String>> {
     let (date, hour) = (cell(row, Column::CountedDate), cell(row, Column::Counted));
     let (column, text) = match hour {
@@ -296,7 +296,8 @@ fn counted(row: &Row<'_>, warnings: &mut Warnings) -> Result<Option<TimeInput>, 
     }
 }
 
-/// Parses the date of a census. If it is ambiguous, the reading within a week of today is used.
+/// Parses the date of a bed census. If the date is ambiguous (day and month could be swapped), the
+/// interpretation within a week of today is used.
 fn recent_day(text: &str, today: LocalDate) -> Result<LocalDate, ValueError> {
     let is_recent = |day: &LocalDate| day.day().0.abs_diff(today.day().0) <= 7;
     let recent = date::readings(text).into_iter().flatten().find(is_recent);
@@ -375,7 +376,8 @@ pub fn facilities_needing_zone(counts: &[Count]) -> BTreeSet<Clues> {
 /// Resolves each count's time in its facility's time zone.
 ///
 /// # Errors
-/// Returns all lines whose local time is skipped or ambiguous there.
+/// Returns all lines whose local time does not exist or occurs twice in that zone, because of a
+/// clock change.
 pub fn resolve_times(
     counts: Vec<Count>,
     zones: &BTreeMap<Clues, Zone>,

@@ -122,7 +122,8 @@ fn proto_name(list: &str, enum_number: &str) -> String {
     format!("{list}_{}", enum_number.to_uppercase().replace('-', "_"))
 }
 
-/// Returns a value's enum number. The unspecified value is rejected; omit the key instead.
+/// Returns the enum number in `value`. Fails if there is none, or if it is the unspecified value
+/// (0), since a file should omit the key instead.
 fn enum_number(key: &'static str, given: String, value: Option<i32>) -> Result<i32, FindingsError> {
     value.filter(|number| *number != 0).ok_or(FindingsError::UnknownValue { key, given })
 }

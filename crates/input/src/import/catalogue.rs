@@ -12,14 +12,15 @@ use std::collections::{BTreeMap, BTreeSet};
 pub struct Catalogue {
     /// The facilities to register, each with its line number.
     pub facilities: Vec<(u64, PutFacility)>,
-    /// The number of them that the cluster already had unchanged; 0 until they are sent.
+    /// The number of `facilities` that the cluster already had with the same data. It is 0 until
+    /// they are sent.
     pub unchanged: u64,
     /// The warnings, skips and rejections, ordered by line.
     pub diagnostics: Vec<Diagnostic>,
     /// The total number of rows.
     pub rows: u64,
-    /// Whether the file lacks facility types, as hospital lists do. The cluster's existing data is
-    /// then preferred.
+    /// Whether the file has no columns for the facility type or level, as is the case in plain
+    /// lists of hospitals. If so, the cluster's existing data takes precedence.
     pub lacks_types: bool,
     /// The columns and sheets that were not read.
     pub warnings: Warnings,
@@ -107,8 +108,9 @@ impl Catalogue {
         }
     }
 
-    /// Resolves duplicate codes. Of two rows with the same code, the first wins. A former code that
-    /// is another row's code stays with that row.
+    /// Resolves duplicate CLUES codes. If two rows have the same code, the later row is rejected.
+    /// If a row lists a former code that already belongs to another row, that alias is dropped with
+    /// a warning.
     fn resolve_duplicate_codes(&mut self) {
         let mut lines: BTreeMap<Clues, u64> = BTreeMap::new();
         let mut diagnostics = Vec::new();

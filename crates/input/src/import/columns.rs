@@ -60,7 +60,8 @@ pub enum Column {
     BedsMin,
     /// The upper limit of the number of beds.
     BedsMax,
-    /// The number of services, in a cluster's own list, which does not name them.
+    /// The number of services. It appears in the output of `cupo facility list`, which does not
+    /// name the services.
     Services,
 }
 
@@ -101,8 +102,8 @@ impl table::Column for Column {
     ];
     const REQUIRED: &'static [&'static [Self]] =
         &[&[Self::Clues, Self::CluesCurrent], &[Self::Name, Self::CommercialName]];
-    // A failed telephone lookup formula must not exclude a facility. A missing code, name or
-    // position is still reported.
+    // A formula error in one cell, such as a failed telephone lookup, must not exclude the
+    // facility. A missing code, name or position is still reported.
     const IGNORES_FORMULA_ERRORS: bool = true;
 
     fn output_columns() -> Vec<&'static str> {

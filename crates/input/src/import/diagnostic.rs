@@ -33,11 +33,11 @@ pub enum Warning {
         /// That row's line number.
         line: u64,
     },
-    /// The code and the state column disagree; the column is used.
+    /// The state in the CLUES differs from the state column. The column is used.
     StateDiffers,
     /// The row has no municipality.
     MunicipalityMissing,
-    /// The row has no position, so a town's is used.
+    /// The row has no position, so the position of a nearby main town is used.
     PositionMissing {
         /// The town's name.
         town: &'static str,
@@ -87,7 +87,7 @@ pub enum Skip {
     NotYetOpen,
     /// The facility provides no care: a court, an office, a warehouse and so on.
     NotCareFacility {
-        /// The type or name that shows this.
+        /// The facility type or name that shows that it provides no care.
         what: String,
     },
     /// The facility was closed in the cluster, and an import does not reopen it.

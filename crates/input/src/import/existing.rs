@@ -68,9 +68,9 @@ impl ExistingFacilities {
 }
 
 impl Catalogue {
-    /// Compares the rows with the cluster's facilities. Removes rows that could have no effect, and
-    /// adds diagnostics for them and for services that stay closed. Returns the line numbers of
-    /// unchanged rows.
+    /// Compares the rows with the cluster's facilities. Removes the rows that an import would
+    /// ignore, and adds a diagnostic for each of them and for each service that stays closed.
+    /// Returns the line numbers of the rows that match the cluster's data.
     pub fn compare_with(&mut self, existing: &ExistingFacilities) -> BTreeSet<u64> {
         let (mut unchanged, mut diagnostics) = (BTreeSet::new(), Vec::new());
         self.facilities.retain(|(line, row)| {
@@ -99,7 +99,8 @@ impl Catalogue {
     }
 }
 
-/// Returns the reason why a row cannot affect a facility, whatever its content.
+/// Returns why the row must be skipped, if at all: the facility is closed, or the row identifies it
+/// by a former code.
 fn skip(row: &PutFacility, existing: &Facility) -> Option<Skip> {
     let current = current_code(existing);
     let is_former_code = existing.aliases.iter().any(|alias| alias.clues == row.clues.as_str())
@@ -243,7 +244,8 @@ mod tests {
         let skipped = DiagnosticKind::Skipped(Skip::FormerCode { present: current_code });
         let existing = [survivor, duplicate];
         assert_eq!(compare(&row, &existing), (vec![skipped], 0, 0));
-        // The catalogue declares it to be the current code.
+        // The row is not skipped if it lists the survivor's code as an alias, which declares the
+        // row's own code to be the current one.
         let since = ledger::model::Moment::ZERO;
         let again = PutFacility { aliases: vec![Alias { clues: other.clues, since }], ..row };
         assert_eq!(compare(&again, &existing), (vec![], 1, 0));

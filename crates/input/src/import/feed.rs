@@ -12,7 +12,7 @@ use i18n::t;
 use ledger::model::Day;
 use wire::v1::{AffiliationLine, PersonReference, person_reference};
 
-/// The columns of a feed. A line has a CURP or a number.
+/// The columns of an affiliation feed. Each line identifies a person by CURP or by person number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Column {
     Curp,
@@ -123,7 +123,8 @@ impl Feed {
         Ok(AffiliationLine { person, coverage, from_date: from[0].to_string(), until_date })
     }
 
-    /// Returns the two readings of a date, which are equal if it is unambiguous.
+    /// Returns the day-first and month-first interpretations of a date, which are equal if the date
+    /// is unambiguous.
     fn day(&mut self, row: &Row<'_>, column: Column) -> Result<[LocalDate; 2], Texts<String>> {
         let text = row.get(column);
         let readings = readings(text);

@@ -8,8 +8,8 @@ use ledger::model::Position;
 /// Mexico's bounding box in micro-degrees, including its islands: south, north, west, east.
 const MEXICO: [i32; 4] = [14_300_000, 32_900_000, -118_700_000, -86_500_000];
 
-/// The distance from all main towns of a state beyond which a position gets a warning, in
-/// micro-degrees. It exceeds that of any state's remotest corner.
+/// A position gets a warning if it is further than this from every main town of its state, in
+/// micro-degrees. Even the remotest corner of a state is closer than this to a main town.
 const FAR_MICRO_DEGREES: i32 = 3_200_000;
 
 /// Parses degrees into micro-degrees. A decimal comma is accepted, as Spanish spreadsheets write

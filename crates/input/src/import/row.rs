@@ -30,14 +30,15 @@ pub enum ParsedRow {
 /// A row of a catalogue.
 pub type Row<'a> = table::Row<'a, Column>;
 
-/// Returns whether the file lacks facility types, as hospital lists do.
+/// Returns whether the file has no columns for the facility type or level, as is the case in plain
+/// lists of hospitals.
 #[must_use]
 pub fn lacks_types(row: &Row<'_>) -> bool {
     ![Column::Level, Column::Typology, Column::Establishment].iter().any(|c| row.has(*c))
 }
 
-/// Parses one row. `since` is the time from which former codes are aliases, which the catalogue
-/// does not provide.
+/// Parses one row. Former codes become aliases as of `since`, because the catalogue does not say
+/// when a code changed.
 #[must_use]
 pub fn read(row: &Row<'_>, since: Moment) -> ParsedRow {
     let row = Unit(row);
@@ -113,8 +114,8 @@ impl Unit<'_> {
         Ok(clues)
     }
 
-    /// Returns the aliases: the former code and, if another column has the current code, the plain
-    /// CLUES.
+    /// Returns the facility's aliases: the codes in the `CluesFormer` and `Clues` columns that
+    /// differ from `current`.
     fn former_codes(
         &self,
         current: Clues,

@@ -27,7 +27,8 @@ pub fn services(row: &Row<'_>, level: Level, warnings: &mut Vec<Warning>) -> Vec
     let typology = normalize(row.get(Column::Typology));
     let establishment = normalize(row.get(Column::Establishment));
     let name = normalize(row.get(Column::Name));
-    // A mobile unit moves every day; its position is only where it is parked.
+    // A mobile unit gets no services, because it moves every day and its position is only where it
+    // is parked. Neither does a row from cupo's own facility list.
     if typology == "UNIDAD MOVIL" || row.has(Column::Services) {
         return Vec::new();
     }
@@ -47,8 +48,8 @@ pub fn services(row: &Row<'_>, level: Level, warnings: &mut Vec<Warning>) -> Vec
     Vec::new()
 }
 
-/// Returns the row's number of beds: an exact count, or the upper end of a range. An operator then
-/// only has to lower the proposal, and nothing is granted before it is confirmed.
+/// Returns the row's number of beds: an exact count, or else the upper end of a range. The number
+/// is only a proposal: an operator may lower it, and no bed can be booked until it is confirmed.
 fn beds(row: &Row<'_>, warnings: &mut Vec<Warning>) -> Option<u32> {
     let order = [Column::Beds, Column::BedsMax, Column::BedsMin];
     for text in order.map(|column| row.get(column)) {

@@ -324,7 +324,7 @@ fn synthetic_country_round_trips() {
     }
 }
 
-/// The repository does not contain the published list.
+/// Ignored by default, because the repository does not contain the published IMSS-Bienestar list.
 #[test]
 #[ignore = "needs the published data"]
 fn published_list_is_imported() {

@@ -394,7 +394,9 @@ mod tests {
         assert_eq!(error.field, format!("policy.rules[{at}].deeds"));
     }
 
-    /// An anonymous commitment cannot be checked against the patient's affiliation.
+    /// An anonymous commitment cannot be checked against the patient's affiliation, so anonymous
+    /// bookings must end on the day the rules for exchanging services between institutions take
+    /// effect.
     #[test]
     fn anonymous_bookings_end_when_service_exchange_starts() {
         let policy = default_policy();

@@ -30,13 +30,13 @@ pub(super) struct Layout {
 pub(super) fn inspect(bytes: &[u8]) -> Result<Layout, TableError> {
     let bytes_max = expanded_bytes_max(bytes.len(), WORKBOOK_BYTES_MAX);
     let too_large = || TableError::ExpandsTooFar { bytes_max };
-    // The caller explains why a file is not an archive.
+    // Not a zip archive. The caller reports the error if it cannot open the file either.
     let Ok(mut archive) = ZipArchive::new(Cursor::new(bytes)) else {
         return Ok(Layout::default());
     };
     let (mut scan, mut remaining) = (Scan::default(), bytes_max as u64);
     for index in 0..archive.len() {
-        // calamine cannot open this part either.
+        // Skip a part that cannot be opened, since calamine cannot open it either.
         let Ok(part) = archive.by_index(index) else { continue };
         if part.size() > remaining {
             return Err(too_large());
@@ -44,7 +44,7 @@ pub(super) fn inspect(bytes: &[u8]) -> Result<Layout, TableError> {
         let name = String::from_utf8_lossy(part.name_raw()).to_ascii_lowercase();
         let has_cells = name == "content.xml"
             || (name.ends_with(".xml") && (name.contains("sheet") || name.contains("strings")));
-        // The declared size may be false.
+        // Limit the bytes actually read, because the size that the archive declares may be false.
         let mut part = part.take(remaining + 1);
         if has_cells {
             scan.part(&mut part)?;
@@ -67,9 +67,10 @@ struct Scan {
     layout: Layout,
     /// The position in the current `.ods` sheet.
     sheet: OdsSheet,
-    /// The cells that the finished `.ods` sheets occupy in memory.
+    /// The number of cells that calamine would allocate for the `.ods` sheets scanned so far.
     finished_cells: u64,
-    /// The bytes of `.ods` values, counting each repetition.
+    /// The total size of the `.ods` values in bytes, with a repeated value counted once per
+    /// repetition.
     repeated_bytes: u64,
 }
 
@@ -80,9 +81,11 @@ struct OdsSheet {
     column: u64,
     /// How often the current row is repeated.
     row_repeats: u64,
-    /// How often the current cell is repeated in all; 0 if it is empty.
+    /// The total repetitions of the current cell, across columns and rows. It is 0 if the cell is
+    /// empty.
     value_repeats: u64,
-    /// The rows and columns up to the last value.
+    /// The number of rows and columns that the sheet's non-empty cells span, counted from its first
+    /// cell.
     extent: (u64, u64),
 }
 
@@ -94,7 +97,8 @@ impl Scan {
         reader.config_mut().expand_empty_elements = true;
         let (mut buffer, mut depth) = (Vec::new(), 0_u32);
         loop {
-            // All events of one cell share one limit.
+            // Reset the byte limit only outside a cell, so that it applies to all the XML events of
+            // a cell together.
             if depth == 0 {
                 reader.get_mut().set_limit(cell_max);
             }

@@ -19,8 +19,8 @@ pub(super) fn is_formula_error(cell: &str) -> bool {
     is_code || ["N/A", "N/D"].contains(&name) || name.starts_with("##")
 }
 
-/// The start of a cell, to quote in a message. A CURP is masked: in a file without a heading, the
-/// first person's row takes its place.
+/// Returns the start of a cell, to quote in a message. A cell with a CURP is masked, because if a
+/// file has no heading row, the first person's row is quoted as if it were the heading.
 pub(super) fn excerpt(cell: &str) -> String {
     let text: String = cell.trim().chars().take(EXCERPT_CHARACTERS_MAX).collect();
     let is_curp = |word: &str| {
@@ -120,7 +120,7 @@ mod tests {
         check("9196740224.0", "9196740224");
         check("9.196740224E+09", "9196740224");
         check("1.7061234e1", "17.061234");
-        // Its last digits are lost.
+        // This number has lost its last digits, so it is not expanded.
         check("9.19674E+09", "9.19674E+09");
         for text in ["07", "1.20", "1.0.0", ".0", "UNIDAD 2.0", "1e5", "-", "."] {
             check(text, text);

@@ -68,7 +68,7 @@ pub enum TableError {
         /// The headings found in the file.
         headings: String,
     },
-    /// A table of holidays has no rows, so it would erase the list.
+    /// A table of holidays has no rows, so importing it would erase the existing holidays.
     NoHolidays,
     /// Some lines are invalid.
     Lines(LineErrors),

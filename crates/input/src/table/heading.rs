@@ -26,8 +26,8 @@ pub trait Column: Copy + Eq + 'static {
         entry.and_then(|(_, headings)| headings.first()).unwrap_or(&"?")
     }
 
-    /// Returns the output columns of the command that prints this kind of table. The informational
-    /// ones cause no warning when that output is read back.
+    /// Returns the columns printed by the command that lists this kind of table. When that output
+    /// is read back as input, these columns cause no unread-column warning.
     #[must_use]
     fn output_columns() -> Vec<&'static str> {
         Vec::new()
@@ -36,17 +36,20 @@ pub trait Column: Copy + Eq + 'static {
     /// Returns whether a heading is an output column that is not read as input.
     #[must_use]
     fn is_informational(heading: &str) -> bool {
-        // A printed time is followed by a column with its local time.
+        // In printed output, each time column `x` is followed by a column `x_local` with the local
+        // time.
         let key = heading.strip_suffix("_local").unwrap_or(heading);
         let is_read = Self::HEADINGS.iter().any(|(_, headings)| headings.contains(&heading));
         !is_read && Self::output_columns().contains(&key)
     }
 }
 
-/// Normalises a heading for comparison. A percentage never matches a count.
+/// Normalises a heading for comparison. `%` is kept as a word, so that `% OCUPADAS` does not match
+/// `OCUPADAS`.
 fn key<C: Column>(heading: &str) -> String {
     let plain = normalize(&heading.replace('%', " percent "));
-    // "No. de camas" is a number, whereas "No disponibles" is a negation.
+    // Drop "No. de" ("number of"), but keep a plain "No", which is a negation, as in "No
+    // disponibles".
     let words = plain.strip_prefix("NO DE ").unwrap_or(&plain).split(' ');
     let words: Vec<_> = words.filter(|word| !C::FILLERS.contains(word)).collect();
     if words.is_empty() { plain.clone() } else { words.join(" ") }

@@ -4,12 +4,13 @@
 /// million affiliations are about 600 MB.
 pub const TABLE_BYTES_MAX: usize = 1 << 30;
 
-/// Maximum length of a line, in bytes. The catalogue's longest line has about 2,000; 68 cells of
-/// the maximum spreadsheet length would be twice this limit.
+/// Maximum length of a line, in bytes. The national catalogue's longest line has about 2,000 bytes.
+/// If all its 68 cells had the maximum length that a spreadsheet allows, a line would be twice this
+/// limit.
 pub const LINE_BYTES_MAX: usize = 1 << 20;
 
 /// Maximum size of a decompressed workbook, in bytes. The national catalogue needs less than a
-/// third.
+/// third of this.
 pub(super) const WORKBOOK_BYTES_MAX: usize = 512 << 20;
 
 /// Maximum number of cells of an `.ods` or `.xls` workbook, including the empty ones between its
@@ -19,10 +20,11 @@ pub(super) const LOADED_CELLS_MAX: usize = 8_000_000;
 /// The largest accepted compression ratio. Real tables shrink by a factor of 5 to 30.
 pub(super) const EXPANSION_MAX: usize = 100;
 
-/// Bytes to which any compressed file may expand, whatever its ratio.
+/// Any compressed file may expand to this many bytes, even if that exceeds [`EXPANSION_MAX`].
 const EXPANSION_BYTES_MIN: usize = 32 << 20;
 
-/// The bytes to which a compressed file of this size may expand, up to `bytes_max`.
+/// Returns the size in bytes to which a file of `compressed` bytes may expand, capped at
+/// `bytes_max`.
 pub(super) fn expanded_bytes_max(compressed: usize, bytes_max: usize) -> usize {
     compressed.saturating_mul(EXPANSION_MAX).max(EXPANSION_BYTES_MIN).min(bytes_max)
 }

@@ -31,10 +31,10 @@ pub(super) struct HeadingSearch<C> {
     titles: usize,
     /// The text of the first title row.
     title: String,
-    /// The previous row, while the next one may still be the lower half of a heading.
+    /// The previous row, kept as long as it could be the upper half of a two-row heading.
     above: Option<StringRecord>,
-    /// The closest match among rows that lack a required column: its number of known columns, the
-    /// missing column, and its headings.
+    /// The best candidate heading among the rows that lack a required column, for the error
+    /// message: its number of known columns, the missing column, and the text of its cells.
     closest_match: Option<(usize, &'static str, String)>,
     /// Indexes of the columns that have values but no heading.
     unnamed: BTreeSet<usize>,
@@ -48,7 +48,8 @@ impl<C> Default for HeadingSearch<C> {
 }
 
 impl<C: Column> HeadingSearch<C> {
-    /// Processes a line. Breaks once a heading can no longer be expected.
+    /// Processes one line of the file. Returns `Break` if the heading has not been found and the
+    /// search should give up.
     pub(super) fn process_line(
         &mut self,
         line: &Line<'_>,
@@ -84,7 +85,8 @@ impl<C: Column> HeadingSearch<C> {
         ControlFlow::Continue(())
     }
 
-    /// Accepts a line that is the heading, alone or together with the line above it.
+    /// Records the line as the heading if it is one, either alone or combined with the line above.
+    /// Returns whether it did.
     fn take_heading(&mut self, line: &Line<'_>) -> bool {
         let above = self.above.take();
         if self.heading.is_some() && above.is_none() {
@@ -94,7 +96,8 @@ impl<C: Column> HeadingSearch<C> {
         let is_complete = alone.missing().is_none();
         let mut heading = match above {
             _ if is_complete && self.heading.is_none() => alone,
-            // One cell that looks like a heading may be data.
+            // Combine the two rows only if the lower one has at least two known headings, since a
+            // single match may be a data value.
             Some(above) if alone.indexes().count() >= 2 => {
                 Heading::find(overlay(&above, line.cells))
             }
@@ -170,7 +173,8 @@ fn is_blank(line: &Line<'_>) -> bool {
     line.cells.iter().all(is_empty) || line.raw.starts_with("```")
 }
 
-/// A heading of two rows as one row: the lower cell, or the upper one where the lower is empty.
+/// Merges a two-row heading into one row. Each column takes the lower cell, or the upper cell if
+/// the lower one is empty.
 fn overlay(upper: &StringRecord, lower: &StringRecord) -> StringRecord {
     let cell = |at| lower.get(at).filter(|cell| !is_empty(cell)).or_else(|| upper.get(at));
     (0..upper.len().max(lower.len())).map(|at| cell(at).unwrap_or_default()).collect()
@@ -183,7 +187,8 @@ fn column_letters(index: usize) -> String {
     format!("{first}{last}")
 }
 
-/// Whether every value that is read from a line belongs to a merged cell of a row above.
+/// Returns whether a line adds no data: all its values in the columns being read come from merged
+/// cells that start in a row above.
 fn only_continues<C: Column>(heading: &Heading<C>, line: &Line<'_>) -> bool {
     let is_new = |at| !line.merged.contains(&at) && !line.cells.get(at).is_none_or(is_empty);
     !line.merged.is_empty() && !heading.indexes().any(is_new)
@@ -200,8 +205,9 @@ fn is_total(line: &Line<'_>) -> bool {
     }) && cells.all(is_numeric)
 }
 
-/// Whether an unclosed quotation mark has merged this line with others into one row, which shows
-/// as another line in it with all its separators. None of them is read, and each is reported.
+/// Detects a row into which an unclosed quotation mark has merged several lines. The sign of this
+/// is a later line within the row that has enough separators to be a whole row. If so, reports an
+/// error for each merged line and returns `true`.
 fn report_open_quote<C: Column>(
     heading: &Heading<C>,
     line: &Line<'_>,
@@ -210,8 +216,9 @@ fn report_open_quote<C: Column>(
     let width = heading.width;
     let separators = |raw: &str| raw.bytes().filter(|byte| *byte == line.separator).count();
     let is_whole_row = |text: &str| width > 1 && separators(text) + 1 >= width;
-    // A line break in the first cell also leaves all separators on the next line, but outside the
-    // quotation marks.
+    // A valid line break in the first cell also leaves all the separators on the next line. In that
+    // case they are outside the quotation marks, so the row has the right width and no cell
+    // contains them.
     let has_open_quote = line.raw.lines().skip(1).any(is_whole_row)
         && (!heading.fits(line)
             || line.cells.iter().any(|cell| cell.contains('\n') && is_whole_row(cell)));

@@ -50,7 +50,7 @@ const SYNONYMS: [(&str, &str); 22] = [
     ("primer nivel", "first"),
     ("segundo nivel", "second"),
     ("tercer nivel", "third"),
-    // Labels of released versions, which remain valid input.
+    // Labels that released versions printed. They must remain valid input.
     ("ayudante", "helper"),
     ("contrarreferencia debida", "return-owed"),
     ("debida", "return-owed"),

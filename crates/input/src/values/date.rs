@@ -22,13 +22,15 @@ pub fn ambiguous_date([day_first, month_first]: [LocalDate; 2]) -> ValueError {
 pub(crate) struct DateOrder([bool; 2]);
 
 impl DateOrder {
-    /// Records the [`readings`] of one more date.
+    /// Updates the evidence with one date's day-first and month-first interpretations, as returned
+    /// by [`readings`].
     pub fn learn(&mut self, [day_first, month_first]: [Option<LocalDate>; 2]) {
         self.0[0] |= month_first.is_none() && day_first.is_some();
         self.0[1] |= day_first.is_none() && month_first.is_some();
     }
 
-    /// Picks the reading that is consistent with the table's other dates.
+    /// Picks the day-first or the month-first date from `days`, whichever order the table's other
+    /// dates use. Fails if they show neither order, or both.
     pub fn resolve(self, days: [LocalDate; 2]) -> Result<LocalDate, ValueError> {
         match self.0 {
             [true, false] => Ok(days[0]),
@@ -37,7 +39,8 @@ impl DateOrder {
         }
     }
 
-    /// Parses a date, resolving ambiguity by the order learned.
+    /// Parses a date. An ambiguous date is resolved with the order that [`Self::learn`] has
+    /// inferred.
     pub fn day(self, text: &str) -> Result<LocalDate, ValueError> {
         match readings(text) {
             [Some(day), Some(other)] if day != other => self.resolve([day, other]),
@@ -56,7 +59,8 @@ pub fn parse_relative(text: &str, today: LocalDate) -> Option<LocalDate> {
         "PASADO MANANA" => 2,
         _ => {
             let wanted = u16::try_from(crate::values::hours::weekday(text).ok()?).ok()?;
-            // Both weekday numberings start on Monday.
+            // Both weekday numberings start on Monday, but `wanted` counts from 1 and
+            // `today.weekday()` from 0.
             (wanted + 6 - today.weekday() as u16) % 7
         }
     };
@@ -83,10 +87,10 @@ const SERIAL: ValueError = invalid(t!("input-looks-like-serial-number"));
 
 const WRONG_WEEKDAY: ValueError = invalid(t!("input-date-not-fall-weekday"));
 
-/// Returns the day-first (Mexican) and month-first readings of a date. They are equal if the text
-/// is unambiguous: `2027-01-05`, `2027/1/5`, `05-ene-2027`, `5 de enero de 2027`. `05/01/2027` has
-/// two readings, `31/01/2027` only the first, and invalid text neither. A weekday next to the date
-/// rules out a reading that falls on another weekday.
+/// Returns the day-first (Mexican) and month-first interpretations of a date. They are equal if the
+/// text is unambiguous: `2027-01-05`, `2027/1/5`, `05-ene-2027`, `5 de enero de 2027`. `05/01/2027`
+/// has two interpretations, `31/01/2027` only the first, and invalid text neither. If the text
+/// names a weekday, an interpretation that falls on another weekday is dropped.
 #[must_use]
 pub fn readings(text: &str) -> [Option<LocalDate>; 2] {
     let (readings, weekday) = readings_and_weekday(text).unwrap_or_default();
@@ -95,7 +99,7 @@ pub fn readings(text: &str) -> [Option<LocalDate>; 2] {
     readings.map(|day| day.filter(is_match))
 }
 
-/// Returns the error for text without [`readings`].
+/// Returns the most specific error for text in which [`readings`] found no valid date.
 pub(crate) fn date_error(text: &str) -> ValueError {
     match readings_and_weekday(text) {
         Some((readings, Some(_))) if readings != [None; 2] => WRONG_WEEKDAY,

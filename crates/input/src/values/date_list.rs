@@ -42,7 +42,7 @@ pub(crate) fn learn(order: &mut DateOrder, text: &str, year: Option<&str>) {
 }
 
 /// Returns the first and last date of each item in a cell. A date without a month or year takes
-/// them from the following date; the last one takes `year`.
+/// them from the date that follows it. If the final date has no year, `year` is used.
 pub(crate) fn ranges(
     text: &str,
     order: DateOrder,

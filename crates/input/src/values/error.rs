@@ -10,7 +10,7 @@ use std::fmt;
 pub enum ValueError {
     /// A message without variables.
     Fixed(Message),
-    /// A text that names the value.
+    /// A message with variables filled in, such as the invalid value.
     Formatted(Texts<String>),
 }
 
@@ -33,7 +33,7 @@ impl fmt::Display for ValueError {
 
 impl std::error::Error for ValueError {}
 
-/// Creates an error from its Spanish and English messages.
+/// Creates an error from a message without variables.
 pub const fn invalid(message: Message) -> ValueError {
     ValueError::Fixed(message)
 }

@@ -119,7 +119,7 @@ pub fn referral(text: &str) -> Result<u64, ValueError> {
         .map_err(|_| invalid(t!("input-specify-referral-1234")))
 }
 
-/// Parses a date. The error for an ambiguous date gives both readings.
+/// Parses a date. The error for an ambiguous date lists both interpretations.
 pub fn day(text: &str) -> Result<LocalDate, ValueError> {
     date::DateOrder::default().day(text)
 }

@@ -108,7 +108,8 @@ impl<'a> NeedParser<'a> {
         };
         match area.filter(|_| !self.is_visit && !self.is_remote) {
             Some(area) => return Ok(Kind::Bed(BedNeed { area, ..self.bed })),
-            // A bare number may be an age.
+            // Reject a bare number instead of reading it as a specialty's number, because it may be
+            // the patient's age.
             None if is_bed || name.parse::<u32>().is_ok() => {
                 return Err(unknown_words_error(self.typed, &name));
             }
@@ -116,7 +117,8 @@ impl<'a> NeedParser<'a> {
         }
         let with_age = values::specialty(&self.name_with_age.join(" "));
         let specialty = with_age.or_else(|_| values::specialty(&name)).map_err(|error| {
-            // An owned message lists the candidates of an ambiguous name, so keep it.
+            // A `Formatted` error lists the specialties that an ambiguous name could mean, so pass
+            // it on unchanged.
             if matches!(error, ValueError::Formatted(_)) {
                 error
             } else {

@@ -1,7 +1,7 @@
-//! The start and end of a shift, as people type them.
+//! Parses the start and end times of a shift, as people type them.
 //!
-//! Many people write 12-hour times without a.m. or p.m.: "de 8 a 2" ends after lunch. Such a time
-//! is rejected wherever both readings make a plausible shift.
+//! Many people write 12-hour times without a.m. or p.m.: "de 8 a 2" means 8:00 to 14:00. Such a
+//! time is rejected if both the a.m. and the p.m. interpretation would give a plausible shift.
 
 use crate::values::error::{ValueError, invalid};
 use i18n::t;
@@ -12,7 +12,8 @@ const DAY: u32 = 2 * NOON;
 /// A shift that starts at this minute or later is a night shift and ends in the morning.
 const NIGHT: u32 = 18 * 60;
 
-/// The dates that spreadsheets export with a time that has no date.
+/// The placeholder dates that spreadsheets put before a time of day when they export a cell that
+/// has no date.
 const EPOCHS: [&str; 4] = ["1899-12-31", "1899-12-30", "1900-01-01", "1904-01-01"];
 
 const INVALID_TIME: ValueError = invalid(t!("input-write-time-9-00"));
@@ -40,7 +41,8 @@ enum Form {
 }
 
 impl TypedTime {
-    /// Whether it is more likely to mean the afternoon than the night.
+    /// Returns whether this is a bare time from 1:00 to 5:59, which more likely means p.m. than
+    /// a.m.
     fn is_likely_afternoon(self) -> bool {
         self.form == Form::Bare && self.minute < 6 * 60
     }

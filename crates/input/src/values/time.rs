@@ -15,8 +15,8 @@ const INVALID_DATE_TIME: ValueError = invalid(t!("input-write-date-time-2026"));
 /// The error for an invalid time of day.
 const INVALID_TIME: ValueError = invalid(t!("input-write-time-9-00-14"));
 
-/// How far ahead a bare time of day can refer, so that one that has just passed is not read as
-/// tomorrow's.
+/// How far into the future a time of day without a date can be. It is under 24 hours, so that a
+/// time that has just passed is not read as tomorrow's.
 const NEXT_SECONDS: u64 = 22 * 3_600;
 
 /// A parsed time that may still need a time zone.
@@ -43,7 +43,8 @@ impl TimeInput {
         match (self, position) {
             (Self::Moment(moment), _) => Ok(moment),
             (local, Some(position)) => local.resolve_in(zone_near(position)),
-            // Midnight in one Mexican zone is night in all the others too.
+            // A date alone can default to Mexico City time: midnight there is still night in every
+            // other Mexican zone.
             (day @ Self::Day(_), None) => day.resolve_in(Zone::CAPITAL),
             (local, None) => {
                 let here = rfc3339::format_local(local.resolve_in(Zone::CAPITAL)?, Zone::CAPITAL);

@@ -34,7 +34,7 @@ pub(crate) fn minutes(text: &str) -> Option<u32> {
     match (number.split_once(':'), rest) {
         _ if text == "media hora" => Some(30),
         _ if text == "una hora" => Some(60),
-        // `20:00` may be hours or minutes, so the hour has one digit.
+        // Accept `H:MM` only below 5 hours, because `20:00` could mean 20 hours or 20 minutes.
         (Some((hours, minutes)), "") if unit.is_empty() || is_hours => {
             let hours: u32 = hours.parse().ok().filter(|hours| *hours < 5)?;
             let minutes = minutes.strip_suffix(":00").unwrap_or(minutes);
@@ -50,7 +50,8 @@ pub(crate) fn minutes(text: &str) -> Option<u32> {
     }
 }
 
-/// Hours in minutes. `1.30` is rejected, because it may mean 1:30.
+/// Converts a number of whole or half hours to minutes. `1.30` is rejected, because it may mean
+/// 1:30.
 fn hours_in_minutes(number: &str) -> Option<u32> {
     let (whole, fraction) = number.split_once('.').unwrap_or((number, "0"));
     let minutes = match fraction {

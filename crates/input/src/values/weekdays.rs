@@ -63,7 +63,7 @@ pub fn days(text: &str) -> Result<Days, ValueError> {
 fn list(words: &[&str]) -> Option<Days> {
     let is_range = |word: &str| RANGES.contains(&word);
     let (mut days, mut rest) = (Days::new(), words);
-    // Each chain is a day, or days with a range word between each two.
+    // Each chain is a single day, or several days joined by range words such as "a" or "to".
     for chain in words.chunk_by(|one, next| is_range(one) != is_range(next)) {
         let first = days.len();
         for (at, word) in chain.iter().enumerate().step_by(2) {
@@ -80,15 +80,16 @@ fn list(words: &[&str]) -> Option<Days> {
                     days.push(day);
                 }
             }
-            // A range has two ends, so `lun-mie-vie` is a list.
+            // A single day needs no expansion. Neither do three or more chained days, such as
+            // `lun-mie-vie`, which are a list rather than a range.
             _ => {}
         }
     }
     (!days.is_empty()).then_some(days)
 }
 
-/// A day of a list. `M` is Tuesday before a Wednesday, Wednesday after a Tuesday, and otherwise
-/// ambiguous.
+/// Parses one day of a list, using its neighbours to resolve `M` (martes or miércoles): it is
+/// Tuesday before a Wednesday, Wednesday after a Tuesday, and otherwise ambiguous.
 fn in_context(word: &str, previous: Option<i32>, next: Option<&str>) -> Option<i32> {
     match word {
         "m" if previous == Some(2) => Some(3),

@@ -328,7 +328,8 @@ mod tests {
     }
 
     proptest! {
-        /// It matches a map under any sequence of operations, and clones never see later writes.
+        /// The array behaves like a `BTreeMap` under any sequence of operations, and clones never
+        /// see later writes.
         #[test]
         fn persistent_array_behaves_like_a_map(steps in steps()) {
             let mut array = PersistentArray::<u32>::default();

@@ -310,8 +310,8 @@ mod tests {
     }
 
     proptest! {
-        /// It matches an ordered map under any sequence of operations, and clones never see later
-        /// writes.
+        /// The map behaves like a `BTreeMap` under any sequence of operations, and clones never see
+        /// later writes.
         #[test]
         fn persistent_map_behaves_like_a_map(steps in steps()) {
             let mut persistent = PersistentMap::<u32>::default();

@@ -49,11 +49,11 @@ pub fn record_hash<T: Digestible + ?Sized>(number: u64, record: &T) -> u64 {
 /// | enum, `Option` | its discriminant, unless it has a single variant; then its fields |
 /// | slice, array, `Vec` | its length, then its items |
 /// | items that are integers | packed little-endian, then their size in bytes |
-/// | `str` | its bytes as such items, then `0xff` |
+/// | `str` | its bytes, packed like integer items, then `0xff` |
 /// | other `alloc` collections | their length, then each entry |
 /// | `imbl` collections | each entry |
 ///
-/// Do not reorder fields or variants. Declare a new field as [`Since`](crate::words::Since).
+/// Do not reorder fields or variants. Declare a new field as [`Since`](crate::model::Since).
 pub trait Digestible {
     /// Feeds this value's words to the digester.
     fn feed(&self, digester: &mut Digester);

@@ -48,7 +48,8 @@ pub enum EventKind {
         /// The confirmed number of beds.
         beds: u32,
     } = 7,
-    /// A report claimed more beds than are registered. The excess is not granted.
+    /// A report claimed more beds than are registered. The extra beds cannot be booked until an
+    /// operator confirms them.
     ClaimHeld {
         /// The service.
         service: ServiceId,
@@ -68,7 +69,7 @@ pub enum EventKind {
         /// The sequence number of the ward's latest report.
         sequence: u64,
     } = 9,
-    /// Slots were published; a weekly agenda is published again whenever its rows change.
+    /// Slots were published. A weekly agenda is published again whenever its weeks of slots change.
     AgendaPublished {
         /// The service.
         service: ServiceId,
@@ -238,8 +239,8 @@ pub enum EventKind {
         /// Their registration status.
         status: PersonStatus,
     } = 50,
-    /// An identifier token was linked to a person. The journal omits the token, because it could
-    /// not be erased from there.
+    /// An identifier token was linked to a person. The event omits the token, because nothing can
+    /// be erased from the journal.
     PersonLinked {
         /// The person.
         person: PersonId,

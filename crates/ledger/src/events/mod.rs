@@ -13,8 +13,8 @@ use crate::model::{Author, Basis, FacilityId, Moment, PersonId, PolicyVersion, R
 /// a legal basis is recorded.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Event {
-    /// The revision of the command that caused it. Timer events use the first command of their log
-    /// entry.
+    /// The revision of the command that caused it. An event caused by a timer gets the revision of
+    /// the first command in its log entry.
     pub revision: Revision,
     /// The time of the event.
     pub moment: Moment,

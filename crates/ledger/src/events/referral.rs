@@ -30,7 +30,8 @@ pub enum ReferralEvent {
         round: u32,
         /// The number of offers.
         offers: u8,
-        /// Whether previously skipped services were candidates again.
+        /// Whether services that were skipped for declining or not answering became candidates
+        /// again.
         widened: bool,
         /// The record of the ranking.
         decision: Arc<Decision>,
@@ -47,7 +48,8 @@ pub enum ReferralEvent {
         kind: OfferKind,
         /// The deadline for an answer.
         deadline: Moment,
-        /// The legal basis for holding or accepting it, for cross-institution care.
+        /// For cross-institution care, the legal basis for holding the place or accepting the
+        /// offer.
         basis: Option<Basis>,
     } = 4,
     /// A facility accepted, and the patient's consent was requested.
@@ -122,9 +124,9 @@ pub enum ReferralEvent {
     } = 12,
     /// The return was arranged or waived.
     Returned {
-        /// The visit at the origin; `None` if the return was waived.
+        /// The patient's visit at the referring facility; `None` if the return was waived.
         commitment: Option<CommitmentId>,
-        /// The reason for waiving it.
+        /// The reason for waiving the return.
         reason: Option<ReturnReason>,
         /// The legal basis, if the visit is cross-institution care.
         basis: Option<Basis>,

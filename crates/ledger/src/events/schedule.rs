@@ -68,7 +68,7 @@ pub enum ScheduleEvent {
         /// Its sessions; `None` if no slot has a quota or overbooking.
         sessions: Option<Arc<Sessions>>,
     },
-    /// The set of dropped slots that had been blocked manually changed.
+    /// The set of slots that were blocked manually and then removed from the schedule has changed.
     KeptClosed {
         /// The agenda.
         agenda: AgendaId,
@@ -98,7 +98,7 @@ pub enum ScheduleEvent {
         /// The number of bookings.
         count: u32,
     },
-    /// A booking was moved. Its successor takes its place in its series.
+    /// A booking was moved. If it was part of a series, the new booking replaces it there.
     Replaced {
         /// The old booking.
         commitment: CommitmentId,

@@ -46,9 +46,9 @@ fn basis_index(state: &State) -> Option<Violation> {
         .then_some(Violation::BasisIndexMismatch)
 }
 
-/// Checks that every live cross-institution commitment has an existing basis. A revoked basis is
-/// allowed only if the patient has arrived, or the booking awaits their decision and is indexed
-/// under them.
+/// Checks that the legal basis of every live cross-institution commitment exists. A revoked basis
+/// is allowed only if the patient has arrived, or if the booking awaits the patient's decision and
+/// is listed among that patient's undecided bookings.
 fn bases(state: &State) -> Option<Violation> {
     let permissions = &state.permissions;
     let (mut dependent_count, mut undecided_count) = (0, 0);

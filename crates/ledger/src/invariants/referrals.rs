@@ -1,5 +1,5 @@
-//! Every referral has a timer, has at most one commitment, which refers back to it, and is accepted
-//! by at most one facility.
+//! Every referral has a timer, is accepted by at most one facility, and has at most one commitment.
+//! That commitment refers back to the referral.
 
 use super::Violation;
 use crate::limits::OFFERS_MAX;

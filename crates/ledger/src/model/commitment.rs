@@ -94,7 +94,7 @@ pub struct Commitment {
     /// Whether this is a bed booking whose patient is late. It still uses capacity.
     pub overdue: bool,
     /// The fencing token: the revision of the last grant or extension. A confirmation must present
-    /// it, so that a holder who missed an expiry cannot act on a hold that they have lost.
+    /// this token, so that a caller who is unaware that their hold expired cannot act on it.
     pub fencing: Revision,
     /// The time of the next automatic transition: a hold expires, or a bed booking becomes overdue
     /// and later ends if the policy requires it. [`Moment::MAX`] means never; a slot booking ends
@@ -129,8 +129,8 @@ pub struct CommitmentExtras {
     pub decision_deadline: Option<Moment>,
     /// The referral that depends on it.
     pub referral: Option<ReferralId>,
-    /// The time at which the patient arrived at the bed. An earlier bed count does not include
-    /// them.
+    /// The time at which the patient arrived at the bed. A bed count made before this time does not
+    /// include the patient.
     pub arrived: Since<Moment>,
     /// The time at which the patient's arrival closed referrals, so that a correction can reopen
     /// them.
@@ -139,7 +139,8 @@ pub struct CommitmentExtras {
     pub attendance_confirmed_at: Since<Moment>,
     /// The teleconsultation's modality, if it was changed.
     pub modality: Since<Modality>,
-    /// The series it belongs to, identified by the original number of the first visit.
+    /// The series of visits that it belongs to, identified by the ID that the first visit had when
+    /// the series was booked.
     pub series: Since<CommitmentId>,
     /// The booking that replaced it when it was moved.
     pub successor: Since<CommitmentId>,
@@ -171,8 +172,9 @@ impl Commitment {
         extras.and_then(|extras| extras.basis.as_ref())
     }
 
-    /// The legal basis that a booking takes along when it moves: an emergency continues, and a
-    /// consent counts as used by the same booking. Its scope is checked again.
+    /// Returns the legal basis that carries over to the new booking when this one is moved. An
+    /// emergency continues, and a consent is treated as still used by the same booking. The scope
+    /// of the basis is checked again for the new place.
     #[must_use]
     pub fn basis_for_move(&self) -> Option<Basis> {
         let moves = |basis: &Basis| matches!(basis.kind, BasisKind::Emergency | BasisKind::Consent);

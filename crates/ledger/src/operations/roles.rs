@@ -1,7 +1,7 @@
 //! Role-based authorisation: the role sets used in the operation table, and the exceptions.
 //!
 //! The caller's relationship to a specific booking or patient is checked where that record is
-//! looked up, in `state/commitments.rs` and `state/ownership.rs`.
+//! looked up, in `state/bookings/commitments.rs` and `state/people/ownership.rs`.
 
 use super::Progress;
 use crate::model::{CalendarOwner, Feature, FeatureLevel, Role, Roles};
@@ -9,7 +9,7 @@ use crate::operations::command::Operation;
 
 pub(super) const OPERATORS: Roles = Roles::of(&[Role::Operator]);
 pub(super) const AUDITORS: Roles = Roles::of(&[Role::Auditor]);
-/// The operators of the register and its auditors.
+/// Operators and auditors.
 pub(super) const OPERATORS_AND_AUDITORS: Roles = Roles::of(&[Role::Operator, Role::Auditor]);
 pub(super) const FACILITY: Roles = Roles::of(&[Role::Facility]);
 /// Facility staff and operators.
@@ -24,7 +24,8 @@ pub(super) const STAFF_AND_PATIENTS: Roles =
 /// Any identified caller.
 pub(super) const IDENTIFIED: Roles =
     Roles::of(&[Role::Desk, Role::Facility, Role::Citizen, Role::Operator, Role::Auditor]);
-/// No role restriction. Also used where the policy names the roles, or the legal check comes first.
+/// No role restriction. Also used for operations whose roles are named by the policy, and for those
+/// that must check the legal basis before the role.
 pub(super) const ANY: Roles = Roles::ANY;
 
 impl Operation {
@@ -38,7 +39,8 @@ impl Operation {
             {
                 FACILITIES_AND_OPERATORS
             }
-            // A person's calendar shows their visits at every institution.
+            // Staff may not create a person's calendar feed, because it shows that person's visits
+            // at every institution.
             Self::PutCalendar(operation) if operation.hash.is_some() => match operation.owner {
                 CalendarOwner::AtService { .. } => STAFF,
                 CalendarOwner::OfPerson { .. } => Roles::of(&[Role::Citizen, Role::Operator]),

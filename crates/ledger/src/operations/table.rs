@@ -149,7 +149,7 @@ macro_rules! each_operation {
     104 AdvanceReferral: STAFF_AND_PATIENTS, Base;
     /// Close a referral early.
     105 CloseReferral: STAFF_AND_PATIENTS, Base;
-    /// Refer a patient back to the origin, or waive the return.
+    /// Refer a patient back to the referring facility, or waive that return.
     106 ReturnReferral: STAFF, Base;
     /// Set a service's schedule.
     110 PutSchedule: ANY, Schedules;
@@ -195,7 +195,8 @@ macro_rules! declare {
                 }
             }
 
-            /// Returns the roles and feature level from its row in the table.
+            /// Returns this operation's allowed roles and required feature level, as listed in the
+            /// table.
             pub(super) const fn table_row(&self) -> (Roles, FeatureLevel) {
                 match self {
                     Self::Tick => (roles::ANY, FeatureLevel::FIRST),

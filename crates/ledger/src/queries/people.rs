@@ -11,8 +11,8 @@ use crate::rejection::Rejection;
 use crate::state::{AccessRequest, Feed};
 use alloc::vec::Vec;
 
-/// An institution that covers a person, with the affiliation. There is none if the policy assigns
-/// the institution to unaffiliated people.
+/// An institution that covers a person, and the person's affiliation with it. The affiliation is
+/// `None` if the person has none and the policy assigns this institution to unaffiliated people.
 pub type CoveringInstitution<'a> = (InstitutionCode, Option<&'a Affiliation>);
 
 /// The details of a request for a place that determine its legal basis.
@@ -128,10 +128,11 @@ impl Ledger {
     }
 
     /// Returns the legal basis on which an institution may perform an action for a person at `now`,
-    /// or `None` if it covers the person and needs none.
+    /// or `None` if the institution covers the person and so needs no basis.
     ///
     /// # Errors
-    /// [`Rejection::UnknownPerson`], [`Rejection::PersonErased`], or a legal denial.
+    /// [`Rejection::UnknownPerson`], [`Rejection::PersonErased`], or a rejection for lack of a
+    /// legal basis.
     pub fn legal_basis(
         &self,
         id: PersonId,
@@ -147,7 +148,7 @@ impl Ledger {
     ///
     /// # Errors
     /// [`Rejection::PersonMissing`], [`Rejection::UnknownPerson`], [`Rejection::PersonErased`], or
-    /// a legal denial.
+    /// a rejection for lack of a legal basis.
     pub fn may_hold(
         &self,
         requester: &Requester,
@@ -168,8 +169,9 @@ impl Ledger {
         })
     }
 
-    /// Whether an appointment after `now` and up to `until` has no legal basis but will need one,
-    /// because the patient's coverage ends before its day.
+    /// Whether this appointment will need a legal basis that it does not have, because the
+    /// patient's coverage ends before the day of the visit. Only appointments that start after
+    /// `now` and no later than `until` are considered.
     #[must_use]
     pub fn coverage_lapses(&self, id: CommitmentId, now: Moment, until: Moment) -> bool {
         self.state().coverage_lapses(id, now, until)
@@ -318,7 +320,7 @@ impl Ledger {
         envelopes.map(|(number, envelope)| (CommitmentId(number), envelope))
     }
 
-    /// Returns the position of each institution's affiliation feed.
+    /// Returns how far each institution's affiliation feed has been applied.
     pub fn feeds(&self) -> impl Iterator<Item = (InstitutionCode, Feed)> + '_ {
         self.state().people.feeds.iter().map(|(code, feed)| (*code, *feed))
     }

@@ -34,7 +34,8 @@ impl Ledger {
         self.state().owned_by(person)
     }
 
-    /// Returns the quota-related properties of a caller who works at `caller_facility`.
+    /// Returns the properties that decide which slot quotas a caller who works at `caller_facility`
+    /// may use.
     #[must_use]
     pub fn booker(&self, author: Option<Author>, caller_facility: Option<FacilityId>) -> Booker {
         self.state().booker(author, caller_facility)
@@ -49,7 +50,8 @@ impl Ledger {
         self.state().participants(id)
     }
 
-    /// Returns the first participant that is a teleconsultation.
+    /// Returns the specialist's commitment in a teleconsultation: the first of the appointment's
+    /// [participants](Ledger::participants) whose service is a teleconsultation service.
     #[must_use]
     pub fn specialist(&self, id: CommitmentId) -> Option<CommitmentId> {
         self.state().specialist(id)
@@ -91,8 +93,8 @@ impl Ledger {
         self.state().availability.by_opening(class)
     }
 
-    /// Whether a slot needed by this commitment, or by another participant, was blocked before it
-    /// ended. The patient must then be rescheduled.
+    /// Whether a slot needed by this commitment, or by another commitment of the same appointment,
+    /// is blocked and has not ended yet. The patient must then be rescheduled.
     #[must_use]
     pub fn is_stranded(&self, id: CommitmentId) -> bool {
         self.state().is_stranded(id)
@@ -145,8 +147,8 @@ impl Ledger {
         self.state().held_for(entry, now)
     }
 
-    /// The moment before which a slot must start to be of use to a waiting patient: the end of
-    /// their entry, or the start of the visit that they have booked.
+    /// Returns the time before which a slot must start to be useful to a waiting patient: the end
+    /// of their entry's time window, or the start of the visit that they have already booked.
     #[must_use]
     pub fn wanted_until(&self, service: ServiceId, entry: &WaitingEntry) -> Moment {
         self.state().wanted_until(service, entry)
@@ -177,8 +179,8 @@ impl Ledger {
         self.state().visits_of(series)
     }
 
-    /// A visit and the later visits of its series that have the same status, by time. Empty if it
-    /// is not part of a series.
+    /// Returns a visit and the later visits of its series that have the same status, in time order.
+    /// Empty if the visit is not part of a series.
     #[must_use]
     pub fn this_and_following(&self, id: CommitmentId) -> Vec<CommitmentId> {
         self.state().this_and_following(id)
@@ -190,7 +192,7 @@ impl Ledger {
         self.state().may_wait(service, person, now).is_ok()
     }
 
-    /// Whether a waiting-list entry has no hold and cannot get another one.
+    /// Whether a waiting-list entry has no current hold and cannot get any further offer.
     #[must_use]
     pub fn is_entry_exhausted(
         &self,

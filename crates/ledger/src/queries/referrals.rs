@@ -31,8 +31,8 @@ impl Ledger {
         self.state().referrals.of(person)
     }
 
-    /// Whether this level is an emergency, in which facilities are only notified and are ranked by
-    /// travel time alone.
+    /// Whether this triage level counts as an emergency. In an emergency, facilities are notified
+    /// of the patient instead of being asked, and are ranked by travel time alone.
     #[must_use]
     pub fn is_emergency(&self, triage: Triage) -> bool {
         self.state().is_emergency(triage)
@@ -40,14 +40,14 @@ impl Ledger {
 
     /// Returns another referral of the same patient that has booked or holds a place of the same
     /// kind. While one exists, this referral gets no offers, which prevents hoarding. An emergency
-    /// is blocked only by another emergency's place.
+    /// referral is blocked only by a place of another emergency referral.
     #[must_use]
     pub fn held_elsewhere(&self, id: ReferralId) -> Option<ReferralId> {
         self.state().held_elsewhere(id, self.referral(id)?)
     }
 
-    /// Whether a place's remaining capacity is reserved for pending invitations that go before this
-    /// priority, so that a hold would be rejected.
+    /// Whether a hold with this queue priority would be rejected, because the place's remaining
+    /// capacity is reserved for referrals of higher priority whose invitations are still open.
     #[must_use]
     pub fn is_reserved_for_invitations(
         &self,
@@ -121,8 +121,9 @@ impl Ledger {
         matching.filter_map(|(_, _, id)| Some((*id, self.referral(*id)?)))
     }
 
-    /// Returns the searching referrals that a service suits, in priority order, excluding those
-    /// that skip it. Examines at most `limit` referrals of its class.
+    /// Returns the searching referrals whose need this service suits, in priority order, except
+    /// those that have the service in `skipped_services`. Examines at most `limit` referrals of the
+    /// service's class.
     pub fn queue_for(
         &self,
         service: ServiceId,

@@ -32,7 +32,8 @@ impl Ledger {
         self.state().find_commitment(id).err().unwrap_or(Rejection::UnknownCommitment)
     }
 
-    /// Returns the rejection for a missing referral, as for a commitment.
+    /// Returns the rejection for a missing referral: it was evicted, was lost in a restoration, or
+    /// never existed.
     #[must_use]
     pub fn missing_referral(&self, id: ReferralId) -> Rejection {
         self.state().referrals.find(id).err().unwrap_or(Rejection::UnknownReferral)
@@ -71,7 +72,8 @@ impl Ledger {
             referral: state.referrals.next,
         };
         state.restorations.push(restoration);
-        // Binaries of the first release would ignore the restoration records.
+        // Raise the feature level to exclude binaries of the first release, which would ignore the
+        // restoration records.
         state.level = state.level.max(Feature::Restore.level());
         state.referrals.lost.push(restoration.referral..first);
         state.incarnation = incarnation;
@@ -87,7 +89,8 @@ impl Ledger {
         for number in 0..state.services.len() {
             state.services.update(number, |service| {
                 if let Some(ward) = &mut service.ward {
-                    // The ward's last report does not include patients sent in the lost revisions.
+                    // Invalidate the ward's last report, because it does not include the patients
+                    // who were sent there in the lost revisions.
                     ward.last_heard = Moment::ZERO;
                     ward.last_number = first - 1;
                 }

@@ -213,8 +213,8 @@ impl ApplyContext<'_> {
         }
     }
 
-    /// Replays a grant with its original IDs. If its legal basis is missing, the commitment is
-    /// marked as kept.
+    /// Replays a grant with its original IDs. If its legal basis does not exist in this state, the
+    /// commitment gets a `Kept` basis instead.
     fn replay_grant(&mut self, event: &Event) -> bool {
         let EventKind::Granted {
             commitment,
@@ -285,8 +285,8 @@ impl ApplyContext<'_> {
         }
         let fits = (next..next.saturating_add(RESTORED_AGENDAS_SKIPPED)).contains(&agenda.0);
         self.state.next_agenda = if fits { agenda.0 } else { next };
-        // Skip the overlap check, which passed originally: a new schedule overlaps the slots that
-        // it dropped.
+        // Skip the overlap check: it passed originally, but could fail here because the slots of a
+        // new schedule overlap those that the same change removed.
         let facility = self.state.open_service(publish.service).map(|service| service.facility);
         let facility =
             facility.ok().filter(|_| fits && publish.validate_shape(self.moment).is_ok());

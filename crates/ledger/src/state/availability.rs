@@ -12,19 +12,19 @@ const PER_WORD: u64 = 16;
 /// Words per record, chosen to keep the tree shallow for a quarter of a million services.
 const WORDS: u64 = 8;
 
-/// Services refreshed per batch after their first free slot has passed. At ten batches a second,
-/// all 310,000 services are covered within an hour.
+/// How many services whose first free slot has passed are refreshed in one batch. At ten batches a
+/// second, all 310,000 services are covered within an hour.
 const REFRESH_BATCH: usize = 16;
 
-/// The availability summaries of all services. Derived.
+/// The availability summaries of all services. Derived from the services and their agendas.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct AvailabilityIndex {
     available: OrdMap<ServiceClass, OrdSet<ServiceId>>,
     bits: PersistentArray<[u64; WORDS as usize], 8>,
     /// A lower bound for the start of each appointment service's next free slot.
     earliest_opening: PersistentArray<Moment, 64>,
-    /// The same bounds by class, sorted and rounded to the hour so that most bookings do not change
-    /// them.
+    /// The bounds of `earliest_opening`, grouped by service class and sorted. They are rounded down
+    /// to the hour, so that most bookings do not change them.
     by_opening: OrdMap<ServiceClass, OrdSet<(Moment, ServiceId)>>,
 }
 
@@ -42,14 +42,14 @@ impl AvailabilityIndex {
         })
     }
 
-    /// Returns a lower bound for the start of a service's next free slot. It may be too early, as
-    /// it always is for bed services.
+    /// Returns a lower bound for the start of a service's next free slot. The actual start may be
+    /// later. For a bed service, the result is always [`Moment::ZERO`].
     pub fn earliest_opening(&self, id: ServiceId) -> Moment {
         self.earliest_opening.get(u64::from(id.0)).copied().unwrap_or(Moment::ZERO)
     }
 
-    /// Returns the services of a class that may have a free slot, sorted by the hour of their lower
-    /// bound.
+    /// Returns the services of a class that may have a free slot, sorted by the hour of their
+    /// `earliest_opening`.
     pub fn by_opening(&self, class: ServiceClass) -> impl Iterator<Item = (Moment, ServiceId)> {
         self.by_opening.get(&class).into_iter().flatten().copied()
     }
@@ -104,7 +104,7 @@ const fn bit_position(id: ServiceId) -> (u64, usize, u64) {
 
 impl State {
     /// Must be called whenever the availability of a slot starting at `start` may have changed.
-    /// Recomputes the service's lower bound if it may be wrong or has passed.
+    /// Recomputes the service's `earliest_opening` if that may now be wrong or is in the past.
     pub fn on_slot_changed(&mut self, id: ServiceId, start: Moment, now: Moment) {
         let bound = self.availability.earliest_opening(id);
         if bound <= now || (now < start && start <= bound) {
@@ -134,9 +134,9 @@ impl State {
         self.availability.set_earliest_opening(service.profile.kind.class(), id, first);
     }
 
-    /// Refreshes a batch of services whose first free slot passed unused. Otherwise every search
-    /// that evening would treat them as available now. Call this before advancing the time to
-    /// `now`.
+    /// Recomputes `earliest_opening` for a batch of services whose first free slot has passed
+    /// without being booked. Otherwise later searches would treat these services as available
+    /// immediately. Call this before advancing the time to `now`.
     pub fn refresh_openings(&mut self, now: Moment) {
         if now.micros() / 100_000 == self.moment.micros() / 100_000 {
             return;

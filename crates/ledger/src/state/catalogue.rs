@@ -37,7 +37,8 @@ impl State {
         }
     }
 
-    /// The live commitments of a service, in the order of its agendas or its ward's numbers.
+    /// Returns the live commitments of a service: beds in the order of their numbers in the ward,
+    /// and slots in the order of their agendas.
     pub fn live_commitments_of(
         &self,
         service: &Service,

@@ -33,7 +33,8 @@ impl State {
     pub fn next_due(&self) -> Option<Moment> {
         let deadline = self.deadlines.get_min().map(|(moment, _)| *moment);
         let deadline = deadline.filter(|moment| *moment < Moment::MAX);
-        // An overdue booking that needs a deadline gets it with the next log entry.
+        // If an overdue booking still needs a deadline, ask for a log entry now, because applying
+        // one assigns that deadline.
         let needs_deadline = self.overdue_without_deadline().map(|_| self.moment);
         let evicted = self.oldest_ended().map(|(_, at)| at.plus_seconds(self.ended_seconds()));
         [deadline, needs_deadline, evicted].into_iter().flatten().min()
@@ -63,15 +64,18 @@ impl State {
 }
 
 impl ApplyContext<'_> {
-    /// Fires at most [`EXPIRIES_PER_ENTRY_MAX`] due timers. The rest wait for the next entry; until
-    /// then every check compares deadlines itself. `commands` is the entry's size. The eviction
-    /// budget exceeds the number of commitments that the entry can end, so memory stays bounded
-    /// under any load.
+    /// Fires at most [`EXPIRIES_PER_ENTRY_MAX`] due timers. The rest wait for the next log entry,
+    /// which is safe because every check compares deadlines with the current time itself. Then
+    /// evicts old ended commitments. `commands` is the number of commands in the entry; more
+    /// commitments may be evicted than those commands can end, so memory stays bounded under any
+    /// load.
     pub fn expire(&mut self, commands: usize) {
         for _ in 0..EXPIRIES_PER_ENTRY_MAX {
             let first = self.state.deadlines.get_min().copied();
             let Some((due_at, due)) = first.filter(|(due_at, _)| *due_at <= self.moment) else {
-                // It is unknown when these became overdue, so their time limit starts now.
+                // No timer is due, so give a deadline to a booking that became overdue before the
+                // policy set a time limit. It is unknown when it became overdue, so the limit
+                // starts now.
                 let Some((id, seconds)) = self.state.overdue_without_deadline() else { break };
                 self.state.set_deadline(id, self.moment.plus_seconds(u64::from(seconds)));
                 continue;
@@ -119,10 +123,11 @@ impl ApplyContext<'_> {
         group.into_iter().flatten().for_each(|member| self.end(member, Ending::Expired));
     }
 
-    /// Handles an undecided booking whose patient did not answer. It moves to another legal basis
-    /// if one exists; otherwise the policy's default applies. If the loss of coverage was only
-    /// predicted, the booking stays unchanged apart from its basis: the patient may be asked again,
-    /// and it is checked on the day of the visit.
+    /// Handles a booking whose patient did not decide in time whether to keep it. The booking moves
+    /// to another legal basis if one exists; otherwise the policy's default applies. A booking that
+    /// had no basis, because the end of the patient's coverage was only predicted, is never
+    /// released here: the patient may be asked again, and the basis is checked on the day of the
+    /// visit.
     fn undecided_due(&mut self, id: CommitmentId) {
         let Some(booking) = self.state.commitments.get(id.0) else {
             unreachable!("a booking with a decision timer must exist")

@@ -59,17 +59,19 @@ pub(crate) struct State {
     pub services: PersistentArray<Service, 1>,
     pub agendas: PersistentArray<Agenda, 1>,
     pub next_agenda: u32,
-    /// The agendas in which each practitioner of a facility has slots. Derived.
+    /// The agendas in which each practitioner of a facility has slots, as (facility, staff number,
+    /// agenda). Derived from the agendas.
     pub staffed: OrdSet<(FacilityId, u32, AgendaId)>,
-    /// The availability summary of each service. Derived.
+    /// The availability summary of each service. Derived from the services.
     pub availability: AvailabilityIndex,
-    /// The waiting lists that each person is on. Derived.
+    /// The waiting lists that each person is on. Derived from the services.
     pub waiting: OrdSet<(PersonId, ServiceId)>,
     pub commitments: PersistentArray<Commitment>,
     pub next_commitment: u64,
-    /// Each person's live commitments, under the person ID used at grant time. Derived.
+    /// Each person's live commitments, under the person ID used at grant time. Derived from the
+    /// commitments.
     pub owned: OrdSet<(PersonId, CommitmentId)>,
-    /// The retained visits of each series, as (series, visit). Derived.
+    /// The retained visits of each series, as (series, visit). Derived from the commitments.
     pub series: OrdSet<(CommitmentId, CommitmentId)>,
     /// The eviction queue of ended commitments, oldest first, keyed by a running number.
     pub ended: PersistentArray<CommitmentId>,
@@ -78,14 +80,15 @@ pub(crate) struct State {
     pub permissions: Permissions,
     /// Envelopes by commitment ID.
     pub envelopes: PersistentArray<Envelope, 1>,
-    /// Bytes of all envelopes. Derived.
+    /// The total size of all envelopes in bytes. Derived from `envelopes`.
     pub envelope_bytes: u64,
-    /// Envelopes by patient, under the person ID of their booking. Derived.
+    /// Envelopes by patient, under the person ID of their booking. Derived from `envelopes`.
     pub envelopes_by_person: OrdSet<(PersonId, CommitmentId)>,
     pub referrals: Referrals,
     pub revocations: Revocations,
     pub calendars: schedules::calendars::Calendars,
-    /// All timers, by deadline. Overdue bookings without a time limit sort last. Derived.
+    /// All timers, by deadline. Overdue bookings without a time limit sort last. Derived from the
+    /// records that have deadlines.
     pub deadlines: OrdSet<(Moment, Due)>,
     pub requests: Requests,
 }
@@ -174,7 +177,8 @@ impl State {
         for (number, table) in (2..).zip(tables) {
             sum = sum.plus(record_hash(number, &table));
         }
-        // The first release has no feature levels and must compute the same digest.
+        // Hash the level only above the first one, because the first release has no feature levels
+        // and must compute the same digest.
         if self.level > FeatureLevel::FIRST {
             sum = sum.plus(record_hash(0, &self.level));
         }

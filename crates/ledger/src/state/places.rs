@@ -45,8 +45,9 @@ impl State {
         }
     }
 
-    /// Checks that one more commitment can be granted here, in addition to `taken` places of the
-    /// same command. `overcapacity` skips only the capacity check.
+    /// Checks that one more commitment can be granted at `place`, in addition to the `taken` ones
+    /// that the same command already takes there. `overcapacity` skips only the check for free
+    /// capacity.
     pub fn check_capacity(
         &self,
         place: Place,
@@ -57,7 +58,7 @@ impl State {
         self.check_capacity_for(Booker::default(), place, now, taken, overcapacity)
     }
 
-    /// Like `room`, but for a specific booker instead of a desk of another facility.
+    /// Like `check_capacity`, but for a specific booker instead of a desk of another facility.
     pub fn check_capacity_for(
         &self,
         booker: Booker,
@@ -94,7 +95,8 @@ impl State {
         let times = self.referral_times();
         let ward = self.services.get(u64::from(id.0)).and_then(|service| service.ward.as_ref());
         let (Some(policy), Some(ward)) = (&times.overcapacity.0, ward) else { return true };
-        // Patients sent before the ward last had spare capacity have a bed by now.
+        // Count only the patients sent since the ward last reported spare capacity. Those sent
+        // earlier have a bed by now.
         let recent = ward.live.range(ward.placed_through.0.unwrap_or(0) + 1..);
         let live = recent.filter_map(|(_, id)| self.commitments.get(id.0));
         live.filter(|commitment| commitment.is_overcapacity()).count() < policy.beds as usize
@@ -117,8 +119,8 @@ impl State {
                     if arrival_seconds == 0 { ARRIVAL_SECONDS_DEFAULT } else { arrival_seconds };
                 now.plus_seconds(u64::from(seconds))
             }
-            // An unreported appointment ends with its agenda. A timer per appointment would cost
-            // too much at national scale.
+            // A slot booking has no deadline: if no outcome is reported, it ends when its agenda is
+            // evicted. A timer per appointment would cost too much at national scale.
             Place::Slot(_) => Moment::MAX,
         }
     }
@@ -154,7 +156,8 @@ fn check_bed_capacity(
     if now.seconds_since(ward.last_heard) > limits::SILENT_AFTER_SECONDS {
         return Err(Rejection::StaleFacility);
     }
-    // The total ever granted bounds the live count and is cheaper to read.
+    // Compare the number of commitments ever granted first: it is an upper bound on the live ones
+    // and is cheaper to read.
     let total_granted =
         usize::try_from(ward.last_number).unwrap_or(usize::MAX).saturating_add(taken);
     let limit = limits::LIVE_PER_WARD_MAX;
@@ -185,7 +188,8 @@ fn check_slot_capacity(
     if !overcapacity && !agenda.quota_admits(slot.index, booker, now) {
         return Err(Rejection::OtherQuota);
     }
-    // Checked last: a move waives it if the practitioner is busy with the booking that moves.
+    // Check the practitioner last, so that a move can ignore this rejection when the practitioner
+    // is busy only with the booking that is being moved.
     if !overcapacity && agenda.is_busy(slot.index) {
         Err(Rejection::PractitionerBusy)
     } else {
@@ -270,9 +274,9 @@ impl ApplyContext<'_> {
         }
     }
 
-    /// Ends a live commitment and releases its place. This never increases a reported count: an
-    /// unreported commitment just stops being subtracted, and a reported one is freed by the ward's
-    /// next report or acknowledgement.
+    /// Ends a live commitment and releases its place. This never increases the number of free beds
+    /// that a ward reported. If the report does not include the commitment, it just stops being
+    /// subtracted; if it does, the bed is freed only by the ward's next report or acknowledgement.
     pub fn end(&mut self, id: CommitmentId, ending: Ending) {
         self.state.set_deadline(id, Moment::MAX);
         self.clear_pending_decision(id);

@@ -125,9 +125,9 @@ impl Requests {
         }
     }
 
-    /// Whether the stream table is full and no stream is idle enough to evict. The idle threshold
-    /// equals the allowed clock skew, so an eviction never raises the floor above a stream created
-    /// now.
+    /// Whether the stream table is full and no stream has been idle long enough to evict. The
+    /// required idle time equals the allowed clock skew, so that an eviction never raises
+    /// `stream_floor_millis` above the timestamp of a stream created now.
     fn is_stream_table_full(&self, now: Moment) -> bool {
         let idle = self
             .least_recently_used()
@@ -170,7 +170,8 @@ impl Requests {
         }
         let before = stream.outcomes.digest();
         stream.outcomes.insert(sequence, cached);
-        // Evict up to two per insertion, so that a window that has shrunk is reached gradually.
+        // Evict up to two outcomes per insertion, so that a stream shrinks gradually when its
+        // window has become smaller.
         for _ in 0..2 {
             let Some(oldest) = stream.outcomes.iter_from(0).next().map(|(number, _)| number) else {
                 break;
@@ -239,7 +240,8 @@ impl Requests {
         sum.plus(self.floor_millis).plus(self.stream_floor_millis.rotate_left(32))
     }
 
-    /// The two floors, in milliseconds since 1970.
+    /// Returns the creation times before which unique requests and unknown streams are rejected, in
+    /// that order, in milliseconds since 1970.
     pub(crate) const fn floors(&self) -> (u64, u64) {
         (self.floor_millis, self.stream_floor_millis)
     }

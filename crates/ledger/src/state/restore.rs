@@ -92,7 +92,7 @@ impl fmt::Display for RestoreError {
 impl core::error::Error for RestoreError {}
 
 /// Loads a checkpoint's records and rebuilds the derived state. Tables must be loaded in the order
-/// of the methods.
+/// in which their methods are declared here.
 #[derive(Debug)]
 pub struct Restorer {
     state: State,
@@ -299,7 +299,7 @@ impl Restorer {
         Ok(())
     }
 
-    /// Loads the position of an institution's feed.
+    /// Loads how far an institution's affiliation feed has been applied.
     pub fn feed(&mut self, institution: InstitutionCode, feed: Feed) {
         self.state.people.feeds.insert(institution, feed);
     }

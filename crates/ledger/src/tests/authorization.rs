@@ -62,7 +62,7 @@ fn only_the_person_or_an_operator_can_erase() {
     ");
 }
 
-/// A patient can move and cancel what a desk booked, and the desk stays its author.
+/// A patient can move and cancel what a desk booked, and the desk remains the booking's author.
 #[test]
 fn patient_moves_and_cancels_a_desk_booking() {
     let script = run("
@@ -170,8 +170,8 @@ fn lower_levels_skip_new_checks_and_operations() {
     assert_eq!(export.level(), Feature::OwnershipChecks.level());
 }
 
-/// The receiving doctor needs the transfer note. An emergency opens only its own booking's
-/// envelope.
+/// The receiving doctor needs the transfer note, so an emergency permits reading that booking's
+/// envelope, but no other data about the patient.
 #[test]
 fn emergency_opens_only_its_own_envelope() {
     run("

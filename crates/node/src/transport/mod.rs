@@ -34,7 +34,7 @@ impl PeerIdentity {
         Self { cluster: format!("{:032x}", cluster.id()), fingerprint, node }
     }
 
-    /// Converts it to the header of a stream to node `to`.
+    /// Converts this identity to the header of a stream to node `to`.
     fn to_message(&self, to: u64) -> internal::Passport {
         let Self { cluster, fingerprint, node } = self.clone();
         internal::Passport { cluster_id: cluster, fingerprint, from: node, to }

@@ -13,8 +13,8 @@ use tonic::transport::{Channel, Endpoint, Error};
 use wire::internal;
 use wire::internal::peer_service_client::PeerServiceClient;
 
-/// The connection that a call uses. Large bodies have their own, because they could delay a
-/// heartbeat enough to trigger an election.
+/// The connection that a call uses. Large bodies use separate connections, because they could delay
+/// a heartbeat enough to trigger an election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum ChannelKind {
     /// Votes, heartbeats, entries, read indices, clocks.

@@ -23,7 +23,8 @@ pub struct PeerClient {
     /// Nodes that were unreachable at their membership address and are called at the configured
     /// address instead. This lets a cluster re-form after all addresses have changed.
     moved: Mutex<BTreeSet<NodeId>>,
-    /// Channels by node. Membership rarely changes, so few entries are stale.
+    /// The channels to each node. Entries of former members stay until the map is full, but there
+    /// are few, because membership rarely changes.
     peers: Mutex<BTreeMap<NodeId, Peer>>,
 }
 
@@ -117,8 +118,9 @@ impl PeerClient {
 
 const fn kind(call: PeerCall, bytes: usize) -> ChannelKind {
     match call {
-        // A leader forwards nothing, so that channel is free for large appends that would delay its
-        // heartbeats. Reordering between the two is harmless.
+        // A leader forwards no commands, so its forwarding channel is free for large appends, which
+        // would otherwise delay its heartbeats. It is harmless if appends on the two channels
+        // overtake each other.
         PeerCall::Append if bytes > limits::PEER_HEARTBEAT_BYTES_MAX => ChannelKind::Forwarding,
         PeerCall::Handshake
         | PeerCall::Vote
@@ -143,7 +145,8 @@ impl Network for PeerClient {
         body: Bytes,
         deadline: Instant,
     ) -> Result<Bytes, Unreachable> {
-        // A joining node must be reachable at the address given for it.
+        // A handshake never falls back to the configured address, because a joining node must be
+        // reachable at the address given for it.
         let target =
             if call == PeerCall::Handshake { to.clone() } else { self.current_address(to) };
         let channel = self.channel(&target, call, body.len())?;

@@ -81,8 +81,8 @@ impl PeerServer {
         Ok(())
     }
 
-    /// Handles a call. Always responds, with an empty outcome on timeout, because the caller counts
-    /// calls in flight.
+    /// Handles a call. It always responds, with an empty outcome on timeout, because the caller
+    /// counts the call against its in-flight limit until a response arrives.
     async fn handle(
         self,
         request: ConverseRequest,

@@ -22,7 +22,8 @@ type CallResult = Result<Bytes, Unreachable>;
 /// The client side of a peer stream. After it closes, calls fail with the reason.
 #[derive(Clone, Debug)]
 pub(super) struct PeerStream {
-    /// Bounded by the permits of the calls.
+    /// The queue of outgoing calls. The channel needs no bound, because each call holds one of a
+    /// limited number of permits.
     calls: mpsc::UnboundedSender<ConverseRequest>,
     pending: Arc<PendingCalls>,
 }
@@ -85,7 +86,8 @@ impl PeerStream {
         let (reply, receiver) = oneshot::channel();
         let mut state = self.pending.lock();
         if let Some(closed) = &state.closed {
-            // This call was not sent, whatever the outcome of earlier ones.
+            // Report `NotSent`: this call never left the node, even if the outcome of earlier calls
+            // on the stream is unknown.
             let reason = closed.to_string();
             drop(reply.send(Err(Unreachable::NotSent { reason })));
             return receiver;
@@ -152,8 +154,8 @@ impl PendingCalls {
     }
 }
 
-/// Classifies a failure by whether calls may have had an effect. Without a connection they had
-/// none.
+/// Classifies a stream failure by whether its calls may have had an effect. If no connection was
+/// established, they had none.
 fn classify_failure(status: &Status) -> Unreachable {
     let unsecured = TlsError::find_in(status).map(|unsecured| unsecured.to_string());
     let reason = unsecured.unwrap_or_else(|| status.message().to_owned());
@@ -163,7 +165,8 @@ fn classify_failure(status: &Status) -> Unreachable {
         connected &= !error.is::<ConnectError>();
         source = error.source();
     }
-    // A peer of another version may not implement the RPC, and every peer rejects unknown callers.
+    // These codes also mean that no call had an effect: the peer's version does not implement the
+    // RPC, or the peer rejected this node's certificate.
     let rejected = matches!(status.code(), Code::Unimplemented | Code::PermissionDenied);
     if !connected || rejected {
         return Unreachable::NotSent { reason };

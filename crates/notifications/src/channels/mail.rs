@@ -39,10 +39,11 @@ enum Security {
 }
 
 impl Mail {
-    /// The server at `smtp://HOST:PORT` or `smtps://HOST:PORT`, with a login as `USER:PASSWORD`.
+    /// Creates a client for the server at `smtp://HOST:PORT` or `smtps://HOST:PORT`, with optional
+    /// credentials as `USER:PASSWORD`.
     ///
     /// # Errors
-    /// Which argument is invalid, in Spanish and in English. The text repeats none of them.
+    /// Returns a message that says which argument is invalid, without quoting any argument's value.
     pub fn new(
         address: &str,
         credentials_text: Option<&str>,
@@ -131,8 +132,9 @@ impl Mail {
         Ok(connection)
     }
 
-    /// Sends the commands one by one: a 550 for the sender affects every message, and a 550 for
-    /// the recipient only this one.
+    /// Sends the SMTP commands one by one, so that their failures can be told apart: a 550 reply to
+    /// the sender address affects every message, but a 550 to the recipient affects only this
+    /// message.
     fn transact(
         &self,
         connection: &mut SmtpConnection,

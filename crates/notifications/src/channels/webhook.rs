@@ -28,9 +28,9 @@ pub struct Webhook {
 pub enum DeliveryError {
     /// The receiver will never accept this message.
     Rejected { detail: String },
-    /// The receiver may accept this message later, and others now.
+    /// The receiver may accept this message later, and can still accept other messages now.
     Deferred { detail: String, misconfigured: bool },
-    /// The receiver accepts no message now.
+    /// The receiver cannot accept any message at the moment.
     Unavailable { detail: String, misconfigured: bool, retry_after: Option<Duration> },
 }
 
@@ -49,7 +49,8 @@ impl Webhook {
     /// Creates a webhook with a shared secret in base64, optionally prefixed with `whsec_`.
     ///
     /// # Errors
-    /// Which argument is invalid, in Spanish and English. The text includes neither.
+    /// Returns a message that says which argument is invalid, without quoting the address or the
+    /// secret.
     pub fn new(address: &str, secret: &str) -> Result<Self, Texts<String>> {
         let agent = HttpClient::new(None, address).and_then(|web| web.agent(address).cloned());
         let (Ok(agent), Ok(address)) = (agent, address.parse()) else {
@@ -110,11 +111,13 @@ fn classify(status: StatusCode, retry_after: Option<Duration>) -> DeliveryError 
     let unavailable =
         |misconfigured, detail| DeliveryError::Unavailable { detail, misconfigured, retry_after };
     match status.as_u16() {
-        // The address or the secret is wrong. Standard Webhooks defines 410 for the endpoint.
+        // The address or the secret is wrong. In Standard Webhooks, 410 means that the whole
+        // endpoint is gone.
         300..=399 | 401 | 405 | 407 | 410 => unavailable(true, detail),
         _ if retry_after.is_some() => unavailable(false, detail),
         429 | 502 | 504 => unavailable(false, detail),
-        // Receivers use these both for one unknown person and for a wrong address or signature.
+        // Receivers return these codes both when one person is unknown and when the address or
+        // signature is wrong, so defer only this message.
         403 | 404 => DeliveryError::Deferred { detail, misconfigured: true },
         408 | 425 | 500.. => DeliveryError::Deferred { detail, misconfigured: false },
         _ => DeliveryError::Rejected { detail },

@@ -14,9 +14,10 @@ pub enum State {
     Held,
     /// A hold that a waiting list offers.
     Offered,
-    /// A hold whose slot is closed.
+    /// A hold on a slot that has since been closed.
     Lapsed,
-    /// Booked after a cancellation, and not yet announced.
+    /// Booked after the patient had a cancellation. The patient has not been told of the new
+    /// booking yet.
     Rebooked,
     /// Booked.
     #[default]
@@ -49,7 +50,7 @@ pub enum Mode {
     Clinic,
     /// A video call from home.
     Video,
-    /// A video call from the patient's own unit.
+    /// A video call that the patient joins from their home facility.
     VideoAtUnit,
     /// A telephone call.
     Telephone,
@@ -63,7 +64,8 @@ impl Mode {
         matches!(self, Self::Video | Self::Telephone)
     }
 
-    /// Whether the facts come from the journal alone.
+    /// Whether the booking has not been fetched yet, so that only the journal's data about it is
+    /// known.
     pub const fn is_unread(self) -> bool {
         matches!(self, Self::Unread | Self::UnreadChanged)
     }
@@ -85,14 +87,16 @@ pub struct Facts {
 }
 
 impl Facts {
-    /// Whether a patient who knows these facts is wrong about the current ones.
+    /// Returns whether these details, which the patient knows, differ from `current` in a way that
+    /// the patient must be told about.
     pub fn are_outdated_by(&self, current: &Self) -> bool {
         let moved = self.number != current.number || self.start != current.start;
         match (self.state, current.state) {
             (_, State::Held) => false,
             (known, current) if current.is_ended() => known != current,
             (State::Closed, State::Closed) | (State::Lapsed, State::Lapsed) => moved,
-            // The patient or their desk confirmed the hold.
+            // A change from held or offered to booked is not news by itself, since the patient or
+            // their desk confirmed the hold.
             (State::Held | State::Offered | State::Booked, State::Booked)
             | (State::Offered, State::Offered) => {
                 moved || self.facility != current.facility || self.mode_differs(current)
@@ -121,7 +125,8 @@ pub struct Attempt {
     pub facts: Facts,
 }
 
-/// One booking, with those of the other participants that were granted with it for the same start.
+/// The outbox entry for one booking. Bookings that were granted together for the same start, such
+/// as those of the participants in a teleconsultation, share one entry.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Appointment {
@@ -139,25 +144,28 @@ pub struct Appointment {
     pub patient: u64,
     /// The revision at which it was granted.
     pub granted: u64,
-    /// The revision of its last change. IDs of change notices include it.
+    /// The revision of the booking's last change. It is part of the message ID of a change notice.
     pub version: u64,
     /// What the patient knows, from the last message or else from making the booking.
     pub known: Facts,
-    /// Whether the patient is expected: not while it is held, nor after they have arrived.
+    /// Whether the patient is expected to attend. It is false while the slot is only held, and
+    /// after the patient has arrived.
     pub booked: bool,
     /// Whether the journal shows it as cancelled or moved away.
     #[serde(skip_serializing_if = "is_default")]
     pub ended: bool,
-    /// Whether a waiting list offers it.
+    /// Whether the slot was offered to the patient from a waiting list.
     #[serde(skip_serializing_if = "is_default")]
     pub offered: bool,
     /// Whether the booking must be read again.
     #[serde(skip_serializing_if = "is_default")]
     pub dirty: bool,
-    /// Whether it was changed without the patient.
+    /// Whether the booking was changed by someone other than the patient, who may therefore need a
+    /// notice.
     #[serde(skip_serializing_if = "is_default")]
     pub news: bool,
-    /// Whether the patient's last message may state something other than `known`.
+    /// Whether the last message that the patient received may differ from `known`, so that a new
+    /// notice is needed.
     #[serde(skip_serializing_if = "is_default")]
     pub unsure: bool,
     /// Whether any message about it was delivered.
@@ -166,7 +174,7 @@ pub struct Appointment {
     /// Whether the receiver permanently rejected the last message.
     #[serde(skip_serializing_if = "is_default")]
     pub rejected: bool,
-    /// The last reminder that was sent, by its hours before the start.
+    /// The lead time of the last reminder sent, in hours before the start.
     #[serde(skip_serializing_if = "is_default")]
     pub sent: Option<u16>,
     /// The highest version used in a message ID.
@@ -191,7 +199,8 @@ impl Appointment {
         self.notified || self.unsure || self.attempt.is_some()
     }
 
-    /// Whether it starts at another local time than the patient knows, as after a change of zone.
+    /// Whether the booking's local start time differs from the time that the patient knows, for
+    /// example after the facility's time zone changed.
     pub fn has_other_time(&self) -> bool {
         self.booked && self.known.state == State::Booked && self.known.start != self.local_start()
     }

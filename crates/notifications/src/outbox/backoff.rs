@@ -15,7 +15,8 @@ pub struct Backoff {
 }
 
 impl Backoff {
-    /// Records a failure. The first temporary one is retried in the next round.
+    /// Records a failure and schedules the next attempt. The first temporary failure adds no delay,
+    /// so it is retried in the next round.
     pub fn fail(&mut self, now: Moment, misconfigured: bool, retry_after: Option<Duration>) {
         let ((shortest, longest), doublings) = match misconfigured {
             true => (RETRY_MISCONFIGURED_SECONDS, Some(self.failures)),

@@ -22,8 +22,9 @@ use wire::v1::{
 struct Change<'a> {
     details: &'a CommitmentChange,
     event: &'a Event,
-    /// Whether the patient needs a message even if they have had none about this booking. Patients
-    /// are assumed to know of their own changes and of old ones.
+    /// Whether the patient needs a message even if they have had none about this booking. It is
+    /// false for changes that the patient made and for old changes, which they are assumed to know
+    /// about.
     is_notifiable: bool,
 }
 
@@ -91,11 +92,13 @@ impl Outbox {
         }
     }
 
-    /// When a patient is notified that a booking ended, also confirms their newest later booking,
-    /// which probably replaces it: a desk books before it cancels, and an accepted offer ends the
-    /// later appointment.
+    /// When a patient is to be told that booking `id` ended, also schedules a confirmation of their
+    /// most recently granted booking, which is probably its replacement. A desk makes the new
+    /// booking before it cancels the old one, and accepting a waiting-list offer ends the
+    /// appointment that it replaces.
     fn confirm_replacement(&mut self, id: u64, revision: u64) {
-        // The end of a visit's later slot is not announced on its own.
+        // Only a visit's first booking matters here, because the end of a later slot of the visit
+        // is not announced separately.
         let ended =
             self.stored.appointments.get(&id).filter(|entry| entry.ended && entry.number == id);
         let Some(ended) = ended else { return };
@@ -132,7 +135,8 @@ impl Outbox {
             if let Some(event) = schedules.get(&*entry.facility) {
                 entry.zone.clone_from(&event.time_zone);
             }
-            // A schedule sets the default modality, and the specialist may be at any facility.
+            // Recheck remote visits after any schedule change: a schedule sets the default
+            // modality, and the specialist may be at any facility.
             let is_remote = !entry.known.mode.is_unread() && entry.known.mode != Mode::Clinic;
             if is_remote && !entry.rejected {
                 entry.dirty |= !schedules.is_empty();
@@ -256,15 +260,16 @@ impl Outbox {
         } else if new.booked && self.has_cancellation(new.patient) {
             (new.known.state, new.news) = (State::Rebooked, true);
         }
-        // Only reading the booking shows which of those granted together are participants of one
-        // visit.
+        // Bookings granted together must be fetched, because the journal does not show which of
+        // them belong to one visit.
         new.dirty = new.news || new.is_announced() || details.joint_count > 1;
         self.insert(details.id, new);
         self.touch_related(details.id, event.revision);
     }
 
-    /// Removes a booking that was moved. If it was part of a longer visit, a message about the move
-    /// would seem to cover the rest, so the rest is confirmed too.
+    /// Removes a booking that was moved. If it was one slot of a longer visit, the patient could
+    /// think that the whole visit moved, so the remaining slots are marked for a confirmation
+    /// message.
     fn remove_moved(&mut self, id: u64, revision: u64) -> Option<Appointment> {
         self.touch_related(id, revision);
         let (related, removed) = (self.related(id), self.remove(id)?);
@@ -274,7 +279,8 @@ impl Outbox {
         Some(removed)
     }
 
-    /// Marks the announced bookings near this one: their visit may now start at another time.
+    /// Marks the patient's already announced bookings at about the same time as `id` to be fetched
+    /// again, since their visit may now start at another time.
     fn touch_related(&mut self, id: u64, revision: u64) {
         self.update(&self.related(id), |entry| {
             if entry.is_announced() && !entry.ended {

@@ -23,11 +23,11 @@ struct Entry {
     slot: String,
     news: bool,
     facility: String,
-    /// The start that the patient knows.
+    /// The start time that the patient was last told.
     known: String,
     /// The start before a move that was not announced yet.
     moved_from: Option<String>,
-    /// The facility before that move.
+    /// The facility before the move recorded in `moved_from`.
     left: Option<String>,
     ended: bool,
     /// Whether the patient was notified of a closure.

@@ -27,13 +27,14 @@ pub struct Outbox {
     file: PathBuf,
     /// The file's content. Add and remove appointments with [`Self::insert`] and [`Self::remove`].
     pub stored: Stored,
-    /// Each appointment's patient and booking number.
+    /// An index of the appointments, as pairs of patient hash and booking ID.
     by_patient: BTreeSet<(u64, u64)>,
     lock: File,
 }
 
 impl Drop for Outbox {
-    /// Closing the file is not enough: a child process shares the lock between `fork` and `exec`.
+    /// Releases the lock explicitly. Closing the file is not enough, because a child process shares
+    /// the lock between `fork` and `exec`.
     fn drop(&mut self) {
         self.lock.unlock().ok();
     }
@@ -43,14 +44,16 @@ impl Drop for Outbox {
 #[derive(Debug, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Stored {
-    /// `facilities/{clues}`; empty for all.
+    /// The facility that this outbox serves, as `facilities/{clues}`, or empty if it serves all
+    /// facilities.
     pub facility: String,
     /// The next revision to read; 0 before the first read.
     pub next: u64,
     /// Whether the outbox is new and has not yet reached the end of the journal. It may replace a
     /// lost outbox, so it cannot know which earlier changes were announced.
     pub rebuilding: bool,
-    /// Whether it was converted from a legacy format without patient hashes.
+    /// Whether the outbox was converted from the legacy format and its patient hashes have not been
+    /// filled in yet.
     pub lacks_patients: bool,
     /// A hash of the channel's settings.
     pub channel: u64,
@@ -65,7 +68,8 @@ pub struct Stored {
 pub struct Due {
     /// The bookings to read, in groups of [related](Outbox::related) ones.
     pub groups: Vec<Vec<u64>>,
-    /// Whether a failed message for this patient must wait. Later ones must not overtake it.
+    /// Whether an earlier message to this patient failed and is waiting for its retry. Later
+    /// messages must wait too, so that they do not overtake it.
     pub backs_off: bool,
 }
 
@@ -94,7 +98,8 @@ impl Outbox {
         files::replace(&self.file, &bytes).map_err(|error| unwritable(&self.file, error))
     }
 
-    /// Ends every backoff if the channel's settings have changed: the operator may have fixed them.
+    /// Records the hash of the channel's settings. If it has changed, ends every backoff, since the
+    /// operator may have fixed the problem.
     pub fn use_channel(&mut self, settings: u64) {
         if std::mem::replace(&mut self.stored.channel, settings) != settings {
             self.stored.backoff = Backoff::default();
@@ -127,7 +132,8 @@ impl Outbox {
         }
     }
 
-    /// Removes the appointments that have started, unless the patient expects a later time.
+    /// Removes the appointments that have started, except those whose patient was last told a start
+    /// time that is still in the future.
     pub fn remove_past(&mut self, now: Moment) {
         self.stored.appointments.retain(|id, entry| {
             let is_kept = entry.start > now.seconds() || entry.known.starts_after(now);
@@ -138,15 +144,16 @@ impl Outbox {
         });
     }
 
-    /// The appointments of a patient; none for an unknown one.
+    /// Returns the appointments of a patient, or none if `patient` is 0 (unknown).
     pub fn of_patient(&self, patient: u64) -> impl Iterator<Item = (u64, &Appointment)> {
         let ids = self.by_patient.range((patient, 0)..=(patient, u64::MAX));
         let ids = ids.take_while(move |_| patient != 0);
         ids.map(|(_, id)| (*id, &self.stored.appointments[id]))
     }
 
-    /// An appointment and its patient's others at about the same time, earliest first. They may be
-    /// one visit, or a message about one may be mistaken for the other.
+    /// Returns the IDs of this appointment and of the same patient's other appointments at about
+    /// the same time, earliest first. They are handled together because they may form one visit, or
+    /// the patient may confuse a message about one with another.
     pub fn related(&self, id: u64) -> Vec<u64> {
         let Some(appointment) = self.stored.appointments.get(&id) else { return Vec::new() };
         let mut all: Vec<_> =
@@ -157,7 +164,8 @@ impl Outbox {
         group.map_or(vec![id], |group| group.iter().map(|(_, id)| *id).collect())
     }
 
-    /// The patients who may be due a message: those without failures first, then the earliest.
+    /// Returns the patients who may be due a message, ordered by fewest delivery failures and then
+    /// by earliest appointment.
     pub fn due(&self, before: &[u16], quiet: QuietHours, now: Moment) -> Vec<Due> {
         let mut patients: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for (id, entry) in &self.stored.appointments {

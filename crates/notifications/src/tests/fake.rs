@@ -36,7 +36,7 @@ pub enum Agenda {
     Clinic,
     /// Teleconsultations.
     Specialist,
-    /// At the second facility, like the rooms.
+    /// A clinic at the second facility, where `Room` and `EarlyRoom` also are.
     OtherClinic,
     Room,
     /// A room whose slots start a quarter of an hour earlier.
@@ -74,9 +74,9 @@ pub struct Booking {
 #[derive(Clone, Debug)]
 pub enum Fault {
     Fails(DeliveryError),
-    /// The receiver has it, but its response is lost.
+    /// The message is delivered, but the receiver's response is lost.
     TimesOut,
-    /// The receiver has it, and the sender crashes.
+    /// The message is delivered, and then the sender crashes.
     Crashes,
 }
 
@@ -171,7 +171,7 @@ impl Fake {
         self.push((Agenda::Clinic, 0), Happening::Agenda(change));
     }
 
-    /// Records the death of a booking's patient, which cancels it.
+    /// Records the death of a booking's patient, which cancels the booking.
     pub fn record_death(&mut self, id: u64) {
         self.revision += 1;
         let kind = v1::person_change::Kind::PersonDied.into();
@@ -311,7 +311,8 @@ impl Environment for Fake {
             stranded: self.is_stranded(id),
             ..Default::default()
         };
-        // The ledger evicts an ended booking, and its history has fewer fields.
+        // Like the real cluster, return fewer fields once the ledger has evicted an ended booking
+        // and only its history remains.
         if booking.ended.is_some_and(|ended| ended + ledger::limits::ENDED_SECONDS < self.now) {
             return Ok(v1::GetBookingResponse {
                 commitment: Some(commitment),

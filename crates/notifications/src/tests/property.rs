@@ -42,7 +42,7 @@ struct Patient {
     shape: usize,
     /// The bookings of their newest visit.
     ids: Vec<u64>,
-    /// The visit as it was when the patient last booked or changed it in person.
+    /// The state of the visit when the patient last booked or changed it themselves.
     seen: VisitState,
 }
 
@@ -86,7 +86,8 @@ impl World {
         let action = self.rng.random_range(0..8);
         self.fake.by_citizen = action < 3 && is_booked && self.rng.random_bool(0.3);
         match action {
-            // Separate outboxes do not order their messages about different visits.
+            // Book a new visit only if there is a single outbox, because separate outboxes cannot
+            // order their messages about different visits.
             0..3 if !is_booked && is_single => self.patients[index] = self.book(person),
             _ if !is_booked => self.fake.set_status(&ids, Status::Booked),
             0 => self.fake.set_status(&ids, Status::Cancelled),
@@ -213,7 +214,8 @@ fn simulate(facilities: &[Option<&'static str>]) -> Vec<&'static str> {
         let outboxes =
             outboxes.map(|(index, facility)| (folder.path().join(index.to_string()), *facility));
         let mut world = World {
-            // Some histories cross the first reminder, and none reaches the first slot.
+            // Choose the start so that some runs pass the time of the first reminder, but none
+            // reaches the first slot.
             fake: Fake::new(40 + seed % 60),
             rng: StdRng::seed_from_u64(seed),
             patients: Vec::new(),

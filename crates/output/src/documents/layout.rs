@@ -90,7 +90,8 @@ impl Document {
         self.y += height;
     }
 
-    /// Adds a full-width text box that can span pages. An empty text leaves space for handwriting.
+    /// Adds a full-width text box that can span pages. If `text` is empty, the box has room for
+    /// `hand_lines` lines of handwriting.
     pub fn text(&mut self, label: &str, text: &str, hand_lines: u32) {
         let lines = wrap(text, WIDTH - 2 * PADDING);
         if lines.is_empty() {

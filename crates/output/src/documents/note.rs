@@ -1,6 +1,6 @@
-//! The transfer note that NOM-004-SSA3-2012 (6.3 and 7.3, with 5.9 and 5.10) requires of a
-//! referring physician, as a TOML form. It is encrypted for the receiving facility, so the servers
-//! never see it.
+//! The transfer note that a referring physician must write (NOM-004-SSA3-2012, sections 6.3 and
+//! 7.3, with 5.9 and 5.10), as a TOML form. It is encrypted for the receiving facility, so the
+//! servers never see it.
 
 use crate::drawing::is_printable;
 use errors::problem;
@@ -19,7 +19,7 @@ pub struct FormField {
     pub key: &'static str,
     /// The label on the printed form.
     pub label: &'static str,
-    /// Whether the standard requires it.
+    /// Whether NOM-004-SSA3-2012 requires the field.
     pub is_required: bool,
     /// The maximum length, in characters.
     pub characters_max: usize,

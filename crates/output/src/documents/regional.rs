@@ -15,7 +15,8 @@ pub struct RegionalBedList {
     pub read_at: String,
     /// The revision of the snapshot.
     pub revision: u64,
-    /// The wards with free beds, by area, each area in calling order.
+    /// The wards with free beds, grouped by bed area. Within an area, they are in the order in
+    /// which to phone them.
     pub areas: Vec<(String, Vec<Ward>)>,
     /// The number of full wards.
     pub full: usize,
@@ -48,7 +49,7 @@ pub struct Ward {
     pub kilometres: Option<u32>,
 }
 
-/// Rows to be filled in by hand.
+/// The number of blank rows in the table that is filled in by hand.
 const BLANK_ROWS: usize = 12;
 
 impl RegionalBedList {

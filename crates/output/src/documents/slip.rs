@@ -10,8 +10,8 @@ use i18n::Language;
 use prost_types::Timestamp;
 use wire::v1;
 
-/// Renders a booking's one-page slip. For a teleconsultation, `participants` has the specialist's
-/// slot first.
+/// Renders a booking's one-page slip. For a teleconsultation, `participants` holds the slots of all
+/// participants, with the specialist's first.
 #[must_use]
 pub fn pages(
     booking: &v1::Commitment,

@@ -26,7 +26,7 @@ const CODE_UM: u32 = 46_000;
 /// Margin between the card's edge and its text.
 const MARGIN_UM: u32 = 4_000;
 
-/// Font size of the text, followed by the line spacing.
+/// The font size of the card's text. `LINE_UM` is its line spacing.
 const FONT_SIZE_UM: u32 = 2_300;
 const LINE_UM: u32 = 2_900;
 

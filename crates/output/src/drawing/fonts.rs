@@ -1,6 +1,7 @@
 //! Encodings and character widths of the standard PDF fonts.
 
-/// Helvetica widths, starting at the space, in thousandths of the font size (Adobe's metrics).
+/// Helvetica widths of the printable ASCII characters, starting with the space, in thousandths of
+/// the font size (Adobe's metrics).
 #[rustfmt::skip]
 const PLAIN: [u16; 95] = [
     278, 278, 355, 556, 556, 889, 667, 191, 333, 333, 389, 584, 278, 333, 278, 278,
@@ -55,7 +56,8 @@ const SYMBOLS: [(char, u8, u16); 36] = [
     ('∑', 229, 713),
 ];
 
-/// Fallback width for all other characters (that of the widest), in thousandths.
+/// The width assumed for characters that are not in the tables, in thousandths of the font size. It
+/// is about that of the widest characters.
 const WIDEST: u16 = 1_000;
 
 /// The font that contains a character, and the character's code in it.
@@ -102,7 +104,7 @@ pub fn is_printable(character: char) -> bool {
 }
 
 /// Returns the width of a line of text at font size `size`, both in micrometres. Accented letters
-/// count as their base letter, and rare characters as the widest.
+/// are measured as their base letter, and characters that are not in the width tables as `WIDEST`.
 #[must_use]
 pub fn text_width_um(text: &str, size: u32, is_bold: bool) -> u32 {
     let widths = if is_bold { &BOLD } else { &PLAIN };

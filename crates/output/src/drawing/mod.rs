@@ -16,7 +16,8 @@ pub use pdf::pdf;
 use identity::SignedCredential;
 use qrcode::{Color, EcLevel, QrCode};
 
-/// Width of a QR code's quiet zone, in modules (ISO/IEC 18004, 6.3.8).
+/// Width of a QR code's quiet zone (its blank border), in modules (the code's square dots); ISO/IEC
+/// 18004, 6.3.8.
 const QUIET_MODULES: u32 = 4;
 
 /// A credential's QR code: its text in alphanumeric mode, with 15 % error correction to tolerate

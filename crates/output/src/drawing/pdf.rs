@@ -93,6 +93,6 @@ fn runs(text: &str) -> Vec<(bool, Vec<u8>)> {
 }
 
 fn points(um: u32) -> f32 {
-    // The conversion is exact up to 16 metres, far more than any page.
+    // Casting micrometres to `f32` is exact up to 16 metres, far more than any page.
     um as f32 / 1_000.0 * POINTS_PER_MM
 }

@@ -34,8 +34,8 @@ pub enum Cell {
     },
     /// Yes or no.
     Flag(bool),
-    /// A time with its time zone. Its column key must end in `time`. Machine-readable formats add
-    /// the local time under the same key plus `_local`.
+    /// A time with its time zone. Its column's key must be `time` or `moment`, or end in `_time`.
+    /// Machine-readable formats add the local time under the same key plus `_local`.
     Time {
         /// The timestamp in RFC 3339, for programs.
         timestamp: String,

@@ -17,8 +17,9 @@ pub fn unescape_formula(cell: &str) -> &str {
     cell.strip_prefix('\'').filter(|text| is_formula(text)).unwrap_or(cell)
 }
 
-/// Returns whether the text would be evaluated, now or after its apostrophes are removed. Plain
-/// numbers are exempt, as are option names such as `--data`, which programs search for.
+/// Returns whether a spreadsheet would evaluate the text as a formula, either as it is or after its
+/// leading apostrophes are removed. Plain numbers are exempt. So are option names such as `--data`,
+/// because programs search the output for them.
 fn is_formula(text: &str) -> bool {
     let bare = text.trim_start_matches('\'');
     let is_number = || bare.parse::<f64>().is_ok_and(f64::is_finite);

@@ -34,7 +34,7 @@ pub struct Column {
 }
 
 impl Column {
-    /// A column by its key and its title.
+    /// Creates a column from its key and title.
     #[must_use]
     pub const fn new(key: &'static str, titles: Message) -> Self {
         Self { key, titles }
@@ -82,7 +82,8 @@ impl<W: Write> Printer<W> {
         self.rows(&sheet.with(rows.iter().cloned()))
     }
 
-    /// Prints a complete table of any type.
+    /// Like [`Self::records`], but takes rows that carry their own columns, so it is not generic
+    /// over the table.
     ///
     /// # Errors
     /// Returns any error from the writer.

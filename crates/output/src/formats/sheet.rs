@@ -1,8 +1,8 @@
 //! Table definitions that pair each column with its cell, so that headers and values cannot get out
 //! of step.
 //!
-//! [`sheet!`] is the only way to create a [`TableSchema`] and its [`Row`]s. The type parameter ties
-//! them together.
+//! [`sheet!`] is the only way to create a [`TableSchema`] and its [`Row`]s. Both have a marker type
+//! parameter, so a row can be used only with its own table.
 
 use super::cell::Cell;
 use super::printer::Column;
@@ -23,7 +23,7 @@ pub struct Row<T> {
     table: PhantomData<fn(T)>,
 }
 
-/// Rows with their columns, for a table of any type.
+/// A table's rows together with its columns, without the marker type that identifies the table.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Rows {
     columns: &'static [Column],
@@ -115,10 +115,13 @@ impl Rows {
     }
 }
 
-/// Makes the columns of a table and the function that makes its rows:
-/// `COLUMNS row(arguments) { "key" title => cell; … }`, with `let`s before them.
-/// `COLUMNS row(arguments) = { PART part(arguments); … }` puts other tables side by side; a part
-/// that is not there is an empty `Option`.
+/// Defines a table: a [`TableSchema`] constant and a function that builds one row.
+///
+/// `COLUMNS row(arguments) { "key" title => cell; … }` lists each column's key, title and cell.
+/// `let` statements may precede the columns.
+///
+/// `COLUMNS row(arguments) = { PART part(arguments); … }` joins the columns of other tables side by
+/// side. A part's row may be an `Option`; `None` gives empty cells.
 #[macro_export]
 macro_rules! sheet {
     ($(#[$about:meta])* $visible:vis $COLUMNS:ident $row:ident($($given:ident: $type:ty),*) {

@@ -10,7 +10,8 @@ use wire::v1;
 use wire::v1::event::Happening;
 
 sheet! {
-    /// A signed head and whether its signature is valid, or the error in fetching it.
+    /// A node's signed journal head and whether its signature is valid, or the error from fetching
+    /// the head.
     pub HEAD head(address: &str, response: Result<(&v1::SignedHead, bool), &str>) {
         let values = |extract: fn(&v1::SignedHead) -> Cell| {
             response.map_or(Cell::Empty, |(head, _)| extract(head))
@@ -31,7 +32,7 @@ sheet! {
 }
 
 sheet! {
-    /// A proof and whether it is valid.
+    /// A Merkle proof for the journal, and whether the proof is valid.
     pub PROOF proof(proof: &v1::ProveResponse, is_valid: bool) {
         let head = proof.head.clone().unwrap_or_default();
         let hashes = proof.inclusion.len() + proof.consistency.len();
@@ -66,7 +67,7 @@ sheet! {
 }
 
 sheet! {
-    /// One access to or decision about a person.
+    /// An event in which someone accessed a person's data or made a decision about them.
     pub ACCESS access(event: &v1::Event) {
         let values = events::event_cells(event.happening.as_ref());
         let author = event.author.as_ref();

@@ -64,7 +64,8 @@ sheet! {
         "fencing" t!("column-commitment-fencing") =>
             if commitment.fencing == 0 { Cell::Empty } else { Cell::Number(commitment.fencing) };
         "undecided_time" t!("column-commitment-undecided-time") => time(&commitment.undecided_time);
-        // The command that records the patient's decision, which only the patient can make.
+        // If a decision is pending, show the command that records it. Only the patient can make
+        // that decision.
         "decide_with" t!("column-commitment-decide-with") =>
             commitment.undecided_time.as_ref().map_or(Cell::Empty, |_| {
                 Cell::Text(format!("cupo consent decide {} --disposal keep|release", commitment.id))

@@ -62,7 +62,7 @@ sheet! {
         "node" t!("column-member-node") => number.map_or(Cell::Empty, Cell::Number);
         "address" t!("column-member-address") => Cell::text(address);
         "voter" t!("column-member-voter") => votes.map_or(Cell::Empty, Cell::Flag);
-        // A non-member's own view of its role is out of date.
+        // A node that is not a member may report an outdated role, so do not show it.
         "role" t!("column-member-role") =>
             if is_non_member { Cell::Empty } else { field(|status| labels::role(status.role)) };
         "ready" t!("column-member-ready") =>
@@ -85,7 +85,7 @@ sheet! {
             field(|status| Cell::text(status.digest.get(..16).unwrap_or(&status.digest)));
         "problem" t!("column-member-problem") =>
             problem.map_or(Cell::Empty, |texts| Cell::text(texts.into_language(language)));
-        // Servers of the first release do not report feature levels.
+        // Servers of the first release do not report feature levels, so show level 1 for them.
         "level" t!("column-member-level") =>
             field(|status| Cell::Number(status.level.max(1).into()));
         "known_level" t!("column-member-known-level") =>
@@ -184,7 +184,8 @@ sheet! {
             field(|result| Cell::text(&result.recomputed_digest));
         "checkpoint_bytes" t!("column-verified-checkpoint-bytes") =>
             field(|result| Cell::Number(result.checkpoint_bytes));
-        // A checkpoint backup has no journal.
+        // A backup of a checkpoint has no journal, so its journal revision is 0 and the cell is
+        // left empty.
         "journal_revision" t!("column-verified-journal-revision") =>
             field(|result| nonzero(result.journal_revision));
         "problem" t!("column-verified-problem") =>

@@ -1,11 +1,11 @@
 //! Labels for cluster and journal events.
 
-use super::labels::words;
+use super::labels::enum_labels;
 use crate::formats::Cell;
 use i18n::t;
 use wire::v1;
 
-words! {
+enum_labels! {
     /// Returns the label of a cluster event.
     cluster_change(v1::cluster_change::Kind) {
         Unspecified: "cluster", t!("word-cluster-change-cluster");

@@ -92,7 +92,7 @@ sheet! {
 }
 
 sheet! {
-    /// A pending justification.
+    /// A pending justification of emergency care at another institution.
     pub JUSTIFICATION justification(pending: &v1::Justification) {
         "id" t!("column-justification-id") => Cell::Number(pending.id);
         "person" t!("column-justification-person") => bookings::person(&pending.person);

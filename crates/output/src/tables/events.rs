@@ -9,8 +9,8 @@ use wire::v1;
 use wire::v1::event::Happening;
 
 sheet! {
-    /// An event in the time zone of a single facility or, if `zone` is empty, in a table that spans
-    /// facilities.
+    /// An event. If the table is for a single facility, `zone` is that facility's time zone. If the
+    /// table spans facilities, `zone` is empty.
     pub EVENT event(event: &v1::Event, zone: &str) {
         let event_cells = event_cells(event.happening.as_ref());
         "revision" t!("column-event-revision") => Cell::Number(event.revision);
@@ -86,7 +86,8 @@ pub(super) fn event_cells(event_kind: Option<&Happening>) -> EventCells {
             status: labels::commitment_status(change.status),
             place: Cell::text(&change.place),
             person: bookings::person(&change.person),
-            // No event has both fields set.
+            // No event sets both `reason` and `transferred_to`, so concatenating them yields
+            // whichever is set.
             reason: Cell::text(format!("{}{}", change.reason, change.transferred_to)),
             ..EventCells::default()
         },

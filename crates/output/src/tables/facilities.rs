@@ -41,8 +41,8 @@ sheet! {
 }
 
 sheet! {
-    /// Whether a service is open. Its key differs from the facility's `status`, because both can
-    /// appear in one row.
+    /// Whether a service is open. The column's key is `service_status` because the facility's
+    /// `status` column can appear in the same row.
     STATUS status(service: &v1::Service) {
         "service_status" t!("column-status-service-status") =>
             labels::service_status(service.status);

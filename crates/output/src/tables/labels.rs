@@ -11,7 +11,7 @@ pub use super::referral_labels::{
 
 /// Defines functions that map an enum's number to its label. An unknown number from a newer server
 /// is shown as a number.
-macro_rules! words {
+macro_rules! enum_labels {
     ($($(#[$doc:meta])* $function:ident($list:ty) {
         $($value:ident: $code:literal, $name:expr;)*
     })*) => { $(
@@ -28,9 +28,9 @@ macro_rules! words {
         }
     )* };
 }
-pub(super) use words;
+pub(super) use enum_labels;
 
-words! {
+enum_labels! {
     /// Returns the label of a commitment's status.
     commitment_status(v1::CommitmentStatus) {
         Unspecified: "unspecified", t!("word-commitment-status-unspecified");

@@ -35,7 +35,7 @@ sheet! {
     }
 }
 
-labels::words! {
+labels::enum_labels! {
     /// Returns the label of a kind of representation.
     representation_kind(v1::RepresentationKind) {
         Unspecified: "unspecified", t!("word-representation-kind-unspecified");

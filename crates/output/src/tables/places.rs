@@ -34,7 +34,7 @@ pub(super) fn minutes(seconds: u32) -> Cell {
 }
 
 sheet! {
-    /// A search relaxation and the place that it would find.
+    /// A way to relax a search, such as a larger radius, and the place that it would find.
     pub REMEDY remedy(label: Cell, place: &v1::Candidate) {
         "remedy" t!("column-remedy-remedy") => label;
         "place" t!("column-remedy-place") => Cell::text(&place.place);
@@ -68,7 +68,7 @@ pub fn remedies(message: &v1::Remedies) -> Vec<Row<REMEDY>> {
 }
 
 sheet! {
-    /// A search result, with its report age at `now`.
+    /// A place found by a search, with the age of its ward's last report at `now`.
     pub PLACE place(candidate: &v1::Candidate, now: Moment) {
         let slot = candidate.start_time.is_some();
         "place" t!("column-place-place") => Cell::text(&candidate.place);
@@ -98,7 +98,7 @@ sheet! {
 }
 
 sheet! {
-    /// The services excluded for one reason.
+    /// The number of services that a search excluded for one reason.
     pub EXCLUSION exclusion(entry: &v1::Exclusion) {
         "excluded" t!("column-exclusion-excluded") => Cell::Count(entry.count.into());
         "why" t!("column-exclusion-why") => labels::exclusion_reason(entry.reason);

@@ -1,11 +1,11 @@
 //! Labels for the enums of referrals and triage.
 
-use super::labels::words;
+use super::labels::enum_labels;
 use crate::formats::Cell;
 use i18n::t;
 use wire::v1;
 
-words! {
+enum_labels! {
     /// Returns the label of a referral event.
     referral_change(v1::referral_change::Kind) {
         Unspecified: "referral", t!("word-referral-change-referral");

@@ -1,6 +1,6 @@
 //! Tables for schedules, schedule changes, waiting lists and series of visits.
 
-use super::labels::words;
+use super::labels::enum_labels;
 use super::{bookings, slots, times};
 use crate::formats::{Cell, Row};
 use crate::sheet;
@@ -9,7 +9,7 @@ use prost_types::Timestamp;
 use wire::names::code;
 use wire::v1;
 
-words! {
+enum_labels! {
     /// Returns the label of an agenda event.
     agenda_change(v1::agenda_change::Kind) {
         Unspecified: "agenda", t!("word-agenda-change-agenda");
@@ -66,9 +66,9 @@ pub(super) fn optional_label(to_label: fn(i32) -> Cell, number: i32) -> Cell {
     if number == 0 { Cell::Empty } else { to_label(number) }
 }
 
-/// Returns the slot that determines the patient's time zone in a teleconsultation. The specialist's
-/// slot is first and the patient's own unit second; for an in-person visit, the specialist's
-/// applies.
+/// Returns the slot that determines the patient's time zone in a teleconsultation. This is the
+/// second slot, at the patient's own facility, if there is one. Otherwise, or if the visit is in
+/// person, it is the first slot, which is the specialist's.
 #[must_use]
 pub fn patient_slot<'a>(
     commitment: &v1::Commitment,
@@ -82,7 +82,7 @@ pub fn patient_slot<'a>(
 }
 
 /// Returns when a visit starts for the patient. A teleconsultation starts with the specialist's
-/// slot, even if a room is reserved from earlier.
+/// slot, even if another participant's slot starts earlier.
 #[must_use]
 pub fn visit_start(
     commitment: &v1::Commitment,
@@ -94,7 +94,8 @@ pub fn visit_start(
         .map_or(commitment.slot_start_time, |specialist| specialist.start_time)
 }
 
-/// Returns the booking ID by which the patient knows a teleconsultation: the lowest of its group.
+/// Returns the booking ID by which the patient knows a teleconsultation: the lowest ID among its
+/// participants' bookings.
 #[must_use]
 pub fn first_booking_id(teleconsultation: &v1::Teleconsultation) -> Option<u64> {
     teleconsultation.bookings.iter().filter_map(|name| code(name).parse().ok()).min()
@@ -121,7 +122,8 @@ sheet! {
 }
 
 sheet! {
-    /// A service's attendance and the resulting overbooking.
+    /// A service's counts of attended visits and no-shows, and the overbooking that results from
+    /// them.
     pub ATTENDANCE attendance(schedule: &v1::Schedule) {
         "service" t!("column-attendance-service") => Cell::text(code(&schedule.service));
         "fulfilled" t!("column-attendance-fulfilled") => Cell::Count(schedule.fulfilled.into());
@@ -134,7 +136,7 @@ sheet! {
 }
 
 sheet! {
-    /// A shift, with the same columns as the file that publishes it.
+    /// A shift, with the same columns as the input file from which shifts are published.
     pub SHIFT shift(schedule: &v1::Schedule, shift: &v1::Shift) {
         let reserved = shift.quotas.unwrap_or_default();
         "service" t!("column-shift-service") => Cell::text(code(&schedule.service));
@@ -163,7 +165,7 @@ sheet! {
     }
 }
 
-/// The source shown for a time that was closed manually.
+/// The value of the `source` column for times that were closed manually.
 pub const BLOCKED_BY: &str = "cupo schedule close";
 
 sheet! {
@@ -188,7 +190,8 @@ sheet! {
 }
 
 sheet! {
-    /// An institution's holiday, with the same columns as the file that publishes it.
+    /// An institution's holiday, with the same columns as the input file from which holidays are
+    /// published.
     pub HOLIDAY holiday(entry: &v1::Holiday) {
         "date" t!("column-holiday-date") => Cell::text(&entry.date);
         "name" t!("column-holiday-name") => Cell::text(&entry.display_name);

@@ -8,8 +8,8 @@ use wire::names::code;
 use wire::v1;
 
 sheet! {
-    /// A ward's last count, with its time in the facility's zone. `cupo ward report` accepts the
-    /// columns up to `available` as input.
+    /// The last bed count of a ward, timed in the facility's time zone. `cupo ward report` accepts
+    /// the columns up to `available` as input.
     pub WARD ward(beds: &v1::Capacity, zone: &str) {
         let count = |extract: fn(&v1::BedCount) -> u32| {
             beds.beds.as_ref().map_or(Cell::Empty, |counted| Cell::Count(extract(counted).into()))

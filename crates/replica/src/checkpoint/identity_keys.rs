@@ -1,8 +1,9 @@
-//! Compares a node's identity keys with those that made the tokens in a ledger.
+//! Compares a node's identity keys with the keys that generated the people's link tokens in a
+//! ledger.
 //!
-//! A token names the version of its key but not the key, so the comparison uses fingerprints that
-//! were recorded with the data. Only versions that a registered person still depends on matter:
-//! keys may be added, and retired once every person has a newer token.
+//! A token names the version of its key but not the key, so the comparison uses key fingerprints
+//! that were recorded with the data. Only versions that a registered person still depends on
+//! matter: keys may be added, and retired once every person has a newer token.
 
 use ledger::View;
 use ledger::model::Link;
@@ -15,13 +16,16 @@ pub type Fingerprints = BTreeMap<u32, u64>;
 /// The result of checking a set of keys against the people in a ledger.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct KeyFit {
-    /// A version in use whose key differs from the recorded one. The scan stops there.
+    /// A key version that some person's token uses, and whose given key differs from the recorded
+    /// one. The scan stops at the first such version.
     pub different: Option<u32>,
-    /// A version that is absent, and the number of people who are known only by absent versions.
+    /// A key version that was not given, and the number of people whose tokens all use versions
+    /// that were not given.
     pub missing: Option<(u32, u64)>,
-    /// Whether any person has a token of a version that is present.
+    /// Whether any person has a token whose key version was given.
     pub any_present: bool,
-    /// Whether some of those people depend on a key without a recorded fingerprint.
+    /// Whether some person has tokens for given keys, but none of those keys has a recorded
+    /// fingerprint to check it against.
     pub unverified: bool,
 }
 
@@ -31,7 +35,8 @@ pub fn compare(view: &View, recorded: &Fingerprints, given: &Fingerprints) -> Ke
     let differs = |version: &u32| {
         recorded.get(version).zip(given.get(version)).is_some_and(|(old, new)| old != new)
     };
-    // The cluster had already dropped such a key, so its absence loses nothing more.
+    // A version is retired if it is not recorded but a newer one is. The cluster had already
+    // dropped that key, so its absence from `given` loses nothing more.
     let was_retired = |version: &u32| {
         !recorded.contains_key(version) && recorded.keys().any(|newer| newer > version)
     };

@@ -3,9 +3,10 @@
 //! Start at [`write()`] and [`Restoration`]. A checkpoint is written from a clone of the ledger, on
 //! any thread, with one chunk in memory at a time. The consumer of the chunks sets the pace.
 //!
-//! Invariants: chunk boundaries depend on record IDs, so an unchanged region gives the same bytes
-//! in the next checkpoint and is not stored again. A restored ledger has the digest of the one that
-//! was written, or it is rejected.
+//! Invariants: each table is divided into regions, which are ranges of record IDs, and each region
+//! starts a new chunk. So an unchanged region gives the same bytes in the next checkpoint and is
+//! not stored again. A restored ledger has the digest of the one that was written, or it is
+//! rejected.
 //!
 //! Not covered here: files, hashes and manifests (see `store`). State derived from other records is
 //! not written.
@@ -25,8 +26,9 @@ use ledger::{Ledger, Meta, RestoreError, Restorer};
 
 /// Facilities per chunk, about 200 bytes each.
 const FACILITIES_PER_CHUNK: u64 = 1_024;
-/// Services per chunk, about 80 bytes each with a ward. Reports change wards all over the country
-/// between two checkpoints, so smaller chunks would save nothing.
+/// Services per chunk, about 80 bytes each if they have a ward. Between two checkpoints, bed
+/// reports change wards all over the country, so nearly every chunk changes and smaller chunks
+/// would save nothing.
 const SERVICES_PER_CHUNK: u64 = 2_048;
 /// Agendas per chunk, about 40 bytes each.
 const AGENDAS_PER_CHUNK: u64 = 4_096;
@@ -40,9 +42,10 @@ const UNIQUES_PER_CHUNK: u128 = 4_096;
 const STREAMS_PER_CHUNK: u128 = 4_096;
 /// Referrals per chunk, about 500 bytes each with offers and decision.
 const REFERRALS_PER_CHUNK: u64 = 512;
-/// A stream's cached responses per record (a run), about 35 bytes each.
+/// The maximum number of a stream's cached responses in one record, which is called a run. Each
+/// response takes about 35 bytes.
 const RECEIPTS_PER_RUN: u64 = 1_024;
-/// The average number of such runs per chunk.
+/// The average number of runs (see [`RECEIPTS_PER_RUN`]) per chunk.
 const RUNS_PER_CHUNK: u128 = 8;
 
 /// Passes a ledger's records to `add` in chunks, each named after its table and first record.
@@ -112,8 +115,9 @@ fn write_commitments<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     Ok(())
 }
 
-/// Request IDs are random and sparse, so a region starts at each ID that is a multiple of the
-/// average chunk size.
+/// Writes the cached responses to requests, and the bulk streams. Their IDs are random and sparse,
+/// so fixed ranges of IDs would not work as regions. Instead, a new region starts at each ID that
+/// is a multiple of the desired average number of records per chunk.
 fn write_requests<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     ledger: &Ledger,
     chunker: &mut Chunker<F>,
@@ -172,7 +176,8 @@ struct Chunker<F> {
     chunk: ChunkWriter,
     /// The name of the current chunk. Empty until it has a record.
     name: String,
-    /// The table and the region of the last record.
+    /// The table and the region (range of IDs) of the last record. A record from another table or
+    /// region starts a new chunk.
     region: (&'static str, u128),
     add: F,
 }

@@ -5,8 +5,9 @@ use crate::codec::Record;
 use ledger::Ledger;
 use ledger::model::{CommitmentId, ConsentId, ConsentRequestId, JustificationId, OrderId};
 
-/// The average number of people per chunk, about 60 bytes each. The few million who change between
-/// two checkpoints are spread evenly, so smaller chunks would be more numerous and save little.
+/// The average number of people per chunk, about 60 bytes each. The few million people who change
+/// between two checkpoints are spread evenly over all chunks, so smaller chunks would be more
+/// numerous and save little.
 const PEOPLE_PER_CHUNK: u32 = 1 << 12;
 /// Revoked credentials are grouped by expiry, this many days per chunk. Each takes about 25 bytes.
 const VOIDED_DAYS_PER_CHUNK: u16 = 8;
@@ -21,7 +22,7 @@ const PENDING_PER_CHUNK: u64 = 4_096;
 /// Envelopes per chunk, several kilobytes each.
 const ENVELOPES_PER_CHUNK: u64 = 64;
 
-/// Writes all these records, table by table.
+/// Writes the people and their legal-basis records, table by table.
 pub(super) fn write<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     ledger: &Ledger,
     chunker: &mut Chunker<F>,
@@ -34,8 +35,8 @@ fn write_register<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     ledger: &Ledger,
     chunker: &mut Chunker<F>,
 ) -> Result<(), E> {
-    // Person IDs are random and sparse, so the region is their leading bits, as many as give
-    // regions of the target size.
+    // Person IDs are random and sparse, so a person's region is the leading bits of their ID. Use
+    // as many bits as give about `PEOPLE_PER_CHUNK` people per region.
     let region_bits = (ledger.people_count() / u64::from(PEOPLE_PER_CHUNK)).max(1).ilog2();
     for (number, person) in ledger.people_from(0) {
         let region = number.key().checked_shr(u128::BITS - region_bits).unwrap_or_default();

@@ -159,7 +159,8 @@ impl Message for Command {
     }
 
     fn read_fields(mut input: Input<'_>) -> Result<Self, DecodeError> {
-        // Commands omit format 1. A higher format is rejected as soon as it is read.
+        // A command in format 1 omits the format field. A higher format is rejected as soon as that
+        // field is read.
         let mut format = None::<Format>;
         let (mut operation, mut unique, mut stream) = (None, None, None::<StreamPosition>);
         let (mut not_after, mut author, mut policy) = (None, None, None);

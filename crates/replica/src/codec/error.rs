@@ -3,7 +3,7 @@
 use prost::DecodeError as WireError;
 use std::fmt;
 
-/// The path from the top-level message to a field, such as `commands.act.hold.legs`.
+/// The path from the top-level message to a field, such as `entry.commands.act.Hold.items`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct FieldPath(Vec<&'static str>);
 
@@ -29,7 +29,7 @@ pub enum DecodeError {
          upgrade this node"
     )]
     Newer {
-        /// The format or oneof that has the unknown number.
+        /// The field (a format version, enum or oneof) that has the unknown number.
         field: FieldPath,
         /// The unknown number.
         number: u64,

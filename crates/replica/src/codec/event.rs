@@ -14,8 +14,8 @@ use prost::encoding::WireType;
 /// The typical size of an encoded event.
 const EVENT_BYTES_TYPICAL: usize = 80;
 
-/// The first event's revision and timestamp. The others are stored as offsets, because the events
-/// of one entry share a timestamp and have close revisions.
+/// The first event's revision and timestamp. Each event stores its own as offsets from these,
+/// because the events of one entry share a timestamp and have close revisions.
 #[derive(Clone, Copy)]
 struct Base {
     revision: u64,
@@ -76,7 +76,7 @@ fn read_events(mut input: Input<'_>) -> Result<Vec<Event>, DecodeError> {
 
 fn write_event(event: &Event, base: Base, out: &mut Vec<u8>) {
     event.kind.put(out);
-    // The offsets wrap, so that events in any order round-trip.
+    // Use wrapping subtraction for the offsets, so that events in any order round-trip.
     one::put(10, &event.revision.0.wrapping_sub(base.revision), out);
     one::put(11, &event.moment.micros().wrapping_sub(base.moment), out);
     maybe::put(12, &event.facility, out);

@@ -48,7 +48,7 @@ pub(super) mod one {
     }
 }
 
-/// An optional field. A zero value is written.
+/// An optional field. `None` is omitted, but `Some` is written even if its value is zero.
 pub(super) mod maybe {
     pub(in crate::codec) use super::one::{merge, start};
     use super::{DecodeError, Value, put_value};
@@ -152,7 +152,8 @@ pub(super) mod inline {
     use crate::codec::message::Message;
     use crate::codec::wire::skip;
 
-    /// Keeps the whole enclosing message, which is read again for the inlined fields.
+    /// Returns the bytes of the whole enclosing message as the decoding state, so that `finish` can
+    /// read them again for the inlined fields.
     pub(in crate::codec) fn start(message_bytes: Input<'_>) -> Input<'_> {
         message_bytes
     }

@@ -4,8 +4,8 @@
 /// replication, and a lagging follower reads it in one piece.
 pub const ENTRY_BYTES_MAX: usize = 16 * 1024 * 1024;
 
-/// The maximum size of a command. A facility with all its services and codes is well below it, and
-/// a hold with the maximum items and candidates takes a tenth.
+/// The maximum size of a command. A facility with all its services and codes is well below this,
+/// and a hold with the maximum number of items and candidates takes a tenth of it.
 pub const COMMAND_BYTES_MAX: usize = 1024 * 1024;
 
 /// The maximum size of the results of one entry's commands. The largest result is a rejection that
@@ -15,16 +15,17 @@ pub const RESPONSES_BYTES_MAX: usize = 32 * 1024 * 1024;
 /// The maximum size of the events decoded at once, which is that of one journal batch.
 pub const EVENTS_BYTES_MAX: usize = 32 * 1024 * 1024;
 
-/// The size at which a checkpoint chunk is closed, even within a region.
+/// The size at which a checkpoint chunk is closed, even in the middle of a region (a range of
+/// record IDs that normally shares one chunk).
 pub const CHUNK_BYTES_TARGET: usize = 512 * 1024;
 
-/// The maximum size of a chunk when decoding. The largest single record, a ward whose commitments
-/// all await their return, takes a fifth of a megabyte.
+/// The maximum size of a chunk when decoding. The largest single record takes a fifth of a
+/// megabyte: a ward with the maximum number of commitments in its `awaiting_return` list.
 pub const CHUNK_BYTES_MAX: usize = 4 * 1024 * 1024;
 
 const _: () = {
     assert!(COMMAND_BYTES_MAX < ENTRY_BYTES_MAX);
-    // A log record also holds raft's metadata for the entry.
+    // Leave room for raft's metadata, which a log record holds in addition to the entry.
     assert!(2 * ENTRY_BYTES_MAX as u64 <= store::limits::RECORD_BYTES_MAX);
     assert!(EVENTS_BYTES_MAX as u64 <= store::limits::RECORD_BYTES_MAX);
     assert!(CHUNK_BYTES_MAX as u64 <= store::limits::CHUNK_BYTES_MAX);

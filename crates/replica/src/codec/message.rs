@@ -51,7 +51,9 @@ macro_rules! read_fields {
 }
 pub(super) use read_fields;
 
-/// Defines messages: `Type { number mode field, …; derived fields }`.
+/// Implements [`Message`] from tables of the form `Type { number mode field, …; derived fields }`.
+/// `mode` is a module of `field.rs`, such as `one`, `maybe` or `many`. Derived fields are not
+/// stored and are decoded as their defaults.
 macro_rules! messages {
     ($($type:path {
         $($number:literal $mode:ident $field:ident),* $(; $($derived:ident),*)?

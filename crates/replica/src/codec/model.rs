@@ -2,7 +2,7 @@
 
 use super::error::DecodeError;
 use super::message::{choice_messages, choices, messages};
-use super::value::{Value, listed, numbered};
+use super::value::{Value, enum_values, listed};
 use super::wire::{Input, read_varint, write_varint};
 use ledger::model::{
     AgeGroup, AgendaId, AgendaShape, Alias, Author, Basis, BasisKind, BedArea, BedCount, BedType,
@@ -24,7 +24,7 @@ messages! {
         7 added telephone, 8 added address
     }
     Position { 1 one latitude_e6, 2 one longitude_e6 }
-    // 1 to 9 are reserved for service kinds.
+    // Field numbers 1 to 9 are reserved for the variants of `ServiceKind`.
     ServiceProfile { 1 choice kind }
     Alias { 1 one clues, 2 one since }
     BedType { 1 one area, 2 one age, 3 one isolation, 4 one ventilator, 5 one censable }
@@ -45,7 +45,7 @@ choices! {
 
 choice_messages!(Registered);
 
-numbered!(Role, BasisKind, Level, AgeGroup, BedArea, Ending);
+enum_values!(Role, BasisKind, Level, AgeGroup, BedArea, Ending);
 
 listed! {
     // Statuses are numbered from 1 on the wire, because 0 means unset.
@@ -106,7 +106,7 @@ impl Value for Place {
         match number & ((1 << PLACE_BITS) - 1) {
             PLACE_BED => u32::try_from(id_bits).ok().map(|service| Self::Bed(ServiceId(service))),
             PLACE_SLOT => u32::try_from(id_bits >> INDEX_BITS).ok().map(|agenda| {
-                // The truncated high bits are the agenda's ID.
+                // The cast keeps only the slot's index; the higher bits are the agenda's ID.
                 Self::Slot(SlotId { agenda: AgendaId(agenda), index: id_bits as u16 })
             }),
             kind => return Err(DecodeError::newer(kind)),
@@ -119,7 +119,8 @@ impl Value for Place {
     }
 }
 
-/// Nearly every commitment is granted on its own, in which case nothing is written.
+/// Nearly every commitment is granted on its own (index 0 in a group of 1), so that position counts
+/// as zero and is not written.
 impl Value for GroupPosition {
     const WIRE: WireType = WireType::Varint;
 
@@ -128,7 +129,8 @@ impl Value for GroupPosition {
     }
 
     fn write(&self, out: &mut Vec<u8>) {
-        // The count wraps, so that any two bytes round-trip.
+        // Store the count minus one. The subtraction wraps, so that every index and count
+        // round-trips.
         let others = self.count.wrapping_sub(1);
         write_varint(u64::from(u16::from_be_bytes([self.index, others])), out);
     }

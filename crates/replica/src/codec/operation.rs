@@ -18,7 +18,8 @@ use ledger::operations::{
 };
 use prost::encoding::WireType;
 
-/// Operation numbers come from the ledger's own table.
+/// Defines the `Operation` oneof, taking the field numbers from the ledger's own table of
+/// operations.
 macro_rules! operation_codec {
     ($($(#[$_about:meta])* $number:literal $name:ident: $_roles:ident, $_level:ident;)*) => {
         choices! { Operation { 1 Tick {}, $($number $name(act)),* } }

@@ -76,7 +76,7 @@ choices! {
         12 Withdrawn { 1 one kept, 2 one released, 3 one undecided },
         13 Order(order),
         14 Policy(version),
-        // 15 is used for a rejection.
+        // 15 is `REJECTED_FIELD`.
         16 Referral { 1 one referral, 2 one stage, 3 one round, 4 maybe commitment },
         17 Series { 1 one first, 2 one booked },
     }
@@ -121,7 +121,8 @@ impl Message for Outcome {
 
 nested!(Outcome);
 
-/// Maps limits to numbers in both directions, so that a limit without a number does not compile.
+/// Maps each `Limit` variant to its number on the wire and back. The match is exhaustive, so a
+/// variant without a number does not compile.
 macro_rules! bounds {
     ($($number:literal $name:ident),*) => {
         listed! {

@@ -1,7 +1,7 @@
 //! The field numbers of people and their legal-basis records.
 
 use super::message::messages;
-use super::value::numbered;
+use super::value::enum_values;
 use ledger::model::{
     Acceptance, Action, Affiliation, Attestation, Channel, Cohort, Consent, ConsentDispute,
     ConsentRequest, ConsentReview, Coverage, Credential, CredentialStatus, Detour, Disposition,
@@ -70,7 +70,7 @@ messages! {
     Envelope { 1 one hash, 2 one sealed, 3 one attached, 4 one releases }
 }
 
-numbered! {
+enum_values! {
     PersonStatus, Coverage, CredentialStatus, Purpose, Action, Channel, Triage, Disposition,
     JustificationReason, Sex, Acceptance, Denial, ExportKind, RepresentationKind, Evidence,
     ConsentReview

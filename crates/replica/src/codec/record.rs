@@ -159,8 +159,8 @@ pub(crate) fn decode_meta(bytes: &[u8]) -> Result<Meta, DecodeError> {
 }
 
 messages! {
-    // The feature level comes first, so that a binary that does not support it stops reading and
-    // reports that.
+    // The feature level comes first, so that a binary that does not support that level stops
+    // reading at once and reports that it needs an upgrade.
     Meta {
         1 one level, 2 one moment, 3 one revision, 4 one incarnation, 5 inline journal,
         7 one catalogue_revision, 8 one next_agenda, 9 one next_commitment, 10 one next_ended,

@@ -2,7 +2,7 @@
 
 use super::error::DecodeError;
 use super::message::{Message, choice_messages, choices, messages, nested};
-use super::value::{Value, listed, numbered};
+use super::value::{Value, enum_values, listed};
 use super::wire::Input;
 use ledger::ReferralEvent;
 use ledger::model::{
@@ -103,7 +103,7 @@ choices! {
 
 choice_messages!(NeedKind, OfferKind, OfferReply, Progress, Return, ReferralEvent);
 
-numbered!(OfferMode, EarlyCloseReason, CloseReason, DeclineReason, ReturnReason);
+enum_values!(OfferMode, EarlyCloseReason, CloseReason, DeclineReason, ReturnReason);
 
 listed! {
     OfferAnswer: answer => match answer {

@@ -1,7 +1,7 @@
 //! The field numbers of schedules, waiting lists and their events.
 
 use super::message::{choice_messages, choices, messages};
-use super::value::numbered;
+use super::value::enum_values;
 use ledger::ScheduleEvent;
 use ledger::model::{
     Assignment, Attendance, Closure, Contact, DroppedSlots, Horizon, Modality, Offset,
@@ -88,4 +88,4 @@ choices! {
 }
 
 choice_messages!(ScheduleEvent);
-numbered!(Modality);
+enum_values!(Modality);

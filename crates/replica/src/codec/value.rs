@@ -152,14 +152,14 @@ macro_rules! listed {
 pub(super) use listed;
 
 /// Implements `Value` for ledger enums, using their own discriminants.
-macro_rules! numbered {
+macro_rules! enum_values {
     ($($type:ty),* $(,)?) => {
         crate::codec::value::listed! {
             $($type: word => word as u8, number => Self::from_number(number);)*
         }
     };
 }
-pub(super) use numbered;
+pub(super) use enum_values;
 
 /// Implements `Value` for numbers that use all 64 bits, encoded in eight bytes.
 macro_rules! fixed {

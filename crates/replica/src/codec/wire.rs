@@ -61,9 +61,9 @@ pub(super) fn write_bytes(bytes: &[u8], out: &mut Vec<u8>) {
     out.extend_from_slice(bytes);
 }
 
-/// Writes content with a length prefix. One byte is reserved for the length first, which fits
-/// nearly every message. Longer ones are moved, which is cheaper than computing every size in
-/// advance.
+/// Writes content with a length prefix. One byte is reserved for the length first, which is enough
+/// for nearly every message. Longer content is then shifted to make room, which is cheaper than
+/// computing every size in advance.
 pub(super) fn write_delimited(out: &mut Vec<u8>, content: impl FnOnce(&mut Vec<u8>)) {
     let at = out.len();
     out.push(0);

@@ -76,8 +76,8 @@ impl Inner {
     }
 
     fn admit(&self, forwarded: bool) -> Result<(), ProposeError> {
-        // While a leader with a full disk transfers leadership, forwarded commands are returned to
-        // their senders, which retry on the next leader.
+        // While a leader with a full disk transfers leadership, do not fail forwarded commands with
+        // `Full`. They are returned to their senders instead, which retry on the next leader.
         let skips_disk_check = forwarded && self.core.gate.is_transferring_leadership();
         if self.core.gate.is_stopping() {
             Err(ProposeError::Stopping)

@@ -47,8 +47,9 @@ pub struct Replica {
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(8);
 /// The timeout for a requested checkpoint.
 const CHECKPOINT_TIMEOUT: Duration = Duration::from_secs(300);
-/// How long a backup waits for the history index. Without it, the tree over a restored journal
-/// would start from empty.
+/// How long a backup waits for the history index to reach the checkpoint's revision. If it does
+/// not, the backup lacks the state of the journal's Merkle tree, and the tree of a cluster restored
+/// from it starts from empty.
 const HISTORY_TIMEOUT: Duration = Duration::from_secs(5);
 /// The polling interval while waiting for the history index.
 const HISTORY_POLL_INTERVAL: Duration = Duration::from_millis(100);
@@ -108,12 +109,12 @@ impl Replica {
         levels::query_members(&self.inner.core).await
     }
 
-    /// Raises the cluster to the highest feature level that any member supports, if all do. Returns
-    /// the resulting level.
+    /// Raises the cluster's feature level to the highest level that any member supports, provided
+    /// that every member supports it. Returns the resulting level.
     ///
     /// # Errors
-    /// Lists the members that do not support it, or gives the reason why the change failed. The
-    /// call can be retried.
+    /// Lists the members that do not support that level, or gives the reason why the change failed.
+    /// The call can be retried.
     pub async fn raise_level(
         &self,
         author: Option<Author>,
@@ -133,8 +134,9 @@ impl Replica {
         self.inner.core.published.view()
     }
 
-    /// Reads this node's newest state, which may be stale. This blocks applying, so for anything
-    /// but a quick lookup take a view, which makes the ledger copy on write instead.
+    /// Calls `read` with this node's newest state, which may be stale. No log entries are applied
+    /// while `read` runs, so use [`Replica::view`] for anything but a quick lookup. A view does not
+    /// block applying, but makes the ledger copy the data that it then changes.
     pub fn look_up<T>(&self, read: impl FnOnce(&View) -> T) -> T {
         self.inner.core.published.with_ledger(read)
     }
@@ -210,7 +212,7 @@ impl Replica {
     }
 
     /// Returns a page of booking history, up to the revision that this node has indexed. The page
-    /// includes that revision.
+    /// states which revision that is.
     ///
     /// # Errors
     /// Fails if the index is not open, or the page token belongs to another query.
@@ -233,7 +235,7 @@ impl Replica {
         self.inner.history.person_events(person, merged_ids, after, limit)
     }
 
-    /// Returns a page of a trail's events up to revision `last`, newest first.
+    /// Returns a page of an audit trail's events up to revision `last`, newest first.
     ///
     /// # Errors
     /// Same as [`Replica::history`].
@@ -277,8 +279,9 @@ impl Replica {
         Revision(self.inner.readers.journal.beginning().base.revision + 1)
     }
 
-    /// Iterates over the journal's durable batches, from the one that contains this revision to the
-    /// current end. Starts at the first retained batch if that one was pruned.
+    /// Iterates over the journal's durable batches (the leaves of its Merkle tree), from the one
+    /// that contains revision `from` to the current end. Starts at the first retained batch if
+    /// `from` was pruned.
     #[must_use]
     pub fn leaves(&self, from: Revision) -> Leaves {
         Leaves::new(&self.inner.readers.journal, from)
@@ -313,7 +316,8 @@ impl Replica {
     }
 
     /// Returns the newest checkpoint as a standalone backup. It includes the cluster ID and, if the
-    /// history index reaches its revision in time, the state of the journal's tree.
+    /// history index reaches the checkpoint's revision in time, the state of the journal's Merkle
+    /// tree.
     ///
     /// # Errors
     /// Same as [`Replica::newest_checkpoint`].

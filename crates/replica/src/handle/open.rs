@@ -1,5 +1,5 @@
-//! Opens the data on disk: the newest checkpoint, the journal rewound to it, and the log, which
-//! raft then applies from there.
+//! Opens the data on disk: the newest checkpoint, the journal (rewound to that checkpoint), and the
+//! log, whose entries after the checkpoint raft then applies again.
 
 use crate::checkpoint;
 use crate::codec::DecodeError;
@@ -116,11 +116,13 @@ fn restore(
     Ok((ledger, metadata.meta()))
 }
 
-/// Rewinds the journal to the checkpoint. Applying the log rewrites the rest.
+/// Rewinds the journal to the checkpoint. The later batches are written again when the log is
+/// applied.
 ///
-/// A journal can start after the checkpoint if power was lost while it was being fetched from a
-/// peer with a pruned journal. It is then reset to the checkpoint. The note on the earlier batches
-/// is received when the journal is fetched again.
+/// The journal can start after the checkpoint, if power was lost while it was being fetched from a
+/// peer whose journal was pruned. In that case the journal is reset to the checkpoint, with an
+/// empty note (the summary of earlier batches). The real note arrives when the journal is fetched
+/// again.
 fn rewind(journal: &mut Journal, ledger: &Ledger) -> Result<(), StartError> {
     let base = JournalEnd { revision: ledger.revision().0, head: ledger.journal().head };
     if journal.beginning().base.revision > base.revision {

@@ -103,7 +103,8 @@ impl Inner {
     /// Returns the encoded page of the journal that follows a revision.
     fn journal_page(&self, after: u64) -> Result<Bytes, PeerError> {
         let page = self.checkpoint_receiver.page(after);
-        // A node that cannot read its journal must not lead followers that need it.
+        // Stop this node if its journal is unreadable: it must not stay the leader of followers
+        // that need that journal.
         if let Some(fatal) = page.as_ref().err().and_then(Fatal::from_read_error) {
             (self.core.fatal)(fatal);
         }
@@ -131,8 +132,9 @@ impl Inner {
             ?call,
             "peer call rejected: it is addressed to a different store of this node"
         );
-        // If this store is initialised, the caller may not know yet that it replaced an older one.
-        // An empty store is unknown to every peer, so this node must have lost its data.
+        // An initialised store keeps running, because the caller may simply not know yet that this
+        // store replaced an older one. But no peer can know an empty store, so if this one is
+        // empty, the node must have lost its data.
         if !self.is_initialised() {
             (self.core.fatal)(Fatal::DiskLost { node: self.settings.node });
         }

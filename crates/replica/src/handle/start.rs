@@ -168,7 +168,8 @@ fn state_machine_context(
     }
 }
 
-/// Returns the last entry that this node holds, in its log or its newest checkpoint.
+/// Returns the index of the last log entry that this node holds, in its log or its newest
+/// checkpoint.
 fn last_held_entry(opened: &Opened) -> u64 {
     let state = opened.log_reader.state();
     let purged = state.purge.map_or(0, |(index, _)| index);

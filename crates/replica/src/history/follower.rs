@@ -19,8 +19,8 @@ use store::journal::{Batch, JournalReader, chain};
 pub struct IndexingRate {
     /// The average number of events to index per second.
     pub events_per_second: u32,
-    /// The number of events plus entries after which a step ends. An entry's events are never
-    /// split.
+    /// A step ends once the number of events plus journal batches that it has read reaches this. A
+    /// batch is never split between steps.
     pub events_per_step: usize,
 }
 
@@ -57,8 +57,9 @@ pub struct StepResult {
 pub struct JournalFollower {
     pub(super) history: Arc<History>,
     pub(super) rate: IndexingRate,
-    /// A buffer that is empty between steps. It is reused, because having the OS zero such a large
-    /// allocation for each step would cost as much as the step itself.
+    /// A buffer for one step's index changes; it is empty between steps. It is reused, because
+    /// having the OS zero such a large allocation for each step would cost as much as the step
+    /// itself.
     changes: Vec<Change>,
 }
 
@@ -87,8 +88,9 @@ impl JournalFollower {
                 self.rebuild(journal)
             }
             Err(HistoryError::Index(error @ IndexError::Store(StoreError::Full { .. }))) => {
-                // After a failed write, sled writes nothing more even if space is freed, and its
-                // memory may be ahead of its files.
+                // Close the index, so that the next step reopens it. After a failed write, sled
+                // writes nothing more even if space is freed, and its in-memory state may be ahead
+                // of its files.
                 self.history.close();
                 Err(error.into())
             }
@@ -117,8 +119,10 @@ impl JournalFollower {
         let mark = index.mark()?;
         let end = journal.end();
         let pruned = PrunedPrefix::read(index)?;
-        // The index must be pruned before the journal. If the journal's note cannot be decoded,
-        // there is no state to rebuild from.
+        // The index is normally pruned before the journal. If the journal has been pruned further,
+        // an empty index is initialised from the journal's note (the summary of its pruned
+        // batches), and any other index must be rebuilt. If the note cannot be decoded, there is no
+        // state to rebuild from, so the index is kept.
         let journal_start = PrunedPrefix::decode(&journal.beginning().note);
         if journal_start
             .as_ref()
@@ -216,8 +220,8 @@ fn continues(batch: &Batch, mark: Mark) -> bool {
 struct PendingChanges {
     changes: Vec<Change>,
     events: usize,
-    /// The number of batches read. They count as work too, because most reports change nothing and
-    /// give batches without events.
+    /// The number of batches read. They count as work too, because most bed reports change nothing
+    /// and so produce batches without events.
     batches: usize,
     mark: Mark,
     tree: TreeState,
@@ -262,8 +266,8 @@ pub(super) fn keys(event: &Event, ordinal: u32) -> impl Iterator<Item = (Vec<u8>
         .kind
         .person()
         .map(|person| (key::person_event(person, event.revision, ordinal), true));
-    // A merge is also indexed under the surviving person, which leads to the ID that has the
-    // remaining events.
+    // A merge event is also indexed under the surviving person, so that a reader of that person's
+    // history learns the duplicate's ID, under which the duplicate's events are stored.
     let merged = match event.kind {
         EventKind::PersonsMerged { into, .. } => Some(into),
         _ => None,

@@ -7,26 +7,33 @@
 use super::Trail;
 use ledger::model::{CommitmentId, FacilityId, Moment, PersonId, ReferralId, Revision};
 
-/// Events of a commitment: commitment, revision, ordinal within the revision.
+/// The key prefix for a commitment's events. It is followed by the commitment ID, the revision, and
+/// the event's ordinal within the revision.
 const EVENT: u8 = b'c';
-/// Bookings of a person, newest first: person, inverted revision, commitment.
+/// The key prefix for a person's bookings. It is followed by the person ID, the revision (bitwise
+/// inverted, so that the newest sort first), and the commitment ID.
 const OF_PERSON: u8 = b'p';
-/// Bookings at a facility, in time order: facility, timestamp, commitment.
+/// The key prefix for the bookings at a facility, in time order. It is followed by the facility ID,
+/// the timestamp, and the commitment ID.
 const OF_FACILITY: u8 = b'f';
 
-/// Events of a referral: referral, revision, ordinal within the revision.
+/// The key prefix for a referral's events. It is followed by the referral ID, the revision, and the
+/// event's ordinal within the revision.
 const OF_REFERRAL: u8 = b'r';
-/// Events about a person, newest first: person, inverted revision, ordinal within the revision.
+/// The key prefix for the events about a person. It is followed by the person ID, the revision
+/// (bitwise inverted, so that the newest sort first), and the event's ordinal within the revision.
 const PERSON_EVENT: u8 = b's';
-/// Events of a trail, newest first: trail, inverted revision, inverted ordinal.
+/// The key prefix for an audit trail's events. It is followed by the trail, the revision and the
+/// ordinal (both bitwise inverted, so that the newest sort first).
 const TRAIL: u8 = b'a';
-/// The revision up to which trails are complete.
+/// The key that stores the revision up to which audit trails are complete.
 const TRAILS_COMPLETE: u8 = b'A';
-/// Leaves of the Merkle tree, one per journal batch: leaf number.
+/// The key prefix for the Merkle tree's leaves, one per journal batch. It is followed by the leaf
+/// number.
 const LEAF: u8 = b't';
-/// The tree's current state.
+/// The key that stores the Merkle tree's current state.
 const TREE: u8 = b'T';
-/// The tree's pruned prefix.
+/// The key that stores the summary of the Merkle tree's pruned prefix.
 const PRUNED_PREFIX: u8 = b'S';
 
 /// The size of the commitment ID at the end of a person or facility key.
@@ -37,8 +44,9 @@ pub(super) fn events_of(commitment: CommitmentId) -> Vec<u8> {
     concat(&[&[EVENT], &commitment.0.to_be_bytes()])
 }
 
-/// Returns the key of one event. A commitment may have several at one revision, because timers that
-/// expire at an entry's timestamp fire with its first command.
+/// Returns the key of one event of a commitment. `ordinal` is needed because a commitment may have
+/// several events at one revision: timers that expire at a log entry's timestamp fire at the
+/// revision of that entry's first command.
 pub(super) fn event(commitment: CommitmentId, revision: Revision, ordinal: u32) -> Vec<u8> {
     let mut key = events_of(commitment);
     key.extend(revision.0.to_be_bytes());

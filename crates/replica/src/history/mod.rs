@@ -6,15 +6,15 @@
 //!
 //! Invariants:
 //! - Every response gives the revision up to which it is complete.
-//! - The index matches the journal up to its mark. An index that cannot show this (it fails to
-//!   open, is unexpectedly empty, or its mark is not on the journal's chain) is discarded and
-//!   rebuilt from the journal's start.
+//! - The index matches the journal up to its mark: the last indexed revision and the hash chain's
+//!   head there. An index that cannot show this (it fails to open, is unexpectedly empty, or its
+//!   mark is not on the journal's chain) is discarded and rebuilt from the journal's start.
 //! - Events are pruned from the index before they are pruned from the journal, so the two cover the
 //!   same range.
 //! - Nothing here blocks the replica, and losing the index loses no data.
 //!
-//! Not covered here: clocks and threads (the follower's driver has them), local dates (callers
-//! convert them to timestamps), and authorisation.
+//! Not covered here: clocks and threads (see `maintenance::indexer`), local dates (callers convert
+//! them to timestamps), and authorisation.
 
 mod error;
 mod events;
@@ -44,8 +44,9 @@ use store::index::Index;
 /// The maximum number of entries in a page.
 pub const PAGE_ENTRIES_MAX: usize = 500;
 
-/// The maximum number of events per entry in a page by person or facility. A booking has five or
-/// six. One whose hold was extended many times has more, and must be queried by its ID.
+/// The maximum number of events per entry in a page of a query by person or facility. A booking
+/// typically has five or six events. A booking whose hold was extended many times can exceed the
+/// limit, and must be queried by its ID to get them all.
 pub const ENTRY_EVENTS_MAX: usize = 64;
 
 const _: () = assert!(PAGE_ENTRIES_MAX as u64 <= store::limits::INDEX_RANGE_MAX);
@@ -62,7 +63,8 @@ pub struct History {
 }
 
 impl History {
-    /// Creates a history on this storage. It can be queried after its follower's first step.
+    /// Creates a history on this storage. It can be queried once its [`JournalFollower`] has taken
+    /// its first step.
     #[must_use]
     pub fn new(storage: Box<dyn IndexStorage>) -> Self {
         Self { storage, index: RwLock::new(None), needs_rebuild: AtomicBool::new(false) }

@@ -1,5 +1,6 @@
-//! The summary of the Merkle tree's pruned prefix: its peaks and the journal's state at its end.
-//! The journal stores it as its note, and the index as a row.
+//! The summary of the Merkle tree's pruned prefix: the roots of its complete subtrees (peaks), and
+//! the journal's state at its end. The journal stores this summary as its note, and the index
+//! stores it as a row.
 
 use super::{History, key};
 use audit::{Frontier, Hash};
@@ -89,15 +90,16 @@ impl PrunedPrefix {
     }
 }
 
-/// Returns the note for a journal that starts at `base` when the earlier tree is unknown. The tree
-/// starts again from empty.
+/// Returns the journal note (an encoded [`PrunedPrefix`]) for a journal that starts at `base`, when
+/// the Merkle tree over the earlier batches is unknown. The tree starts again from empty.
 pub(crate) fn note_without_tree(base: JournalEnd, events: u64, moment: Moment) -> Vec<u8> {
     let mark = Mark { revision: base.revision, head: base.head };
     PrunedPrefix { mark, events, moment, frontier: Frontier::default() }.encode()
 }
 
 impl History {
-    /// Returns the note for a journal that starts after `revision`, if an indexed batch ends there.
+    /// Returns the journal note (an encoded [`PrunedPrefix`]) for a journal that starts after
+    /// `revision`, if an indexed batch ends at that revision.
     pub(crate) fn note_after(&self, revision: Revision) -> Option<Vec<u8>> {
         let note = self.tree(|tree| {
             let leaf = tree.leaf_of(revision)?.filter(|leaf| leaf.last == revision);

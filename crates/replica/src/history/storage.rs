@@ -27,8 +27,9 @@ pub struct DirectoryStorage {
 
 impl IndexStorage for DirectoryStorage {
     fn open(&self) -> Result<Box<dyn Index>, IndexError> {
-        // The follower checks the mark against the journal's chain, because it may have to wait
-        // until the journal reaches it.
+        // Accept any mark here. The follower checks the mark against the journal's chain instead,
+        // because after a restart it may have to wait until the journal reaches the mark's
+        // revision.
         let accept_any_mark = |_: &Mark| true;
         Ok(Box::new(SledIndex::open(&self.path, &accept_any_mark)?))
     }

@@ -412,7 +412,8 @@ impl IndexStorage for PreparedStorage {
     fn open(&self) -> Result<Box<dyn Index>, IndexError> {
         let index = MemoryStorage.open()?;
         let change = Change::Put { key: LEFT_OVER.to_vec(), value: vec![0x08, 2] };
-        // An empty tree, which is all that the follower needs.
+        // Store the state of an empty Merkle tree, because the follower rebuilds an index that has
+        // no tree state.
         let tree = Change::Put { key: super::key::tree(), value: vec![0; 24] };
         index.apply_batch(&[change, tree], self.0)?;
         Ok(index)

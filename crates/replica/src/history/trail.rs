@@ -12,8 +12,9 @@ use ledger::{Event, EventKind, ScheduleEvent};
 use store::index::{Change, Index};
 use store::journal::JournalReader;
 
-/// A sequence of events that auditors or calendars follow. The auditors' trails omit bed reports
-/// and slot releases, which are most of the journal and concern no person.
+/// An audit trail: a sequence of related events that auditors or calendars read. The trails for
+/// auditors omit bed reports and the release of new slots, which make up most of the journal and
+/// concern no person.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Trail {
     /// The actions and reads of a staff member. Citizens' actions are indexed under the person.
@@ -22,8 +23,9 @@ pub enum Trail {
     Facility(FacilityId),
     /// Revoked consents.
     Withdrawals,
-    /// An agenda's shapes, closures and reopenings. An index has this trail and the next only for
-    /// events indexed by a version that supports calendar sequence numbers.
+    /// The events that publish, block, unblock or drop an agenda's slots. This trail and
+    /// [`Trail::Schedule`] contain only events that were indexed by a version of cupo that supports
+    /// calendar sequence numbers.
     Agenda(AgendaId),
     /// The publications of a service's schedule.
     Schedule(ServiceId),
@@ -98,8 +100,8 @@ pub(super) fn mark_complete(revision: u64) -> Change {
     Change::Put { key: key::trails_complete(), value: revision.to_be_bytes().to_vec() }
 }
 
-/// Backfills the trails of about `max_events` already indexed events. Returns the amount of work
-/// done.
+/// Adds the missing trail keys for about `max_events` events that are already indexed. Returns the
+/// amount of work done: the number of events plus batches read.
 pub(super) fn backfill(
     index: &dyn Index,
     journal: &JournalReader,

@@ -24,11 +24,11 @@ pub(crate) enum Request {
     BackgroundSync,
     /// Prune the oldest segments through this revision, and store the note that summarises them.
     Remove(u64, Vec<u8>),
-    /// Discard the journal and restart it at another node's start.
+    /// Discard the journal and restart it at this start, received from another node.
     Reset(JournalStart),
 }
 
-/// The events of one entry, or part of them if there are very many.
+/// One journal batch: the events of one log entry, or part of them if there are very many.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Page {
     /// The page's first revision.
@@ -62,8 +62,8 @@ impl Page {
     }
 }
 
-/// Splits the events of the entry just applied, which had `commands` commands, into pages, and
-/// extends the ledger's hash chain with them.
+/// Splits the events of the log entry just applied into pages, and extends the ledger's hash chain
+/// with those pages. `commands` is the number of commands in that entry.
 pub(crate) fn chain_events(
     ledger: &mut Ledger,
     commands: usize,

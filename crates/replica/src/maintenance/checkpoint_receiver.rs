@@ -58,7 +58,8 @@ pub(crate) struct JournalRequestMessage {
 pub(crate) struct JournalMessage {
     #[prost(message, repeated, tag = "1")]
     pub batches: Vec<BatchMessage>,
-    /// The journal's start, if it is after the requested revision.
+    /// The start of the sender's journal. Set only if the sender has pruned the batches right after
+    /// the requested revision.
     #[prost(message, optional, tag = "2")]
     pub beginning: Option<JournalStartMessage>,
 }
@@ -125,7 +126,8 @@ impl CheckpointReceiver {
         Self { checkpoint_worker, journal, reader, peers, state: Arc::default() }
     }
 
-    /// Starts or resumes an install, and returns some of the manifest's missing chunks.
+    /// Starts or resumes an install, and returns the hashes of up to [`HASHES_MAX`] chunks that are
+    /// still missing.
     ///
     /// # Errors
     /// The reason why the checkpoint cannot be accepted.
@@ -151,7 +153,8 @@ impl CheckpointReceiver {
     /// is already in progress.
     ///
     /// # Errors
-    /// The reason why preparation failed. The leader then starts again with its offer.
+    /// The reason why preparation failed. The leader then starts over by offering the checkpoint
+    /// again.
     pub fn prepared(&self, manifest: &Bytes, from: &Member) -> Result<Option<Box<Ledger>>, String> {
         let mut state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
         match std::mem::take(&mut *state) {
@@ -213,8 +216,9 @@ impl CheckpointReceiver {
         }
     }
 
-    /// Fetches the journal after a revision. If the leader has pruned that part, this journal is
-    /// reset to the leader's start. The chain from there must still lead to the checkpoint.
+    /// Fetches one page of the leader's journal after revision `after`. If the leader has pruned
+    /// that part, this node's journal is reset to the start of the leader's. The hash chain from
+    /// there must still lead to the checkpoint, at revision `wanted`.
     async fn fetch_page(&self, after: u64, wanted: u64, from: &Member) -> Result<(), String> {
         let request = JournalRequestMessage { after };
         let page: Result<JournalMessage, _> =

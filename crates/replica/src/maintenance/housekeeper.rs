@@ -45,7 +45,7 @@ impl Housekeeper {
     }
 }
 
-/// The task that measures free disk space.
+/// The name of the task that measures free disk space.
 const DISK_SPACE: &str = "disk-space";
 
 /// Runs a task until this node stops.

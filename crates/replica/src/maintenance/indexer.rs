@@ -53,7 +53,8 @@ impl Indexer {
 impl Worker for Indexer {
     type Request = Request;
 
-    /// Queries do not wait for indexing. Each response states the revision that it covers.
+    /// Indexing can run at low priority, because queries do not wait for it: each response states
+    /// the revision that it covers.
     const LOW_PRIORITY: bool = true;
 
     fn work(&mut self, requests: Vec<Request>, completions: &mut Completions) {
@@ -145,7 +146,8 @@ impl Driver {
     ) -> Result<Option<T>, Stopping> {
         let (reply, response) = oneshot::channel();
         self.indexer.send(request(reply)).await.map_err(|_| Stopping)?;
-        // A panic drops the reply, and the supervisor has recorded it.
+        // If the indexer panicked, the reply was dropped, and the supervisor has already recorded
+        // the failure.
         let Ok(result) = response.await else { return Ok(None) };
         Ok(result.inspect_err(|error| self.failures.record(TASK, "", error)).ok())
     }

@@ -40,10 +40,11 @@ pub(crate) struct LeadershipTransfer {
 const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(1);
 /// An extra wait after the lease, because other followers' leases may expire slightly later.
 const MARGIN: Duration = Duration::from_millis(10);
-/// The maximum number of elections that a node starts on request.
+/// The maximum number of elections that a node starts when the outgoing leader asks it to take
+/// over.
 const ATTEMPTS: u32 = 8;
-/// The number of leases after a leader's last message during which other nodes may campaign first:
-/// enough for two elections.
+/// How long a node that is a poor candidate lets the other nodes campaign first, as a number of
+/// leases since the leader's last message. It is enough for two elections.
 const DEFER_LEASES: u32 = 4;
 
 impl LeadershipTransfer {
@@ -123,7 +124,8 @@ impl LeadershipTransfer {
     }
 
     /// Returns whether a leader was in contact so recently that it still leads, or a successor may
-    /// yet be elected. A node that is a poor candidate lets the others campaign first.
+    /// yet be elected. While this is true, a node with a nearly full disk does not campaign, so
+    /// that better candidates can go first.
     pub fn has_recent_leader(&self) -> bool {
         let last_leader_contact =
             *self.last_leader_contact.lock().unwrap_or_else(PoisonError::into_inner);

@@ -26,10 +26,11 @@ pub(crate) async fn query_members(core: &Core) -> Vec<MemberLevel> {
     join_all(queries).await
 }
 
-/// Returns the highest feature level that any member supports, if all of them do.
+/// Returns the highest feature level that any member supports, provided that every member supports
+/// it.
 ///
 /// # Errors
-/// Lists the members that do not support it or did not respond.
+/// Lists the members that do not support that level or did not respond.
 pub(crate) fn common_level(members: &[MemberLevel]) -> Result<FeatureLevel, RaiseError> {
     let levels = members.iter().filter_map(|member_level| member_level.supported.as_ref().ok());
     let level = levels.max().copied().unwrap_or_default();

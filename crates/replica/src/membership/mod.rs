@@ -229,7 +229,8 @@ impl MembershipManager {
     ) -> Result<(), MembershipError> {
         match self.core.raft.change_membership(change, retain).await {
             Ok(response) => {
-                // Later steps read the metrics, which are updated slightly later.
+                // Wait until raft's metrics show the new membership. They are updated slightly
+                // after the change returns, and the following steps read them.
                 let index = response.log_id.index;
                 let mut metrics = self.core.metrics.clone();
                 let seen = metrics.wait_for(|metrics| {

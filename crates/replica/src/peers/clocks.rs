@@ -61,8 +61,8 @@ impl Clocks {
     }
 
     /// Returns whether this node's clock is too far from the median for it to lead. Returns false
-    /// with fewer than three samples: two nodes cannot tell which is wrong, and the quorum time
-    /// limits both.
+    /// with fewer than three samples: two nodes cannot tell which of their clocks is wrong, and
+    /// timestamps are bounded by the quorum time whichever leads.
     pub fn is_skewed(&self, voters: &[NodeId]) -> bool {
         let estimates = self.estimates(voters);
         if estimates.len() < 3 {
@@ -146,7 +146,8 @@ mod tests {
     #[test]
     fn single_wrong_clock_does_not_move_quorum_time() {
         let year = 31_536_000;
-        // (own time, peers' times, expected quorum time, whether the own clock is skewed)
+        // Each row is (own time, peers' times, expected quorum time, whether this node's clock is
+        // skewed).
         let rows: [(u64, &[u64], Option<u64>, bool); 8] = [
             (1_000, &[], None, false),
             (1_000, &[1_000], Some(1_000), false),

@@ -17,7 +17,8 @@ pub(crate) struct Digests {
 
 #[derive(Default)]
 struct State {
-    /// The last interval of revisions for which a digest was recorded.
+    /// The number of the last interval (the revision divided by `DIGEST_INTERVAL`) for which a
+    /// digest was recorded.
     last_interval: u64,
     own: BTreeMap<Revision, Digest>,
     others: BTreeMap<Revision, BTreeMap<NodeId, Digest>>,

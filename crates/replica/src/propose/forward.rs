@@ -87,8 +87,8 @@ pub(crate) enum ForwardOutcome {
     Unknown,
 }
 
-/// The time that an old leader still has to respond, after a new election, for commands that it had
-/// committed.
+/// How long to keep waiting for the old leader after a new one is elected, so that it can still
+/// respond for commands that it had committed.
 const GRACE: Duration = Duration::from_millis(100);
 
 /// Forwards a group and waits until its last caller's deadline, or until a new leader is elected. A
@@ -122,7 +122,7 @@ pub(crate) async fn forward(core: Core, leader: Member, group: Vec<Submission>) 
 async fn leader_replaced(mut metrics: watch::Receiver<Metrics>, term: u64) {
     let succeeded = metrics.wait_for(|now| now.current_term > term && now.current_leader.is_some());
     if succeeded.await.is_err() {
-        // This node is shutting down, which notifies its callers.
+        // This node is shutting down. The shutdown itself notifies the callers, so never complete.
         return std::future::pending().await;
     }
     tokio::time::sleep(GRACE).await;

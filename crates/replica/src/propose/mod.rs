@@ -44,8 +44,8 @@ pub(crate) struct Proposer {
 /// The proposer's mutable state.
 struct ProposerState {
     queue: VecDeque<Submission>,
-    /// The groups in flight under the current leadership. Each future yields its ticket and whether
-    /// openraft accepted it.
+    /// The groups in flight under the current leadership. Each future yields the group's ticket
+    /// (its ID in `PendingProposals`) and whether openraft accepted the group.
     groups: FuturesUnordered<BoxFuture<'static, (u64, bool)>>,
     /// The groups still in flight from this node's earlier terms as leader.
     previous_groups: FuturesUnordered<BoxFuture<'static, (u64, bool)>>,
@@ -124,9 +124,9 @@ impl Proposer {
         }
     }
 
-    /// Yields before sending a first group, so that ready tasks on this thread can submit their
-    /// commands. A call that just misses it would wait for that whole group, and the next would be
-    /// as small.
+    /// Yields before sending a group while none is in flight, so that ready tasks on this thread
+    /// can add their commands to it. A call that just missed the group would have to wait until it
+    /// is committed, and the next group would be just as small.
     async fn gather(&mut self, state: &mut ProposerState) {
         let mut waiting = 0;
         for _ in 0..GATHER_YIELDS_MAX {
@@ -265,8 +265,9 @@ impl ProposerState {
         }
     }
 
-    /// Returns whether a group may be proposed now. The first always may. A concurrent one must be
-    /// large, because each costs every node a write and a sync regardless of its size.
+    /// Returns whether a group may be proposed now. A group always may if none is in flight.
+    /// Otherwise it must be large, because each group costs every node a write and a sync
+    /// regardless of its size.
     fn may_propose(&self) -> bool {
         let mut commands = 0;
         let mut is_large = || {
@@ -293,12 +294,12 @@ impl ProposerState {
                 break;
             };
             if next.deadline <= now {
-                // The deadline has passed. Otherwise a submission with an unknown outcome could be
-                // retried forever.
+                // Fail a submission whose deadline has passed. Without this check, a submission
+                // with an unknown outcome could be retried forever.
                 next.respond(Err(ProposeError::NotReady));
             } else if next.mark_in_flight() {
-                // A caller that gave up meanwhile got an error that promises that nothing was
-                // applied, so its commands are skipped.
+                // `mark_in_flight` returns false if the caller has given up meanwhile. That caller
+                // got an error promising that nothing was applied, so its commands must be skipped.
                 commands += next.commands.len();
                 bytes += next.bytes;
                 group.push(next);
@@ -325,7 +326,8 @@ impl ProposerState {
         self.return_forwarded();
     }
 
-    /// Returns forwarded commands to their senders, which know better where to retry.
+    /// Returns forwarded commands to the nodes that sent them, which then retry on whichever node
+    /// they know as the leader.
     fn return_forwarded(&mut self) {
         if self.queue.iter().any(|submission| submission.forwarded) {
             let (forwarded, own): (VecDeque<_>, VecDeque<_>) =

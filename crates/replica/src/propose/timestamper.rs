@@ -1,4 +1,5 @@
-//! The timestamps that a leader gives its entries. They never go backwards and never run ahead.
+//! The timestamps that a leader gives its entries. They never go backwards, and never run ahead of
+//! the time on a majority's clocks by more than [`CLOCK_AHEAD_MAX`].
 
 use crate::limits::CLOCK_AHEAD_MAX;
 use crate::member::NodeId;
@@ -26,8 +27,9 @@ impl Timestamper {
         Some(Self { last, base, base_at: clocks.monotonic() })
     }
 
-    /// Returns the next timestamp: the local time, but not before the last timestamp, and not ahead
-    /// of the elapsed time or the quorum time by more than the limit.
+    /// Returns the next timestamp: the local time, but not before the last timestamp, and at most
+    /// [`CLOCK_AHEAD_MAX`] ahead of both the quorum time and `base` plus the monotonic time elapsed
+    /// since.
     pub fn next_timestamp(&mut self, clocks: &Clocks, voters: &[NodeId]) -> Moment {
         let elapsed = clocks.monotonic().saturating_sub(self.base_at);
         let by_elapsed = plus(plus(self.base, elapsed), CLOCK_AHEAD_MAX);
@@ -60,7 +62,7 @@ mod tests {
     fn timestamps_follow_the_clock_within_limits() {
         let year = 31_536_000;
         let ahead = CLOCK_AHEAD_MAX.as_secs();
-        // (last timestamp in the log, own time, peers' time, expected first timestamp)
+        // Each row is (last timestamp in the log, own time, peers' time, expected first timestamp).
         let rows = [
             (0, 1_000, 1_000, 1_000),
             (2_000, 1_000, 1_000, 2_000),

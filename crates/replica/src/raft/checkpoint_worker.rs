@@ -56,9 +56,10 @@ impl CheckpointWorker {
         Self { checkpoints, fatal, failure_reported: false }
     }
 
-    /// Writes a checkpoint, unless one at the same or a later position exists. A peer's may have
-    /// been installed while this request waited for the journal or for disk space. A restart uses
-    /// the highest-numbered checkpoint, and the log may have been purged up to the peer's.
+    /// Writes a checkpoint, unless one at the same or a later log position exists. A peer's later
+    /// checkpoint may have been installed while this request waited for the journal or for disk
+    /// space. Writing an older state after it would be unsafe: a restart uses the most recently
+    /// written checkpoint, and the log may already have been purged up to the peer's.
     fn write(
         &mut self,
         ledger: &Ledger,
@@ -101,8 +102,8 @@ impl CheckpointWorker {
         }
     }
 
-    /// Stops the node after a failed sync, including during the install of a peer's checkpoint. No
-    /// install could succeed until a restart, and the leader would retry forever.
+    /// Stops the node if a sync has failed, including during the install of a peer's checkpoint.
+    /// Otherwise no install could succeed until a restart, and the leader would retry forever.
     fn check_disk(&mut self) {
         if let Err(error) = self.checkpoints.check_usable()
             && !self.failure_reported
@@ -121,8 +122,9 @@ impl CheckpointWorker {
         }
     }
 
-    /// Finishes the install of this manifest. It is reopened first, because another leader may have
-    /// started sending its own checkpoint, which the journal does not match yet.
+    /// Finishes the install of the checkpoint with this manifest. That install is reopened first,
+    /// because another leader may have started sending a different checkpoint meanwhile, which this
+    /// node's journal does not match yet.
     fn finish(&mut self, manifest: &[u8]) -> Result<Arc<Checkpoint>, WorkerError> {
         self.resume(manifest)?;
         self.checkpoints.finish_install().map_err(WorkerError::other)
@@ -137,7 +139,8 @@ impl CheckpointWorker {
         let metadata = CheckpointMetaMessage::decode(meta).map_err(WorkerError::other)?;
         let reader = self.checkpoints.reader();
         restore(&reader, &metadata, chunks).map(Box::new).map_err(|error| {
-            // Chunks that were already on disk are corrupt, and would never be requested again.
+            // Stop the node if chunks that were already on disk are corrupt: they count as present,
+            // so they would never be requested from the leader again.
             if let LoadError::Read(error) = &error
                 && let Some(fatal) = Fatal::from_read_error(error)
             {
@@ -278,14 +281,16 @@ mod tests {
             let files = disk.list("checkpoints").unwrap();
             let manifests = files.iter().filter(|name| name.ends_with(".manifest")).count();
             assert!(manifests <= CHECKPOINTS_KEPT, "{files:?}");
-            // Two checkpoints, in packs that are at least half live.
+            // At most two checkpoints remain, in packs that are at least half live, so they use
+            // less than four times the size of one.
             let size: u64 = newest.chunks.iter().map(|chunk| u64::from(chunk.length)).sum();
             assert!(disk.used_bytes() < 4 * size, "{} for {size}", disk.used_bytes());
         }
     }
 
-    /// A previous leader may start sending its checkpoint while another one is being restored. The
-    /// journal matches the restored one, so that one must become the newest.
+    /// A previous leader may start sending its checkpoint while the current leader's is being
+    /// restored. The journal matches the restored checkpoint, so that is the one that must become
+    /// the newest.
     #[test]
     fn interleaved_offer_does_not_change_which_is_installed() {
         let mut country = SyntheticCountry::new(8);

@@ -47,11 +47,12 @@ pub(crate) struct Node {
 pub(crate) struct Proposal {
     /// The encoded entry.
     pub entry: Bytes,
-    /// The group's ID on the proposing node, and 0 elsewhere. It never leaves the process, and
+    /// The group's ID on the proposing node, and 0 on other nodes. It is never sent or stored, and
     /// tells the state machine which callers wait for the entry.
     pub ticket: u64,
-    /// The term in which the entry was timestamped, if it has a ticket. A later leader may have
-    /// moved past its timestamp.
+    /// The term in which the entry was timestamped, if it has a ticket. The entry must not be
+    /// appended in a later term, because another leader may have assigned later timestamps
+    /// meanwhile.
     pub term: u64,
 }
 
@@ -74,8 +75,8 @@ pub(crate) fn config(settings: &Settings) -> Result<Arc<openraft::Config>, Strin
         election_timeout_min: millis(election.wait_min),
         election_timeout_max: millis(election.wait_max),
         max_payload_entries: APPEND_ENTRIES_MAX,
-        // Checkpoints are triggered by log bytes and entries (see `machine`). openraft then purges
-        // the log.
+        // Disable openraft's own snapshot trigger: `maintenance::housekeeper` triggers checkpoints
+        // by the log's growth in bytes and entries. openraft then purges the log.
         snapshot_policy: SnapshotPolicy::Never,
         max_in_snapshot_log_to_keep: settings.checkpoint.entries_kept,
         // A follower gets a checkpoint only when the entries that it needs have been purged.

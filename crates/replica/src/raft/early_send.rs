@@ -23,8 +23,9 @@ impl EarlySend {
         streams.push(Arc::downgrade(stream));
     }
 
-    /// Sends the leader's entries to every peer that needs exactly these next. Never blocks:
-    /// openraft requests all of them later, and sends what is missing then.
+    /// Sends the leader's entries to every peer that needs exactly these next. Never blocks, and
+    /// skips busy streams: openraft asks for all of these entries later, and sends whatever is
+    /// still missing then.
     pub fn send(&self, entries: &[Entry], committed: Option<LogId>) {
         let streams = self.0.read().unwrap_or_else(PoisonError::into_inner);
         for stream in streams.iter().filter_map(Weak::upgrade) {

@@ -67,7 +67,8 @@ pub(crate) struct OfferMessage {
     /// The checkpoint's manifest.
     #[prost(bytes = "bytes", tag = "3")]
     pub manifest: Bytes,
-    /// The leader's address. The leader may have joined after the checkpoint was taken.
+    /// The leader's address. It is sent explicitly because the leader may have joined after the
+    /// checkpoint was taken, and so be missing from the checkpoint's membership.
     #[prost(string, tag = "4")]
     pub leader_address: String,
 }
@@ -132,7 +133,7 @@ impl RaftNetworkFactory<RaftTypes> for NetworkFactory {
 
 fn unreachable(error: &Unreachable) -> CallError {
     match error {
-        // openraft backs off before it retries this peer.
+        // `Unreachable` makes openraft back off before it retries this peer.
         Unreachable::NotSent { .. } => RPCError::Unreachable(RaftUnreachable::new(error)),
         Unreachable::Unknown { .. } => RPCError::Network(NetworkError::new(error)),
     }
@@ -182,17 +183,20 @@ impl RaftNetwork<RaftTypes> for RaftClient {
         }
     }
 
-    /// Shorter than an election timeout, so that a returning follower hears from its leader first.
+    /// Retries an unreachable peer every heartbeat interval. That is shorter than an election
+    /// timeout, so a follower that comes back hears from its leader before it starts an election.
     fn backoff(&self) -> Backoff {
         Backoff::new(std::iter::repeat(self.heartbeat))
     }
 }
 
 impl RaftClient {
-    /// Sends heartbeats during a checkpoint transfer. openraft sends a node nothing else meanwhile,
-    /// and a voter without heartbeats would start an election and unseat its leader. Returns when
-    /// the peer knows a newer leader: openraft lets a former leader keep sending, and a node that
-    /// is offered two different checkpoints would never install either.
+    /// Sends heartbeats during a checkpoint transfer. openraft sends the peer nothing else
+    /// meanwhile, and a voter without heartbeats would start an election and unseat its leader.
+    ///
+    /// Returns, which aborts the transfer, once the peer knows a newer leader. openraft would let a
+    /// former leader keep sending, and a node that is offered two different checkpoints would never
+    /// install either.
     async fn send_heartbeats(&self, vote: Vote) -> Unreachable {
         let message = AppendMessage { vote: Some(vote.into()), ..AppendMessage::default() };
         loop {
@@ -252,7 +256,8 @@ impl RaftClient {
         let key =
             hash[..].try_into().map_err(|_| not_sent(String::from("a hash must have 32 bytes")))?;
         let bytes = self.checkpoints.chunk(&key).map_err(|error| {
-            // A corrupt checkpoint would be offered forever and never be installed.
+            // Stop this node if its checkpoint is corrupt. Otherwise the checkpoint would be
+            // offered forever and never be installed.
             if let Some(fatal) = Fatal::from_read_error(&error) {
                 (self.fatal)(fatal);
             }

@@ -1,8 +1,9 @@
 //! Tracks which callers wait for which log entry, on the node that proposed it.
 //!
-//! Each group gets a ticket. openraft assigns it a log position, and the state machine looks the
-//! group up when it applies that position, and responds immediately. If another leader's entry is
-//! applied there instead, the group was certainly not applied and may be proposed again.
+//! Each group of commands gets an ID, called its ticket. openraft then assigns the group a log
+//! position. When the state machine applies that position, it looks the group up and responds to
+//! its callers immediately. If another leader's entry is applied there instead, the group was
+//! certainly not applied and may be proposed again.
 
 use super::config::LogId;
 use crate::error::ProposeError;
@@ -78,8 +79,9 @@ impl PendingProposals {
         }
     }
 
-    /// Handles a truncation of the log from `index`. The outcome of those groups is unknown: with
-    /// five voters, another node may have them and become the leader.
+    /// Handles a truncation of the log from `index`. The outcome of the groups at the removed
+    /// positions is unknown: with five voters, another node may still have their entries and become
+    /// the leader.
     pub fn on_truncate(&self, index: u64) {
         let mut state = self.lock();
         let positions = state.positions.split_off(&index);
@@ -125,7 +127,8 @@ impl PendingProposals {
         for submission in &group {
             submission.mark_queued();
         }
-        // Without a proposer the node is stopping, and dropping the group notifies its callers.
+        // Sending fails only if the proposer is gone, which means that the node is stopping.
+        // Dropping the group then notifies its callers.
         drop(self.requeued.send(group));
     }
 

@@ -22,8 +22,8 @@ pub(crate) type Meta = SnapshotMeta<u64, Node>;
 pub(crate) enum SnapshotHandle {
     /// A checkpoint on this node's disk.
     Stored(Arc<Checkpoint>),
-    /// A checkpoint received from a peer. All chunks of the manifest are present, as is the journal
-    /// up to its ledger.
+    /// A checkpoint received from a peer: its manifest and its ledger. This node has every chunk of
+    /// the manifest, and the journal up to the ledger's revision.
     Received(Bytes, Box<Ledger>),
     /// A placeholder, because openraft's own receiving mechanism is not used.
     Nothing,
@@ -41,7 +41,8 @@ pub(crate) struct CheckpointMetaMessage {
     /// In a backup: the cluster ID, 16 bytes.
     #[prost(bytes = "bytes", tag = "3")]
     pub cluster: Bytes,
-    /// In a backup: the note for a journal that starts after the checkpoint.
+    /// Set only in a backup: the note (`JournalStart::note`) to store in a new journal that starts
+    /// after this checkpoint.
     #[prost(bytes = "bytes", tag = "4")]
     pub note: Bytes,
     /// In a backup: the fingerprints of the node's identity keys, by version.
@@ -98,7 +99,8 @@ impl RaftSnapshotBuilder<RaftTypes> for CheckpointBuilder {
             }
         };
         let meta = CheckpointMetaMessage::of(&checkpoint).map_err(machine_error)?.meta();
-        // Guard G2: only now may the log be purged up to this entry.
+        // The checkpoint is now durable, so the log may be purged up to its last entry, and no
+        // earlier than now (guard G2).
         let index = meta.last_log_id.map_or(0, |id| id.index);
         self.covered.send_if_modified(|covered| {
             let advanced = index > *covered;

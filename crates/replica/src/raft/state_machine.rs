@@ -58,7 +58,8 @@ pub(crate) struct StateMachine {
 /// The number of commands applied before yielding to other tasks.
 const COMMANDS_PER_YIELD: usize = 1_024;
 
-/// A group's submissions and their results, sent once the new position is published.
+/// The submissions that were proposed together in one entry, and their results. The results are
+/// sent once the new log position is published.
 type Responses = (Vec<Submission>, Vec<Applied>);
 
 impl StateMachine {
@@ -133,7 +134,8 @@ impl StateMachine {
         self.context.published.notify_applied(last(self.last_applied));
         // Respond only now, so that a caller can read its own write on this node.
         for (group, mut applied) in responses {
-            // Go from the end, so that splitting off each part moves no other results.
+            // Go through the submissions in reverse, so that each one's results are split off the
+            // end and no other results are moved.
             for submission in group.into_iter().rev() {
                 let own = applied.split_off(applied.len() - submission.commands.len());
                 submission.respond(Ok(own));
@@ -199,8 +201,9 @@ impl RaftStateMachine<RaftTypes> for StateMachine {
         I::IntoIter: Send,
     {
         if self.context.pending.is_empty() {
-            // Let the response to the leader go first. Its callers wait for that, while none waits
-            // for this.
+            // No caller waits on this node, so yield to let the append response reach the leader
+            // first. The leader's callers wait for that response, while no caller waits for this
+            // node to apply.
             tokio::task::yield_now().await;
         }
         let mut responses = Vec::new();

@@ -34,7 +34,8 @@ pub struct Bootstrap {
 }
 
 impl Recovery {
-    /// Returns the first number that this incarnation would issue if restored at `now`.
+    /// Returns the first revision and ID number that `incarnation` would issue if the cluster were
+    /// restored at `now`.
     #[must_use]
     pub fn first_number(&self, incarnation: u64, now: Moment) -> u64 {
         numbers::first_number(&self.ledger, incarnation, now)

@@ -21,7 +21,8 @@ pub(super) fn is_complete(log: &LogReader) -> bool {
     state.first == Some(0) && state.purge.is_none()
 }
 
-/// Returns the last ID of a log that continues from `from`, or `None` if it does not.
+/// Returns the ID of the log's last entry if the log continues past `from`, or `None` if it does
+/// not.
 fn end_if_continues(log: &LogReader, from: Option<LogId>) -> Option<LogId> {
     let state = log.state();
     let id_at = |index| {

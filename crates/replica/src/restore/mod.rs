@@ -97,8 +97,8 @@ pub struct Recovery {
     history: Option<JournalReader>,
     /// The journal's end at that checkpoint.
     base: store::journal::JournalEnd,
-    /// The note for a journal that starts at the checkpoint, used if no surviving journal leads up
-    /// to it.
+    /// The note (`JournalStart::note`) for a new journal that starts at the checkpoint. It is used
+    /// if no surviving journal leads up to the checkpoint.
     note: Vec<u8>,
     report: RecoveryReport,
 }
@@ -123,8 +123,8 @@ pub struct RecoveryReport {
     pub unconfirmed_entries: u64,
     /// The number of revisions recovered only from a journal.
     pub journal_revisions: u64,
-    /// Bookings in the journal that could not be recovered, because it does not describe their
-    /// places.
+    /// The bookings in the journal that could not be recovered, because the journal does not
+    /// describe their places.
     pub lost_commitments: Vec<CommitmentId>,
     /// The number of other events that the journal has too little detail to replay: people,
     /// consents, referrals.
@@ -168,7 +168,8 @@ pub fn recover(
     (report.revision, report.moment) = (ledger.revision(), ledger.moment());
     let incarnations = opened.iter().map(|source| source.incarnation);
     report.incarnation = incarnations.chain([ledger.incarnation()]).max().unwrap_or_default();
-    // If backups disagree, keys were replaced between them, and the later incarnation's apply.
+    // If backups record different fingerprints, the keys were replaced between them. Sort so that
+    // the fingerprints of the later incarnation win.
     opened.sort_by_key(|source| source.incarnation);
     report.identity_keys = opened.into_iter().flat_map(|source| source.identity_keys).collect();
     Ok(recovery)

@@ -1,18 +1,19 @@
 //! Chooses the first revision and ID numbers of a restored cluster.
 //!
-//! A backup knows neither which numbers the lost cluster issued after it, nor what earlier restores
-//! of this or another backup did. So the first number comes from the clock: one per microsecond,
-//! which is several times faster than any cluster accepts commands. A later restore therefore
-//! starts above every number issued before it. Each incarnation adds a margin for clock error.
+//! A backup does not record which numbers were issued after it was taken, either by the lost
+//! cluster or by earlier restores of this or another backup. So the first number is derived from
+//! the clock, counting one number per microsecond, which is several times faster than any cluster
+//! accepts commands. A later restore therefore starts above every number issued before it. Each
+//! incarnation adds a margin for clock error.
 
 use crate::limits::{RESTORED_CLOCK_MARGIN_SECONDS, RESTORED_NUMBERS_EPOCH_SECONDS};
 use ledger::Ledger;
 use ledger::limits::RESTORED_AGENDAS_SKIPPED;
 use ledger::model::Moment;
 
-/// The number of consecutive incarnations that get separate ranges of agenda numbers from one
-/// backup. The ranges then repeat, so that a large step in the incarnation cannot use up all 32
-/// bits.
+/// The number of consecutive incarnations that get separate ranges of agenda IDs when restored from
+/// the same backup. After that the ranges repeat, so that a large jump in the incarnation number
+/// cannot exhaust the 32-bit IDs.
 const AGENDA_RANGES: u64 = 16;
 
 /// Starts the new incarnation of a ledger, and returns its first number.
@@ -27,21 +28,22 @@ pub(super) fn begin(ledger: &mut Ledger, incarnation: u64, now: Moment) -> u64 {
 /// Returns the first revision, which is also the first number for bookings, referrals and consents.
 pub(super) fn first_number(ledger: &Ledger, incarnation: u64, now: Moment) -> u64 {
     let numbers_since = |start: Moment, incarnations: u64| {
-        // Operators choose the incarnation freely; the cap keeps numbers exact in JavaScript.
+        // Operators may choose any incarnation number, so cap it to keep the result below 2^53,
+        // where JavaScript numbers are exact.
         let margin = incarnations.min(u16::MAX.into()) * RESTORED_CLOCK_MARGIN_SECONDS;
         now.max(start).plus_seconds(margin).micros() - start.micros()
     };
     let by_clock = numbers_since(Moment::from_seconds(RESTORED_NUMBERS_EPOCH_SECONDS), incarnation);
-    // This one is greater only if a clock was far off, now or during an earlier restore.
+    // `by_backup` decides the result only if a clock was far off, now or during an earlier restore.
     let by_backup =
         numbers_since(ledger.moment(), incarnation.saturating_sub(ledger.incarnation()));
     by_clock.max(ledger.highest_id().saturating_add(by_backup))
 }
 
-/// Returns how many agenda numbers to skip, beyond those that the lost cluster may have used. They
-/// have too few bits to follow the clock, so each incarnation after the backup's gets its own
-/// range. Within the first half of that range, the clock separates restores that repeat an
-/// incarnation.
+/// Returns how many agenda IDs to skip, beyond those that the lost cluster may have used. Agenda
+/// IDs have too few bits to be derived from the clock, so each incarnation after the backup's gets
+/// its own range. The clock picks an offset in the first half of that range, which separates two
+/// restores that use the same incarnation number.
 fn extra_agendas(incarnations: u64, now: Moment) -> u32 {
     let range = u64::from(RESTORED_AGENDAS_SKIPPED);
     let earlier = incarnations.saturating_sub(1) % AGENDA_RANGES;

@@ -3,7 +3,8 @@
 use ledger::model::Moment;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
-/// A source of time. Only timestamping and its guards use it.
+/// A source of time. It is used only for timestamps and for the checks that guard them against
+/// clock errors.
 pub trait Clock: Send + Sync {
     /// Returns this node's wall-clock time, which may jump.
     fn now(&self) -> Moment;

@@ -10,7 +10,8 @@ use async_trait::async_trait;
 use bytes::Bytes;
 use std::sync::Arc;
 
-/// A replica's injected dependencies. The simulator provides different ones from the binary.
+/// A replica's injected dependencies. The simulator and the production binary each provide their
+/// own implementations.
 pub struct Dependencies {
     /// The disk for the log, the journal and checkpoints.
     pub disk: Arc<dyn store::disk::Disk>,
@@ -23,7 +24,7 @@ pub struct Dependencies {
     /// The executor for blocking work.
     pub background: Arc<dyn Background>,
     /// Called once when this node must stop. The binary exits immediately and its supervisor
-    /// restarts it, because a node that kept running would be a zombie.
+    /// restarts it, because otherwise the node would appear alive while unable to work.
     pub fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
 }
 
@@ -88,8 +89,8 @@ impl PeerCall {
         Self::Membership,
     ];
 
-    /// Returns whether this is a consensus call, which only the store that a member joined with may
-    /// handle.
+    /// Returns whether this is a consensus call. A member may handle such calls only while it still
+    /// has the store (the data on disk) that it joined with.
     #[must_use]
     pub const fn is_consensus(self) -> bool {
         matches!(self, Self::Vote | Self::Append | Self::Offer | Self::Chunk | Self::Install)

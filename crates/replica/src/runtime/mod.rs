@@ -170,7 +170,7 @@ impl<T: Send> AsyncOneshotSendExt<T> for OneshotSender<T> {
 
 impl<T> fmt::Debug for OneshotSender<T> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Teller")
+        f.write_str("OneshotSender")
     }
 }
 

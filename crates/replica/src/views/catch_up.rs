@@ -48,7 +48,8 @@ fn read_page(mut batches: Batches, after: Revision) -> Option<CatchUpPage> {
     let (mut entries, mut bytes, mut through) = (VecDeque::new(), 0, after);
     while entries.len() < CATCH_UP_ENTRIES_MAX && bytes < CATCH_UP_BYTES_MAX {
         let Some(Ok(batch)) = batches.next() else { break };
-        // Entries that were pruned meanwhile must not look like a period without events.
+        // Stop at a gap. If entries were pruned in the meantime, the watcher must not mistake the
+        // gap for a period without events.
         if batch.first > through.next().0 {
             break;
         }

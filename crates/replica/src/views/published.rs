@@ -60,8 +60,9 @@ pub(crate) struct PublishedState {
 
 /// The replicated state, and a cached view if one was requested since the last change.
 ///
-/// Views share records with the state, which must copy what it modifies while one is held. So views
-/// are created on demand, and a follower without readers copies nothing.
+/// Views share records with the state, so while a view exists, the state must copy each record that
+/// it modifies. Views are therefore created on demand, and a follower without readers copies
+/// nothing.
 struct State {
     ledger: Ledger,
     view: Option<Arc<View>>,
@@ -128,13 +129,13 @@ impl PublishedState {
         freshness.resolve_pending(position.index);
     }
 
-    /// Records that a quorum confirmed, after `began`, that `committed` was the last committed
-    /// entry.
+    /// Records that a quorum confirmed, at some time after `began`, that `committed` was the index
+    /// of the last committed entry.
     pub fn record_confirmation(&self, began: Instant, committed: u64) {
         let applied = self.position().index;
         let mut freshness = self.freshness.lock().unwrap_or_else(PoisonError::into_inner);
-        // Keep an earlier pending confirmation. If it were always replaced, a lagging node would
-        // never complete one.
+        // Keep an earlier pending confirmation. If each new one replaced it, a lagging node would
+        // never reach the index of the pending confirmation.
         freshness.pending.get_or_insert((began, committed));
         freshness.resolve_pending(applied);
         if applied >= committed {

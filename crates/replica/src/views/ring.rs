@@ -63,7 +63,8 @@ impl Ring {
         state.events += batch.events.len();
         state.bytes += bytes;
         state.batches.push_back((batch, bytes));
-        // Entries without events use memory too, so each counts as one.
+        // Entries without events use memory too, so the event limit also applies to the number of
+        // entries.
         while state.events > self.limits.events
             || state.bytes > self.limits.bytes
             || state.batches.len() > self.limits.events

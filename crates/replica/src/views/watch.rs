@@ -30,8 +30,8 @@ pub struct Watch {
     after: Revision,
     /// Catch-up from the journal, used while the ring buffer does not reach back far enough.
     catch_up: CatchUp,
-    /// Whether the watch has reached the ring buffer. Falling behind it after that means the
-    /// consumer is too slow.
+    /// Whether the watch has reached the ring buffer. If it later needs an entry that the buffer
+    /// has evicted, the consumer is too slow.
     caught_up: bool,
     _permit: WatchPermit,
 }

@@ -86,7 +86,7 @@ async fn lagging_node_receives_a_checkpoint_and_the_journal() {
         received.extend(watch.next().await.unwrap().events.iter().map(|event| event.revision.0));
     }
     assert_eq!(received, (1..=56).collect::<Vec<_>>());
-    // It is a full member again, even after an immediate power cut.
+    // The lagging node is a full member again, even after an immediate power cut.
     world.crash(lagging).await;
     world.start(lagging).await;
     world.converge().await;
@@ -149,7 +149,7 @@ async fn leader_with_a_full_disk_transfers_leadership() {
     let second = world.leader().await;
     assert_ne!(second, first, "the node with the full disk is still leader");
     world.put(second).await;
-    // It also does not run for election while a node with free space can.
+    // The node with the full disk also does not run for election while a node with free space can.
     let third =
         (1..=3).find(|id| ![first, second].contains(id)).expect("the cluster has three nodes");
     world.crash(second).await;
@@ -171,7 +171,7 @@ async fn leader_with_a_full_disk_transfers_leadership() {
 
 #[tokio::test(start_paused = true)]
 async fn node_that_diverges_from_the_majority_stops() {
-    // A different incarnation simulates any cause of divergence.
+    // Give node 3 a different incarnation, which stands in for any cause of divergence.
     let make_divergent = |settings: &mut replica::Settings| {
         settings.incarnation = if settings.node.0 == 3 { 2 } else { 1 };
     };

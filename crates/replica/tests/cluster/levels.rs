@@ -10,7 +10,7 @@ const OLD: FeatureLevel = FeatureLevel::FIRST;
 const NEW: FeatureLevel = FeatureLevel::NEWEST;
 const OPERATOR: Option<Author> = Some(Author { principal: 1, role: Role::Operator });
 
-/// A cluster of the first release.
+/// Starts a cluster whose nodes support only the feature level of the first release.
 async fn old_cluster() -> World {
     World::with_settings(3, |settings| settings.level = OLD).await
 }

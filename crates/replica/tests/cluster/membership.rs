@@ -93,7 +93,7 @@ async fn voter_that_lost_its_disk_needs_a_new_id() {
     let error = world.node(leader).join(member(lost)).await.unwrap_err();
     assert!(matches!(error, MembershipError::Duplicate { .. }), "{error}");
     pause(2_000).await;
-    // The peers have called it, and it detected that its data is lost.
+    // By now the peers have called the wiped node, and it has detected that its data is lost.
     let fatal = world.fatal.lock().unwrap().clone();
     let is_expected = Fatal::DiskLost { node: NodeId(lost) };
     assert!(
@@ -103,7 +103,7 @@ async fn voter_that_lost_its_disk_needs_a_new_id() {
     assert!(is_expected.to_string().contains("rejoin under a new id with `cupo cluster replace`"));
     let status = world.node(lost).status();
     assert_eq!((status.term, status.log.last, status.members.len()), (0, 0, 0), "{status:?}");
-    // Its process has exited; the same machine returns as a new node.
+    // The wiped node's process exits, and the same machine returns under a new node ID.
     world.stop(lost).await;
     world.start(4).await;
     world.node(leader).replace(NodeId(lost), member(4)).await.unwrap();
@@ -128,7 +128,7 @@ async fn voter_that_lost_its_disk_does_not_vote() {
     let status = world.node(lost).status();
     assert_eq!((status.term, status.log.last), (0, 0), "{status:?}");
     assert!(world.fatal.lock().unwrap().contains(&(lost, Fatal::DiskLost { node: NodeId(lost) })));
-    // The old leader's disk restores the quorum, and nothing is lost.
+    // The old leader returns with its disk intact, which restores the quorum, and nothing is lost.
     world.start(leader).await;
     world.leader().await;
     world.put(third).await;
@@ -155,7 +155,8 @@ async fn member_with_its_data_can_change_address() {
     world.assert_nothing_fatal();
 }
 
-/// The node has lost entries that it acknowledged. The leader detects this and carries on.
+/// A node that restarts from an old copy of its disk has lost entries that it acknowledged. The
+/// node stops, and the leader carries on.
 #[tokio::test(start_paused = true)]
 async fn disk_rolled_back_to_a_backup_is_detected() {
     let mut world = World::new(3).await;
@@ -180,14 +181,15 @@ async fn disk_rolled_back_to_a_backup_is_detected() {
         failure.0 == old && matches!(failure.1, Fatal::DiskRolledBack { .. })
     };
     assert!(!fatal.is_empty() && fatal.iter().all(is_expected), "{fatal:?}");
-    // It has neither voted nor accepted entries.
+    // The rolled-back node has neither voted nor accepted entries.
     let status = world.node(old).status();
     assert!(status.log.last < world.node(leader).status().log.last, "{status:?}");
     assert_eq!((world.leader().await, world.node(leader).status().term), (leader, term));
     world.put(leader).await;
 }
 
-/// Such a disk lists no members, so its node has no peer to query.
+/// A disk from before the node joined lists no members, so the node has no peer to ask whether it
+/// was rolled back.
 #[tokio::test(start_paused = true)]
 async fn disk_rolled_back_to_before_joining_is_detected() {
     let mut world = World::new(3).await;
@@ -225,7 +227,8 @@ async fn restart_is_not_mistaken_for_a_rollback() {
     world.assert_nothing_fatal();
 }
 
-/// With different keys, one CURP would map to two people.
+/// With different identity keys, the same CURP (Mexico's personal ID code) would be registered as
+/// two people.
 #[tokio::test(start_paused = true)]
 async fn node_with_other_identity_keys_cannot_join_or_rejoin() {
     let mut world =

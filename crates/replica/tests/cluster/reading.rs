@@ -53,7 +53,8 @@ async fn partitioned_node_serves_only_stale_reads_within_max_age() {
     node.read(stale(60), in_seconds(1)).await.unwrap();
 }
 
-/// This lets readiness checks redirect clients promptly.
+/// An isolated leader must report quickly that it knows no leader, so that readiness checks send
+/// clients to another node.
 #[tokio::test(start_paused = true)]
 async fn isolated_leader_soon_reports_no_leader() {
     let mut world = World::new(3).await;
@@ -139,8 +140,8 @@ async fn skewed_clock_is_corrected_by_peers() {
     world.put(1).await;
     for hours in [6, -6] {
         world.clocks[&1].skew_millis.store(hours * 3_600_000, Ordering::Relaxed);
-        // Peers' clock readings count immediately; the node's own earlier ones count until they
-        // expire.
+        // Wait for this node's own clock readings from before the skew changed to expire. The
+        // peers' readings count immediately.
         pause(20_000).await;
         let [own, other] = [1, 2].map(|id| world.node(id).clock().now().micros());
         assert!(own.abs_diff(other) < 1_000_000, "{own} {other}");

@@ -83,7 +83,8 @@ async fn assert_cluster_resumes(mut world: World, recovery: Recovery, seen: Revi
         world.start(id).await;
         world.node(1).join(member(id)).await.unwrap();
     }
-    // Requests dated before the restore would get a response but not be applied.
+    // Advance the clock past the time of the restore, because a request dated earlier would get a
+    // response but not be applied.
     pause(200_000).await;
     let put = world.put(2).await.revision;
     assert!(put.0 >= restoration.first && put.0 < restoration.first + 10, "{put}");

@@ -71,7 +71,8 @@ async fn sleep_for(world: &mut World, days: i64) {
 async fn fill(world: &mut World, puts: usize) {
     let leader = world.leader().await;
     for _ in 0..puts {
-        // No request id, because an id embeds the date of the request.
+        // Send the command without a request ID, because the ID embeds a date, which would be too
+        // old after the clocks were advanced.
         let Command { operation, .. } = world.command();
         let applied =
             propose(&world.node(leader), vec![Command::unkeyed(operation)]).await.unwrap();
@@ -105,7 +106,8 @@ async fn expired_journal_is_pruned_on_every_node() {
     fill(&mut world, 59).await;
     let (online, leader) = (world.nodes(), world.leader().await);
 
-    // First old entries without a policy, then a policy under which they are not yet old enough.
+    // The entries are now 1,900 days old. Nothing is pruned without a policy, nor under a policy
+    // that retains them for longer.
     sleep_for(&mut world, 1_900).await;
     fill(&mut world, 60).await;
     pause(130_000).await;
@@ -140,8 +142,8 @@ async fn expired_journal_is_pruned_on_every_node() {
     assert_eq!(batch.events[0].revision, first_retained);
     assert!(world.node(leader).check_integrity().is_intact());
 
-    // A returning node and a new node start their journals where the others do, even after a power
-    // cut partway through.
+    // A returning node and a new node start their journals at the same revision as the other nodes,
+    // even if a power cut interrupted an earlier attempt to do so.
     let disk: Arc<dyn Disk> = Arc::new(world.disks[&offline].clone());
     let options = JournalOptions { segment_bytes: SEGMENT_BYTES };
     let mut journal = Journal::open(disk, "journal", &options).unwrap();

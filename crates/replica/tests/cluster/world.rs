@@ -221,7 +221,7 @@ impl World {
         let disk = self.disks[&id].fork(self.seeds);
         disk.power_cut();
         self.disks.insert(id, disk);
-        // Its tasks keep running on the old, discarded disk until they are stopped.
+        // The old replica's tasks keep running on the discarded disk until they are stopped.
         old.stop().await;
     }
 

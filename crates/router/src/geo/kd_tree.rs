@@ -17,7 +17,7 @@ const QUEUE_CAPACITY: usize = 64;
 
 /// An item with a position.
 pub trait Positioned {
-    /// Returns its position.
+    /// Returns the item's position.
     fn at(&self) -> &Point;
 }
 
@@ -60,9 +60,9 @@ impl<T: Positioned> KdTree<T> {
         self.items.len()
     }
 
-    /// Calls `visit` on items and yields its results nearest first, with the squared distance. In
-    /// between, it yields lower bounds for the remaining distances, so that the caller can stop
-    /// early.
+    /// Calls `visit` on items and yields the values that it returns, nearest first, as `(squared
+    /// distance, Some(value))`. In between, the iterator yields `(bound, None)`, where `bound` is a
+    /// lower bound for all remaining squared distances, so that the caller can stop early.
     ///
     /// `visit` is called once for each item in the buckets that the search reaches, in no
     /// particular order.
@@ -83,8 +83,8 @@ impl<T: Positioned> KdTree<T> {
                     let [one, other] = halves.map(|half| {
                         Reverse((self.nodes[half].chord_squared(&from).to_bits(), half))
                     });
-                    // The nearer half is usually visited next, so it replaces the top of the heap
-                    // in place.
+                    // The nearer child is usually visited next, so it overwrites its parent at the
+                    // top of the heap, which saves a pop and a push.
                     if let Some(mut node) = queue.peek_mut() {
                         *node = one.max(other);
                     }

@@ -122,7 +122,8 @@ impl ServiceIndex {
         Self { measured, towns: KdTree::from(Vec::from_iter(towns.into_values())), ..self }
     }
 
-    /// The catalogue revision that it was built from. Rebuild the index when the view's differs.
+    /// Returns the catalogue revision that the index was built from. Rebuild the index when the
+    /// view's catalogue revision differs.
     #[must_use]
     pub const fn revision(&self) -> Revision {
         self.revision
@@ -168,8 +169,8 @@ impl ServiceIndex {
         self.closed_count.get(&class).copied().unwrap_or_default()
     }
 
-    /// Returns the measured travel times and the origin municipality, which is that of the nearest
-    /// facility.
+    /// Returns the measured travel times and the municipality where a journey from `near` begins,
+    /// taken to be that of the nearest facility.
     pub(crate) fn travel_times_from(
         &self,
         near: Option<Position>,

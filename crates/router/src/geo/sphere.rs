@@ -20,8 +20,8 @@ fn radians(degrees_e6: i32) -> f64 {
     (f64::from(degrees_e6) / 1e6).to_radians()
 }
 
-/// Below this half-chord (127 km), the first terms of the series give the arcsine to within the
-/// last two bits.
+/// Below this half-chord length (a distance of 127 km), the first terms of the Taylor series give
+/// the arcsine to within the last two bits.
 const NEAR: f64 = 0.01;
 
 /// Converts a squared chord length to the surface distance in metres.
@@ -31,8 +31,8 @@ pub fn metres(chord_squared: f64) -> u32 {
     (2.0 * angle * EARTH_METRES + 0.5) as u32
 }
 
-/// Approximates the arcsine of a small value. A search computes hundreds of distances, most of them
-/// short.
+/// Approximates the arcsine of a small value cheaply. This pays off because a search computes
+/// hundreds of distances, most of them short.
 fn near_asin(x: f64) -> f64 {
     let squared = x * x;
     x + x * squared * (1.0 / 6.0 + squared * (3.0 / 40.0 + squared * (15.0 / 336.0)))

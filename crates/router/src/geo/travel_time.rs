@@ -73,8 +73,8 @@ impl<'a> TravelEstimator<'a> {
         let detour = self.routing.detour(u8::try_from(municipality / 1_000).unwrap_or_default());
         let measured = self.measured.and_then(|(times, from)| times.0.get(&(from, municipality)));
         let by_day = match measured {
-            // A facility may be at the far end of its municipality, so the straight line at highway
-            // speed is a lower bound.
+            // A measured time is between municipalities, but the facility may be at the far end of
+            // its municipality. So never go below the time for the straight line at highway speed.
             Some(seconds) => u64::from(*seconds).max(self.straight_line_seconds(metres)),
             None => self.drive_seconds(metres, detour),
         };

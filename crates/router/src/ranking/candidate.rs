@@ -14,7 +14,7 @@ pub struct Candidate {
     pub facility: FacilityId,
     /// Distance from the query's position, in metres. `None` if the query has no position.
     pub distance_metres: Option<u32>,
-    /// The inputs of its cost.
+    /// The inputs from which `cost` was computed.
     pub facts: CostInputs,
     /// Its cost, by component.
     pub cost: Cost,

@@ -12,19 +12,20 @@ pub struct CostInputs {
     pub travel_seconds: u32,
     /// How long until a slot begins, in seconds; 0 for a bed.
     pub wait_seconds: u32,
-    /// The ward's occupancy in thousandths. A ward with unneeded isolation counts as full; 0 for a
-    /// slot.
+    /// The ward's occupancy in thousandths; 0 for a slot. An isolation ward counts as full if the
+    /// patient does not need isolation.
     pub load_permille: u16,
     /// Seconds since the ward's last report; 0 for a slot.
     pub report_age_seconds: u32,
-    /// Offers that it recently declined or ignored despite reporting free beds.
+    /// The number of offers that the service recently declined or ignored despite reporting free
+    /// beds.
     pub unreliability: u16,
-    /// Beds reported or committed beyond those registered, and arrivals that its last report
-    /// contradicts.
+    /// The ward's discrepancies: the number of beds reported or committed beyond those registered,
+    /// plus the patient arrivals that its last report contradicts.
     pub divergence: u32,
-    /// Whether it is at another institution than the person's.
+    /// Whether the place belongs to an institution other than the patient's.
     pub crossing: bool,
-    /// Whether the person is already known at another facility.
+    /// Whether the patient would be new to this facility, while already being known at another one.
     pub newcomer: bool,
 }
 
@@ -37,11 +38,11 @@ pub struct Cost {
     pub wait: u32,
     /// The penalty for the ward's occupancy.
     pub load: u32,
-    /// The penalty for the age of its last report.
+    /// The penalty for the age of the ward's last report.
     pub age: u32,
     /// The penalty for offers declined or ignored despite reported free beds.
     pub unreliability: u32,
-    /// The penalty for beds beyond those registered, and miscounted patients.
+    /// The penalty for the ward's discrepancies: see [`CostInputs::divergence`].
     pub divergence: u32,
     /// The penalty for an institution other than the patient's.
     pub crossing: u32,

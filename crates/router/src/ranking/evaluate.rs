@@ -125,8 +125,9 @@ impl<'a> Evaluator<'a> {
         Cost::of(&cost_inputs, self.routing, self.emergency).total()
     }
 
-    /// Returns a lower bound for a service's next free slot. There is no bound for its own counter,
-    /// which can also book walk-in slots.
+    /// Returns a lower bound for the start of a service's next free slot. Returns `Moment::ZERO`
+    /// (no bound) if the requester is at that facility's own counter, which can also book walk-in
+    /// slots.
     pub fn earliest_opening(&self, service: ServiceId, at: FacilityId) -> Moment {
         if self.query.booker.counter == Some(at) {
             Moment::ZERO
@@ -242,8 +243,9 @@ impl<'a> Evaluator<'a> {
         }
     }
 
-    /// Returns the legal basis. A place reserved for the institution's own patients is given to
-    /// others only in an emergency or by judicial order.
+    /// Returns the legal basis for giving the patient a place at this service, or `None` if no
+    /// basis is needed. A bed reserved for the institution's own patients is given to others only
+    /// in an emergency or by judicial order.
     fn permit(
         &mut self,
         indexed: &IndexedService,
@@ -265,8 +267,9 @@ impl<'a> Evaluator<'a> {
             self.legal_checks.push((institution, legal_check));
             legal_check
         };
-        // Today's basis may end before the visit or before a distant patient arrives, and the
-        // patient's coverage may end before that day.
+        // The check above holds for the present, so check again for the time of use: the legal
+        // basis may end before the visit or before a distant patient arrives, and the patient's
+        // coverage may end before the day of the visit.
         let arrival = now.plus_seconds(arrival_seconds(travel_seconds).into());
         let visit = |start| HoldTarget { begins: start, through: start, ..at };
         let known = self.query.requester.person.is_some();
@@ -312,8 +315,8 @@ impl<'a> Evaluator<'a> {
     }
 }
 
-/// Whether a ward has isolation that is not needed. It then counts as full, so that it stays free
-/// for patients who need it.
+/// Whether the ward has isolation beds and the patient does not need one. The ward's cost is then
+/// computed as if it were full, so that its beds stay free for patients who need isolation.
 const fn wastes_isolation(service: ServiceKind, need: NeedKind) -> bool {
     match (service, need) {
         (ServiceKind::Bed(bed), NeedKind::Bed { isolation, .. }) => bed.isolation && !isolation,

@@ -7,35 +7,36 @@ use ledger::Rejection;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[repr(u16)]
 pub enum Exclusion {
-    /// It, or its facility, is closed.
+    /// The service or its facility is closed.
     Closed = 1,
-    /// It belongs to an institution that was not requested.
+    /// The service belongs to an institution that was not requested.
     OtherInstitution = 2,
-    /// Its beds are not of the requested type.
+    /// The service is not of the requested type.
     OtherType = 3,
-    /// No operator has confirmed its number of beds.
+    /// No operator has confirmed the ward's number of beds.
     Unconfirmed = 4,
-    /// It has never reported.
+    /// The ward has never reported its beds.
     NeverReported = 5,
-    /// It has not reported for too long.
+    /// The ward has not reported its beds for too long.
     Silent = 6,
-    /// It is full.
+    /// The service is full.
     Full = 7,
-    /// It has published no slots in the window.
+    /// The service has published no slots in the requested time window.
     NoSlots = 8,
-    /// Its level of care is too low.
+    /// The facility's level of care is too low.
     LowerLevel = 9,
-    /// It is for the other sex.
+    /// The service admits only patients of the other sex.
     OtherSex = 10,
-    /// It is outside the requested radius.
+    /// The service is beyond the requested radius or travel time.
     TooFar = 11,
-    /// It already declined an offer or did not answer.
+    /// The service already declined an offer for this patient, or did not answer it.
     Passed = 12,
-    /// Its last places are reserved for its own institution's patients.
+    /// The ward's remaining beds are reserved for its own institution's patients.
     Reserved = 13,
-    /// It has capacity but needs the patient's consent, which can be requested.
+    /// The service has capacity but needs the patient's consent, which can be requested.
     NeedsPermission = 14,
-    /// It has capacity, but the legal basis is not valid yet, has expired, or ends too early.
+    /// The service has capacity, but the legal basis is not valid yet, has expired, or ends too
+    /// early.
     NotPermitted = 15,
 }
 

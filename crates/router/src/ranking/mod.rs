@@ -45,7 +45,7 @@ pub fn rank(atlas: &ServiceIndex, view: &View, query: &Query, now: Moment) -> Ra
     search(atlas, view, query, now, false)
 }
 
-/// Like [`rank`], but skips the legal basis check if `lawless` is set.
+/// Like [`rank`], but skips the legal basis check if `ignore_basis` is set.
 pub(crate) fn search(
     atlas: &ServiceIndex,
     view: &View,
@@ -165,8 +165,9 @@ impl<'a> Search<'a> {
         let (first, remaining) = self.prefetch_first(remaining);
         let (mut by_time, from) =
             (prefilter.view.services_by_opening(class).peekable(), sphere::point(near));
-        // Tickets reserved for the requester's own counter are not in the list by earliest slot, so
-        // that list is used only beyond that facility.
+        // `by_time` lists services by their earliest free slot, but ignores walk-in slots, which a
+        // requester can book at their own facility's counter. So that list is used only at
+        // distances beyond the requester's facility.
         let counter = prefilter.query.booker.counter.and_then(|id| prefilter.view.facility(id));
         let counter =
             counter.map(|own| sphere::chord_squared(&sphere::point(own.profile.position), &from));
@@ -176,8 +177,9 @@ impl<'a> Search<'a> {
             }
             let metres = sphere::metres(squared);
             // If all nearby services have waits of weeks, a place hours away could still be better.
-            // So each step outward also advances through the national list by earliest slot, past
-            // the services that cannot rank among the best.
+            // So each step outward also advances through `by_time`, the national list of services
+            // by earliest free slot, skipping the services that cannot rank among the best. The
+            // next entry then bounds how soon any remaining service has a slot.
             if let NeedKind::Slot { earliest, .. } = prefilter.query.need.kind
                 && counter.is_none_or(|own| sphere::metres(own) < metres)
             {
@@ -320,8 +322,8 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Counts exclusion reasons for the services, up to the last candidate, that the search skipped
-    /// because they have no free capacity.
+    /// Counts the exclusion reasons of the services that the search skipped because they have no
+    /// free capacity, out to the distance of the farthest candidate.
     fn count_unavailable(&mut self, atlas: &ServiceIndex, near: Position) {
         if !self.evaluator.query.count_exclusions {
             return;

@@ -10,8 +10,8 @@ use std::sync::Arc;
 
 /// The times at which a patient can attend, in the facility's local time.
 pub trait TimePreference: Debug + Send + Sync {
-    /// Returns the intervals of a window in which slots in time zone `zone` may start: one per day,
-    /// in order.
+    /// Returns the intervals between `earliest` and `latest` in which an acceptable slot may start,
+    /// for a facility in time zone `zone`: one interval per day, in order.
     fn intervals(&self, zone: &str, earliest: Moment, latest: Moment) -> Arc<[(Moment, Moment)]>;
 }
 
@@ -25,14 +25,15 @@ pub struct Query {
     /// Whether the search only shows availability. Such a search needs no person, even if the
     /// policy requires one for a booking.
     pub browsing: bool,
-    /// The caller who would book. Slots of other quotas are excluded.
+    /// The caller who would book. Slots in quotas that this caller may not use are excluded.
     pub booker: Booker,
     /// The requester's queue priority, if the place would be taken immediately. A place counts as
     /// full if a higher-priority patient is invited to it.
     pub priority: Option<QueuePriority>,
     /// The acceptable times for slots. `None` accepts any time.
     pub time_preference: Option<Arc<dyn TimePreference>>,
-    /// Additional visits needed at the same facility, within the same acceptable interval.
+    /// Additional visits needed at the same facility and on the same day (the same interval of
+    /// `time_preference`).
     pub extra_visits: Vec<ServiceKind>,
     /// Maximum distance in a straight line, in metres; 0 for any.
     pub radius_metres: u32,
@@ -51,7 +52,7 @@ pub struct Query {
     pub include_full: bool,
     /// Whether to count exclusion reasons for the services that the search skipped.
     pub count_exclusions: bool,
-    /// Whether to count each candidate's free slots. If not, the count is 1.
+    /// Whether to count each candidate's free slots. If not, `Candidate::free` is 1 for a slot.
     pub count_free_slots: bool,
     /// The number of candidates to return, capped at
     /// [`CANDIDATES_MAX`](crate::limits::CANDIDATES_MAX).

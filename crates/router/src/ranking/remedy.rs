@@ -34,8 +34,8 @@ pub struct Remedies {
     pub waiting_list: Option<ServiceId>,
 }
 
-/// Returns the best place for each relaxation of the query, if it beats the best one found or none
-/// was found.
+/// Returns the best place for each relaxation of the query. A place is returned only if it beats
+/// the best candidate in `ranking`, or if `ranking` is empty.
 #[must_use]
 pub fn remedies(
     atlas: &ServiceIndex,

@@ -1,4 +1,5 @@
-//! Finds a nearer bed for a patient who has become an emergency and already has one.
+//! Finds a nearer bed for a patient who already has a bed on hold and whose case has become an
+//! emergency.
 
 use crate::geo::service_index::ServiceIndex;
 use crate::ranking::travel_seconds;
@@ -10,9 +11,9 @@ use ledger::model::{
 };
 use ledger::operations::{InitialOffering, Offering, TriageReferral};
 
-/// Returns the bed to book immediately if the patient is now an emergency: one nearer than the bed
-/// held for them. The advice is empty if there is no nearer bed, or if no bed is held, in which
-/// case the normal search applies.
+/// Returns an offering that immediately books a bed nearer than the one held for the patient, if
+/// the new triage makes the case an emergency. The offering is empty if there is no nearer bed, or
+/// if no bed is held, in which case the normal search applies.
 #[must_use]
 pub fn nearer(
     atlas: &ServiceIndex,
@@ -60,8 +61,9 @@ pub(crate) fn retain_nearer(
     else {
         return Some(offering);
     };
-    // A full ward must be nearer by the same margin that applies to any patient who could have a
-    // free bed.
+    // A full ward replaces the patient's current bed only if it is nearer by more than the policy's
+    // `extra_travel_seconds`, the same margin by which a full ward must beat a free bed for any
+    // other patient.
     let policy = referral_times(view).and_then(|times| times.overcapacity.0.as_ref());
     let applicable_policy = policy.filter(|_| offering.overcapacity.is_some());
     let margin = applicable_policy.map_or(0, |policy| policy.extra_travel_seconds);

@@ -88,8 +88,8 @@ pub(crate) fn search(
         OfferMode::Held | OfferMode::Notified => PLACES_CONSIDERED,
     };
     let chosen = ranking.candidates.iter().take(max_candidates.max(1));
-    // In the other modes only the first candidate gets an offer, or the next one if the first is
-    // full by then.
+    // In `Invited` mode every chosen candidate gets an offer. In the other modes only the first
+    // candidate does, or the next one if the first is full by then.
     let offer_count = if mode == OfferMode::Invited { max_candidates.max(1) } else { 1 };
     Some(Offering {
         mode,
@@ -156,7 +156,8 @@ fn query(view: &View, referral: &Referral, triage: Triage, emergency: bool) -> Q
             triage: Some(triage),
             request_consent: !emergency,
         },
-        // A ward chooses among its invitations itself, so they need no queue priority.
+        // An invitation takes no place: the ward itself chooses among the patients invited to it.
+        // So a search for invitations needs no queue priority.
         priority: (mode(triage, emergency) != OfferMode::Invited)
             .then(|| referral.queue_priority()),
         skipped_services,
@@ -173,9 +174,10 @@ fn may_widen(referral: &Referral, ranking: &Ranking, answer_seconds: u64, now: M
     ranking.excluded.count(Exclusion::Passed) > 0 && now.seconds_since(last) >= answer_seconds
 }
 
-/// Returns whether a recent decision found no place within this travel time (0 for the whole
-/// country). No new decision is needed until that one is old enough for facilities that declined to
-/// get another offer.
+/// Returns whether a recent decision already found no place within this travel time (0 for the
+/// whole country), so that no new decision needs to be recorded. A decision counts as recent for
+/// `NO_PLACE_REPEAT_SECONDS`, or for the answer timeout if that is longer (after which facilities
+/// that declined may get another offer).
 fn has_recent_empty_result(
     referral: &Referral,
     travel_seconds: u32,

@@ -26,8 +26,8 @@ impl Checkpoints {
             .map(|(p, _)| *p)
             .collect();
         self.move_live_chunks(&sparse)?;
-        // A pack with only empty chunks has no bytes to count, so it is removed once it is
-        // unreferenced.
+        // Decide by references, not by live bytes: a pack with only empty chunks has no live bytes
+        // but may still be needed.
         let referenced = self.referenced_packs();
         let dead: Vec<u64> =
             self.shared.read().packs.keys().copied().filter(|p| !referenced.contains(p)).collect();

@@ -168,7 +168,8 @@ mod tests {
             mut bytes in prop::collection::vec(any::<u8>(), 0..120),
             keep in 0_usize..40,
         ) {
-            // A valid prefix and a valid checksum take the decoder as deep as possible.
+            // Add a valid prefix, and then a valid checksum, so that the random bytes get past the
+            // decoder's first checks.
             let valid = manifest().encode();
             bytes.splice(0..0, valid[..keep.min(valid.len())].iter().copied());
             prop_assert!(Manifest::decode(&bytes).is_err());

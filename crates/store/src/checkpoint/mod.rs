@@ -53,7 +53,8 @@ impl Checkpoints {
         let (mut next_pack, mut next_checkpoint) = (1, 1);
         let mut manifests = Vec::new();
         let names = disk.list(directory)?;
-        // Remove temporary files first, because salvaging a pack uses such names too.
+        // Remove leftover `.tmp` files first, because salvaging an unfinished pack below creates
+        // `.tmp` files of its own.
         let (unfinished, names): (Vec<_>, Vec<_>) =
             names.into_iter().partition(|name| name.ends_with(".tmp"));
         for name in unfinished {

@@ -212,7 +212,8 @@ fn encode_header(number: u64) -> [u8; HEADER_BYTES] {
     bytes
 }
 
-/// Encodes a frame header. As for a segment's records, the checksum also covers its position.
+/// Encodes the header that precedes a chunk in a pack. As with a segment's records, the checksum
+/// also covers the header's position: the pack number and the offset.
 fn encode_frame(number: u64, offset: u64, length: u32, hash: &Hash) -> [u8; FRAME_BYTES] {
     let mut bytes = [0; FRAME_BYTES];
     bytes[..4].copy_from_slice(&length.to_le_bytes());

@@ -156,8 +156,8 @@ fn install_resumes_after_a_crash() {
 fn unfinished_pack_keeps_only_intact_chunks() {
     let mut source = open(&MemoryDisk::new(1)).expect("an empty disk opens");
     let original = write(&mut source, &[1, 2, 3]).expect("the disk has free space");
-    // (offset to corrupt, chunks missing afterwards). The header has 24 bytes, and each chunk is
-    // preceded by 40.
+    // Each row is (offset to corrupt, chunks missing afterwards). The pack's header has 24 bytes,
+    // and each chunk is preceded by a 40-byte header of its own.
     let rows = [(None, 0), (Some(900), 1), (Some(500), 2), (Some(100), 3), (Some(30), 3)];
     for (offset, missing) in rows {
         let disk = MemoryDisk::new(1);
@@ -229,7 +229,8 @@ fn data_from_a_peer_is_verified() {
 
 #[test]
 fn corruption_is_detected() {
-    // (name, file, offset, whether opening detects it rather than verification)
+    // Each row is (name, file, offset to corrupt, whether `open` detects the corruption). If `open`
+    // does not, `verify` must.
     let rows = [
         ("manifest", "checkpoint/00000001.manifest", 30, true),
         ("pack header", "checkpoint/00000001.pack", 3, true),

@@ -6,8 +6,9 @@ use crate::limits::BLOCK_BYTES;
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-/// Opens another disk's files without modifying them. Opening a store truncates torn tails and
-/// removes unfinished files, which must not happen to the data of a lost cluster.
+/// A disk that lets a store be opened without modifying the underlying files. Opening a store
+/// truncates torn tails and removes unfinished files, which must not happen to the remaining data
+/// of a lost cluster.
 pub struct OverlayDisk {
     lower: Arc<dyn Disk>,
     upper: MemoryDisk,

@@ -41,14 +41,15 @@ impl RecordingDisk {
         Self { inner, base: MemoryDisk::new(0), recording: Arc::default() }
     }
 
-    /// Wraps a memory disk that may already hold files, durable or not. Used on a crash image, to
-    /// cut power again during recovery.
+    /// Wraps a memory disk that may already hold files, durable or not. Tests use it on a disk as a
+    /// crash left it, to simulate another power cut during recovery.
     pub fn over(memory: &MemoryDisk) -> Self {
         let inner = Arc::new(memory.clone());
         Self { inner, base: memory.fork(0), recording: Arc::default() }
     }
 
-    /// Returns the number of recorded changes, which is the maximum cut point.
+    /// Returns the number of recorded changes, which is the largest `cut` that selects a distinct
+    /// crash point.
     pub fn steps(&self) -> usize {
         self.recording().steps.len()
     }

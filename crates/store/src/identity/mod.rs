@@ -89,8 +89,9 @@ pub fn read_identity(disk: &dyn Disk, directory: &str) -> Result<Option<Identity
     }
 }
 
-/// Writes `given` as the identity of an uninitialised `directory`, or checks it against the stored
-/// one. Returns the stored identity, whose incarnation may be older than the given one.
+/// Writes `expected` as the identity of an uninitialised `directory`, or checks it against the
+/// stored one. Returns the stored identity, which keeps its original incarnation even if `expected`
+/// has another.
 ///
 /// # Errors
 /// Each mismatch has its own variant. The cluster is checked first.

@@ -1,8 +1,8 @@
 //! An ordered key-value index that can be rebuilt from a checkpoint and the journal.
 //!
-//! The index stores a mark: its last revision and the journal's head at that revision. It is
-//! unusable if it fails to open, is unexpectedly empty, or its mark does not match the journal. The
-//! caller then resets and rebuilds it, so no data is lost.
+//! The index stores a [`Mark`]: the last revision that it has indexed, and the journal's head hash
+//! at that revision. The index is unusable if it fails to open, is unexpectedly empty, or its mark
+//! does not match the journal. The caller then resets and rebuilds it, so no data is lost.
 
 mod memory;
 mod sled;
@@ -19,7 +19,7 @@ use crate::limits::{INDEX_KEY_BYTES_MAX, INDEX_RANGE_MAX, INDEX_VALUE_BYTES_MAX}
 pub struct Mark {
     /// The last indexed revision.
     pub revision: u64,
-    /// The journal's head at that revision.
+    /// The head of the journal's hash chain at that revision.
     pub head: Head,
 }
 

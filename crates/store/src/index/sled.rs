@@ -10,8 +10,8 @@ use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
-/// The key of the mark. All other keys are prefixed with [`KEY_PREFIX`]. They share one tree,
-/// because sled's batches are atomic only within a tree.
+/// The key under which the [`Mark`] is stored. All other keys are prefixed with [`KEY_PREFIX`]. The
+/// mark and the data share one sled tree, because sled's batches are atomic only within a tree.
 const MARK_KEY: [u8; 1] = [0];
 const KEY_PREFIX: u8 = 1;
 
@@ -139,8 +139,9 @@ const LOCK_RETRY_DELAY: Duration = Duration::from_millis(10);
 
 /// Opens sled, turning any panic on a corrupt file into an error.
 ///
-/// sled's threads may briefly hold a database's lock after it is dropped, and `create` has just
-/// dropped this one. No other process can hold it, because the whole data directory is locked.
+/// Retries while the database is locked: sled's threads may briefly hold the lock after a database
+/// is dropped, and `create` may have just dropped this one. No other process can hold the lock,
+/// because the whole data directory is locked.
 fn open_database(path: &Path) -> Result<SledIndex, IndexError> {
     let config = sled::Config::new()
         .path(path)
@@ -166,7 +167,8 @@ fn is_locked(error: &sled::Error) -> bool {
     matches!(error, sled::Error::Io(source) if source.to_string().contains("acquire lock"))
 }
 
-/// Fails if values have spilled into separate files, which sled's log does not cover.
+/// Fails if sled has stored large values in separate files under `blobs`, which its write-ahead log
+/// does not protect.
 fn check_no_spilled_values(path: &Path) -> Result<(), IndexError> {
     let blobs = path.join("blobs");
     let mut entries = match fs::read_dir(&blobs) {

@@ -227,7 +227,8 @@ impl Journal {
         Ok(())
     }
 
-    /// Publishes the durable state to readers after segments were added or removed.
+    /// Rebuilds the list of segments after segments were added or removed, and publishes the
+    /// durable state to readers.
     fn publish_segments(&mut self) {
         let segment_info = |header: &Header| SegmentInfo {
             number: header.number,
@@ -241,7 +242,7 @@ impl Journal {
         self.publish();
     }
 
-    /// Publishes the durable state to readers when the list of segments is unchanged.
+    /// Publishes the durable state to readers, reusing the current list of segments.
     fn publish(&self) {
         debug_assert!(!self.segments.is_dirty());
         let (segments, active_end) = (self.segment_infos.clone(), self.segments.written());

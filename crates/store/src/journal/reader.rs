@@ -39,7 +39,7 @@ pub(super) struct View {
     pub(super) segments: Arc<[SegmentInfo]>,
     /// The durable length of the active segment, in bytes.
     pub(super) active_end: u64,
-    /// The last durable batch.
+    /// The last revision and chain head of the last durable batch.
     pub(super) end: JournalEnd,
 }
 
@@ -86,8 +86,8 @@ impl Shared {
         self.read_positions.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Turns a missing-file error into `Removed` if segments in `view` have since been pruned.
-    /// Other errors are unchanged.
+    /// Turns a missing-file error into `Removed` if segments in `view` have been pruned since the
+    /// view was taken. Other errors are unchanged.
     pub(super) fn map_pruned(&self, error: StoreError, view: &View) -> StoreError {
         let now = self.view().beginning.clone();
         match error {
@@ -145,7 +145,7 @@ impl JournalReader {
 
     /// Iterates over the durable batches, from the one that contains `revision` to the current end.
     /// Yields nothing if the journal ends before `revision`, and starts at the first retained batch
-    /// if that one was pruned. Holds one block of the file in memory at a time.
+    /// if `revision` was pruned. Holds one block of the file in memory at a time.
     pub fn read_from(&self, revision: u64) -> Batches {
         let view = self.shared.view();
         let containing = view.segments.partition_point(|segment| segment.base.revision < revision);
@@ -175,7 +175,8 @@ impl JournalReader {
     }
 }
 
-/// An iterator over batches, from one revision to the end of the journal when it was created.
+/// An iterator over batches, from a given revision to where the journal ended when the iterator was
+/// created.
 pub struct Batches {
     shared: Arc<Shared>,
     view: Arc<View>,

@@ -39,7 +39,8 @@ impl Journal {
             let gap = numbers.windows(2).rposition(|pair| pair[1] != pair[0] + 1);
             let first = numbers[gap.map_or(0, |gap| gap + 1)];
             if !begin_at(&**disk, &stream, first)? {
-                // The corruption is in the last segment.
+                // The journal already starts at this run of segments and still fails to open, so
+                // the corruption is in the last segment.
                 disk.remove(&stream.file(*last))?;
             }
         }

@@ -268,7 +268,8 @@ fn missing_or_altered_start_record_is_corruption() {
     }
 }
 
-/// A node that was down for longer than its peers retain their journals restarts at their start.
+/// A node that was down for so long that its peers have pruned the batches it needs resets its
+/// journal to a peer's start.
 #[test]
 fn lagging_journal_resets_to_a_peers_start() {
     let mut source = open(&filled(60)).expect("sound");
@@ -289,7 +290,8 @@ fn lagging_journal_resets_to_a_peers_start() {
             disk.power_cut();
             joining = open(&disk).expect("sound");
         }
-        // Its own checkpoint may be older. It then restarts there, with unused segment numbers.
+        // The node's own checkpoint may be older than that start. The journal is then reset to the
+        // checkpoint's revision, with segment numbers that it has not used yet.
         let older = JournalEnd { revision: 4, head: [4; 32] };
         let older_start = JournalStart { base: older, note: Vec::new(), ..beginning };
         joining.reset_to(older_start).expect("the disk has free space");

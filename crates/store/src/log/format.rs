@@ -9,15 +9,15 @@ pub(super) const INDEX_BYTES: u64 = 8;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[repr(u8)]
 pub(super) enum Kind {
-    /// Index, then the entry's bytes.
+    /// A log entry. The payload is its index, then its bytes.
     Entry = 1,
-    /// The first index to remove.
+    /// A truncation. The payload is the first index to remove.
     Truncate = 2,
-    /// Index, then the mark's bytes: everything up to the index is purged.
+    /// A purge of all entries up to an index. The payload is that index, then the caller's mark.
     Purge = 3,
-    /// The vote's bytes.
+    /// A vote. The payload is the vote's bytes.
     Vote = 4,
-    /// The committed mark's bytes.
+    /// A committed mark. The payload is the mark's bytes.
     Committed = 5,
 }
 

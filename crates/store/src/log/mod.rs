@@ -1,4 +1,5 @@
-//! The on-disk raft log: entries by index, the vote, the committed mark and the purge mark.
+//! The on-disk raft log: entries by index, the vote, the committed mark (how far the log is
+//! committed) and the purge mark (how far its oldest entries have been discarded).
 //!
 //! Everything is a record in one append-only stream, including truncation. One [`Log::sync`] makes
 //! all earlier calls durable, and the caller decides when to call it. Each segment starts with the
@@ -96,7 +97,7 @@ impl Log {
         }
         let count = state.count() + entries.len() as u64;
         StoreError::check_limit("the number of live log entries", count, LOG_ENTRIES_MAX)?;
-        // An index is never `u64::MAX`, so there is always a next one.
+        // Reject the index `u64::MAX`, so that computing the next index never overflows.
         let last = first_index.saturating_add(entries.len() as u64);
         StoreError::check_limit("a log index", last, u64::MAX - 1)?;
         for entry in entries {
@@ -190,7 +191,8 @@ impl Log {
             let first = state.first_position();
             let needed = first.map_or(active, |position| u64::from(position.segment));
             assert!(needed <= active);
-            // Without a purge mark, missing leading segments would look like corruption.
+            // Delete nothing if there is no purge mark, because missing leading segments would then
+            // look like corruption.
             if state.purge.is_some() { needed } else { 0 }
         };
         let mut removed = 0;

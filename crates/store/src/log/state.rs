@@ -28,7 +28,8 @@ impl Shared {
     }
 }
 
-/// The live entries are `first_index ..` without gaps. `tail` caches the newest of them.
+/// A log's in-memory state. The live entries start at `first_index` and have no gaps. `positions`
+/// locates each of them on disk, and `tail` caches the newest.
 #[derive(Debug)]
 pub(super) struct State {
     first_index: u64,
@@ -36,7 +37,8 @@ pub(super) struct State {
     tail: VecDeque<Payload>,
     tail_bytes: u64,
     tail_bytes_max: u64,
-    /// The segment and offset up to which the file is readable. Later entries are only in the tail.
+    /// The segment and offset up to which records have been written to the file. Later entries can
+    /// be read only from `tail`.
     written: (u64, u64),
     pub(super) purge: Option<(u64, Payload)>,
     pub(super) vote: Option<Payload>,
@@ -132,7 +134,8 @@ impl State {
         self.purge = Some((index, mark));
     }
 
-    /// Records how far the file is readable, and shrinks the tail accordingly.
+    /// Records how far records have been written to the file, and evicts written entries from
+    /// `tail` while it is over its size limit.
     pub(super) fn set_written(&mut self, segment: u64, offset: u64) {
         self.written = (segment, offset);
         self.shrink_tail();

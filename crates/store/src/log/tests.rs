@@ -40,7 +40,7 @@ fn entries_read_the_same_from_cache_and_disk() {
     fill(&mut log, 0..40);
     log.append(40, &[payload(40, 60), payload(41, 60)]).expect("the write succeeds");
     let reader = log.reader();
-    // (range, byte limit, expected indices)
+    // Each row is (range, byte limit, expected indices).
     let rows = [
         (0..3, 1_000, 0..3),
         (0..42, 1_000_000, 0..42),

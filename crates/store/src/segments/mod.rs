@@ -181,8 +181,8 @@ impl Segments {
         }
         if let Err(error) = active.file.write_at(active.written, &active.buffer) {
             if active.file.truncate(active.written).is_err() {
-                // Part of the failed write may be in the file, and would be visible after a
-                // restart.
+                // The failed write could not be undone. Part of it may be in the file and would be
+                // visible after a restart, so mark the stream as failed.
                 self.failed = Some(self.stream.file(active.header.number));
             }
             return Err(error);
@@ -247,8 +247,8 @@ impl Segments {
     pub(crate) fn reset_to(&mut self, header: Header) -> Result<(), StoreError> {
         self.check_usable()?;
         assert!(header.number > self.active.header.number, "segment numbers are never reused");
-        // The stream is unusable until the new segment exists, because its content is being
-        // discarded.
+        // Mark the stream as failed until the new segment exists, because the old content is being
+        // discarded and must not be appended to.
         self.failed = Some(self.stream.file(header.number));
         let next = create_segment(&*self.disk, &self.stream, header, &[])?;
         let previous = std::mem::replace(&mut self.active, next);
@@ -268,7 +268,8 @@ impl Segments {
             for later in (number + 1..=self.active.header.number).rev() {
                 self.disk.remove(&self.stream.file(later))?;
                 let synced = self.disk.sync_directory(&self.stream.directory);
-                // If anything below fails, the in-memory state no longer matches the files.
+                // Mark the stream as failed until the truncation finishes: if any later step fails,
+                // the in-memory state no longer matches the files.
                 self.failed = Some(self.stream.file(later));
                 synced?;
             }

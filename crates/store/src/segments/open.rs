@@ -151,7 +151,8 @@ pub(crate) fn read_header(
 }
 
 /// Visits the records of a segment and returns the end of the last intact one. If `allow_torn_tail`
-/// is set, a torn tail is allowed, unless a later record shows that it had been synced.
+/// is set, the segment may end in a partly written record, unless a later record shows that those
+/// bytes had been synced.
 pub(crate) fn replay_segment(
     disk: &Arc<dyn Disk>,
     file: &str,

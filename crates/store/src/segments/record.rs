@@ -48,10 +48,12 @@ impl RecordHeader {
             payload_crc: u32::from_le_bytes(array_at(bytes, 8)),
             kind: bytes[12],
         };
-        // Do the cheap range checks first, because a scan tries every offset of a torn tail.
+        // Do the cheap range checks before the checksum, because `later_record_proves_corruption`
+        // calls this at every offset of a torn tail.
         let plausible =
             u64::from(header.length) <= RECORD_BYTES_MAX && u64::from(header.synced) <= offset;
-        // Skip preallocated zeros, which are too many to checksum at each offset.
+        // Reject an all-zero header without computing a checksum, which would be too slow at every
+        // offset of the preallocated zeros.
         let plausible = plausible && *bytes != [0; RECORD_HEADER_BYTES];
         let crc = u32::from_le_bytes(array_at(bytes, 13));
         (plausible && header_checksum(&bytes[..13], number, offset) == crc).then_some(header)

@@ -116,8 +116,9 @@ impl Scanner {
     }
 }
 
-/// Returns whether a record after `bad` shows that the bytes at `bad` had been synced. Each
-/// record's header stores how much was durable when it was written.
+/// Returns whether a record after offset `bad` shows that the invalid bytes at `bad` had been
+/// synced, and so are corrupt rather than torn. Each record's header stores how much of the segment
+/// was durable when the record was written.
 pub(crate) fn later_record_proves_corruption(
     disk: &dyn Disk,
     file: &str,

@@ -33,7 +33,8 @@ impl Subject for JournalSubject {
         let mut guarantees = vec![(disk.steps(), guarantee.clone())];
         for _ in 0..rng.below(OPERATIONS_MAX) {
             if rng.below(10) == 0 {
-                // A truncation may take effect as soon as it starts.
+                // A truncation may take effect as soon as it starts, so lower the guaranteed end
+                // before calling it.
                 let ends: Vec<u64> = guarantee.heads.keys().copied().collect();
                 let to = ends.get(rng.below(ends.len() as u64) as usize).copied().unwrap_or(0);
                 guarantee.end = guarantee.end.min(to);

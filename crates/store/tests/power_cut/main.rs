@@ -111,8 +111,8 @@ fn expect_loss<S: Subject>() {
 
 struct LogSubject;
 
-/// The state that a log has confirmed. Unconfirmed changes may or may not survive, but never
-/// replace it.
+/// The state that a log has confirmed as durable. Later, unconfirmed changes may or may not survive
+/// a power cut, but recovery must never return an older state.
 #[derive(Clone, Default)]
 struct LogGuarantee {
     entries: BTreeMap<u64, Payload>,
@@ -123,7 +123,8 @@ struct LogGuarantee {
     written: BTreeMap<u64, Vec<Payload>>,
     /// The index at which the next append must start.
     next: u64,
-    /// The lowest index from which later, unconfirmed operations truncate the log.
+    /// The lowest index from which later operations truncate the log. Entries from this index on
+    /// need not survive.
     floor: Option<u64>,
 }
 
@@ -205,7 +206,8 @@ impl Subject for LogSubject {
         rng: &mut Random,
     ) -> Result<Vec<(usize, LogGuarantee)>, StoreError> {
         let mut log = open_log(Arc::new(disk.clone()))?;
-        // State found after recovery counts as confirmed from then on, as it does for raft.
+        // Whatever the log contains after recovery counts as confirmed from then on, because raft
+        // relies on it too.
         let mut state = log_state(&log)?;
         state.written.clone_from(&previous.written);
         let mut guarantees = vec![(disk.steps(), state.clone())];

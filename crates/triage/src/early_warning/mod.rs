@@ -2,7 +2,8 @@
 
 use crate::findings::{Consciousness, Findings, Measure};
 
-/// A scoring band: its inclusive upper bound and its points. It starts above the previous band.
+/// A scoring band: its inclusive upper bound and its points. Each band starts just above the
+/// previous band's upper bound.
 pub(crate) type Band = (i16, u8);
 
 /// Points for supplemental oxygen.
@@ -19,8 +20,8 @@ pub(crate) const BANDS: [(Measure, &[Band]); 4] = [
     (Measure::TemperatureTenths, &[(350, 3), (360, 1), (380, 0), (390, 1), (i16::MAX, 2)]),
 ];
 
-/// The scoring bands of oxygen saturation: scale 1, then scale 2 (target of 88 to 92 %) without and
-/// with oxygen.
+/// The scoring bands of oxygen saturation: NEWS2 scale 1, then scale 2 (for patients with a target
+/// saturation of 88 to 92 %) without and with supplemental oxygen.
 pub(crate) const SATURATION: [&[Band]; 3] = [
     &[(91, 3), (93, 2), (95, 1), (i16::MAX, 0)],
     &[(83, 3), (85, 2), (87, 1), (i16::MAX, 0)],

@@ -43,7 +43,8 @@ const fn rule(
     source: Source,
     description: Message,
 ) -> Rule {
-    // Obstetric triage has red, yellow and green; the other sources have no such levels.
+    // Only obstetric triage assigns red and yellow itself. Every other level is this table's
+    // interpretation of its source, and so is a reference value.
     let is_reference = !matches!((source, level), (Source::ObstetricTriage, Red | Yellow));
     Rule { level, group, condition, source, is_reference, description }
 }

@@ -16,19 +16,21 @@ use Case::{Below, Meets, NoFinding};
 use Finding::{Awake, Has, Is};
 use ledger::model::Triage::{self, Green, Orange, Red, Yellow};
 
-// "Triage Obstétrico, Código Mater y Equipo de Respuesta Inmediata Obstétrica. Lineamiento
-// Técnico" (CNEGSR 2016). Its page is not verified. A course of the INSP puts the signs of code red
-// in "Anexos 1 y 4" (inspvirtual.mx/iapa/clases/oa_csi1/14_15_16_tema3/tema3.html).
+// The source is "Triage Obstétrico, Código Mater y Equipo de Respuesta Inmediata Obstétrica.
+// Lineamiento Técnico" (CNEGSR 2016). The page of its chart is not verified. A course of the INSP
+// (National Institute of Public Health) says that the signs of code red are in "Anexos 1 y 4"
+// (inspvirtual.mx/iapa/clases/oa_csi1/14_15_16_tema3/tema3.html).
 //
-// The next three are parts of the table "Sistema de evaluación del Triage obstétrico" on slides
-// (es.scribd.com/presentation/580970473), seen as plain text and only down to the shock index. That
-// text does not name the Lineamiento, and its columns are read from the order of its words.
+// The next three constants cite parts of the table "Sistema de evaluación del Triage obstétrico" in
+// a slide deck (es.scribd.com/presentation/580970473). The slides were seen only as plain text, and
+// only down to the shock index row. That text does not name the Lineamiento, and the column of each
+// cell is inferred from the order of the words.
 const OBSERVED: &str = "Triage obstétrico, Observación (second-hand: slides)";
 const INTERVIEW: &str = "Triage obstétrico, Interrogatorio (second-hand: slides)";
 const VITAL: &str = "Triage obstétrico, Signos vitales (second-hand: slides)";
-/// A clinic application's form with the same rows, used where the slides end or show no column. It
-/// is weak evidence, because it adapts the table: its yellow blood pressure starts at 121/81, not
-/// at 131/91.
+/// Cites a form in a clinic application that has the same rows as the slides. It is used where the
+/// slides end or do not show a cell's column. It is weak evidence, because it adapts the table: its
+/// yellow blood pressure starts at 121/81, not at 131/91.
 const FORM: &str = "Triage obstétrico (second-hand: an adapted form)";
 
 /// WHO, "Emergency Triage Assessment and Treatment (ETAT). Manual for participants" (2005), as
@@ -64,10 +66,11 @@ enum Finding {
 /// Findings cannot record that a sign is absent, so such cells are tested with an alert patient
 /// without signs.
 const NO_SIGN: Case = Meets(&[Awake(Alert)], None);
-/// One sign covers several cells.
+/// The one sign `PreeclampsiaSymptoms` covers several cells of the chart.
 const PREECLAMPSIA: Case = Meets(&[Has(Sign::PreeclampsiaSymptoms)], Some(Red));
 
-/// A normal finding that is listed under both yellow and green has one row, as green.
+/// The cells of the obstetric triage chart. A normal finding that the chart lists under both yellow
+/// and green appears here once, as green.
 #[rustfmt::skip]
 const OBSTETRIC: &[Row] = &[
     (OBSERVED, "drowsy", Red, Meets(&[Awake(Voice)], Some(Red))),
@@ -79,7 +82,7 @@ const OBSTETRIC: &[Row] = &[
     (OBSERVED, "bleeding unseen or scant", Green, NO_SIGN),
     (OBSERVED, "convulsions", Red, Meets(&[Has(Sign::Convulsing)], Some(Red))),
     (OBSERVED, "no convulsions", Green, NO_SIGN),
-    // The sign is narrower than the cell: it means severe distress.
+    // `RespiratoryDistress` is narrower than the chart's cell: it means severe distress.
     (OBSERVED, "altered breathing", Red, Meets(&[Has(Sign::RespiratoryDistress)], Some(Red))),
     (OBSERVED, "normal breathing", Green, NO_SIGN),
     (OBSERVED, "cyanotic skin", Red, Meets(&[Has(Sign::Cyanosis)], Some(Red))),
@@ -92,10 +95,10 @@ const OBSTETRIC: &[Row] = &[
     ),
     (INTERVIEW, "scant or moderate", Yellow, Meets(&[Has(Sign::VaginalBleeding)], Some(Yellow))),
     (INTERVIEW, "no vaginal bleeding", Green, NO_SIGN),
-    // The nearest sign is meant for children.
+    // The closest matching sign, `Convulsed`, is meant for children.
     (INTERVIEW, "has convulsed", Red, Below(&[Has(Sign::Convulsed)], Some(Orange))),
     (INTERVIEW, "has not convulsed", Green, NO_SIGN),
-    // The sign is narrower than the cell: it means severe headache.
+    // `PreeclampsiaSymptoms` is narrower than the chart's cell: it covers only a severe headache.
     (INTERVIEW, "headache", Red, PREECLAMPSIA),
     (INTERVIEW, "headache that does not throb", Yellow, NoFinding),
     (INTERVIEW, "no headache", Green, NO_SIGN),
@@ -106,7 +109,8 @@ const OBSTETRIC: &[Row] = &[
     (INTERVIEW, "no epigastric pain or loss of sight", Green, NO_SIGN),
     (FORM, "tells of fever", Yellow, NoFinding),
     (FORM, "tells of no fever", Green, NO_SIGN),
-    // Copies differ: another application rates green amniotic fluid and absent movements as yellow.
+    // Copies of the chart differ: another application rates green amniotic fluid and absent
+    // movements as yellow.
     (FORM, "waters with meconium", Red, Below(&[Has(Sign::WatersBroken)], Some(Yellow))),
     (FORM, "clear waters", Yellow, Meets(&[Has(Sign::WatersBroken)], Some(Yellow))),
     (FORM, "no waters", Green, NO_SIGN),
@@ -128,15 +132,16 @@ const OBSTETRIC: &[Row] = &[
     (VITAL, "100/60 to 130/90", Green, Meets(&[Is(Systolic, 100)], None)),
     (VITAL, "100/60 to 130/90", Green, Meets(&[Is(Diastolic, 90)], None)),
     (VITAL, "100/60 to 130/90", Green, Meets(&[Is(Diastolic, 60)], None)),
-    // Written as "<90/51 mmHg y >99/59", and read as the range between red and green.
+    // The slides write this cell as "<90/51 mmHg y >99/59". It is read as the range between the red
+    // and green cells.
     (VITAL, "90/51 to 99/59", Yellow, Meets(&[Is(Systolic, 99)], Some(Yellow))),
     (VITAL, "90/51 to 99/59", Yellow, Meets(&[Is(Systolic, 90)], Some(Yellow))),
     (VITAL, "90/51 to 99/59", Yellow, Meets(&[Is(Diastolic, 59)], Some(Yellow))),
     (VITAL, "90/51 to 99/59", Yellow, Meets(&[Is(Diastolic, 51)], Some(Yellow))),
     (VITAL, "89/50 or less", Red, Meets(&[Is(Systolic, 89)], Some(Red))),
     (VITAL, "89/50 or less", Red, Meets(&[Is(Diastolic, 50)], Some(Red))),
-    // Yellow is written "<80/100 lpm y >50/60"; 60 and 80 are read as green. No cell has 45 to 49
-    // beats, or 101 to 125.
+    // The slides write the yellow heart rate as "<80/100 lpm y >50/60"; exactly 60 and 80 beats are
+    // read as green. No cell covers 45 to 49 beats, or 101 to 125.
     (VITAL, "under 45 beats", Red, Meets(&[Is(HeartRate, 44)], Some(Red))),
     (VITAL, "50 to 60 beats", Yellow, Below(&[Is(HeartRate, 50)], None)),
     (VITAL, "50 to 60 beats", Yellow, Below(&[Is(HeartRate, 59)], None)),
@@ -154,14 +159,15 @@ const OBSTETRIC: &[Row] = &[
     (FORM, "shock index 0.7 to 0.8", Yellow,
         Meets(&[Is(HeartRate, 70), Is(Systolic, 100)], Some(Yellow))),
     (VITAL, "shock index under 0.7", Green, Meets(&[Is(HeartRate, 72), Is(Systolic, 103)], None)),
-    // Copies differ: another application rates 21 or more breaths as red.
+    // Copies of the chart differ: another application rates 21 or more breaths as red.
     (FORM, "under 16 breaths", Red, Below(&[Is(RespiratoryRate, 15)], None)),
     (FORM, "16 to 20 breaths", Green, Meets(&[Is(RespiratoryRate, 16)], None)),
     (FORM, "16 to 20 breaths", Green, Meets(&[Is(RespiratoryRate, 20)], None)),
     (FORM, "21 to 25 breaths", Yellow, Below(&[Is(RespiratoryRate, 21)], None)),
     (FORM, "21 to 25 breaths", Yellow, Below(&[Is(RespiratoryRate, 25)], None)),
     (FORM, "over 25 breaths", Red, Meets(&[Is(RespiratoryRate, 26)], Some(Red))),
-    // Copies differ: another application rates under 36 °C as red. No cell has 35.0 °C or 39.0 °C.
+    // Copies of the chart differ: another application rates under 36 °C as red. No cell covers
+    // exactly 35.0 °C or 39.0 °C.
     (FORM, "under 35 °C", Red, Meets(&[Is(TemperatureTenths, 349)], Some(Red))),
     (FORM, "over 35, under 37.5 °C", Green, Meets(&[Is(TemperatureTenths, 351)], None)),
     (FORM, "over 35, under 37.5 °C", Green, Meets(&[Is(TemperatureTenths, 374)], None)),
@@ -177,7 +183,8 @@ const OBSTETRIC: &[Row] = &[
     (FORM, "under 2 contractions in 10 minutes", Green, NoFinding),
 ];
 
-/// Emergency is red, priority yellow and the queue green (ETAT manual 2005, p. 5, second-hand).
+/// The cells of the ETAT chart. Its categories map to colours: "emergency" is red, "priority" is
+/// yellow and "queue" is green (ETAT manual 2005, p. 5, second-hand).
 #[rustfmt::skip]
 const ETAT: &[Row] = &[
     (BOOK_2_TO_6, "absent breathing", Red, Meets(&[Has(Sign::Arrest)], Some(Red))),
@@ -197,7 +204,7 @@ const ETAT: &[Row] = &[
     (BOOK_6, "under 2 months", Yellow, Meets(&[Is(AgeMonths, 1), Awake(Alert)], Some(Orange))),
     // The rule requires one finding besides the age.
     (BOOK_6, "under 2 months", Yellow, Below(&[Is(AgeMonths, 1)], None)),
-    // The chart has no number for fever or for pain: these are examples.
+    // The chart gives no threshold for fever or for pain, so these values are examples.
     (BOOK_6, "very high temperature", Yellow,
         Meets(&[Is(AgeMonths, 59), Is(TemperatureTenths, 400)], Some(Yellow))),
     (BOOK_6, "very high temperature", Yellow,

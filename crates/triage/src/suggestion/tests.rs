@@ -195,13 +195,14 @@ fn reasons_list_matching_rules_of_compatible_versions() {
 #[test]
 fn table_change_requires_a_new_version() {
     let mut table = format!("{RULES:?}{BANDS:?}{SATURATION:?}");
-    // The fingerprint covers what a rule says, not the id of its message.
+    // The fingerprint must cover the text of a rule's description, not its message ID, so
+    // substitute the text.
     for rule in &RULES[..] {
         let i18n::Texts { es, en } = rule.description.texts();
         let texts = format!("Words {{ es: {es:?}, en: {en:?} }}");
         table = table.replace(&format!("{:?}", rule.description), &texts);
     }
-    // FNV-1a.
+    // Hash the table with 64-bit FNV-1a.
     let fingerprint = table.bytes().fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| {
         (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
     });

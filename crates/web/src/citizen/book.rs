@@ -25,7 +25,7 @@ const COMMON_SPECIALTIES: [Specialty; 5] = [
     Specialty::Dentistry,
 ];
 
-/// The rejection reasons for which another slot may still work.
+/// The rejection reasons that concern only the chosen slot, so that the user can try another.
 const SLOT_UNAVAILABLE: [ErrorReason; 7] = [
     ErrorReason::PractitionerBusy,
     ErrorReason::Taken,
@@ -70,7 +70,7 @@ fn toggle_remote_link(context: &RequestContext<'_>) -> (&'static str, String) {
     }
 }
 
-/// Asks for a specialty, to be stored in this field.
+/// Asks the user for a specialty. The answer is stored in the URL parameter named `field`.
 fn specialty_page(context: &RequestContext<'_>, field: &str) -> PageResult {
     let choice = |specialty: Specialty| {
         (
@@ -209,7 +209,7 @@ async fn place(context: &RequestContext<'_>) -> PageResult {
     context.page(t!(context, "web-citizen-where-day"), body)
 }
 
-/// Links to other searches, for a person whom none of the offered places suits.
+/// Returns links to other searches, for when none of the places shown suits the user.
 fn alternatives(
     context: &RequestContext<'_>,
     is_other_hour: bool,

@@ -91,7 +91,8 @@ pub async fn dispute(context: &RequestContext<'_>) -> PageResult {
 /// Lists the reads of the patient's data, and decisions about them, by other people.
 pub async fn access_log(context: &RequestContext<'_>) -> PageResult {
     let (mut all, mut from) = (Vec::new(), context.fields.text("from").to_owned());
-    // Fetch several pages, because most events are the patient's own: each page view is one.
+    // Fetch several pages, because most events are the patient's own and are filtered out. Every
+    // time the patient views a page, that is logged as a read.
     for _ in 0..10 {
         let (person, page_size) = (context.caller.person.clone(), EVENTS_SHOWN as i32);
         let page =

@@ -1,4 +1,5 @@
-//! Acting for a child, a parent or a dependant: the citizen's pages, served under `for-KEY/`.
+//! Lets a citizen act for a child, a parent or a dependant. The usual citizen pages are then served
+//! under `for-KEY/`, where `KEY` identifies the representation.
 
 use super::credential;
 use crate::components::representatives::{self as told, key};
@@ -11,8 +12,8 @@ use maud::{Markup, html};
 use uuid::Uuid;
 use wire::v1::RepresentationKind;
 
-/// Pages that are only for the user's own account. Another person's credential would let the user
-/// sign in as them.
+/// Pages that a user may open only for their own account, not for a person they represent. For
+/// example, that person's credential would let the user sign in as them.
 const OWN_ACCOUNT_PAGES: [&str; 6] =
     ["credential", "code.png", "subscription", "family", "dismiss", "whom"];
 
@@ -56,7 +57,8 @@ pub fn is_offered(context: &RequestContext<'_>, page: &str) -> bool {
 /// Returns a link to this page for each person that the user represents.
 pub fn links(context: &RequestContext<'_>, page: &str) -> Vec<(String, String)> {
     let all = context.caller.represents.iter();
-    all.map(|entry| (told::person(context, entry), format!("for-{}/{page}", key(entry)))).collect()
+    all.map(|entry| (shared::person(context, entry), format!("for-{}/{page}", key(entry))))
+        .collect()
 }
 
 /// Asks who the appointment is for. It is the first question for representatives.
@@ -72,7 +74,7 @@ pub async fn choose_patient(context: &RequestContext<'_>) -> PageResult {
 /// Renders the people that the user represents, and the user's representatives.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let for_you = credential::person(context).await?.representatives;
-    // The previous read was linearizable, so this later one is up to date too.
+    // The read above was linearizable, so this read, which follows it, is up to date too.
     let for_others = crate::request::caller::caller(context, &context.token).await?.represents;
     let list = |title: Message, cards: Vec<Markup>| {
         html! {
@@ -81,9 +83,9 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
             @for card in cards { (card) }
         }
     };
-    let card = |title: String, entry| told::card(context, &title, entry, Fields::default());
-    let others = for_others.iter().map(|entry| card(told::person(context, entry), entry));
-    let own = for_you.iter().map(|entry| card(told::representative(context, entry), entry));
+    let card = |title: String, entry| shared::card(context, &title, entry, Fields::default());
+    let others = for_others.iter().map(|entry| card(shared::person(context, entry), entry));
+    let own = for_you.iter().map(|entry| card(shared::representative(context, entry), entry));
     let body = html! {
         p { (t!(context, "web-citizen-book-child-mother-another")) }
         (list(t!("web-citizen-people-represent"), others.collect()))
@@ -92,10 +94,10 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     context.page(t!(context, "web-citizen-my-family"), body)
 }
 
-/// Ends a representation in either direction.
+/// Ends a representation in which the user is either the representative or the represented person.
 pub async fn end_representation(context: &RequestContext<'_>) -> PageResult {
     let mut all = credential::person(context).await?.representatives;
     all.extend_from_slice(&context.caller.represents);
-    told::end_representation(context, &all).await?;
+    shared::end_representation(context, &all).await?;
     layout::redirect("family")
 }

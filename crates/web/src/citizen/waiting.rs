@@ -1,4 +1,5 @@
-//! Waiting lists. An offered slot is a hold, and appears on the home page like any other.
+//! The patient's waiting lists. A slot offered from a list is a hold, and appears on the home page
+//! like any other hold.
 
 use super::{book, credential};
 use crate::components::{booking, forms, layout, places};

@@ -134,7 +134,7 @@ impl BookingView {
         self.patient_facility.as_ref().filter(|_| !self.is_from_home()).unwrap_or(&self.facility)
     }
 
-    /// Returns the time zone in which it is displayed.
+    /// Returns the time zone in which the booking's times are displayed.
     pub fn zone(&self) -> &str {
         &self.patient_facility.as_ref().unwrap_or(&self.facility).time_zone
     }
@@ -151,7 +151,8 @@ impl BookingView {
             .filter(|_| has_own_unit && self.commitment.modality() != Modality::InPerson)
     }
 
-    /// Renders the slip lines (service, time and place) that it would have in another slot.
+    /// Renders the slip lines (service, time and place) that the booking would have if it were
+    /// moved to `slot`.
     pub fn moved_to(
         &self,
         context: &RequestContext<'_>,
@@ -183,7 +184,7 @@ impl BookingView {
         }
     }
 
-    /// Returns its status as a page title.
+    /// Returns the booking's status as a page title.
     pub fn title(&self, context: &RequestContext<'_>) -> String {
         let text = match self.commitment.status() {
             Status::Held => t!("web-booking-place-held"),
@@ -211,7 +212,8 @@ impl BookingView {
         Some(self.awaiting_consent().next()?.commitment.basis?.reference)
     }
 
-    /// Returns the holds that await that answer. One consent request covers the whole group.
+    /// Returns the holds of this booking's group that await the patient's answer to a consent
+    /// request. One request covers the whole group.
     pub fn awaiting_consent(&self) -> impl Iterator<Item = &Self> {
         [self].into_iter().chain(&self.held_with).filter(|Self { commitment, .. }| {
             commitment.status() == Status::Held
@@ -219,7 +221,7 @@ impl BookingView {
         })
     }
 
-    /// Renders its slip.
+    /// Renders the booking's slip: its number, service, time and place.
     pub fn slip(&self, context: &RequestContext<'_>) -> Markup {
         let commitment = &self.commitment;
         let until = match commitment.status() {
@@ -385,7 +387,8 @@ pub async fn release(context: &RequestContext<'_>) -> PageResult {
     redirect_to_booking(context)
 }
 
-/// Asks for confirmation before cancelling, since the place may be taken right afterwards.
+/// Asks for confirmation before cancelling, since someone else may take the place as soon as it is
+/// free.
 pub async fn confirm_cancellation(context: &RequestContext<'_>) -> PageResult {
     let booking = BookingView::from_id_field(context).await?;
     if booking.commitment.status() != Status::Booked {

@@ -10,7 +10,8 @@ use prost::bytes::Bytes;
 use uuid::Uuid;
 use wire::v1::person_reference::Person;
 
-/// The length of a CURP with a space after each character. Longer input comes from a scanner.
+/// The longest input that is treated as typed: a CURP with a space after each character. Longer
+/// input is read as a scanned credential.
 const TYPED_MAX: usize = 36;
 
 /// Returns today's date as used for credential validity.

@@ -17,8 +17,8 @@ use std::collections::BTreeSet;
 use wire::time::timestamp;
 use wire::v1::{self, Channel};
 
-/// The number of days past its visit that a requested consent covers, since a visit may be moved or
-/// a stay extended.
+/// The number of days after the visit for which a requested consent stays valid, since the visit
+/// may be moved or a stay extended.
 const AFTER_DAYS: u64 = 30;
 
 /// Returns how the patient's statement is given: in their own account, or at the counter with the
@@ -39,18 +39,19 @@ pub fn is_staff_recorded(consent: &v1::Consent) -> bool {
     }
 }
 
-/// Whether one staff member's statement is its only evidence.
+/// Whether the consent's only evidence is the statement of a single staff member, with no
+/// countersignature.
 pub fn is_lone_statement(consent: &v1::Consent) -> bool {
     consent.evidence() == v1::Evidence::StaffStatement && consent.countersigned_by.is_none()
 }
 
-/// Whether it has neither expired nor been withdrawn.
+/// Whether the consent has neither expired nor been withdrawn.
 pub fn is_in_force(context: &RequestContext<'_>, consent: &v1::Consent) -> bool {
     let until = datetime::moment(consent.scope.as_ref().and_then(|scope| scope.until_time));
     consent.revoke_time.is_none() && context.now < until
 }
 
-/// The institutions, purposes and end of a consent or an order.
+/// Renders the institutions, purposes and end date of a consent or a judicial order.
 pub fn scope(context: &RequestContext<'_>, scope: Option<&v1::Scope>) -> Markup {
     let scope = scope.cloned().unwrap_or_default();
     // The end is exclusive: a scope that ends at midnight lasts through the day before.
@@ -68,7 +69,8 @@ pub fn scope(context: &RequestContext<'_>, scope: Option<&v1::Scope>) -> Markup 
     }
 }
 
-/// A consent's scope, evidence and status. `directory` has the facility that recorded it.
+/// Renders a consent's scope, evidence and status. `directory` must contain the facility that
+/// recorded the consent.
 pub fn summary(
     context: &RequestContext<'_>,
     consent: &v1::Consent,
@@ -155,7 +157,8 @@ pub fn request_card(context: &RequestContext<'_>, hold: &BookingView) -> Markup 
 pub async fn answer(context: &RequestContext<'_>) -> PageResult {
     let until_time = context.fields.parsed("until").map(Moment::from_seconds).and_then(timestamp);
     let granted = until_time.is_some();
-    // The witness may not be the clerk who created the hold.
+    // Take the patient from the hold, because the clerk who witnesses the answer may not be the one
+    // who created the hold.
     let person =
         uuid::Uuid::from_slice(&BookingView::from_id_field(context).await?.commitment.person);
     context.present_patient.get_or_init(|| person.unwrap_or_default());

@@ -25,8 +25,8 @@ impl RequestContext<'_> {
 }
 
 impl PageError {
-    /// Returns the user-facing message and remedy. Service remedies meant for API clients are
-    /// replaced.
+    /// Returns the user-facing message and remedy. Where a service's own remedy is meant for API
+    /// clients, a text for web users replaces it.
     pub fn message(&self, context: &RequestContext<'_>) -> String {
         let text = match (self, self.reason()) {
             (Self::InvalidInput(text) | Self::FormTooLarge(text), _) => return capitalize(text),

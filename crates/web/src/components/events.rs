@@ -63,7 +63,7 @@ pub fn describe(context: &RequestContext<'_>, event: &v1::Event) -> String {
     }
     match &change.purposes[..] {
         [] => text,
-        // A read that needs no legal basis states no purpose.
+        // Omit the purposes of a read that needed no legal basis.
         _ if change.kind() == person_change::Kind::Disclosed
             && change.institution_code.is_empty() =>
         {

@@ -38,7 +38,7 @@ impl From<TimePreference> for Message {
     }
 }
 
-/// The page sizes for days and for times.
+/// The page size of the list of days, and of the list of times within a day.
 const PAGE_SIZES: [i32; 2] = [14, 48];
 
 /// Returns the hours filter selected by the `part` field, an index into [`TimePreference`].
@@ -54,7 +54,8 @@ pub fn preferred_hours(context: &RequestContext<'_>) -> Option<v1::Hours> {
     })
 }
 
-/// Returns the suffix for the time of a slot that a quota reserves.
+/// Returns the name of the quota that reserves a slot, to append to the slot's time. It is empty
+/// for unreserved slots and for the desk and app quotas.
 pub fn quota_suffix(context: &RequestContext<'_>, quota: i32) -> String {
     match Quota::try_from(quota).unwrap_or_default() {
         Quota::Unspecified | Quota::Desk | Quota::App => String::new(),
@@ -119,7 +120,8 @@ pub async fn page(
     )?;
     let query = context.fields.clone().with("from", "").with("lang", "").with("taken", "");
     if context.portal == Some(Portal::Citizen) {
-        // A staff number means nothing to a patient: each time is offered once.
+        // Show each start time only once, even if several practitioners have a slot then, because a
+        // practitioner's number means nothing to a patient.
         response.slots.dedup_by_key(|slot| slot.start_time);
     }
     let moving = BookingView::from_move_field(context).await?;

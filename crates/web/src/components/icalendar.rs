@@ -19,8 +19,8 @@ pub fn document(properties: &[(&str, &str)], events: &str) -> String {
     lines(&head) + &lines(properties) + events + "END:VCALENDAR\r\n"
 }
 
-/// Formats an appointment with these extra properties. A patient's own gets an alarm one day
-/// before.
+/// Formats an appointment as an event with these extra properties. If `personal` is set, the event
+/// is for the patient's own calendar and gets an alarm one day before.
 pub fn event(
     context: &RequestContext<'_>,
     entry: &CalendarEntry,

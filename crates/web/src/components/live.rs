@@ -18,7 +18,8 @@ pub fn for_resource(context: &RequestContext<'_>, name: String) -> PageResult {
     events(context, name, LIVE_KEEP_ALIVE, ALIVE)
 }
 
-/// Returns a stream that always signals changes, for nationwide screens.
+/// Returns a stream that signals a change at every update interval, for screens that show the whole
+/// country.
 pub fn always(context: &RequestContext<'_>) -> PageResult {
     events(context, String::new(), Duration::ZERO, CHANGED)
 }

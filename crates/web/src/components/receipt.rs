@@ -77,7 +77,8 @@ async fn verify(context: &RequestContext<'_>) -> Result<String, PageError> {
     if !client::proof::verify(&proof, revision, None) {
         return Err(invalid(t!("web-receipt-not-valid")));
     }
-    // Anyone can sign a journal of their own, so check that the root matches this cluster's.
+    // Anyone can sign a journal of their own, so check that the receipt's Merkle root matches this
+    // cluster's root at the same revision.
     let signed = proof.head.unwrap_or_default();
     let local = rpc!(context, Audit.get_head(GetHeadRequest { revision: Some(signed.revision) }))?;
     if local.head.is_none_or(|local| local.root != signed.root) {

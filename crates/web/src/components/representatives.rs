@@ -1,4 +1,5 @@
-//! Displays and ends representations, for citizens and desks. The registry has no names.
+//! Displays and ends representations, for citizens and desks. The registry stores no names, so
+//! people are labelled by relationship and short ID.
 
 use crate::components::{card, forms};
 use crate::request::calls::reference_by_id;
@@ -12,7 +13,8 @@ use output::tables;
 use sha2::{Digest, Sha256};
 use wire::v1::{self, RepresentationKind as Kind};
 
-/// Returns a URL key for a representation. It identifies no one without both people's IDs.
+/// Returns the key that identifies a representation in URLs. It is a short hash of both people's
+/// IDs, so it reveals neither.
 pub fn key(representation: &v1::Representation) -> String {
     let digest =
         Sha256::digest([&representation.representative[..], &representation.person].concat());
@@ -26,7 +28,7 @@ pub fn person(context: &RequestContext<'_>, representation: &v1::Representation)
         Kind::Guardian => t!("web-person-under-guardianship"),
         Kind::Helper | Kind::Unspecified => t!("web-person-help"),
     });
-    // The year in which they come of age distinguishes siblings.
+    // For a child, show the year in which they come of age, which tells siblings apart.
     let label = match representation
         .until_date
         .get(..4)

@@ -43,8 +43,8 @@ pub async fn change(context: &RequestContext<'_>) -> PageResult {
     context.page(t!(context, "web-appointments-calendar"), body)
 }
 
-/// Serves the calendar of a `secret`. It also omits facility names, because third-party servers
-/// fetch it.
+/// Serves the calendar identified by the `secret` field. It omits facility names as well as
+/// specialties, because third-party calendar servers fetch it.
 pub async fn feed(context: &RequestContext<'_>) -> PageResult {
     let response = rpc!(
         context,

@@ -15,8 +15,8 @@ use wire::v1::{self, CommitmentStatus as Status, Modality};
 const ZONES: [&str; 4] =
     ["America/Tijuana", "America/Hermosillo", "America/Mexico_City", "America/Cancun"];
 
-/// Renders a line for each zone with a different local time, since a patient at home could be in
-/// any.
+/// Renders `time` in each Mexican zone whose clock differs from `own_zone`, since a patient who
+/// attends from home could be in any of them.
 pub fn in_other_zones(
     context: &RequestContext<'_>,
     time: Option<Timestamp>,

@@ -36,8 +36,8 @@ pub async fn open(context: &RequestContext<'_>) -> PageResult {
     }
 }
 
-/// The page that a typed number opens: with "folio" a booking; else the referral with that number,
-/// or the booking if the desk has no such referral.
+/// Returns the URL to open if the clerk typed a number. `folio N` opens booking N. A bare number
+/// opens the referral with that ID or, if the desk cannot read such a referral, the booking.
 async fn url_for_number(context: &RequestContext<'_>, typed: &str) -> Option<String> {
     if let Some(number) = typed.to_lowercase().strip_prefix("folio") {
         return number.trim().parse::<u64>().ok().map(crate::components::booking::url);
@@ -49,7 +49,8 @@ async fn url_for_number(context: &RequestContext<'_>, typed: &str) -> Option<Str
     Some(with("id", id).to_url(if is_booking { "booking" } else { "referral" }))
 }
 
-/// Renders links to what this computer arranged for the same patient in earlier cases.
+/// Renders links to the holds, bookings and referrals made for the same patient in other cases
+/// saved in this browser.
 pub fn earlier(context: &RequestContext<'_>, case: &Case) -> Markup {
     let mut all = Case::all(context);
     all.retain(|other| {
@@ -238,8 +239,8 @@ fn coverage(context: &RequestContext<'_>, case: &Case) -> Markup {
     } }
 }
 
-/// Returns the beds booked for a patient that this institution covers, unless this case already
-/// made a booking.
+/// Returns the IDs of the patient's bed bookings. It is empty if this institution does not cover
+/// the patient, or if this case has already created a hold, booking or referral.
 async fn beds(context: &RequestContext<'_>, case: &Case) -> Result<Vec<u64>, PageError> {
     if !case.0.has("covered") || created_url(case).is_some() {
         return Ok(Vec::new());

@@ -1,5 +1,5 @@
-//! Consents at the desk: recording one that opens the patient's records, countersigning a
-//! colleague's, and withdrawing one.
+//! Consents at the desk: recording a consent that gives access to the patient's records,
+//! countersigning one that a colleague recorded, and withdrawing one.
 
 use crate::components::datetime::DAY_SECONDS;
 use crate::components::forms::{self, TextInput};

@@ -1,5 +1,6 @@
-//! The referral desk's portal. Focus is always on the usual next step: the credential, the need,
-//! then Enter to search, Enter to hold the best place, and Enter to confirm it.
+//! The referral desk's portal. Keyboard focus is always on the usual next step: the clerk enters
+//! the credential and the need, then presses Enter to search, again to hold the best place, and
+//! again to confirm it.
 
 mod case;
 mod consents;
@@ -55,8 +56,9 @@ routes! {
     GET "live" => stream;
 }
 
-/// Marks the patient of the case in the path as present in every call. Returns whether the page is
-/// about their bookings, so that no other patient is served in their name.
+/// Finds the case named in the path and marks its patient as present at the desk in every call.
+/// Returns whether the page may be served under a case's path. Only pages about existing bookings
+/// may be, so that no other patient is served in this patient's name.
 pub fn enter_case(context: &mut RequestContext<'_>) -> bool {
     let case =
         Case::all(context).into_iter().find(|entry| entry.0.text("case") == context.subject_key);
@@ -138,7 +140,8 @@ async fn worklists(
     context: &RequestContext<'_>,
     facility: &v1::Facility,
 ) -> Result<Markup, PageError> {
-    // Self-referrals belong to every desk in their state.
+    // List the whole state, because a self-referral has no origin and is shown at every desk in its
+    // state.
     let state = wire::names::code(&facility.name).get(..2).unwrap_or_default();
     let mut all = rpc_list!(
         context,
@@ -163,7 +166,8 @@ async fn worklists(
         }
         _ => t!("web-desk-arrived"),
     };
-    // The list is anonymous, but this browser's cases identify the patients that it referred.
+    // The listed referrals do not identify their patients, but the cases saved in this browser can
+    // label the ones referred from here.
     let cases = Case::all(context);
     let row = |entry: &v1::Referral| {
         let to = with("id", entry.id).to_url("referral");

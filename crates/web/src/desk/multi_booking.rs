@@ -15,10 +15,12 @@ use output::tables;
 use wire::time::timestamp;
 use wire::v1::{self, service_kind::Kind};
 
-/// How long before a teleconsultation a local slot that covers it may start, in seconds.
+/// How much earlier than a teleconsultation the slot of its local room or station may start, in
+/// seconds.
 const EARLIER_SECONDS: u64 = 3_600;
 
-/// Renders what can be booked together with the slot in `service` and `start`.
+/// Renders the forms for booking the slot in the `service` and `start` fields as a series or, for a
+/// teleconsultation, together with a local room and station.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     render(context, None).await
 }

@@ -1,6 +1,6 @@
 //! Records a representative for the patient at the desk, after checking the supporting documents.
 
-use crate::components::{card, forms, layout, representatives as told};
+use crate::components::{card, forms, layout, representatives as shared};
 use crate::request::calls::{person_reference, reference_by_id};
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
@@ -55,7 +55,7 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
     let body = html! {
         p { a href=(case.query().to_url("case")) { (case.0.text("mark")) } }
         @for entry in &person.representatives {
-            (told::card(context, &told::representative(context, entry), entry, case.query()))
+            (shared::card(context, &shared::representative(context, entry), entry, case.query()))
         }
         p {
             (t!(context, "web-desk-phone-representative-sees",
@@ -80,7 +80,8 @@ pub async fn add(context: &RequestContext<'_>) -> PageResult {
 async fn record(context: &RequestContext<'_>, case: &Case) -> Result<(), PageError> {
     let (identifier, _) = card::identify(context, context.fields.text("card"))?;
     let mut person = reference_by_id(&case.person());
-    // CURPs are not stored, and only the CURP gives the date on which a child comes of age.
+    // Identify the child by CURP if one is entered. The date on which they come of age can only be
+    // derived from the CURP, which the registry does not store.
     if context.fields.has("curp") {
         person = person_reference(card::identify(context, context.fields.text("curp"))?.0);
         if fetch_person(context, person.clone()).await?.number != case.person() {
@@ -108,7 +109,7 @@ async fn record(context: &RequestContext<'_>, case: &Case) -> Result<(), PageErr
 /// Ends a representation.
 pub async fn end_representation(context: &RequestContext<'_>) -> PageResult {
     let case = Case::from_request(context).ok_or(PageError::NotFound)?;
-    told::end_representation(
+    shared::end_representation(
         context,
         &fetch_person(context, reference_by_id(&case.person())).await?.representatives,
     )

@@ -40,8 +40,8 @@ pub async fn front_page(context: &RequestContext<'_>) -> PageResult {
     context.page(t!(context, "web-login-find-bed-appointment"), body)
 }
 
-/// Authenticates the user. Returns a response, such as the sign-in page, if the request must not
-/// continue to its page.
+/// Authenticates the user. Returns `None` if the requested page may be served, or else the response
+/// to send instead, such as a redirect to the sign-in page.
 pub async fn authenticate(
     context: &mut RequestContext<'_>,
     portal: Portal,
@@ -133,7 +133,8 @@ async fn choose_facility(context: &RequestContext<'_>) -> PageResult {
     let (value, mut error) = (context.fields.text("clues"), None);
     if context.is_post() && !value.is_empty() {
         let parent = format!("facilities/{}", value.trim().to_uppercase());
-        // This call is rejected unless the facility belongs to the user's institution.
+        // Use this call as a permission check: it is rejected unless the facility belongs to the
+        // user's institution.
         match rpc!(context, Referrals.list_offers(ListOffersRequest { parent: parent.clone() })) {
             Ok(_) => {
                 context.set_cookie(

@@ -86,7 +86,8 @@ pub async fn callback(context: &RequestContext<'_>) -> PageResult {
     let code = context.fields.text("code").to_owned();
     let state_matches =
         login_state.has("state") && login_state.text("state") == context.fields.text("state");
-    // Without a matching state, any link could put its own text on this page.
+    // Show the provider's error only if the state matches. Otherwise any link could put its own
+    // text on this page.
     if state_matches && context.fields.has("error") {
         let name =
             if number == LLAVE_MX { LLAVE_MX_NAME } else { &configured(context, number)?.name };
@@ -165,7 +166,8 @@ async fn call_provider<T: Send + 'static>(
     call: impl FnOnce(&Provider, &settings::Provider) -> Result<T, SignInError> + Send + 'static,
 ) -> Result<T, PageError> {
     let (index, settings_entry) = (number.wrapping_sub(1), configured(context, number)?);
-    // This call counts against the rate limit of the client's address.
+    // Call the services first, so that this request counts against the rate limit of the client's
+    // address.
     crate::request::caller::caller(context, "").await?;
     let failed = || {
         PageError::InvalidInput(t!(

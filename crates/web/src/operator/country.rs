@@ -14,7 +14,8 @@ use tokio::time::Instant;
 const TREND: [Duration; 2] = [Duration::from_secs(900), Duration::from_secs(60)];
 
 impl SnapshotCache {
-    /// Returns the current snapshot, an earlier one, and the earlier one's age.
+    /// Returns the current snapshot and the oldest one within the trend window, and the age of the
+    /// latter.
     pub async fn read(
         &self,
         context: &RequestContext<'_>,

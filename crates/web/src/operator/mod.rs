@@ -99,7 +99,8 @@ async fn dashboard(context: &RequestContext<'_>) -> PageResult {
 
 async fn health(context: &RequestContext<'_>) -> Result<Markup, PageError> {
     let status = rpc!(context, Cluster.get_status(GetStatusRequest {}))?;
-    // A node with a stalled task is not ready but still takes bookings. Its alarm follows below.
+    // A node with a stalled background task is not ready but still takes bookings, so omit the
+    // "cannot take bookings" alarm. The task's own alarm is shown below.
     let stalled =
         status.task_failures.iter().any(|item| item.stalled && item.node_id == status.node_id);
     let cluster = match status.leader_id.filter(|_| status.ready) {

@@ -17,7 +17,8 @@ use wire::v1;
 const WARD: &str = "ward";
 const CLINIC: &str = "clinic";
 
-/// The services of the facility `clues`; without a valid one, the field to enter it.
+/// Renders the services of the facility in the `clues` field or, if that is missing or invalid, an
+/// input for it.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     if !context.fields.has("clues") {
         return search(context, None);
@@ -138,7 +139,8 @@ fn services(
     context.page(t!(context, "web-operator-add-service"), body)
 }
 
-/// One of the two forms. After an error it keeps the submitted values.
+/// The form that adds a ward, or the one that adds a service with appointments. After an error it
+/// keeps the submitted values.
 struct Form<'a> {
     context: &'a RequestContext<'a>,
     name: &'static str,
@@ -220,7 +222,7 @@ impl Form<'_> {
         if fields.text("form") == self.name { fields.text(field) } else { "" }
     }
 
-    /// A list of options, each a value and its text.
+    /// Renders a drop-down list. Each option is a value and its label.
     fn select(&self, field: &str, label: Message, options: Vec<(String, String)>) -> Markup {
         html! { label {
             (self.context.translate(label))

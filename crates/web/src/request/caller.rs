@@ -16,9 +16,9 @@ pub async fn caller(
     response.map(tonic::Response::into_inner).map_err(PageError::Rpc)
 }
 
-/// Returns the demo's token for a portal. It is given only to unauthenticated callers that are
-/// already trusted with everything, and never through another site's name that resolves to this
-/// machine.
+/// Returns the demo's token for a portal. It is given out only if the server already trusts this
+/// unauthenticated caller with everything, and only if the request's host is local, which excludes
+/// another site whose name resolves to this machine.
 pub async fn demo_token(context: &RequestContext<'_>, portal: Portal) -> Option<String> {
     let folder =
         context.site.settings.config.trial_logins.as_ref().filter(|_| context.is_local())?;

@@ -22,33 +22,33 @@ pub use wire::v1::referral_service_client::ReferralServiceClient as Referrals;
 
 /// Calls an RPC and awaits its response. Omitted request fields get their defaults.
 macro_rules! rpc {
-    ($visit:expr, $service:ident.$method:ident($request:ident {
+    ($context:expr, $service:ident.$method:ident($request:ident {
         $($name:ident $(: $value:expr)?),* $(,)?
     })) => {{
         #[allow(clippy::needless_update, reason = "messages may gain fields")]
         let message = wire::v1::$request { $($name $(: $value)?,)* ..Default::default() };
-        let mut client = $crate::request::calls::$service::new($visit.services.clone());
-        let answer = Box::pin(client.$method($visit.grpc_request(&$visit.token, message))).await;
+        let mut client = $crate::request::calls::$service::new($context.services.clone());
+        let answer = Box::pin(client.$method($context.grpc_request(&$context.token, message))).await;
         answer.map(tonic::Response::into_inner).map_err($crate::request::error::PageError::Rpc)
     }};
 }
 
 /// Calls a write RPC with the request ID of the submitted form.
 macro_rules! rpc_write {
-    ($visit:expr, $service:ident.$method:ident($request:ident { $($fields:tt)* })) => {
-        rpc!($visit, $service.$method($request { request_id: $visit.request_id(0)?, $($fields)* }))
+    ($context:expr, $service:ident.$method:ident($request:ident { $($fields:tt)* })) => {
+        rpc!($context, $service.$method($request { request_id: $context.request_id(0)?, $($fields)* }))
     };
 }
 
 /// Calls a list RPC and collects all its pages, returning early on the first failure.
 macro_rules! rpc_list {
-    ($visit:expr, $service:ident.$method:ident($request:ident { $($fields:tt)* }).$list:ident) => {{
+    ($context:expr, $service:ident.$method:ident($request:ident { $($fields:tt)* }).$list:ident) => {{
         let (mut all, mut page_token) = (Vec::new(), String::new());
         // The largest page size that every list RPC accepts.
         let page_size = client::limits::HISTORY_PAGE_MAX;
         for read in 1.. {
             let page =
-                rpc!($visit, $service.$method($request { page_size, page_token, $($fields)* }))?;
+                rpc!($context, $service.$method($request { page_size, page_token, $($fields)* }))?;
             all.extend(page.$list);
             page_token = page.next_page_token;
             if page_token.is_empty() {
@@ -102,14 +102,15 @@ impl RequestContext<'_> {
         MetadataMap::from_headers(headers)
     }
 
-    /// Returns the request ID of a form's write, given its index among the writes that the form
-    /// makes.
+    /// Returns the request ID for one of the writes that a form makes. `step` is the zero-based
+    /// index of that write, so that each gets its own ID derived from the form's.
     pub fn request_id(&self, step: u32) -> Result<String, PageError> {
         let form = self.required_field::<Uuid>("request")?.as_u128();
         Ok(Uuid::from_u128(wire::convert::request::row_uuid(form, step)).to_string())
     }
 
-    /// Returns the read consistency: after a write, the URL carries the revision to read at.
+    /// Returns the consistency for this page's reads. After a write, the URL's `at` field has the
+    /// write's revision, so that the page shows its effect.
     pub fn read_consistency(&self) -> Option<v1::Consistency> {
         self.fields.parsed("at").and_then(at_least)
     }

@@ -1,6 +1,6 @@
-//! The patients that a staff member has open. The URL holds a random case ID that only this
-//! browser's cookie maps to a patient, so that tabs never mix up patients and links identify no
-//! one.
+//! Cases: the patients that a staff member is currently working on. The URL holds a random case ID
+//! that only this browser's cookie maps to a patient, so that tabs never mix up patients and links
+//! identify no one.
 
 use crate::limits::{CASES_MAX, COOKIE_BYTES_MAX};
 use crate::request::context::RequestContext;
@@ -8,7 +8,8 @@ use crate::request::fields::{Fields, with};
 use prost::bytes::Bytes;
 use uuid::Uuid;
 
-/// An open patient, and the progress of the work on them.
+/// One patient that a staff member is working on, and the progress so far, as fields stored in a
+/// cookie.
 #[derive(Clone)]
 pub struct Case(pub Fields);
 

@@ -52,9 +52,10 @@ pub struct RequestContext<'a> {
     pub now: Moment,
     /// The user's token; empty if there is none.
     pub token: String,
-    /// The authenticated user; empty until `sign_in` has run.
+    /// The authenticated user. It is empty until `login::authenticate` has run.
     pub caller: v1::GetCallerResponse,
-    /// The patient who is present with the staff user, once known. Later calls include them.
+    /// The ID of the patient who is present with the staff user, once known. Later calls send it in
+    /// the `x-cupo-person` header.
     pub present_patient: OnceLock<Uuid>,
     cookies: Mutex<Vec<HeaderValue>>,
 }
@@ -157,7 +158,8 @@ impl<'a> RequestContext<'a> {
         self.head.uri.authority().map_or_else(|| self.header("host"), Authority::as_str)
     }
 
-    /// Returns whether the browser addresses the server as localhost. All other hosts use TLS.
+    /// Returns whether the browser addresses the server by a loopback name or address. Any other
+    /// host is assumed to use TLS.
     pub fn is_local(&self) -> bool {
         self.host().parse::<Authority>().is_ok_and(|authority| {
             let name = authority.host().trim_matches(['[', ']']);

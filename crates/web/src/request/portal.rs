@@ -32,7 +32,7 @@ pub const ROOT: &str = "/web/";
 pub const HOME: &str = "./";
 
 impl Portal {
-    /// Every workplace.
+    /// Every portal.
     pub const ALL: &[Self] =
         &[Self::Citizen, Self::Desk, Self::Ward, Self::Operations, Self::Auditor];
 

@@ -47,7 +47,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     context.page(&booking.title(context), body)
 }
 
-/// Shows `id` and `other` for confirmation, since a mistyped number would move the wrong patient.
+/// Shows the bookings in the `id` and `other` fields and asks for confirmation before swapping
+/// them, since a mistyped number would move the wrong patient.
 pub async fn confirm_exchange(context: &RequestContext<'_>) -> PageResult {
     let first = BookingView::from_id_field(context).await?;
     let other = BookingView::fetch_with_group(context, context.required_field("other")?).await?;

@@ -1,4 +1,5 @@
-//! Bed reporting: one tap per bed, a full count of six numbers, or "unchanged".
+//! Bed reporting. A ward can move a single bed to another state with one tap, submit a full count
+//! of the six states, or report that nothing has changed.
 
 use super::count::{BedCounts, BedState};
 use crate::components::{forms, layout};
@@ -12,8 +13,8 @@ use ledger::limits::BEDS_PER_SERVICE_MAX;
 use maud::{Markup, html};
 use wire::v1;
 
-/// The tap buttons: the label, the state that it is shown next to, and the states that it moves a
-/// bed from and to.
+/// The buttons that move one bed. Each entry has the label, the state next to which the button is
+/// shown, the state that the bed leaves, and the state that it enters.
 const TAPS: [(Message, BedState, BedState, BedState); 8] = [
     (t!("web-ward-admission-without-booking"), BedState::Free, BedState::Free, BedState::Occupied),
     (
@@ -120,8 +121,9 @@ pub async fn current_counts(
     Ok((ward, count))
 }
 
-/// Reports a count, or "unchanged", and returns the revision. The count is timestamped before
-/// [`current_counts`] read the ward, so patients who arrive meanwhile are still deducted.
+/// Reports a count, or "unchanged" if `count` is `None`, and returns the revision. The count
+/// carries the request's start time, which is before [`current_counts`] read the ward, so patients
+/// who arrive in between are still deducted from the available beds.
 pub async fn report(
     context: &RequestContext<'_>,
     name: &str,

@@ -38,25 +38,27 @@ impl From<BedState> for Message {
 pub struct BedCounts {
     /// The number of beds in each [`BedState`].
     pub by_state: [u32; 6],
-    /// Empty beds that the last report did not offer, other than blocked ones.
+    /// Empty beds that the last report did not list as available, excluding the blocked ones.
     pub not_offered: u32,
-    /// Patients who arrived since the last report and found no free bed. Their beds are unknown, so
-    /// no bed can be moved until a recount.
+    /// The number of patients who arrived since the last report in excess of its free beds. It is
+    /// unknown which beds they took, so no bed can be moved until a recount.
     pub unplaced: u32,
-    /// Admitted patients with a booking. A tap cannot empty their beds.
+    /// The number of admitted patients who have a booking. Their beds can be emptied only by
+    /// discharging the booking, not with the buttons that move a bed.
     pub booked: u32,
     surge: u32,
     closed: u32,
 }
 
-/// Returns whether a ward's last report includes a booking.
+/// Returns whether a ward's last report already accounts for this booking's patient.
 pub fn is_counted(ward: &v1::Capacity, booking: &v1::Commitment) -> bool {
     booking.number <= ward.accounted_through && !ward.exceptions.contains(&booking.number)
 }
 
 impl BedCounts {
-    /// Builds the counts from the last report, with patients who arrived since then as occupied. A
-    /// new count includes all arrivals, so leaving their beds free would offer them twice.
+    /// Builds the counts from the last report, moving a bed from free to occupied for each patient
+    /// who arrived since. The cluster assumes that a new count includes all arrivals, so reporting
+    /// those beds as free would offer them twice.
     pub fn from_report(ward: &v1::Capacity, bookings: &[v1::Commitment]) -> Self {
         let beds = ward.beds.unwrap_or_default();
         let free = ward.reported_available.unwrap_or_default().min(beds.free);
@@ -97,7 +99,8 @@ impl BedCounts {
         Self { by_state, not_offered: 0, closed: 0, ..self }
     }
 
-    /// Returns a token of these counts, which forms carry to detect a tap on stale numbers.
+    /// Returns a token that identifies these counts. Forms carry it, so that a submission based on
+    /// outdated numbers is detected.
     pub fn version_token(&self) -> String {
         self.by_state.map(|beds| beds.to_string()).join("-")
     }
@@ -150,7 +153,8 @@ mod tests {
         });
         assert_eq!(BedCounts::from_report(&ward, &all).by_state, [1, 4, 0, 0, 0, 0]);
 
-        // Three of the four have a booking and must be discharged through it.
+        // Three of the four occupants have a booking and must be discharged through it, so only one
+        // bed can be emptied directly.
         let left =
             BedCounts::from_report(&ward, &all).moved(BedState::Occupied, BedState::Dirty).unwrap();
         assert_eq!(left.moved(BedState::Occupied, BedState::Dirty), None);

@@ -166,8 +166,9 @@ async fn undo_arrival(context: &RequestContext<'_>) -> PageResult {
     }
 }
 
-/// Discharges a patient. The bed is first reported as occupied, so that it is never briefly free,
-/// and last as dirty, so that resubmitting the form does not vacate a second bed.
+/// Discharges a patient. Before the discharge, the bed is reported as occupied, so that it is never
+/// briefly free. It is reported as dirty only after the discharge, so that resubmitting the form
+/// does not vacate a second bed.
 async fn discharge(context: &RequestContext<'_>) -> Result<v1::ChangeResponse, PageError> {
     let commitment = BookingView::from_id_field(context).await?.commitment;
     let (ward, count) = beds::current_counts(context, &commitment.service).await?;

@@ -79,7 +79,8 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
                 (row(schedules::SHIFT.columns(), &schedules::shift(&schedule, entry)))
                 (shifts::change(context, &schedule, entry, &key(entry)))
             }
-            // The last shift cannot be removed: a schedule is ended by setting a last day.
+            // The only remaining shift cannot be removed. To end a schedule, set a last day on its
+            // shift instead.
             @if schedule.shifts.len() > 1 { (remove("shift", &key(entry))) }
         }
     });
@@ -132,7 +133,7 @@ fn row(context: &RequestContext<'_>, columns: &[Column], cells: &[Cell]) -> Mark
     }
 }
 
-/// Reopens the `blocked` time, if it is still closed.
+/// Reopens the blocked time whose key is in the `blocked` field, if it is still blocked.
 pub async fn reopen(context: &RequestContext<'_>) -> PageResult {
     let schedule = fetch_schedule(context).await?;
     let matching =

@@ -17,7 +17,7 @@ type Field = (Column, Message);
 
 /// The definition of one form.
 pub struct Form {
-    /// The value of its `set` field.
+    /// The value of the hidden `set` field, which tells the server which form was submitted.
     name: &'static str,
     required: &'static [Field],
     optional: &'static [Field],

@@ -41,8 +41,8 @@ pub async fn list(
             }
         }
     });
-    // Move in bulk only within this facility. Another may be hours away, so each patient must agree
-    // first.
+    // The "move all" button covers only moves within this facility. Another facility may be hours
+    // away, so each patient must agree to such a move first.
     let local_moves = all.bookings.iter().filter_map(|entry| {
         let to =
             entry.places.first().filter(|to| calls::facility_of(&to.service) == facility.name)?;
@@ -148,7 +148,7 @@ pub async fn confirm_recompute(context: &RequestContext<'_>) -> PageResult {
     confirmation_page(context, preview(context).await?).await
 }
 
-/// Renders the patients to notify after a previewed change.
+/// Renders the bookings that a previewed change would affect, whose patients must be notified.
 pub async fn affected(
     context: &RequestContext<'_>,
     previewed: &v1::ScheduleResponse,

@@ -42,8 +42,8 @@ pub fn book(view: &View, input: &v1::BookRequest) -> Result<Hold, InputError> {
     })
 }
 
-/// Converts the flag that allows a second, conflicting booking. It is omitted at feature levels
-/// that do not reject such conflicts.
+/// Converts the request's `another` flag, which allows a second, conflicting booking. Below the
+/// feature level that rejects such conflicts the flag has no effect, so it is left unset.
 fn another_flag(view: &View, input: bool) -> Since<bool> {
     Since((input && view.level().supports(Feature::PatientConflicts)).then_some(true))
 }
@@ -103,8 +103,8 @@ pub(crate) fn check_count(field: &str, actual: usize, max: usize) -> Result<(), 
     }
 }
 
-/// Converts granted places to messages. `choice_of` looks up a candidate by its item and candidate
-/// indexes in the request.
+/// Converts granted places to messages. `choice_of(item, candidate)` returns the place at those two
+/// indexes in the original request.
 #[must_use]
 pub fn grants(
     view: &View,

@@ -1,5 +1,5 @@
-//! Conversions for bulk operations. They use numbers instead of names, so they need no view of the
-//! ledger.
+//! Conversions for bulk operations. These identify places and commitments by number instead of by
+//! name, so converting them needs no view of the ledger.
 
 use crate::convert::booking::{check_count, overcapacity};
 use crate::convert::{place, request};

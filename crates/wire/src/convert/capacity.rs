@@ -41,8 +41,9 @@ fn counted_time(input: Option<&Timestamp>) -> Result<Option<Moment>, FieldError>
     input.map(|input| time::moment("counted_time", input)).transpose()
 }
 
-/// Returns the wards that a count applies to, each with its parsed count. That is one ward or, for
-/// `as_before` on a facility, all of its wards that have reported.
+/// Parses a manual bed count into one command per ward, each paired with the ward's name. A count
+/// normally names one ward. If it names a facility and sets `as_before` (nothing has changed), it
+/// applies to all of that facility's wards that have ever reported.
 #[must_use]
 pub fn counts(view: &View, input: &v1::WardCount) -> Vec<(String, Result<CountBeds, InputError>)> {
     let wards = match input.as_before && !input.name.contains("/services/") {
@@ -83,7 +84,8 @@ fn reporting_wards(view: &View, name: &str) -> Result<Vec<ServiceId>, InputError
 }
 
 /// Parses a manual count into bed counts, with defaults filled in, and the number of available
-/// beds. Returns `None` for `as_before`.
+/// beds. Returns `None` if `as_before` is set, which means that nothing has changed since the last
+/// report.
 ///
 /// # Errors
 /// Fails if a field is missing or conflicts with another.
@@ -105,7 +107,7 @@ pub fn parse_ward_count(input: &v1::WardCount) -> Result<Option<(BedCount, u32)>
     Ok(Some((beds, available)))
 }
 
-/// Parses a ward's acknowledgement that a bed is free again.
+/// Parses a ward's acknowledgement that the bed of an ended commitment is free again.
 ///
 /// # Errors
 /// Fails if a field is invalid or names an unknown resource.

@@ -99,7 +99,8 @@ pub fn message(view: &View, id: CommitmentId, commitment: &Commitment) -> v1::Co
     }
 }
 
-/// Returns the booking that a waiting-list offer would replace.
+/// If the commitment is a hold offered to someone on a waiting list, returns their existing booking
+/// that accepting the offer would replace.
 fn replaced_booking(
     view: &View,
     id: CommitmentId,
@@ -120,8 +121,8 @@ pub fn teleconsultation(view: &View, id: CommitmentId) -> Option<(Modality, Opti
     teleconsultation_at(view, view.service_of(specialist.place)?.0, specialist.modality())
 }
 
-/// Like [`teleconsultation`], from the specialist's service and the modality set on the booking, if
-/// any.
+/// Like [`teleconsultation`], but takes the specialist's service and `set`, the modality chosen on
+/// the booking, if any.
 #[must_use]
 pub fn teleconsultation_at(
     view: &View,
@@ -145,7 +146,8 @@ fn slot_times(view: &View, place: Place) -> Option<(Moment, Moment)> {
     match place {
         Place::Bed(_) => None,
         Place::Slot(slot) => {
-            // An evicted slot has no known time zone either, so report no times.
+            // If the slot has been evicted, its facility's time zone may be unknown too, so report
+            // no times.
             let shape = view.agenda(slot.agenda).filter(|agenda| agenda.has_slot(slot))?.shape;
             Some((shape.slot_start(slot.index), shape.slot_end(slot.index)))
         }

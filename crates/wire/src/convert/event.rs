@@ -340,8 +340,8 @@ fn change_from_view(
     }
 }
 
-/// Adds the person and legal basis of a crossing from the event itself, since the view may no
-/// longer have them.
+/// Fills in the patient and legal basis of a crossing (care at another institution). They are taken
+/// from the event, since the view may no longer have them.
 fn with_crossing(
     change: v1::CommitmentChange,
     crossing: Option<&Crossing>,

@@ -13,8 +13,8 @@ use ledger::model::{
 };
 use v1::person_reference::Person as Named;
 
-/// A reference to a person in a request. Identifiers are not tokenized here, because only the
-/// gateway has the key.
+/// A reference to a person in a request. A CURP or temporary identifier is not turned into a token
+/// here, because only the gateway has the key.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Reference<'a> {
     /// A person ID.
@@ -82,7 +82,8 @@ enum_readers! {
     basis_kind(BasisKind);
 }
 
-/// Parses the disposition of existing bookings. Returns `None` if unset.
+/// Parses whether to keep or release the bookings that depend on a withdrawn consent. Returns
+/// `None` if unset.
 ///
 /// # Errors
 /// Fails if the enum value is undefined.
@@ -106,8 +107,8 @@ pub fn consent_statement(
     Ok((channel, input.witness))
 }
 
-/// Parses the scope of a consent or order. Without a start time, it applies from when it is
-/// granted.
+/// Parses the scope of a consent or judicial order. If the scope has no start time, it applies from
+/// when the consent or order is granted.
 ///
 /// # Errors
 /// Fails if a purpose, institution or time is invalid.
@@ -314,7 +315,7 @@ pub fn order_message(id: OrderId, order: &Order) -> v1::Order {
     }
 }
 
-/// Converts a pending justification to a message.
+/// Converts a pending justification of emergency care at another institution to a message.
 #[must_use]
 pub fn justification_message(
     id: JustificationId,

@@ -5,9 +5,10 @@ use crate::{names, v1};
 use ledger::View;
 use ledger::model::{AgendaId, Place, Position, ServiceId, SlotId};
 
-/// The largest slot number: 32 bits of agenda, 16 of index, and one tag bit.
+/// The largest place number that encodes a slot: 32 bits of agenda ID, 16 bits of slot index, and
+/// one bit that distinguishes slots from beds.
 const SLOT_NUMBER_MAX: u64 = (1 << 49) - 1;
-/// The largest bed number.
+/// The largest place number that encodes a bed.
 const BED_NUMBER_MAX: u64 = (u32::MAX as u64) << 1;
 
 /// Encodes a place as a number. A bed is twice its service's number; a slot is twice (agenda ×
@@ -54,8 +55,8 @@ pub fn from_message(view: &View, input: &v1::Place) -> Result<Place, InputError>
 /// Parses a position into millionths of a degree.
 ///
 /// # Errors
-/// Fails if a coordinate is out of range, not finite, or 0 (which is how an unset coordinate
-/// reads).
+/// Fails if a coordinate is out of range, not finite, or 0 (protobuf cannot distinguish 0 from
+/// unset).
 pub fn position(field: &str, input: &v1::Position) -> Result<Position, FieldError> {
     let invalid = || FieldError::new(field, Problem::Position);
     let (latitude, longitude) = (input.latitude, input.longitude);

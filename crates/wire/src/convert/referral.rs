@@ -70,9 +70,10 @@ fn read_need(
     Ok(Need { near: Some(near), ..read })
 }
 
-/// Returns the start of the journey: the given position, or else the referring facility's. Without
-/// a referring facility, the position may be the patient's home and would identify them in a
-/// journal retained for years, so it is rounded to about a kilometre.
+/// Returns the position from which the patient travels: `position` if given, otherwise that of the
+/// referring facility `origin`. Without a referring facility, the position may be the patient's
+/// home and would identify them in a journal retained for years, so it is rounded to about a
+/// kilometre.
 fn start_position(
     view: &View,
     origin: Option<FacilityId>,
@@ -129,8 +130,8 @@ fn suggestion(input: Option<&v1::Suggestion>) -> Result<Option<Suggestion>, Fiel
 /// Parses a request to set a referral's triage level.
 ///
 /// # Errors
-/// Fails if a field is invalid, or there is neither a level nor a suggestion. If no rule matches
-/// the findings, a person must set the level.
+/// Fails if a field is invalid, or if there is neither a level nor a suggestion. Findings that
+/// match no rule give no suggestion, so the request must then include a level.
 pub fn triage(input: &v1::TriageReferralRequest) -> Result<TriageReferral, FieldError> {
     let triage: Option<Triage> = request::triage("triage", input.triage)?;
     let suggested = resolve_suggestion(input.suggestion.as_ref(), input.findings.as_ref())?;
@@ -246,7 +247,7 @@ pub fn counter_referral(
     Ok(ReturnReferral { referral, method })
 }
 
-/// Parses a service's intake rules.
+/// Parses a service's intake rules, which say which patients it admits.
 ///
 /// # Errors
 /// Fails if a field is invalid or names an unknown resource.

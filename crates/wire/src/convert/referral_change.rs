@@ -130,7 +130,8 @@ fn offer_change(view: &View, change: &ReferralEvent) -> v1::ReferralChange {
     }
 }
 
-/// Returns the deadline for answering. A notified offer needs no answer, so it has none.
+/// Returns the deadline for answering an offer. A `Notified` offer (already booked in an emergency)
+/// needs no answer, so its deadline is `Moment::MAX`.
 const fn answer_deadline(kind: OfferKind, deadline: Moment) -> Moment {
     match kind {
         OfferKind::Notified(_) => Moment::MAX,

@@ -15,7 +15,8 @@ pub fn full_message(view: &View, id: ReferralId, referral: &Referral) -> v1::Ref
     let passed =
         referral.skipped_services.iter().map(|service| names::service_name(view, *service));
     let position = view.queue_position(id);
-    // In an emergency, a nearer placement replaces the other one. Until then, the patient keeps it.
+    // This referral may be waiting for another referral of the same patient that already has a
+    // place. In an emergency a nearer place replaces that one, but the patient keeps it until then.
     let other = || view.placed_elsewhere(id, referral).next().map(|(other, _)| other);
     let waits_for = position.and_then(|_| view.held_elsewhere(id).or_else(other));
     v1::Referral {
@@ -33,8 +34,8 @@ pub fn full_message(view: &View, id: ReferralId, referral: &Referral) -> v1::Ref
     }
 }
 
-/// For a bed referral, returns the other beds held or booked for the patient. The bed they occupy
-/// is excluded, since it is the one they will leave.
+/// For a bed referral, returns the names of the patient's other bed holds and bookings. A bed that
+/// the patient already occupies is excluded, since they will leave it.
 #[must_use]
 pub fn conflicting_beds(view: &View, id: ReferralId, referral: &Referral) -> Vec<String> {
     let wants_bed =
@@ -169,11 +170,11 @@ const fn close_reason_number(stage: Stage) -> i32 {
     }
 }
 
-/// Returns the party that must act next. See the second column of the table in the file that
-/// defines `ledger::words::Referral`.
+/// Returns the party that must act next. See the owner column of the table in
+/// `crates/ledger/src/model/referrals/referral.rs`.
 const fn owner(stage: Stage, escalated: bool) -> v1::ReferralOwner {
     match stage {
-        // If the search did not succeed in time, the sender's staff take over.
+        // If the automatic search did not find a place in time, the referring desk takes over.
         Stage::Searching if escalated => v1::ReferralOwner::Sender,
         Stage::Requested | Stage::Accepted | Stage::TransportArranged | Stage::Departed => {
             v1::ReferralOwner::Sender
@@ -204,8 +205,8 @@ fn owner_facility(
     }
 }
 
-/// Returns the receiving facility: that of the booking or, after the patient has left, the one that
-/// accepted.
+/// Returns the receiving facility: the facility of the referral's booking or, once the patient has
+/// left, the facility that accepted the offer.
 #[must_use]
 pub fn receiver(view: &View, referral: &Referral) -> Option<FacilityId> {
     let booked = referral.commitment.and_then(|id| view.commitment(id));

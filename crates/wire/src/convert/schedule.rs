@@ -59,7 +59,8 @@ fn contact(
     input: &v1::PublishScheduleRequest,
     existing: Option<Contact>,
 ) -> Result<Option<Contact>, FieldError> {
-    // The lower half of a UUIDv7 is random, and stable across retries. A preview needs no salt.
+    // Take the salt for video room names from the lower half of the request ID, which is random and
+    // the same on every retry. A preview may have no request ID, and needs no salt.
     let salt = request::uuid("request_id", &input.request_id).unwrap_or_default() as u64;
     let mut contact = existing.unwrap_or(Contact { salt, ..Contact::default() });
     if let Some(link) = &input.video_link {
@@ -91,7 +92,7 @@ fn text(
     Text::new(input).map_err(|error| FieldError::new(field, Problem::Text(error)))
 }
 
-/// Parses the quotas of a shift that has `slots` slots.
+/// Parses how many of a shift's `slots` slots are reserved for each quota.
 fn quotas(input: v1::Quotas, slots: u16) -> Result<Since<Quotas>, FieldError> {
     let counts = [input.walk_in, input.desk, input.app, input.first_visit, input.follow_up];
     let sum: u64 = counts.into_iter().map(u64::from).sum();
@@ -278,7 +279,8 @@ pub const fn time_span(extra: &Shift) -> Closure {
     Closure { first, last, from_minute, until_minute, practitioner }
 }
 
-/// Converts a schedule to a message, leaving the fields that need a calendar unset.
+/// Converts a schedule to a message. Fields that depend on the time zone or on holidays are left
+/// unset.
 #[must_use]
 pub fn message(schedule: &Schedule) -> v1::Schedule {
     let exception = |period: Closure, slot_minutes: u16, capacity: u8| v1::ScheduleException {

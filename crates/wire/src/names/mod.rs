@@ -44,8 +44,9 @@ pub fn facility(view: &View, field: &str, name: &str) -> Result<FacilityId, Inpu
     view.resolve(&clues).ok_or_else(|| InputError::unknown(field, name, Rejection::UnknownFacility))
 }
 
-/// Resolves the name of a facility that is being, or has been, merged into `into`. After the merge
-/// its code resolves to the survivor, but a retried request still refers to the retired record.
+/// Resolves the name of a facility that is being, or has been, merged into `into`. After the merge,
+/// the merged facility's code normally resolves to `into`. This function still returns the merged
+/// facility's own ID, so that a retried merge request is identical to the original.
 ///
 /// # Errors
 /// Same as [`facility`].
@@ -94,8 +95,9 @@ pub fn place(view: &View, field: &str, name: &str) -> Result<Place, InputError> 
     let id = facility(view, field, facility_name)?;
     let slot = slot_numbers(numbers)
         .ok_or_else(|| FieldError::new(field, Problem::Name { pattern: SLOT }))?;
-    // An agenda missing from this view may be past or newer than the view. The ledger decides, and
-    // moves on to the next candidate.
+    // If this view lacks the agenda, the agenda may have ended or may be newer than the view.
+    // Accept the name: the ledger checks the slot, and tries the next candidate if it does not
+    // exist.
     let service = view.agenda(slot.agenda).and_then(|agenda| view.service(agenda.service));
     if service.is_some_and(|service| service.facility != id) {
         return Err(InputError::unknown(field, name, Rejection::UnknownAgenda));

@@ -14,7 +14,8 @@ use ledger::{Limit, Rejection};
 /// The domain of every [`ErrorReason`] in a google.rpc.ErrorInfo.
 pub const DOMAIN: &str = "cupo.mx";
 
-/// Returns the public reason for a rejection. Both have the same number.
+/// Returns the public error reason for a ledger rejection, which is the reason with the same
+/// number.
 #[must_use]
 pub fn from_rejection(rejection: &Rejection) -> ErrorReason {
     ErrorReason::try_from(i32::from(rejection.number())).unwrap_or(ErrorReason::Internal)
@@ -56,12 +57,13 @@ macro_rules! metadata {
                     );)*)?
                 })*
             }
-            // The fencing token proves ownership of a hold, so never reveal it to a caller with a
-            // wrong one.
+            // The fencing token proves ownership of a hold, so never reveal the correct token to a
+            // caller who sent a wrong one.
             if matches!(refusal, Rejection::FencingMismatch { .. }) {
                 facts.clear();
             }
-            // The ledger does not know the cause. The gateway fills it in when it rejects a series.
+            // The ledger does not know why the series cannot be booked, so leave `cause` empty for
+            // the gateway to fill in.
             if matches!(refusal, Rejection::SeriesBroken { .. }) {
                 facts.insert("cause".to_owned(), String::new());
             }

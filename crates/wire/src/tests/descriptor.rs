@@ -42,8 +42,8 @@ fn is_pure(method: &MethodDescriptor) -> bool {
     method.name().starts_with("Suggest") || ["GetCaller", "GetSignInPage"].contains(&method.name())
 }
 
-/// Returns whether the method belongs to the cluster service, whose membership changes are
-/// naturally idempotent.
+/// Returns whether the method belongs to the cluster service. Its methods need no request ID,
+/// because membership changes are naturally idempotent.
 fn is_cluster_method(method: &MethodDescriptor) -> bool {
     method.parent_service().name() == "ClusterService"
 }
@@ -68,7 +68,7 @@ fn mutating_requests_have_request_id_and_author() {
     }
 }
 
-/// The path allows calls without gRPC. Only client-streaming methods require gRPC.
+/// An HTTP path lets clients call a method without gRPC. Only client-streaming methods have none.
 #[test]
 fn every_method_has_an_http_path() {
     let http =
@@ -146,9 +146,9 @@ fn upper_snake(name: &str) -> String {
     snake
 }
 
-/// No field may carry identifying data, except those that never pass the gateway: it turns an
-/// identifier into a token, and checks and discards a year of birth. A facility's telephone number
-/// is not personal data.
+/// No field may carry identifying data, except the fields that the gateway does not pass on: it
+/// turns a CURP into a token, and checks and then discards a year of birth. A facility's telephone
+/// number is not personal data.
 #[test]
 fn no_field_is_named_after_personal_data() {
     const ALLOWED: [&str; 7] = [
@@ -156,7 +156,7 @@ fn no_field_is_named_after_personal_data() {
         "cupo.v1.ChangeCredentialRequest.birth_year",
         "cupo.v1.Facility.telephone",
         "cupo.v1.FacilityRecord.telephone",
-        // A service's number, not a patient's.
+        // These are a service's telephone number, not a patient's.
         "cupo.v1.PublishScheduleRequest.telephone",
         "cupo.v1.Schedule.has_telephone",
         "cupo.v1.Teleconsultation.telephone",

@@ -19,7 +19,8 @@ fn generate(out_dir: &Path) {
         let mut compiler = protox::Compiler::new([&root]).expect("proto/ is a valid include root");
         compiler.include_imports(true).include_source_info(true);
         compiler.open_files(files).unwrap_or_else(|error| panic!("{error:?}"));
-        // Only the encoded form preserves the HTTP annotations of methods.
+        // Use the encoded descriptor set, because only that form preserves the HTTP annotations of
+        // methods.
         compiler.encode_file_descriptor_set()
     };
     let public = keep_only_comments(&compile(&public));
@@ -31,7 +32,8 @@ fn generate(out_dir: &Path) {
     for bytes in [public, peers] {
         let mut set = FileDescriptorSet::decode(bytes.as_slice())
             .expect("the compiled descriptors are valid");
-        // Options are read from the descriptors, and comments stay in `proto/`.
+        // Generate no code for `google.api`, whose options are read from the descriptors. Drop the
+        // source info so that comments are not copied into the generated code.
         set.file.retain(|file| file.package() != "google.api");
         set.file.iter_mut().for_each(|file| file.source_code_info = None);
         // Ordered maps make the encoding deterministic, and `Bytes` avoids copying opaque fields.
@@ -48,8 +50,9 @@ fn generate(out_dir: &Path) {
     rewrite("cupo.internal.v1.rs", remove_async_trait);
 }
 
-/// Rewrites service traits so that plain `async fn` implements them. With the bounds that
-/// `async_trait` adds, the compiler proves again for every method that the whole replica is `Send`.
+/// Rewrites the generated service traits so that a plain `async fn` can implement them. The bounds
+/// that `async_trait` adds would make the compiler prove again, for every method, that the whole
+/// replica is `Send`.
 fn remove_async_trait(code: &str) -> String {
     let mut parts = code.split("    #[async_trait]\n");
     let mut output = parts.next().unwrap_or_default().to_owned();

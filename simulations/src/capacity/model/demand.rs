@@ -15,13 +15,15 @@ use synthetic::{Establishment, SeededRng};
 /// Nationwide admissions per day.
 const ADMISSIONS_A_DAY: u64 = 16_000;
 
-/// The nationwide number of beds behind those admissions. Assumed.
+/// Number of beds nationwide, to which `ADMISSIONS_A_DAY` and `VISITS_A_DAY` refer. Assumed.
 const BEDS: u64 = 120_000;
 
-/// Specialist visits per day: 29.2 million plus 6 million a year.
+/// Nationwide specialist visits per day, from 29.2 million a year at IMSS plus 6 million at
+/// IMSS-Bienestar.
 const VISITS_A_DAY: u64 = 96_000;
 
-/// The demand model: volumes and their origins.
+/// The demand model: how many patients need a place each day, and at which facilities they request
+/// it.
 pub struct Volumes {
     seed: u64,
     scale_permille: u64,

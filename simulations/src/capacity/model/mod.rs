@@ -38,7 +38,8 @@ const WARM_UP_DAYS: u32 = 3;
 /// Beds occupied at the start, per thousand.
 const INITIAL_OCCUPANCY_PERMILLE: u32 = 520;
 
-/// The random stream for the initial occupancy. Streams from 0 up belong to the days.
+/// The RNG stream number for the initial occupancy. It is the highest number, because the simulated
+/// days use the streams from 0 up.
 const INITIAL_OCCUPANCY_STREAM: u64 = u64::MAX;
 
 /// Returns Monday, 1 March 2027. Booking and exchange between institutions start in that year.
@@ -97,8 +98,8 @@ pub fn state_of_letters(letters: &str) -> Option<u8> {
     position.and_then(|position| u8::try_from(position + 1).ok())
 }
 
-/// Assigns a facility to its parent institution. Returns `None` if that is not one of the three in
-/// the exchange.
+/// Replaces a facility's institution with its parent institution. Returns `None` if the parent is
+/// not one of the three institutions in the exchange.
 fn assign_institution(mut facility: Establishment) -> Option<Establishment> {
     let institution = parent_institution(facility.record.profile.institution.as_str())?;
     facility.record.profile.institution = institution;

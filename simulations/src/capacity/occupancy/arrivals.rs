@@ -7,22 +7,24 @@ use crate::capacity::scenario::InitialPatient;
 use ledger::model::{InstitutionCode, Moment, Triage};
 use synthetic::SeededRng;
 
-/// Occupancy from which a hospital counts as full. It then admits no one, so its data hides the
-/// real arrivals.
+/// Occupancy in percent at or above which a hospital counts as full. A full hospital turns patients
+/// away, so its occupancy understates the real arrivals.
 pub const FULL_PERCENT: u8 = 95;
 
 /// Number of earlier non-full days used to estimate the arrivals while a hospital is full.
 pub const UNCENSORED_DAYS: usize = 28;
 
-/// Maximum ratio of arrivals to discharges while a hospital is full. A small hospital may have
-/// filled in one day, but does not do so every day.
+/// Maximum ratio of estimated arrivals to discharges while a hospital is full. The estimate is
+/// capped because a small hospital may have filled up in a single day, and that rate would not
+/// continue every day.
 pub const FULL_ARRIVAL_RATIO_MAX: i64 = 2;
 
 /// How long a patient waits for a bed, in seconds. No patient may stay in the emergency department
 /// over 12 hours for reasons attributable to the service (NOM-027-SSA3-2013, 5.6).
 pub const MAX_WAIT_SECONDS: u32 = 12 * 3_600;
 
-/// The random stream for the initial occupancy. Streams from 0 up belong to the days.
+/// The RNG stream number for the initial occupancy. It is the highest number, because the simulated
+/// days use the streams from 0 up.
 const INITIAL_OCCUPANCY_STREAM: u64 = u64::MAX;
 
 /// The derived arrivals of all hospitals.
@@ -110,8 +112,9 @@ impl Arrivals {
 
 /// Returns the arrivals on each day: the next day's occupancy minus the patients who stay.
 /// Fractions and negative values carry over to the next day, so that fluctuating data does not
-/// inflate the total. While a hospital is full, arrivals are at least the mean of the days before,
-/// up to `FULL_ARRIVAL_RATIO_MAX` times its discharges.
+/// inflate the total. While a hospital is full, its arrivals are raised to the mean of its last
+/// `UNCENSORED_DAYS` non-full days, with that mean capped at `FULL_ARRIVAL_RATIO_MAX` times its
+/// discharges.
 fn arrivals(percent: &[Option<u8>], beds: u32, stay_days: u32) -> Vec<u32> {
     const THOUSANDTHS: i64 = 1_000;
     let taken = |percent: u8| i64::from(beds) * i64::from(percent) * THOUSANDTHS / 100;
@@ -154,9 +157,11 @@ mod tests {
 
     #[test]
     fn arrivals_make_up_the_next_days_occupancy() {
-        // Arrivals equal discharges: a tenth of fifty each day.
+        // At a constant occupancy, arrivals equal discharges: 50 patients who stay 10 days give 5 a
+        // day.
         assert_eq!(of(&[50; 4], 100, 10), [5, 5, 5, 5]);
-        // Ten more on the second day, then none until discharges have caught up with the drop.
+        // The rise to 60 adds ten arrivals on the first day. After the drop to 40, there are no
+        // arrivals until discharges have made up for the drop.
         assert_eq!(of(&[50, 60, 40, 40, 40, 40], 100, 10), [15, 0, 0, 0, 0, 2]);
         // Fractions are carried: half a patient a day.
         assert_eq!(of(&[50; 6], 10, 10), [0, 1, 0, 1, 0, 1]);
@@ -167,7 +172,8 @@ mod tests {
 
     #[test]
     fn full_hospital_keeps_its_earlier_arrival_rate() {
-        // Twenty a day until it is full; after that its own data would give only ten.
+        // About twenty patients arrive per day until the hospital is full. From then on, its
+        // occupancy alone would imply only ten.
         let filling = [40, 54, 68, 80, 92, 100, 100, 100];
         let arriving = of(&filling, 100, 10);
         let before: u32 = arriving[..5].iter().sum::<u32>() / 5;

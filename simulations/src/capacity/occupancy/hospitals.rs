@@ -20,8 +20,8 @@ const IMSS_BEDS: u32 = 205;
 /// Mean number of beds of an ISSSTE hospital. Assumed.
 pub const ISSSTE_BEDS: u32 = 100;
 
-/// Number of beds of a state or IMSS-Bienestar hospital if no size range is known for any.
-/// Otherwise the mean of the known ranges is used.
+/// Fallback number of beds of a state or IMSS-Bienestar hospital, used only if no hospital in the
+/// data has a published size range. Otherwise the mean of the published ranges is used.
 const OTHER_BEDS: u32 = 60;
 
 /// Maximum distance of a hospital from its town centre, in micro-degrees: about 5 km.
@@ -32,7 +32,8 @@ pub struct Hospital {
     pub establishment: Establishment,
     pub institution: InstitutionCode,
     pub beds: u32,
-    /// Whether its size range is known. Otherwise its beds are its institution's mean.
+    /// Whether `beds` is derived from the hospital's published size range. Otherwise it is derived
+    /// from the mean hospital size of its institution.
     pub beds_are_banded: bool,
     /// Whether its position comes from the catalogue. Otherwise it is random.
     pub position_is_real: bool,

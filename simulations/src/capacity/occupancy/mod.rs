@@ -19,7 +19,7 @@ use hospitals::Hospital;
 use ledger::model::{AgeGroup, BedArea, BedType, Moment};
 use std::path::PathBuf;
 
-/// The parameters of a replay.
+/// The parameters of a replay: a scenario built from reported hospital occupancy.
 #[derive(Clone, Debug)]
 pub struct Options {
     /// The directory of the data files.
@@ -49,7 +49,7 @@ pub enum Beds {
 
 impl Beds {
     /// Returns how many of a hospital's beds per thousand were of this kind and used for
-    /// respiratory patients in the epidemic. Assumed.
+    /// respiratory patients in the COVID-19 epidemic. Assumed.
     const fn permille(self) -> u32 {
         match self {
             Self::Ventilator => 100,

@@ -115,7 +115,8 @@ pub fn read(data: &Path, beds: Beds, first: u64, days: u32) -> Result<OccupancyD
     Ok(OccupancyData { hospitals, excluded })
 }
 
-/// Maps a Red IRAG institution name to one of the three institutions.
+/// Maps an institution name in the Red IRAG data (the national network that reported beds for
+/// severe respiratory infections) to one of the three institutions in the exchange.
 fn institution_of(institution: &str) -> Option<InstitutionCode> {
     parent_institution(match institution {
         "IMSS" => "IMS",

@@ -23,8 +23,9 @@ impl Series {
         }
     }
 
-    /// Returns whether there is enough data: `REPORTS_MIN` values, or one for every other day of a
-    /// short replay. They must not all be zero, which is what hospitals without such beds reported.
+    /// Returns whether there is enough data: `REPORTS_MIN` values, or values for half of the days
+    /// if that is fewer. The values must not all be zero, because hospitals without this kind of
+    /// bed reported zeros.
     pub fn has_enough_data(&self) -> bool {
         let required = REPORTS_MIN.min(self.0.len() / 2).max(1);
         self.0.iter().flatten().count() >= required && self.0.iter().flatten().any(|day| *day > 0)

@@ -1,5 +1,5 @@
-//! The referral dispatcher, as on a cluster's leader: the product's own queue and planner, with a
-//! slower clock.
+//! Runs the referral dispatcher as a cluster's leader would, using cupo's real dispatch queue and
+//! planner but a slower clock.
 
 use super::World;
 use super::queue::SimEvent;
@@ -13,9 +13,9 @@ pub const REQUEST_PLAN_SECONDS: u64 = 10;
 /// Maximum interval between planning passes while a patient is waiting, in seconds.
 const REPLAN_SECONDS: u64 = 900;
 
-/// How much slower the dispatcher's clock runs than simulated time. A cluster replans after five
-/// seconds; here that becomes 15 minutes, because patients wait for hours and months are simulated
-/// in minutes.
+/// How many times slower the dispatcher's clock runs than simulated time. A real cluster replans
+/// after five seconds; here that becomes 15 simulated minutes. This is enough for patients who wait
+/// for hours, and lets months be simulated in minutes.
 const CLOCK_SLOWDOWN: u64 = 180;
 
 impl World<'_> {
@@ -31,7 +31,7 @@ impl World<'_> {
 
     pub(super) fn run_planning(&mut self, now: Moment) {
         if self.next_planning != Some(now) {
-            return; // This pass was superseded by an earlier one.
+            return; // An earlier planning pass was scheduled in place of this one.
         }
         self.next_planning = None;
         let clock = Duration::from_micros(now.micros() / CLOCK_SLOWDOWN);

@@ -84,7 +84,7 @@ pub fn simulate<'a>(
     let mut world = World::new(scenario, exchange, listener);
     let end = scenario.start.plus_seconds(u64::from(scenario.days) * 86_400 + DRAIN_SECONDS);
     while let Some(now) = world.next().filter(|now| *now <= end) {
-        // Fire the ledger's timers first, so that actors react no earlier than these.
+        // Fire the ledger's due timers before any simulated event of the same time.
         if world.ledger.next_due().is_some_and(|due| due <= now) {
             world.apply(now, &[Command::unkeyed(Operation::Tick)]);
         } else if let Some(due) = world.queue.pop() {

@@ -113,7 +113,7 @@ impl World<'_> {
                 self.schedule_planning(now, REQUEST_PLAN_SECONDS);
             }
             ReferralEvent::Reopened { .. } => {
-                // The booking was lost, together with its facility.
+                // The patient lost the booking because its facility closed.
                 if let Some(state) = self.patients.get_mut(&id) {
                     state.booking = None;
                 }

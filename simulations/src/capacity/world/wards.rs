@@ -31,8 +31,8 @@ impl World<'_> {
         }
     }
 
-    /// Closes the facilities due today. They admit no new patients, but current ones stay as
-    /// planned.
+    /// Closes the facilities that are scheduled to close on `day`. They admit no new patients, but
+    /// their current patients stay as long as planned.
     fn close_facilities(&mut self, now: Moment, day: u32) {
         let closing = self.scenario.closures.iter().filter(|closure| closure.day == day);
         for establishment in closing.map(|closure| closure.establishment) {

@@ -40,7 +40,9 @@ pub fn check(events: &[Event], history: &ClientHistory) -> Vec<String> {
             _ => {}
         }
     }
-    // A booking can release the patient's waiting-list offer, which then goes to the next patient.
+    // A booking can release the patient's waiting-list offer, whose place is then offered to the
+    // next patient at the same revision. Keep those offers, so that their holds are not mistaken
+    // for grants of the booking request.
     offers.retain(|(revision, _)| releases.contains(revision));
     let mut violations = history.contradicted.clone();
     let mut clinics = BTreeMap::new();
@@ -112,7 +114,8 @@ fn check_grant(request: &RecordedRequest, granted: &[(u64, CommitmentId)]) -> Op
             })
         }
         Outcome::Done(done) => Some(format!("unexpected response to a hold: {done:?}")),
-        // This rejection means that the request was evicted, so it may have been applied.
+        // `RequestTooOld` means that the ledger no longer remembers requests this old, so an
+        // earlier attempt may have been applied.
         Outcome::Rejected(Rejection::RequestTooOld) => None,
         Outcome::Rejected(rejection) => (!granted.is_empty()).then(|| {
             format!("rejected with {rejection:?} but granted {granted:?}: {:?}", request.operation)
@@ -120,8 +123,9 @@ fn check_grant(request: &RecordedRequest, granted: &[(u64, CommitmentId)]) -> Op
     }
 }
 
-/// A clinic sends many requests as one principal, so check the grants at the revision of each
-/// response.
+/// Checks that the grants at the revision of a clinic's response are exactly those that the
+/// response lists. Grants are matched by revision because a clinic sends all its requests as one
+/// principal.
 fn check_visits(request: &RecordedRequest, granted: &[(u64, CommitmentId)]) -> Option<String> {
     let (_, applied) = request.response.as_ref()?;
     let (first, count) = match &applied.outcome {

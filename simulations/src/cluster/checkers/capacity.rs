@@ -1,7 +1,7 @@
 //! Checks that no grant exceeds the capacity that the journal shows for its place at that revision.
-//! The confirmed beds may change meanwhile. Emergency patients may be sent to a full ward, up to
-//! the policy's limit, until the ward has free beds again. A service's slots with the same start
-//! time count as one place, whichever agenda they are in.
+//! A ward's number of confirmed beds may change during the run. Emergency patients may be sent to a
+//! full ward, up to the policy's limit; that count is reset when the ward has free beds again. A
+//! service's slots with the same start time count as one place, whichever agenda they are in.
 
 use crate::cluster::clients::people::OVERCAPACITY_MAX;
 use crate::cluster::country::SLOT_CAPACITY;

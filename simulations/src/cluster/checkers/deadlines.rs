@@ -32,7 +32,8 @@ fn apply(event: &Event, held: &mut BTreeMap<CommitmentId, Moment>) -> Option<Str
             None
         }
         EventKind::Extended { commitment, deadline } => {
-            // Bookings are extended too, when the patient has departed. They are not in `held`.
+            // A booking also gets an `Extended` event, when its patient departs. Bookings are not
+            // in `held` and are ignored here.
             if let Some(stored) = held.get_mut(&commitment) {
                 *stored = deadline;
             }

@@ -4,10 +4,10 @@
 use super::Evidence;
 use store::limits::CHECKPOINTS_KEPT;
 
-/// Allowance for entries that do not count towards a checkpoint: elections, membership changes, and
-/// entries written while one is taken.
+/// Extra log entries tolerated beyond the checkpoint interval. Some entries do not count towards
+/// that interval: elections, membership changes, and entries written while a checkpoint is taken.
 const UNCOVERED_SLACK: u64 = 60;
-/// Allowance for entries that are purged late.
+/// Extra log entries tolerated beyond the retention limit, because purging can lag.
 const PURGE_SLACK: u64 = 2;
 
 pub fn check(evidence: &Evidence) -> Vec<String> {

@@ -1,6 +1,6 @@
-//! Checks that no personal identifier appears on a disk or in a message, by scanning every byte for
-//! the canary names and CURPs. Also checks that the test is not vacuous: links must have been made
-//! from them.
+//! Checks that no personal identifier appears on a disk or in a message. Every byte is scanned for
+//! canaries: the known names and CURPs that the simulated clients send. Also checks that the test
+//! is not vacuous: at least one person must have been linked to such an identifier.
 
 use crate::cluster::run::History;
 use ledger::EventKind;

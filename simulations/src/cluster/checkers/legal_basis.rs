@@ -49,16 +49,17 @@ struct LegalState {
     emergencies: BTreeMap<u64, PersonId>,
     /// Live commitments that have a patient.
     live: BTreeMap<CommitmentId, LiveCommitment>,
-    /// Ended legal bases, on which commitments may still depend.
+    /// Legal bases that have ended, by kind and number. Live commitments may still name them as
+    /// their basis.
     ended_bases: BTreeSet<(BasisKind, u64)>,
 }
 
 struct Consent {
     person: PersonId,
     purposes: Purposes,
-    /// The institutions covered, or empty for all. The journal has only their count, so they are
-    /// inferred: a direct grant names the first institution, and an answer names those of the
-    /// request.
+    /// The institutions that the consent covers, or empty for all. The journal records only their
+    /// count, so they are inferred: a consent granted directly can name only `institution(0)`, and
+    /// a consent that answers a consent request names the institutions of that request.
     institutions: BTreeSet<InstitutionCode>,
     until: Moment,
     ended: bool,
@@ -250,8 +251,9 @@ impl LegalState {
         }
     }
 
-    /// Checks that an invitation to a facility has a legal basis. An invitation holds nothing, so
-    /// the consent request or justification is created only on acceptance.
+    /// Checks that inviting a facility to take a patient has a legal basis. An invitation holds no
+    /// place, so any consent request or emergency justification is created only on acceptance, and
+    /// the basis has reference 0 until then.
     fn check_invitation(
         &self,
         event: &Event,
@@ -323,13 +325,13 @@ impl LegalState {
                 self.requests.get(&number).is_some_and(|(person, _)| *person == live.person)
             }
             BasisKind::Emergency => self.emergencies.get(&number) == Some(&live.person),
-            // This basis refers to the number of the one that ended.
+            // A `Kept` basis carries the number of the earlier basis that ended.
             BasisKind::Kept => {
                 let kinds = [BasisKind::Consent, BasisKind::JudicialOrder, BasisKind::Emergency];
                 let withdrawn =
                     kinds.iter().any(|kind| self.ended_bases.contains(&(*kind, number)));
-                // Or it refers to none, if the patient's own institution no longer covers them by
-                // then.
+                // There may be no earlier basis, if the booking is at the patient's own institution
+                // and their coverage ends before the visit starts.
                 withdrawn || !self.covers(live.person, live.institution, live.start)
             }
         }

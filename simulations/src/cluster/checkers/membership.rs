@@ -1,5 +1,5 @@
-//! Checks that the voters are exactly the existing nodes: a lost node has no vote, and its
-//! replacement has one.
+//! Checks that the voters are exactly the existing nodes: a lost node must no longer be a voter,
+//! and its replacement must be a voter.
 
 use super::Evidence;
 

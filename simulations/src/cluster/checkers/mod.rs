@@ -107,12 +107,13 @@ pub struct Evidence {
     pub histories: Vec<History>,
     /// Each watcher's log: the events it saw, and the revision it reached.
     pub watch_logs: Vec<(Vec<Event>, u64)>,
-    /// The places where a canary was found.
+    /// Where on a disk or in a message a canary was found. Canaries are the known names and CURPs
+    /// that clients send to test for leaks.
     pub leaks: Vec<String>,
     /// The IDs of the existing machines.
     pub machines: Vec<u64>,
     /// Each node's log status once the cluster was idle, before a checkpoint was requested. Empty
-    /// if it never became idle.
+    /// if the cluster never became idle.
     pub idle_logs: BTreeMap<u64, LogStatus>,
     /// Whether the cluster recovered and became idle.
     pub healed: bool,

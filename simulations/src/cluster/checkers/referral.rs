@@ -1,7 +1,8 @@
-//! Checks referrals from the journal alone. Each search has at most one accepted offer, which takes
-//! one place and ends the other offers in the same revision. A place held for an offer or a
-//! referral is released when that ends. A lost place reopens the search. Rounds never go backwards.
-//! Each request is applied once. Without further input, every referral eventually ends.
+//! Checks referrals from the journal alone. Each search for a place has at most one accepted offer,
+//! which takes one place and ends the other offers in the same revision. A place held for an offer
+//! or a referral is released when that offer or referral ends. Losing the place reopens the search.
+//! A referral's round numbers only increase. Each request is applied once. Without further input,
+//! every referral eventually ends.
 
 use crate::cluster::record::RecordedRequest;
 use crate::cluster::run::History;
@@ -9,8 +10,8 @@ use ledger::model::{CommitmentId, OfferKind, ReferralId, Stage};
 use ledger::{Command, Done, Event, EventKind, Operation, Outcome, ReferralEvent, View};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Maximum number of deadlines to run through when checking that everything ends. Each referral has
-/// about ten.
+/// Maximum number of ledger deadlines that `check_termination` advances through. Each referral has
+/// about ten deadlines.
 const DEADLINES_MAX: usize = 4_000;
 
 pub fn check(history: &History, sent: &[RecordedRequest]) -> Vec<String> {
@@ -216,7 +217,8 @@ fn check_requests(
             Outcome::Done(Done::Referral { referral, .. }) => {
                 vec![(applied.revision.0, *referral)]
             }
-            // This rejection means that the request was evicted, so it may have been applied.
+            // `RequestTooOld` means that the ledger no longer remembers requests this old, so an
+            // earlier attempt may have been applied.
             Outcome::Rejected(ledger::Rejection::RequestTooOld) => continue,
             _ => Vec::new(),
         };

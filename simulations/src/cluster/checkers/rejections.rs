@@ -1,7 +1,7 @@
 //! Checks that a slot is rejected as taken only if it had no free capacity, counting pending
 //! invitations. Requests with bed candidates are not checked, because only the ward knows its beds.
-//! The check is skipped if the log's time may have followed fast clocks, because slots may then
-//! have begun.
+//! The check is skipped if the log's time may have followed fast clocks, because a slot with free
+//! capacity may then be rejected for having already started.
 
 use crate::cluster::country::SLOT_CAPACITY;
 use crate::cluster::record::RecordedRequest;
@@ -26,7 +26,8 @@ pub fn check(events: &[Event], requests: &[RecordedRequest], clocks_skewed: bool
     let mut events = events.iter().peekable();
     let mut violations = Vec::new();
     for (revision, request) in rejected {
-        // Expirations at the same revision happened before the request was evaluated.
+        // Include the events of the request's own revision, because holds that expire at that
+        // revision do so before the request is evaluated.
         while let Some(event) = events.next_if(|event| event.revision.0 <= revision) {
             slots.apply(event);
         }

@@ -1,8 +1,8 @@
 //! Checks that an older ward report never replaces a newer one.
 //!
-//! A correct ward may be *overcommitted* for a while, which is not a violation: a bed that it
-//! counted as taken may have been released and granted again before its report arrived, and only
-//! its next report shows that.
+//! It does not check for *overcommitted* wards, because a correct ward may be overcommitted for a
+//! while: a bed that the ward counted as taken may have been released and granted again before its
+//! report arrived, which only its next report shows.
 
 use ledger::model::ServiceId;
 use ledger::{Event, EventKind};

@@ -7,8 +7,9 @@ use ledger::Event;
 use ledger::model::Moment;
 use std::collections::BTreeMap;
 
-/// How far a timestamp may be ahead, in addition to drift: the leader's one-second limit, a small
-/// jump of most clocks, and a margin.
+/// How far a log timestamp may be ahead of true time, in addition to clock drift. It is the sum of
+/// the one second that the leader may be ahead, a small jump of most clocks (`FAR_AHEAD_SECONDS`),
+/// and a margin of half a second.
 const AHEAD_MICROS: u64 = (1 + FAR_AHEAD_SECONDS) * 1_000_000 + 500_000;
 
 pub fn check(events: &[Event], requests: &[RecordedRequest], clocks_skewed: bool) -> Vec<String> {

@@ -1,6 +1,6 @@
 //! Simulated citizens, courts and authorities. They grant and revoke consent, answer consent
 //! requests, enter judicial orders and change the policy, while desks hold places that depend on
-//! them.
+//! these legal bases.
 
 use super::callers::Callers;
 use super::people::{coverage_change, institution, order_scope, policy, random_person, scope};
@@ -40,7 +40,7 @@ fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
             let unsigned = unsigned.filter(|(_, order)| order.countersigned_by.is_none());
             let orders: Vec<_> = unsigned.map(|(id, _)| id).collect();
             let order = *orders.choose(rng)?;
-            // A countersignature by the first officer is rejected.
+            // Sometimes countersign as officer 700, who entered the order, which must be rejected.
             let second = officer(if rng.random_ratio(1, 6) { 700 } else { 701 });
             (second, Operation::CountersignOrder(CountersignOrder { order }))
         }
@@ -51,7 +51,7 @@ fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
         }
         29 => {
             let (justification, _) = view.justifications_from(JustificationId(0)).next()?;
-            // Every other emergency is declared an error.
+            // Half of the emergencies are justified as declared in error.
             let reason = match justification.0 % 2 {
                 0 => JustificationReason::LifeInDanger,
                 _ => JustificationReason::DeclaredInError,

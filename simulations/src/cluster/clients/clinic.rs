@@ -1,5 +1,6 @@
-//! A simulated clinic that publishes its schedule and quotas, opens more weeks, and manages its
-//! appointments and waiting list. None of this enters the log until the feature level is raised.
+//! A simulated clinic that publishes its schedule and quotas, opens more weeks of slots, and
+//! manages its appointments and waiting list. These operations cannot enter the log until the
+//! cluster's feature level is raised.
 
 use super::callers::Callers;
 use super::people::random_person;

@@ -70,7 +70,7 @@ pub struct Desk {
     rng: ChaCha8Rng,
     request_count: u64,
     owned: Vec<OwnedCommitment>,
-    /// Commitments that it recently gave up.
+    /// Commitments that the desk recently stopped tracking, for use by `send_outdated`.
     given_up: Vec<OwnedCommitment>,
     /// The highest revision in any response.
     last_revision: Revision,
@@ -189,8 +189,8 @@ impl Desk {
             // granted later.
             Some(Applied { outcome: Outcome::Rejected(rejection), .. })
                 if rejection.denial().is_some() || rejection == Rejection::PersonMissing => {}
-            // The commitment ended or was finally rejected. The desk also gives it up if the
-            // outcome is unknown.
+            // Stop tracking the commitment: it has ended, the operation was rejected for good, or
+            // the outcome is unknown.
             _ => {
                 let removed = self.owned.swap_remove(index);
                 self.given_up.truncate(GIVEN_UP_MAX - 1);
@@ -199,7 +199,8 @@ impl Desk {
         }
     }
 
-    /// Sends an operation for a commitment that it has given up, like a user with an outdated page.
+    /// Sends an operation for a commitment that the desk no longer tracks, like a user with an
+    /// outdated page.
     async fn send_outdated(&mut self) {
         let Some(OwnedCommitment { commitment, fencing, principal, .. }) =
             self.given_up.choose(&mut self.rng).copied()
@@ -221,11 +222,12 @@ impl Desk {
             // The desk does not track its referrals.
             let principal = self.next_principal();
             let mut referral = request(&mut self.rng);
-            // Half of the referrals leave the search to the dispatcher.
+            // Half of the referrals come with initial offers planned in advance. The others leave
+            // the search for a place to the dispatcher.
             let advised = self.rng.random_ratio(1, 2);
             let found = self.context.mesh.random_node(&mut self.rng).filter(|_| advised);
             if let Some((_, replica)) = found {
-                // This advice may be stale, in which case the search is repeated.
+                // This node's view may be stale, in which case the cluster repeats the search.
                 let (view, author) = (replica.view(), Author { principal, role: Role::Desk });
                 let atlas = ServiceIndex::build(&view);
                 referral.initial_offering =
@@ -262,8 +264,8 @@ impl Desk {
             return;
         };
         if let Outcome::Done(Done::Granted(granted)) = applied.outcome {
-            // Places granted together end together, so track only the first. Record an arrival only
-            // if it was granted alone.
+            // Commitments granted together end together, so track only the first. Set `bed`, which
+            // enables a later arrival, only if the bed was the only item granted.
             let choice = usize::from(granted.choices[0]);
             let bed = matches!(items[0].candidates[choice], Place::Bed(_)) && granted.items == 1;
             let stage = if held { Stage::Held } else { Stage::Booked };
@@ -272,7 +274,8 @@ impl Desk {
         }
     }
 
-    /// Returns a new principal, so that each request for a place has its own.
+    /// Returns a new principal. Each request for a place uses its own principal, so that the
+    /// checkers can match grants to requests.
     fn next_principal(&self) -> u64 {
         (u64::from(self.number) + 1) << 32 | (self.request_count + 1)
     }

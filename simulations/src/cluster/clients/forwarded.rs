@@ -11,9 +11,9 @@ const HEADER_BYTES: usize = 1 + 16 + 32 + 8 + 16;
 /// The protobuf tag of a command: field 1, length-delimited.
 const COMMAND_TAG: u64 = 1 << 3 | 2;
 
-/// Returns whether the network may duplicate this message: every command has a request ID, or is a
-/// report with a sequence number. A command without an ID is sent once, and a real connection
-/// delivers it at most once.
+/// Returns whether the simulated network may duplicate this message. That requires every command in
+/// it to have a request ID, or to be a report, which has a sequence number. Any other command is
+/// sent only once, and a real connection would deliver it at most once.
 pub fn may_be_duplicated(body: &[u8]) -> bool {
     let Some(mut input) = body.get(HEADER_BYTES..) else { return false };
     let mut commands = 0;

@@ -18,12 +18,13 @@ use std::num::NonZeroU128;
 
 /// Number of people.
 pub const PEOPLE: u32 = 24;
-/// Interval between the start times of consecutive policy versions, in microseconds. A version with
-/// delayed rules may be installed before or after they start.
+/// Interval between the start times of consecutive policy versions, in microseconds. In some
+/// versions the consent rule applies only from that start time, and such a version may be installed
+/// before or after that time.
 const STEP_MICROS: u64 = 3_000_000;
 
-/// Returns one of the two institutions. Each covers every other person and owns every other
-/// facility.
+/// Returns one of the two institutions, by the parity of `number`. Even-numbered people and
+/// facilities belong to the first institution, and odd-numbered ones to the second.
 pub fn institution(number: u32) -> InstitutionCode {
     let code = if number.is_multiple_of(2) { "IMB" } else { "IMS" };
     InstitutionCode::parse(code).expect("three letters")
@@ -77,7 +78,8 @@ fn line(number: u32, coverage: Coverage) -> AffiliationLine {
     }
 }
 
-/// Generates a consent scope: all purposes or only viewing, at all institutions or only the first.
+/// Generates a consent scope. It covers either all purposes or only viewing availability and
+/// referral documents, and either all institutions or only `institution(0)`.
 pub fn scope(rng: &mut ChaCha8Rng, now: Moment) -> Scope {
     let view_only = Purposes(Purpose::Availability as u8 | Purpose::ReferralDocuments as u8);
     let seconds = [3, 10, 3_600, 90_000, 200_000, 200_000];
@@ -102,8 +104,9 @@ pub fn order_scope() -> Scope {
 /// Maximum number of patients sent to a full ward.
 pub const OVERCAPACITY_MAX: u32 = 2;
 
-/// Returns a policy version. Consent is always a valid basis, or from the version's start time.
-/// Orders, emergencies and consent requests are valid only in some versions.
+/// Returns the policy with this version number. Consent is a valid legal basis in every version,
+/// though in every third version only from that version's start time. Judicial orders, emergencies
+/// and consent requests are valid bases only in some versions.
 pub fn policy(version: PolicyVersion) -> Policy {
     let number = version.0;
     let start_time = true_time(u64::from(number) * STEP_MICROS);

@@ -162,7 +162,8 @@ fn next_operation(
     })
 }
 
-/// Generates a counter-referral: a visit at the origin, or a reason why there is none.
+/// Generates a counter-referral, which sends the patient back to the referring facility: either a
+/// visit there, or a reason why no visit is needed.
 fn counter_referral(
     rng: &mut ChaCha8Rng,
     referral: ReferralId,

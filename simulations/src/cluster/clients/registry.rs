@@ -1,5 +1,5 @@
-//! A simulated facility registry. It occasionally changes a ward's confirmed beds, and finally adds
-//! enough for free capacity.
+//! A simulated facility registry. It occasionally changes a ward's number of confirmed beds, and at
+//! the end of the run adds enough beds for every ward to have some free.
 
 use super::desk::ClientContext;
 use crate::cluster::counters::CallResult;
@@ -40,8 +40,8 @@ const EXTRA_BEDS: u32 = 3;
 /// Sequence number of the final report: higher than any that the ward sent itself.
 const FINAL_SEQUENCE: u64 = 1 << 32;
 
-/// Adds beds to every ward and reports all uncommitted ones as free. Every referral that is still
-/// searching must then get an offer.
+/// Adds beds to every ward and reports all beds without a commitment as free. Every referral that
+/// is still searching must then get an offer.
 pub async fn add_capacity(replica: &Replica) {
     let view = replica.view();
     let mut commands = Vec::new();
@@ -68,6 +68,7 @@ pub async fn add_capacity(replica: &Replica) {
         commands.push(Command { author, ..Command::unkeyed(confirm) });
         commands.push(Command::unkeyed(report));
     }
-    // If the proposal fails, capacity is either added or unchanged. Both are fine.
+    // Ignore the result: after a failed proposal the beds were either added or not, and both cases
+    // are fine.
     drop(replica.propose(commands, Instant::now() + 2 * REQUEST_TIMEOUT).await);
 }

@@ -76,7 +76,7 @@ impl Ward {
             // This view is older than the previous one, so skip it.
             return None;
         }
-        // A bed may be granted between the read and the report.
+        // Pause, so that a bed can be granted between the read and the report.
         self.pause().await;
         self.accounted = state.last_number;
         self.sequence += 1;
@@ -84,7 +84,8 @@ impl Ward {
         let Registered::Confirmed(beds) = state.registered else { return None };
         let overlooked = self.context.mutant == Some(Mutant::WardsOverlookCommitments);
         let free = if overlooked { beds } else { beds.saturating_sub(live) };
-        // Occasionally lower the watermark, so that the report is rejected.
+        // Occasionally lower the watermark (`accounted_through`), to exercise the rejection of a
+        // report whose watermark goes back.
         let slip = u64::from(self.rng.random_ratio(1, 16));
         Some(Report {
             service,

@@ -47,7 +47,8 @@ enum Kind {
 /// The result for one mutant.
 struct MutantResult {
     name: String,
-    /// The crate that it is in, or `(seam)`.
+    /// The crate that contains the mutant, or `(seam)` if it is in the simulated disk, network or
+    /// clients.
     crate_name: String,
     /// Number of seeds within which it must be caught.
     within: u64,
@@ -59,7 +60,7 @@ struct MutantResult {
 enum MutantOutcome {
     /// It was caught after this many seeds, with this violation.
     Caught(u64, String),
-    /// It survived. Holds the description of what it breaks.
+    /// The mutant survived. Holds the description of the behaviour that it breaks.
     Missed(String),
     /// It could not be run.
     Failed(String),

@@ -16,8 +16,9 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
-/// The crates that are optimised in the copy: the hottest ones. A mutant is caught within a few
-/// seeds, so optimising more would cost more time than it saves.
+/// The crates that are compiled with optimisation in the copy: those that use the most CPU. A
+/// mutant is caught within a few seeds, so optimising more crates would cost more build time than
+/// it saves in run time.
 const OPTIMIZED: [&str; 3] = ["ledger", "replica", "store"];
 /// Number of seeds of the control run without a mutant, which shows that the checkers do not always
 /// fail. Other commands run many more.

@@ -5,7 +5,8 @@ use crate::cluster::{Checker, Mutant, RunConfig, run as live};
 use crate::commands::run::node_count;
 use std::time::Instant;
 
-/// Returns all of them, each with its seed limit and the checkers that must catch it.
+/// Returns all mutants of the simulated disk, network and clients, each with the number of seeds
+/// within which it must be caught and the checkers that must catch it.
 pub fn all() -> impl Iterator<Item = (Mutant, u64, &'static [Checker])> {
     Mutant::ALL.into_iter()
 }

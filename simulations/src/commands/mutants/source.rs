@@ -18,8 +18,8 @@ pub struct SourceMutant {
     pub breaks: String,
     /// The simulation that must catch it.
     pub tier: Tier,
-    /// The first seed to run. Normally 1; a mutant that few seeds expose names one that is known
-    /// to.
+    /// The first seed to run. Normally 1. If few seeds expose the mutant, its file names a seed
+    /// that is known to expose it.
     pub from: u64,
     /// Number of seeds, starting at `from`, within which it must be caught.
     pub within: u64,
@@ -32,8 +32,9 @@ pub struct SourceMutant {
 pub enum Tier {
     /// The model test, by a mismatch.
     Model,
-    /// The cluster simulation, by one of these checkers. Other violations do not count: a node that
-    /// fails to start does not show that a lost booking would be detected.
+    /// The cluster simulation, through a violation found by one of these checkers. Other violations
+    /// do not count: for example, a node that fails to start does not show that a lost booking
+    /// would be detected.
     Cluster(Vec<Checker>),
 }
 
@@ -47,8 +48,8 @@ pub struct Edit {
     pub before: String,
     /// The replacement.
     pub after: String,
-    /// Whether the edit also applies with the mutant off, like a field that only the mutant reads.
-    /// It must have no effect by itself.
+    /// Whether the edit is applied even when the mutant is switched off, for example to add a field
+    /// that only the mutant reads. Such an edit must not change behaviour by itself.
     #[serde(default)]
     pub always: bool,
 }
@@ -62,7 +63,7 @@ struct MutantFile {
     #[serde(default = "first")]
     from: u64,
     within: u64,
-    /// The checkers that must catch it, for the cluster simulation.
+    /// The names of the checkers that must catch the mutant. Used only if `tier` is `cluster`.
     #[serde(default)]
     judges: Vec<String>,
     edit: Vec<Edit>,

@@ -7,7 +7,8 @@ use ledger::model::{
 };
 
 impl Model {
-    /// Rejects a second place of the same kind for a patient who already has one held or booked.
+    /// Rejects a place for this referral if another referral of the same patient already has a
+    /// place of the same kind held or booked.
     pub(crate) fn check_no_competing_place(
         &self,
         id: ReferralId,
@@ -20,9 +21,9 @@ impl Model {
         }
     }
 
-    /// Returns another referral of the same person that has a place of the same kind and blocks
-    /// this one. An emergency overrides all others, except another emergency that is already placed
-    /// and not overdue.
+    /// Returns another referral of the same person that has a place of the same kind and so blocks
+    /// this referral. An emergency referral is blocked only by another emergency that is already
+    /// placed and not overdue.
     #[must_use]
     pub fn held_elsewhere(&self, id: ReferralId, referral: &Referral) -> Option<ReferralId> {
         let mut others = self.placed_elsewhere(id, referral).into_iter();
@@ -58,7 +59,8 @@ impl Model {
         others
     }
 
-    /// Releases the patient's other places after an emergency was accepted.
+    /// Releases the places of the patient's other referrals, after a place was accepted for the
+    /// emergency referral `id`.
     pub(crate) fn release_competing_places(&mut self, id: ReferralId) {
         for other in self.placed_elsewhere(id, &self.referrals[&id]) {
             let record = &self.referrals[&other];
@@ -68,7 +70,7 @@ impl Model {
             if late && !held {
                 self.close_referral(other, CloseReason::Expired);
             } else if self.is_emergency_referral(&self.referrals[&other]) {
-                // One emergency needs only one place.
+                // Close the other emergency referral, because the patient needs only one place.
                 self.close_referral(other, CloseReason::TakenElsewhere);
             } else if held {
                 self.end(place, Ending::Released);

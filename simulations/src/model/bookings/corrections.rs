@@ -10,8 +10,9 @@ use ledger::model::{
 use ledger::{Done, Rejection};
 
 impl Model {
-    /// Applies a correction. Undoing a cancellation also restores the rest of its group, all or
-    /// none, and as much of its series as possible.
+    /// Applies a correction. Undoing a cancellation also restores the bookings that were cancelled
+    /// with it: all the others of its group, or else the correction fails, and as many later visits
+    /// of its series as possible.
     pub(crate) fn correct(&mut self, operation: &Correct) -> Result<Done, Rejection> {
         let booking = self.commitments.get(&operation.commitment).cloned();
         let Some(booking) = booking.filter(|_| operation.ended == Some(Ending::Cancelled)) else {
@@ -156,7 +157,8 @@ impl Model {
         });
     }
 
-    /// Checks that an ended booking's place is still available, and returns its ward number.
+    /// Checks that an ended booking's place is still available. Returns the commitment number that
+    /// the restored booking gets in its ward, or 0 for a slot.
     fn reclaim_place(
         &self,
         own: CommitmentId,
@@ -193,7 +195,8 @@ impl Model {
         Ok(if counted { ward.last_number + 1 } else { number })
     }
 
-    /// Returns a booking's referral and the stage that it goes back to.
+    /// Returns a booking's referral, if any, and the stage that the referral returns to when the
+    /// booking's status is corrected to `restored`.
     fn restored_stage(
         &self,
         id: CommitmentId,
@@ -262,8 +265,8 @@ impl Model {
         });
     }
 
-    /// Returns the patient's referrals that were closed at `at` because the patient was admitted or
-    /// returned.
+    /// Returns the referrals of the booking's patient that were closed at time `at` with the reason
+    /// `TakenElsewhere` or `Returned`.
     fn closed_at(&self, booking: CommitmentId, at: Moment) -> Vec<(ReferralId, CloseReason)> {
         let Some(person) = self.commitments[&booking].person else { return Vec::new() };
         let resolve = |id| if self.people.contains_key(&id) { self.merge_target(id) } else { id };
@@ -276,7 +279,8 @@ impl Model {
         closed.collect()
     }
 
-    /// Records the time at which an arrival closed referrals.
+    /// If the patient's arrival has just closed any of their referrals, records the time on the
+    /// booking, so that a correction can reopen them.
     pub(crate) fn record_settled(&mut self, booking: CommitmentId) {
         let now = self.moment;
         if self.level.0 >= 3 && !self.closed_at(booking, now).is_empty() {

@@ -63,7 +63,8 @@ impl Model {
         matches!(kind, Some(ServiceKind::Teleconsultation(_)))
     }
 
-    /// Builds the new bookings of all participants at these places.
+    /// Builds the new bookings for a group, moving each commitment in `all` to the place at the
+    /// same index of `places`.
     fn moved_bookings(
         &self,
         all: &[CommitmentId],
@@ -104,7 +105,8 @@ impl Model {
         Ok(new)
     }
 
-    /// Returns the new places of a group that keeps its time offsets. It may reuse its own slots.
+    /// Returns the new places of a group of bookings when `named` moves to `to` and the others move
+    /// by the same amount of time. The group may reuse the slots that it currently holds.
     fn shifted_places(
         &self,
         named: CommitmentId,

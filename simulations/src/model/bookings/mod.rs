@@ -91,7 +91,8 @@ impl Model {
             places.push(item.candidates[usize::from(at)]);
             bases.push(basis);
         }
-        // The author who declared the emergency must justify it.
+        // An emergency must be justified by the author who declared it: the author of the
+        // referral's triage, or else of this command.
         let declared = referral.map(|id| &self.referrals[&id]);
         let declarer = declared.and_then(|member| member.triaged_by.0).or(self.author);
         let answer_by = self.settle_bases(operation, (patient, declarer), &places, &mut bases)?;
@@ -141,8 +142,9 @@ impl Model {
         }
     }
 
-    /// Handles the consequences of the legal bases found: limits, consent requests and
-    /// justifications. Returns the deadline of a new consent request, if any.
+    /// Acts on the legal bases found for a hold's places: checks the limit of commitments per
+    /// basis, opens a consent request if one is needed, and requires a justification for an
+    /// emergency. Returns the deadline of the new consent request, if any.
     fn settle_bases(
         &mut self,
         operation: &Hold,
@@ -188,7 +190,7 @@ impl Model {
         awaits_consent: bool,
     ) -> Commitment {
         let (status, deadline) = match operation.terms {
-            // A hold that awaits consent and has no explicit duration gets the maximum.
+            // A hold that awaits consent and has no explicit duration gets the maximum duration.
             Terms::Hold { seconds: 0 } if awaits_consent => {
                 (Status::Held, self.moment.plus_seconds(HOLD_SECONDS_MAX.into()))
             }
@@ -275,8 +277,9 @@ impl Model {
         Ok(Done::Granted(Granted { first: together[0], fencing, items, choices: [0; ITEMS_MAX] }))
     }
 
-    /// Returns the author of a transferred booking. A desk does not become the owner of what it
-    /// moves for a citizen.
+    /// Returns the author to record on a transferred booking. That is normally the caller, but the
+    /// original author stays if the patient makes the request, or if a desk moves a booking that a
+    /// citizen made.
     pub(super) fn transfer_author(&self, booking: &Commitment) -> Option<Author> {
         match (booking.author, self.author) {
             (Some(owner), _) if self.is_self_request(booking.person) => Some(owner),
@@ -332,7 +335,9 @@ impl Model {
     ) -> Result<Granted, Rejection> {
         let patient = self.patient(booking.person)?;
         self.check_alive(booking.person)?;
-        // An emergency basis carries over, and a staff statement still covers its booking.
+        // Pass on the booking's emergency or consent basis. An emergency still applies after the
+        // transfer, and a consent backed only by a staff statement, which covers a single booking,
+        // still covers the moved booking.
         let carries =
             |basis: &Basis| [BasisKind::Emergency, BasisKind::Consent].contains(&basis.kind);
         let current = booking.extras.basis.filter(carries);

@@ -6,8 +6,8 @@ use ledger::model::{CommitmentId, PersonId, Place, ServiceClass, Status};
 use std::collections::BTreeSet;
 
 impl Model {
-    /// Rejects a second hold of the same kind for a patient, including two such beds in one
-    /// command.
+    /// Rejects a hold if the patient already holds a place of the same kind, or if the same command
+    /// takes another bed of that kind.
     pub(crate) fn check_no_other_hold(
         &self,
         person: PersonId,
@@ -58,7 +58,8 @@ impl Model {
         Err(Rejection::SlotTwice { booking })
     }
 
-    /// Rejects a second bed of the same kind, or a visit that overlaps another one of the patient.
+    /// Rejects a bed if the patient has already booked one of the same kind, or a visit that
+    /// overlaps another of the patient's visits.
     pub(crate) fn check_no_conflict(
         &self,
         person: PersonId,
@@ -84,7 +85,8 @@ impl Model {
         Err(Rejection::HasAnother { booking })
     }
 
-    /// Rejects a third visit to a service within twelve hours of two others.
+    /// Rejects a visit if the patient already has two visits to the same service within twelve
+    /// hours of it.
     pub(crate) fn check_daily_visits(
         &self,
         person: PersonId,

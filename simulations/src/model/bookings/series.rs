@@ -13,7 +13,8 @@ impl Model {
         agenda.map_or(Moment::ZERO, |agenda| agenda.slot_start(slot.index))
     }
 
-    /// Returns a visit and the later ones of its series with the same status, ordered by time.
+    /// Returns a visit and the later visits of its series that have the same status, ordered by
+    /// time.
     pub(crate) fn rest_of_series(&self, id: CommitmentId) -> Vec<CommitmentId> {
         let own = &self.commitments[&id];
         let mut all: Vec<_> = self.commitments.keys().copied().collect();

@@ -79,8 +79,8 @@ impl Model {
         Ok(matches.first().map(|(_, id)| *id))
     }
 
-    /// Checks that no service changes its kind, whether it was registered before or earlier in this
-    /// command, and that there are not too many.
+    /// Checks that no service changes its kind, whether that service was registered before or
+    /// appears earlier in this command, and that the facility does not get too many services.
     fn check_services(
         &self,
         operation: &PutFacility,

@@ -59,7 +59,7 @@ impl Model {
         Ok(permitted)
     }
 
-    /// Returns the searching referrals that suit a service and were not passed over by it.
+    /// Returns the searching referrals that suit a service, except those that have skipped it.
     /// Emergencies come first, and then the others by request time, adjusted for triage.
     #[must_use]
     pub fn queue_for(&self, id: ServiceId) -> Vec<ReferralId> {

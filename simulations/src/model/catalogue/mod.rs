@@ -38,8 +38,8 @@ impl Model {
         }
     }
 
-    /// Returns the live commitments of a service, ordered by ward number, or by agenda and then by
-    /// age.
+    /// Returns the live commitments of a service. Beds are ordered by their commitment number in
+    /// the ward; slots by agenda, and then oldest first.
     #[must_use]
     pub fn live_at(&self, service: ServiceId) -> Vec<CommitmentId> {
         let mut found: Vec<_> = self

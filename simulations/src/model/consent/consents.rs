@@ -97,8 +97,8 @@ impl Model {
         let seconds = self.policies.last().map_or(0, |policy| policy.answer_seconds);
         let deadline = self.moment.plus_seconds(u64::from(seconds));
         let institutions: BTreeSet<_> = accesses.iter().map(|access| access.institution).collect();
-        // A held bed may be confirmed up to two hours from now, and its arrival window starts only
-        // then.
+        // For a bed, make the consent cover two more hours: a held bed may be confirmed up to two
+        // hours from now, and its arrival window starts only then.
         let longest = accesses.iter().map(|access| match access.through == access.begins {
             true => access.through,
             false => access.through.plus_seconds(2 * 3_600),

@@ -1,4 +1,5 @@
-//! The evidence behind a consent: what a staff statement permits, countersignatures and disputes.
+//! The evidence behind a consent: what a consent permits if its only evidence is a staff member's
+//! statement that it was given, and how such a consent is countersigned or disputed.
 
 use super::legal_basis::AccessRequest;
 use crate::model::Model;
@@ -9,7 +10,8 @@ use ledger::model::{
 use ledger::operations::{CloseConsentDispute, CountersignConsent, DisputeConsent};
 use ledger::{Done, Rejection};
 
-/// Returns the attestation of a staff statement that has no countersignature.
+/// Returns the consent's attestation if its evidence is a staff statement that has not been
+/// countersigned.
 pub(crate) fn lone_statement(consent: &Consent) -> Option<Attestation> {
     let statement = consent.attestation.0.filter(|item| item.evidence == Evidence::StaffStatement);
     statement.filter(|statement| statement.countersigned_by.is_none())
@@ -47,7 +49,8 @@ impl Model {
         alone && (continues(access, id) || !statement.used && !is_second)
     }
 
-    /// Marks a staff statement as used when a visit that was based on it is over.
+    /// Once a visit based on a consent is over, marks that consent as used if its evidence is a
+    /// staff statement without a countersignature.
     pub(crate) fn use_statement(&mut self, basis: Option<Basis>, ending: Ending) {
         let is_over = [Ending::Fulfilled, Ending::NoShow, Ending::Unreported].contains(&ending);
         let basis = basis.filter(|basis| is_over && basis.kind == BasisKind::Consent);

@@ -21,7 +21,7 @@ pub(crate) struct AccessRequest {
     pub action: Action,
     /// The start of the visit.
     pub begins: Moment,
-    /// The time beyond which a consent must stay valid.
+    /// The consent or order must stay valid beyond this time.
     pub through: Moment,
     /// The commitment's current legal basis, if any.
     pub current: Option<Basis>,
@@ -31,7 +31,8 @@ pub(crate) struct AccessRequest {
     pub asks: bool,
 }
 
-/// The ID of a valid legal basis, or the specific reason why there is none, if any.
+/// The ID of a valid legal basis. The error is a specific rejection that explains why there is no
+/// basis, or `None` if there is no specific reason.
 type BasisLookup = Result<u64, Option<Rejection>>;
 
 impl Model {
@@ -66,7 +67,8 @@ impl Model {
             Place::Slot(slot) => self.agendas[&slot.agenda].slot_start(slot.index),
         };
         let begins = begins.max(self.moment);
-        // A bed waits for its patient, so the consent must last as long.
+        // A bed is kept for its patient until the arrival deadline, so the consent must last until
+        // then.
         let waits = matches!(place, Place::Bed(_)) && matches!(action, Action::Hold | Action::Book);
         let through = if waits { self.booking_deadline(place, arrival_seconds) } else { begins };
         let remote = matches!(service.profile.kind, ServiceKind::Teleconsultation(_));
@@ -82,8 +84,8 @@ impl Model {
         }
     }
 
-    /// Builds the access request for a commitment. A teleconsultation held in person counts as a
-    /// visit.
+    /// Builds the access request for a commitment. A teleconsultation whose modality is `InPerson`
+    /// has the purpose `Booking`, like an ordinary visit.
     pub(crate) fn access_request_of(&self, id: CommitmentId, action: Action) -> AccessRequest {
         let commitment = &self.commitments[&id];
         let access = self.access_request(commitment.place, action, commitment.arrival_seconds);
@@ -186,7 +188,9 @@ impl Model {
         let active = own.filter(|(_, consent)| is_active(consent.revoked));
         let usable: Vec<_> =
             active.filter(|(id, _)| self.has_sufficient_evidence(**id, access)).collect();
-        // First full consents, then the commitment's own statement, then any statement.
+        // Order of preference: consents that are not just a staff statement without a
+        // countersignature, then the statement that this commitment already uses, then any other
+        // statement.
         let rank = |id, consent| {
             lone_statement(consent).map_or(0, |_| 2 - u8::from(continues(access, id)))
         };
@@ -217,8 +221,9 @@ impl Model {
         }
     }
 
-    /// Returns the newest scope that covers the request to its end. If all end too early, the error
-    /// has the latest expiry.
+    /// Returns the ID of the newest consent or order whose scope covers the request and lasts as
+    /// long as the request needs. If all covering scopes end too early, the error has the latest
+    /// expiry.
     fn newest_covering<'a>(
         &self,
         scopes: impl Iterator<Item = (u64, &'a Scope)>,
@@ -246,7 +251,8 @@ impl Model {
         action: Action,
     ) -> Result<Option<Basis>, Rejection> {
         let extras = &self.commitments[&id].extras;
-        // A commitment that awaits the patient's decision has lost its recorded basis.
+        // Ignore the recorded basis of a commitment that awaits the patient's decision, because
+        // that basis has ended.
         self.recheck_basis_from(
             id,
             action,
@@ -273,7 +279,8 @@ impl Model {
                 let decision_deadline =
                     until.filter(|_| self.level.supports(Feature::OwnershipChecks));
                 let found = match (self.authorise(person, &access), decision_deadline) {
-                    // Report the pending decision, which the caller can act on.
+                    // Report that the booking awaits the patient's decision, which is more useful
+                    // to the caller than `NeedsPermission`.
                     (Err(Rejection::NeedsPermission { institution, .. }), Some(until)) => {
                         return Err(Rejection::AwaitingDecision {
                             booking: id,
@@ -283,13 +290,14 @@ impl Model {
                     }
                     (found, _) => found?,
                 };
-                // An arriving patient is never turned away because of a limit.
+                // Skip the limit of commitments per basis on arrival, so that an arriving patient
+                // is never turned away because of it.
                 if action != Action::Receive {
                     self.check_basis_change(current, found)?;
                 }
                 Ok(found)
             }
-            // An erased person is still admitted.
+            // A patient whose record was erased can still be received on arrival.
             Err(Rejection::PersonErased) if action == Action::Receive => {
                 Ok(commitment.extras.basis)
             }
@@ -310,7 +318,8 @@ impl Model {
         Ok(())
     }
 
-    /// Checks the limit when a commitment moves from its `current` basis to `found`.
+    /// Checks the limit of commitments per basis when a commitment moves from its `current` basis
+    /// to `found`.
     pub(crate) fn check_basis_change(
         &self,
         current: Option<Basis>,

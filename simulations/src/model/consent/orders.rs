@@ -72,7 +72,8 @@ impl Model {
         let order = self.orders.get_mut(&operation.order).ok_or(Rejection::UnknownOrder)?;
         let erased = self.people[&order.person].status == PersonStatus::Erased;
         let ended = order.ended != Moment::ZERO;
-        // An expired order still links a court to a person, so it can be ended to erase that.
+        // An expired order still links a court case to a person. If that person was erased, the
+        // order may still be ended, which clears its issuer and case.
         let nothing_left = !erased || order.case.is_empty();
         if ended || order.scope.until <= self.moment && nothing_left {
             return Err(Rejection::OrderOver);

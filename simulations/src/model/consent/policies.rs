@@ -118,7 +118,8 @@ fn are_times_invalid(times: &ReferralTimes) -> bool {
         })
 }
 
-/// Returns whether a search radius might never cover the whole country.
+/// Returns whether search radius settings are out of bounds, or would let the radius grow too
+/// slowly to ever cover the whole country.
 fn is_reach_invalid(reach: &SearchRadius) -> bool {
     reach.growth < 2
         || reach.growth > RADIUS_GROWTH_MAX

@@ -73,8 +73,8 @@ impl Model {
             let booked = match self.commitments[id].status {
                 Status::Booked => true,
                 Status::Held => false,
-                // A patient who has arrived stays, but the retracted emergency cannot carry over to
-                // a transfer.
+                // A patient who has arrived keeps the place. Change the basis to `Kept`, so that
+                // the retracted emergency cannot justify a later transfer.
                 Status::Arrived if kind == BasisKind::Emergency => {
                     self.keep_booking(*id);
                     continue;
@@ -104,7 +104,7 @@ impl Model {
     }
 
     /// Returns the legal basis that an appointment will have when it starts, by the current policy
-    /// and records. `None` means that it needs none.
+    /// and records. `None` means that the appointment will need no basis.
     fn basis_at_start(&self, id: CommitmentId) -> Result<Option<Basis>, Rejection> {
         let booking = &self.commitments[&id];
         let then = Self { moment: self.start_of(booking.place), ..self.clone() };

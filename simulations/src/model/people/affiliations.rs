@@ -58,7 +58,7 @@ impl Model {
     }
 
     /// Applies a feed line. Returns whether it changed anything, or `None` if the person is unknown
-    /// or has too many affiliations.
+    /// or already has the maximum number of affiliations.
     fn apply_feed_line(
         &mut self,
         institution: InstitutionCode,

@@ -103,7 +103,7 @@ impl Model {
             Some(institution) => {
                 self.permitted(person, institution, Action::Disclose, operation.purpose)?;
             }
-            // Staff must name the institution that they read for.
+            // Once there is a policy, staff must name the institution on whose behalf they read.
             None if !self.policies.is_empty() && self.author.is_some_and(is_staff) => {
                 return Err(Rejection::RoleMissing);
             }

@@ -104,7 +104,8 @@ impl Model {
             return Err(Rejection::PersonErased);
         }
         if let Some(existing) = operation.link.and_then(|link| self.person_by_link(&link)) {
-            // Registering a temporary person by their link makes them fully registered.
+            // If the link already belongs to a temporary record (newborn, foreigner or
+            // unidentified), that record becomes fully registered.
             if operation.status == PersonStatus::Registered
                 && is_temporary(self.people[&existing].status)
             {

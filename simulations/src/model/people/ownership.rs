@@ -24,7 +24,8 @@ impl Model {
         citizen && names_person && !self.names_another(person)
     }
 
-    /// Returns whether the person is at a desk of an institution that covers them under a policy.
+    /// Returns whether the caller is a desk that is attending this person, at a facility of an
+    /// institution that covers the person. Always false without a policy.
     pub(crate) fn is_at_own_desk(&self, person: Option<PersonId>) -> bool {
         let desk = self.author.is_some_and(|author| author.role == Role::Desk);
         let is_present = self.caller.person.0.is_some() && !self.names_another(person);

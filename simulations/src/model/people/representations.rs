@@ -23,7 +23,8 @@ impl Model {
         is_valid.then_some(Representation { person: both[0], representative: both[1], ..*item })
     }
 
-    /// Removes a pair's representation, and any of these people's that are no longer valid.
+    /// Removes the representation of `pair` (person, representative), and any representation that
+    /// is no longer valid and involves one of `people`.
     fn remove_representation(&mut self, pair: [PersonId; 2], people: &[PersonId]) {
         let mut all = self.representations.clone();
         let is_of = |id| self.resolve_person(id).is_ok_and(|id| people.contains(&id));

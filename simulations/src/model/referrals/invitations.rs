@@ -1,4 +1,5 @@
-//! Reserves capacity for pending invitations with a higher priority.
+//! Keeps free capacity for referrals that have an open invitation to a place, against requests of
+//! lower priority.
 
 use crate::model::{Model, ModelMutant};
 use ledger::Rejection;
@@ -7,8 +8,9 @@ use ledger::model::{
 };
 
 impl Model {
-    /// Checks that a place has more free capacity than its pending invitations of higher priority.
-    /// A request without a referral has the priority of `triage` and `requested_at`.
+    /// Checks that a place has more free capacity than it has open invitations of higher priority
+    /// than this request. For a request without a referral, the priority is computed from `triage`
+    /// and `requested_at`.
     pub(crate) fn check_invitations(
         &self,
         place: Place,

@@ -19,7 +19,7 @@ use ledger::{Done, Limit, Rejection};
 /// The roles that may act on a referral: all but auditors.
 pub(super) const ACTING_ROLES: [Role; 4] =
     [Role::Desk, Role::Facility, Role::Citizen, Role::Operator];
-/// The staff roles among them.
+/// The staff roles: `ACTING_ROLES` without citizens.
 pub(super) const STAFF: [Role; 3] = [Role::Desk, Role::Facility, Role::Operator];
 
 impl Model {
@@ -174,7 +174,8 @@ impl Model {
             referral.escalated = None;
         }
         if is_emergency {
-            // An emergency needs no answer, so services that did not answer become eligible again.
+            // A facility is only notified of an emergency and need not answer, so services that
+            // were skipped for not answering become eligible again.
             let Referral { offers, skipped_services, .. } = &mut referral;
             skipped_services.retain(|service| {
                 let last = offers.iter().rfind(|offer| offer.service == *service);
@@ -231,8 +232,7 @@ impl Model {
         };
         let referral = self.open_referral(operation.referral)?;
         self.check_referral_access(&referral)?;
-        // Once the patient has arrived, only a death closes the referral before the
-        // counter-referral.
+        // Once the patient has arrived, the referral can be closed early only because of a death.
         let stage = referral.stage;
         let has_arrived =
             matches!(stage, Stage::Arrived | Stage::Admitted | Stage::ReturnOwed | Stage::Returned);

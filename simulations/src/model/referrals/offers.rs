@@ -44,8 +44,8 @@ impl Model {
         accepted.map(|()| self.referral_result(operation.referral))
     }
 
-    /// Records that a facility accepted, so that it does not count as unanswered even if the
-    /// acceptance failed.
+    /// Records that a facility tried to accept an offer, so that the offer does not count as
+    /// unanswered even though the acceptance failed.
     fn record_agreement(&mut self, id: ReferralId, number: u32) {
         if self.level.0 >= 2 && !self.has_mutant(ModelMutant::FailedAcceptanceIgnored) {
             self.change_referral(id, |referral| {
@@ -191,8 +191,8 @@ impl Model {
         }
     }
 
-    /// Ends an offer. If it was the last open one, the referral searches again within its original
-    /// time limit.
+    /// Ends an offer. If no other offer is open, the referral goes back to searching, within its
+    /// original time limit.
     pub(crate) fn end_offer(&mut self, id: ReferralId, number: u32, answer: OfferAnswer) {
         self.change_referral(id, |referral| {
             referral.round += 1;

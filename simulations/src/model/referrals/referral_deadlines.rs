@@ -15,8 +15,8 @@ impl Model {
         policy.map_or_else(ReferralTimes::standard, |policy| (*policy.referral).clone())
     }
 
-    /// Returns the target time for finding a place: that of the origin's institution, or else the
-    /// general one.
+    /// Returns the target time for finding a place, in seconds: the target set for the referring
+    /// facility's institution, or else the general target.
     fn placement_target(&self, referral: &Referral, triage: Triage) -> u64 {
         let times = self.referral_times();
         let origin = referral.origin.map(|id| self.facilities[&id].profile.institution);

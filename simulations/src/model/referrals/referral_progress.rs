@@ -59,7 +59,8 @@ impl Model {
         let new_deadline = expected.filter(|_| departs);
         let new_deadline = new_deadline.map(|at| match &self.commitments[&booking] {
             late if late.overdue => at.plus_seconds(ARRIVAL_MARGIN_SECONDS),
-            // A later estimate replaces an earlier one, but never shortens the original deadline.
+            // A new arrival estimate replaces the previous estimate, but the deadline never becomes
+            // earlier than the booking's original deadline.
             waits if referral.stage == Stage::Departed => {
                 let wait_seconds = match waits.arrival_seconds {
                     0 => ARRIVAL_SECONDS_DEFAULT,
@@ -157,7 +158,9 @@ impl Model {
         });
     }
 
-    /// Moves a referral to its transferred booking. The patient is in transit again.
+    /// Updates the records after booking `from` was transferred to `to`. Keeps the modality where
+    /// it still applies, and moves any referral to the new booking, with its patient in transit
+    /// again.
     pub(crate) fn on_transferred(&mut self, from: CommitmentId, to: CommitmentId) {
         let (old, new) = (self.commitments[&from].clone(), &self.commitments[&to]);
         let visits = old.extras.modality.0 == Some(ledger::model::Modality::InPerson);
@@ -203,7 +206,8 @@ impl Model {
         if referral.commitment != Some(id) {
             return;
         }
-        // A patient is late for a bed only after its deadline has passed.
+        // For a bed, the patient counts as late only once the booking is overdue. For a slot, a
+        // patient who did not come is always late.
         let late = was.overdue || matches!(was.place, Place::Slot(_));
         match referral.stage {
             Stage::Offered => self.hold_ended(named, &referral, id, was, ending),
@@ -270,9 +274,9 @@ impl Model {
         }
     }
 
-    /// Reopens the search after a place was lost before the patient arrived. A service that
-    /// cancelled is passed over, and one that cancels a place within its capacity loses
-    /// reliability.
+    /// Reopens the search after a place was lost before the patient arrived. A service whose
+    /// booking was cancelled is excluded from the rest of the search. It also loses reliability if
+    /// the facility itself cancelled a place that was not over capacity.
     fn search_again(&mut self, id: ReferralId, was: &Commitment, ending: Ending) {
         let was_cancelled = ending == Ending::Cancelled || ending == Ending::NoShow;
         let unbound = ending == Ending::Withdrawn && was.extras.basis.is_none();

@@ -30,8 +30,8 @@ impl Model {
         Ok(self.referral_result(operation.referral))
     }
 
-    /// Makes offers from the advice sent with a referral, without an author. Advice that no longer
-    /// applies is ignored.
+    /// Makes offers from the initial offering sent with a referral, acting without an author. An
+    /// offering that no longer applies is ignored.
     pub(crate) fn apply_advice(&mut self, id: ReferralId, advice: &InitialOffering) {
         let Some(advice) = &advice.0 else { return };
         if self.offering_limit_exceeded(advice).is_none()
@@ -227,7 +227,8 @@ impl Model {
     /// Returns whether a ward has as many patients over capacity as the policy allows.
     fn is_at_overcapacity_limit(&self, ward: ServiceId) -> bool {
         let Some(overcapacity) = self.referral_times().overcapacity.0 else { return false };
-        // Once the ward has had free beds, all earlier patients have a bed.
+        // Count only patients sent since the ward last had free beds, because all earlier patients
+        // had a bed by then.
         let eased = self.services[&ward].ward.as_ref().map_or(0, |ward| ward.eased_through);
         let here = self.commitments.values().filter(|item| {
             let lives = item.place == Place::Bed(ward) && !matches!(item.status, Status::Ended(_));
@@ -312,7 +313,7 @@ impl Model {
     }
 }
 
-/// Drops the oldest ended offers beyond the limit.
+/// Drops a referral's oldest ended offers until it has at most `OFFERS_MAX`.
 fn trim(referral: &mut Referral) {
     while referral.offers.len() > OFFERS_MAX {
         let ended = referral.offers.iter().position(|offer| !offer.answer.is_open());

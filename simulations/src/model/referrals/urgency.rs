@@ -11,7 +11,8 @@ use ledger::operations::InitialOffering;
 
 impl Model {
     /// Returns the priority of an escalated referral in the worklist: its urgency, or the lowest
-    /// once the patient is admitted. One without triage counts as at least yellow.
+    /// priority once the patient is admitted. A referral without triage counts as yellow, unless
+    /// its suggested level is more urgent.
     #[must_use]
     pub fn worklist_priority(&self, referral: &Referral) -> Triage {
         let treated = [Stage::Admitted, Stage::ReturnOwed, Stage::Returned];
@@ -43,8 +44,8 @@ impl Model {
         }
     }
 
-    /// Places a referral that became an emergency without waiting for answers: at a nearer place
-    /// from the advice, or at the one already held.
+    /// Places a referral that has become an emergency, without waiting for answers to its offers.
+    /// Uses a nearer place from `advice` if possible, or else the place already held.
     pub(crate) fn place_emergency(&mut self, id: ReferralId, advice: &InitialOffering) {
         let open = self.referrals[&id].offers.iter().filter(|offer| offer.answer.is_open());
         let mut held_offer = None;
@@ -60,7 +61,8 @@ impl Model {
             return;
         }
         match self.book_held_offer(id, number, hold) {
-            // The place needs the patient's consent, which has been requested.
+            // `AwaitingAnswer` means that the place needs the patient's consent, which has been
+            // requested, so keep the offer open.
             Ok(()) | Err(Rejection::AwaitingAnswer { .. }) => {}
             Err(_) => self.end_offers(id, None, OfferAnswer::Ended),
         }
@@ -93,8 +95,8 @@ impl Model {
         Ok(())
     }
 
-    /// Returns the legal basis for that booking. If it is the emergency itself, the author must
-    /// justify it.
+    /// Returns the legal basis for booking the place held for a referral that became an emergency.
+    /// If that basis is the emergency itself, also requires the author to justify it.
     fn emergency_basis(
         &mut self,
         id: ReferralId,

@@ -30,12 +30,14 @@ impl Agenda {
         row < self.shape.rows && row >= self.weeks_over.unwrap_or(0)
     }
 
-    /// Returns the last of the rows that are evicted next.
+    /// Returns the index of the last row of slots that the next eviction removes: the oldest
+    /// remaining week of a weekly agenda, or the final row of any other agenda.
     pub(crate) fn next_evicted_row(&self) -> u16 {
         self.weeks_over.unwrap_or(self.shape.rows - 1)
     }
 
-    /// Returns when those rows are evicted, together with their unreported bookings.
+    /// Returns the time of the next eviction of rows of slots (see `next_evicted_row`). Their
+    /// bookings without a reported outcome end at that time too.
     #[must_use]
     pub fn eviction_time(&self) -> Moment {
         last_end(&AgendaShape { rows: self.next_evicted_row() + 1, ..self.shape })

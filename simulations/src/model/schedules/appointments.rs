@@ -160,8 +160,8 @@ impl Model {
         Ok(Done::Granted(granted))
     }
 
-    /// Offers a freed slot, in the same commit, to the first waiting patient who did not ignore
-    /// their last offer.
+    /// Offers a freed slot, as part of the same command, to the first waiting patient who did not
+    /// ignore their last offer.
     pub(crate) fn offer_freed(&mut self, place: Place) {
         let Some(service) = self.service_of(place).filter(|_| self.level.0 >= 7) else { return };
         let (caller, mut tried) = ((self.author, std::mem::take(&mut self.caller)), 0);
@@ -238,8 +238,8 @@ impl Model {
         entry.hold.filter(|_| hold.status == Status::Held && self.moment < hold.deadline)
     }
 
-    /// Checks that the caller may act for a waiting-list entry. A person in the caller context was
-    /// already checked to be this one.
+    /// Checks that the caller may act for a waiting-list entry. If the caller context names a
+    /// person, it must already have been checked that this is the entry's patient.
     fn check_entry_owner(&self, service: ServiceId, entry: &WaitingEntry) -> Result<(), Rejection> {
         let (caller, caller_facility) =
             (self.author.ok_or(Rejection::NotYours)?, self.caller.facility.0);

@@ -19,7 +19,7 @@ use ledger::operations::{PutSchedule, RollSchedule};
 use ledger::{Done, Limit, Rejection};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The slots and rows that a schedule requires, by practitioner.
+/// The slots that a schedule requires and the agenda shapes that they come from, by practitioner.
 type SlotsByPractitioner = BTreeMap<Option<u32>, (Vec<Opening>, Vec<AgendaShape>)>;
 
 const SCHEDULE_OUT_OF_BOUNDS: Rejection = Rejection::OutOfBounds { bound: Limit::Schedule };
@@ -156,8 +156,8 @@ impl Model {
         if wrong { Err(SCHEDULE_OUT_OF_BOUNDS) } else { Ok(required) }
     }
 
-    /// Returns a copy of the model in which the service has this schedule, and these slots instead
-    /// of those that start before `replaced`.
+    /// Returns a copy of the model in which the service has this schedule, and in which the
+    /// `required` slots replace its upcoming slots that start before `replaced`.
     fn with_schedule(
         &self,
         service: ServiceId,
@@ -222,8 +222,10 @@ impl Model {
         Ok(after)
     }
 
-    /// Returns the existing slots to keep, each with its practitioner: its own if possible, or else
-    /// another who still needs that slot and has no patient elsewhere.
+    /// Returns the existing slots to keep, each with its practitioner. A slot keeps its current
+    /// practitioner if possible. Otherwise it goes to another practitioner whose schedule needs
+    /// that slot, provided, if the slot is booked, that they have no patient elsewhere at that
+    /// time.
     fn slots_to_keep(
         &self,
         open: &[(SlotId, Opening)],
@@ -280,8 +282,8 @@ impl Model {
         }
     }
 
-    /// Removes an agenda if none of its slots is needed, or drops the unneeded last rows of a
-    /// weekly one.
+    /// Removes an agenda if none of its slots is needed. For a weekly agenda, drops the last weeks
+    /// if none of their slots is needed.
     fn shorten(&mut self, id: AgendaId) {
         let mut agenda = self.agendas[&id].clone();
         let is_needed = |index: &u16| {
@@ -308,7 +310,8 @@ impl Model {
         }
     }
 
-    /// Appends a row to the newest weekly agenda that it continues, or starts a new agenda.
+    /// Appends one week's row of slots to the newest weekly agenda for which it is the next week,
+    /// or else starts a new weekly agenda.
     fn add_week(
         &mut self,
         service: ServiceId,
@@ -333,8 +336,8 @@ impl Model {
     }
 }
 
-/// Groups slots into rows. Adjacent slots of one row of the command stay together while their
-/// capacity is equal.
+/// Groups the `slots` to publish into rows. Slots that are adjacent in one row of `shapes` stay in
+/// one row as long as their capacity is equal.
 fn rows(shapes: &[AgendaShape], slots: &[Opening]) -> Vec<AgendaShape> {
     let mut rows: Vec<AgendaShape> = Vec::new();
     for given in shapes.iter().flat_map(|shape| shape.each_row()) {

@@ -13,8 +13,8 @@ impl Model {
         self.agendas.get(&slot.agenda)?.practitioners.get(&slot.index).copied()
     }
 
-    /// Returns whether a slot's practitioner has a patient in another service then, apart from
-    /// `ignored`.
+    /// Returns whether a slot's practitioner has a patient in another service at the time of the
+    /// slot, not counting the commitments in `ignored`.
     #[must_use]
     pub fn is_busy(&self, place: Place, ignored: &[CommitmentId]) -> bool {
         let Place::Slot(slot) = place else { return false };
@@ -22,8 +22,8 @@ impl Model {
             && self.works_elsewhere(self.practitioner(place), slot, ignored)
     }
 
-    /// Checks that a booking can move to a place. The booking does not make its own practitioner
-    /// busy.
+    /// Checks that the booking `moving` can move to a place. That booking is ignored when checking
+    /// whether the new slot's practitioner is busy.
     pub(crate) fn check_capacity_for_move(
         &self,
         booker: Booker,

@@ -13,8 +13,8 @@ impl Agenda {
         all.find(|item| (item.from..item.until).contains(&self.slot_start(index)))
     }
 
-    /// Filters sessions to those of this agenda's practitioners. Of two that overlap, keeps the
-    /// earlier.
+    /// Filters sessions to those of this agenda's practitioners. If sessions have practitioners and
+    /// two of them overlap, keeps the earlier session.
     fn sessions_of(&self, mut list: Vec<Session>, all: Option<&Sessions>) -> Vec<Session> {
         list.retain(|item| {
             let mut slots = (0..self.slots() as u16).filter(|index| self.has_slot(*index));
@@ -33,8 +33,9 @@ impl Agenda {
         list
     }
 
-    /// Returns a slot's capacity, plus one whenever the session's accumulated overbooking share
-    /// reaches a whole place.
+    /// Returns a slot's capacity including overbooking. Each slot of a session adds the overbooking
+    /// percentage of its capacity to a running total, and gets an extra place whenever that total
+    /// reaches another whole place.
     pub(crate) fn slot_capacity(&self, index: u16) -> usize {
         let usual = usize::from(self.shape.capacity);
         let (Some(all), Some(session)) = (&self.sessions, self.session(index)) else {
@@ -97,7 +98,8 @@ impl Model {
         Text::new("sobrecupo por inasistencias").ok().filter(|_| full)
     }
 
-    /// Counts how an appointment ended, or undoes that count.
+    /// Adds a fulfilled visit or a no-show to its service's attendance counts, or removes it again
+    /// if `is_added` is false.
     pub(crate) fn count_visit(&mut self, slot: SlotId, ending: Ending, is_added: bool) {
         let Some(agenda) = self
             .agendas
@@ -133,8 +135,9 @@ impl Model {
         }
     }
 
-    /// Assigns to each agenda of a service the sessions that overlap it. Agendas before `first`
-    /// keep theirs, but a weekly one also gains new sessions and keeps past ones.
+    /// Assigns to each agenda of a service the `given` sessions that overlap it. Agendas with an ID
+    /// below `first` keep their existing sessions, except that a weekly agenda also gains the new
+    /// sessions. A weekly agenda always keeps the past sessions of its remaining slots.
     pub(crate) fn set_sessions(
         &mut self,
         service: ServiceId,
@@ -165,7 +168,9 @@ impl Model {
                 own.list.retain(is_used);
                 changes |= !own.list.is_empty();
                 for item in &mut own.list {
-                    // Where an overbooked place is taken, the other extra places must not move.
+                    // The overbooking rate determines which slots have extra places. If an extra
+                    // place of this session is taken, the others must not move, so keep the
+                    // previous rate if it is still allowed, and otherwise use zero.
                     let mut here = overbooked.iter().filter(|(slot, _)| slot.agenda == *id);
                     let extra =
                         here.find(|(_, slot)| (item.from..item.until).contains(&slot.start));

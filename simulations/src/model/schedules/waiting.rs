@@ -4,7 +4,8 @@ use crate::model::{Model, ModelMutant};
 use ledger::model::{CommitmentId, Ending, Moment, Place, ServiceId, SlotId, Status, WaitingEntry};
 
 impl Model {
-    /// Returns the waiting patient's single visits that satisfy their entry, ordered by time.
+    /// Returns the waiting patient's visits that satisfy their waiting-list entry, ordered by time.
+    /// Visits in a group or a series are not included.
     fn visits_satisfying(
         &self,
         service: ServiceId,
@@ -31,7 +32,8 @@ impl Model {
         all
     }
 
-    /// Returns the time before which a slot must start to be offered.
+    /// Returns the time before which a slot must start to be offered to a waiting patient: the
+    /// entry's latest time, or the start of the patient's next booked visit if that is earlier.
     pub(crate) fn wanted_until(&self, service: ServiceId, entry: &WaitingEntry) -> Moment {
         let mut visits = self.visits_satisfying(service, entry).into_iter();
         let next = visits.find(|(.., place)| !self.is_blocked(*place));
@@ -39,8 +41,9 @@ impl Model {
         next.map_or(entry.latest, |(start, ..)| start.min(entry.latest))
     }
 
-    /// Handles a confirmed hold. A waiting-list offer ends its entry and replaces a later visit;
-    /// any other is a direct booking.
+    /// Updates the waiting list when a hold is confirmed. If the hold was a waiting-list offer, the
+    /// entry is removed and the new booking replaces the patient's later visit, if any. Any other
+    /// hold is handled as a direct booking.
     pub(crate) fn on_hold_confirmed(&mut self, id: CommitmentId) {
         let place = self.commitments[&id].place;
         let Some(service) = self.service_of(place).filter(|_| !self.is_blocked(place)) else {
@@ -90,8 +93,8 @@ impl Model {
         }
     }
 
-    /// Returns whether a hold is an open waiting-list offer, which a closure withdraws instead of
-    /// stranding it.
+    /// Returns whether a hold is an open waiting-list offer. When its slot is closed, such a hold
+    /// is withdrawn instead of stranded.
     pub(crate) fn is_offer(&self, service: ServiceId, id: CommitmentId) -> bool {
         let mut entries = self.services[&service].waiting_list.iter();
         self.level.0 >= 9 && entries.any(|entry| self.offered_hold(entry) == Some(id))

@@ -58,7 +58,8 @@ fn records(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
         let affiliations =
             person.affiliations().map(|affiliation| (affiliation.institution, *affiliation));
         expect_equal(&subject, &affiliations.collect(), &expected.affiliations)?;
-        // After a chain of merges, every record must point directly to the last one.
+        // After a chain of merges, the surviving record must list all records that were merged into
+        // it, and the merged records must list none.
         let merged_from: BTreeSet<_> = person.merged_from().iter().copied().collect();
         let found = model.merged_from(id).into_iter().collect();
         match expected.merged_into {

@@ -1,5 +1,6 @@
-//! Citizen sign-in through Llave MX, which uses a non-standard OAuth 2 flow: the code is exchanged
-//! as JSON, and user data is fetched with an `accessToken` header.
+//! Citizen sign-in through Llave MX, the Mexican government's citizen login. It uses a non-standard
+//! OAuth 2 flow: the code is exchanged as JSON, and user data is fetched with an `accessToken`
+//! header.
 //!
 //! The default URLs and field names come from its public clients (aprendemx/Edx-Oauth2,
 //! dticcfcrl/paquete-conexion-api-llave-mx-laravel); all are configurable.
@@ -36,7 +37,7 @@ pub(crate) struct LlaveMx {
     pub client: String,
     /// The secret for [`LlaveMx::client`].
     pub secret: String,
-    /// The web service's user name.
+    /// The user name for HTTP basic authentication with the Llave MX web service.
     pub user: String,
     /// The password for [`LlaveMx::user`].
     pub password: String,
@@ -58,7 +59,7 @@ pub(crate) struct Fields {
     /// The field that marks an account as verified, by being `true` or equal to `verified_as`. If
     /// unset, no account is verified.
     pub verified: String,
-    /// See [`Fields::verified`].
+    /// The text in the field named by [`Fields::verified`] that marks an account as verified.
     pub verified_as: String,
 }
 

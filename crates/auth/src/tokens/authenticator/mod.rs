@@ -87,7 +87,7 @@ impl AuthError {
     }
 }
 
-/// Authenticates tokens against the trusted issuers. By default no issuer is trusted.
+/// Authenticates tokens against the trusted issuers. The `Default` value trusts no issuer.
 #[derive(Debug)]
 pub struct Authenticator {
     callers: watch::Receiver<Arc<CallersConfig>>,
@@ -188,10 +188,10 @@ impl Authenticator {
         }
     }
 
-    /// Checks that every issuer's tokens can be accepted, without contacting any.
+    /// Checks that every issuer's tokens can be accepted, without contacting any issuer.
     ///
     /// # Errors
-    /// The first setting with which every token of an issuer would be rejected.
+    /// Fails for the first setting that would cause every token of an issuer to be rejected.
     pub fn check_issuers(&self) -> Result<(), Texts<String>> {
         issuer_check::settings(&self.callers.borrow())
     }

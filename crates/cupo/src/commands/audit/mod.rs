@@ -106,8 +106,8 @@ pub async fn run(context: &Context, args: AuditCommand) -> Result<Exit, CommandE
     }
 }
 
-/// Prints every server's journal head. Succeeds if all return one with a valid signature and heads
-/// at the same revision match.
+/// Prints every server's journal head. Succeeds if every server returns a validly signed head and
+/// all heads at the same revision match.
 async fn head(context: &Context, revision: Option<u64>) -> Result<Exit, CommandError> {
     let request = v1::GetHeadRequest { revision };
     let responses = context.session.broadcast(call!(AuditServiceClient::get_head, request)).await;
@@ -154,7 +154,7 @@ async fn who_saw(context: &Context, person: Uuid, page: &PageArgs) -> Result<Exi
         author: context.session.author(),
         institution_code: context.session.institution(),
     };
-    let response = rpc!(context, read, AuditServiceClient::who_saw, request)?;
+    let response = request!(context, read, AuditServiceClient::who_saw, request)?;
     context.print_rows(&tables::ACCESS.with(response.events.iter().map(tables::access)))?;
     Ok(print_page_footer(
         context,
@@ -178,7 +178,7 @@ async fn search(
         page_token: page.page_token.clone(),
         author: context.session.author(),
     };
-    let response = rpc!(context, read, AuditServiceClient::search_events, request)?;
+    let response = request!(context, read, AuditServiceClient::search_events, request)?;
     context.print_rows(
         &tables::EVENT.with(response.events.iter().map(|event| tables::event(event, ""))),
     )?;
@@ -201,7 +201,7 @@ fn print_page_footer(context: &Context, rows: usize, next: String, first: u64) -
 
 async fn prove(context: &Context, revision: u64, since: Option<u64>) -> Result<Exit, CommandError> {
     let request = v1::ProveRequest { revision, since_revision: since };
-    let proof = rpc!(context, read, AuditServiceClient::prove, request)?;
+    let proof = request!(context, read, AuditServiceClient::prove, request)?;
     let is_valid = verify(&proof, revision, since);
     context.print_record(&tables::PROOF, &tables::proof(&proof, is_valid))?;
     Ok(if is_valid { Exit::Success } else { Exit::Other })

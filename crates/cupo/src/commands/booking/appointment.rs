@@ -124,14 +124,16 @@ pub async fn run(context: &Context, command: AppointmentCommand) -> Result<Exit,
                 author,
                 request_id,
             };
-            let response = rpc!(context, send, BookingServiceClient::confirm_attendance, request)?;
+            let response =
+                request!(context, send, BookingServiceClient::confirm_attendance, request)?;
             context.print_changed(&request.name, response.revision)
         }
         AppointmentCommand::Wait { on, leave: true, .. } => {
             let (service, person) = (on.service, person_bytes(on.person));
             let request =
                 v1::LeaveWaitingListRequest { service, person, policy_version, author, request_id };
-            let response = rpc!(context, send, BookingServiceClient::leave_waiting_list, request)?;
+            let response =
+                request!(context, send, BookingServiceClient::leave_waiting_list, request)?;
             context.print_changed(&request.service, response.revision)
         }
         AppointmentCommand::Wait { on, first_date, last_date, .. } => {
@@ -144,7 +146,8 @@ pub async fn run(context: &Context, command: AppointmentCommand) -> Result<Exit,
                 author,
                 request_id,
             };
-            let response = rpc!(context, send, BookingServiceClient::join_waiting_list, request)?;
+            let response =
+                request!(context, send, BookingServiceClient::join_waiting_list, request)?;
             context.print_changed(&request.service, response.revision)
         }
         AppointmentCommand::Waiting(WaitingListArgs { service, person }) => {
@@ -153,7 +156,8 @@ pub async fn run(context: &Context, command: AppointmentCommand) -> Result<Exit,
                 person: person_bytes(person),
                 consistency: None,
             };
-            let response = rpc!(context, read, BookingServiceClient::get_waiting_list, request)?;
+            let response =
+                request!(context, read, BookingServiceClient::get_waiting_list, request)?;
             let rows: Vec<_> = response.waiters.iter().map(schedules::waiting_entry).collect();
             context.print_table(&schedules::WAITING_ENTRY, &rows)?;
             context.print_list_footer(rows.len(), String::new());
@@ -165,7 +169,7 @@ pub async fn run(context: &Context, command: AppointmentCommand) -> Result<Exit,
             let (name, modality) = (format!("bookings/{}", of.booking), modality as i32);
             let request =
                 v1::SetModalityRequest { name, modality, policy_version, author, request_id };
-            let response = rpc!(context, send, BookingServiceClient::set_modality, request)?;
+            let response = request!(context, send, BookingServiceClient::set_modality, request)?;
             context.print_changed(&request.name, response.revision)
         }
     }
@@ -175,7 +179,7 @@ async fn connect(context: &Context, args: &BookingArg) -> Result<Exit, CommandEr
     let consistency =
         Some(v1::Consistency { want: Some(v1::consistency::Want::Linearizable(true)) });
     let request = v1::GetBookingRequest { name: format!("bookings/{}", args.booking), consistency };
-    let response = rpc!(context, read, BookingServiceClient::get_booking, request)?;
+    let response = request!(context, read, BookingServiceClient::get_booking, request)?;
     let Some((booking, teleconsultation)) = response.commitment.zip(response.teleconsultation)
     else {
         let row = wire::reason::catalogue_entry(v1::ErrorReason::NotRemote);
@@ -202,7 +206,7 @@ async fn series(context: &Context, args: Series) -> Result<Exit, CommandError> {
         author,
         request_id,
     };
-    let response = rpc!(context, send, BookingServiceClient::book_series, request)?;
+    let response = request!(context, send, BookingServiceClient::book_series, request)?;
     let rows = response.visits.iter().map(|visit| schedules::visit(visit, &response.time_zone));
     context.print_table(&schedules::VISIT, &rows.collect::<Vec<_>>())?;
     Ok(Exit::Success)

@@ -74,15 +74,15 @@ pub enum BookingChange {
 /// A booking event that can be undone if it was recorded by mistake.
 #[derive(Clone, Copy, Debug, ValueEnum)]
 pub enum CorrectableEvent {
-    /// The patient had not arrived.
+    /// Undoes an arrival: the patient has not arrived.
     Arrival,
-    /// The patient is still in the bed.
+    /// Undoes a discharge: the patient is still in the bed.
     Discharge,
-    /// The visit has not taken place.
+    /// Undoes a fulfilment: the visit has not taken place.
     Fulfilment,
-    /// The patient did arrive, or still may.
+    /// Undoes a no-show: the patient did arrive, or still may.
     NoShow,
-    /// The booking is still wanted.
+    /// Undoes a cancellation: the booking is still wanted.
     Cancellation,
 }
 
@@ -94,7 +94,7 @@ macro_rules! change {
         let (author, request_id) = $context.author_and_request_id();
         let (name, policy_version) = ($name, None);
         let request = $message { name, author, request_id, policy_version, $($field: $value),* };
-        let answer = rpc!($context, send, BookingServiceClient::$call, request)?;
+        let answer = request!($context, send, BookingServiceClient::$call, request)?;
         $context.print_changed(&request.name, answer.revision)
     }};
 }
@@ -118,7 +118,7 @@ pub async fn run(context: &Context, change: &BookingChange) -> Result<Exit, Comm
             let (author, request_id) = context.author_and_request_id();
             let (name, fencing, policy_version) = (hold_name(hold), hold.fencing, None);
             let request = ConfirmHoldRequest { name, fencing, policy_version, author, request_id };
-            let response = rpc!(context, send, BookingServiceClient::confirm_hold, request)?;
+            let response = request!(context, send, BookingServiceClient::confirm_hold, request)?;
             let row = tables::confirmed(&request.name, &response);
             context.print_record(&tables::CONFIRMED, &row)?;
             take::print_conflicts(context, &response.in_the_way).await;
@@ -184,7 +184,7 @@ async fn correct(
     let ((author, request_id), policy_version) = (context.author_and_request_id(), None);
     let request =
         CorrectBookingRequest { name, recorded, reason, policy_version, author, request_id };
-    let response = rpc!(context, send, BookingServiceClient::correct_booking, request)?;
+    let response = request!(context, send, BookingServiceClient::correct_booking, request)?;
     if !response.still_cancelled.is_empty() {
         let names = response.still_cancelled.join(", ");
         context.print_notice(t!("cli-warning-visits-series", names));
@@ -195,7 +195,7 @@ async fn correct(
 async fn cancel_series(context: &Context, name: String) -> Result<Exit, CommandError> {
     let ((author, request_id), policy_version) = (context.author_and_request_id(), None);
     let request = CancelSeriesRequest { name, policy_version, author, request_id };
-    let response = rpc!(context, send, BookingServiceClient::cancel_series, request)?;
+    let response = request!(context, send, BookingServiceClient::cancel_series, request)?;
     let rows: Vec<_> = response.bookings.iter().map(tables::commitment).collect();
     context.print_table(&tables::COMMITMENT, &rows)?;
     Ok(Exit::Success)
@@ -205,7 +205,7 @@ async fn exchange(context: &Context, ids: [u64; 2]) -> Result<Exit, CommandError
     let ((author, request_id), policy_version) = (context.author_and_request_id(), None);
     let [name, other] = ids.map(|number| format!("bookings/{number}"));
     let request = ExchangeBookingsRequest { name, other, policy_version, author, request_id };
-    let response = rpc!(context, send, BookingServiceClient::exchange_bookings, request)?;
+    let response = request!(context, send, BookingServiceClient::exchange_bookings, request)?;
     if response.exchanged.is_empty() {
         return context.print_changed(&request.name, response.revision);
     }

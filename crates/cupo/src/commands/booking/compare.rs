@@ -49,7 +49,7 @@ struct ListedBooking {
 /// The result of looking up a booking in the cluster.
 enum Lookup {
     NotFound,
-    /// The booking ended and has been evicted.
+    /// The booking ended and has been evicted from the ledger.
     Evicted,
     Found(Box<Commitment>),
 }
@@ -95,7 +95,7 @@ impl Context {
     /// rejected.
     async fn booking_for_request(&self, request: &str) -> Result<Option<u64>, ClientError> {
         let lookup = LookUpRequestRequest { request_id: request.to_owned(), sequence: 0 };
-        match rpc!(self, read, BookingServiceClient::look_up_request, lookup) {
+        match request!(self, read, BookingServiceClient::look_up_request, lookup) {
             Ok(response) => Ok(response.outcome.and_then(|outcome| outcome.commitment)),
             Err(error) if error.reason() == Some(ErrorReason::UnknownRequest) => Ok(None),
             Err(error) => Err(error),
@@ -109,7 +109,8 @@ fn difference_row(listed: &ListedBooking, lookup: &Lookup) -> Option<Row<DIFFERE
     let finding = match lookup {
         Lookup::NotFound => MISSING,
         Lookup::Evicted => {
-            // There is no difference if the list also shows it as ended.
+            // An evicted booking has ended, so it differs only if the list shows it as still
+            // active.
             let live = ["held", "booked", "arrived"].contains(&listed.status.as_str());
             live.then_some(ENDED)?
         }
@@ -202,7 +203,8 @@ fn json(text: &str) -> Result<Vec<Record>, Texts<String>> {
                 let text = match value {
                     Value::Null => String::new(),
                     Value::String(text) => text,
-                    // Data frames export a column of numbers with gaps as `12.0`.
+                    // Data-frame libraries export an integer column that has missing values as
+                    // floats, such as `12.0`.
                     other => other.to_string().trim_end_matches(".0").to_owned(),
                 };
                 (key, text)

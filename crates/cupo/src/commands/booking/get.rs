@@ -47,7 +47,7 @@ pub async fn run(context: &Context, args: &BookingArg) -> Result<Exit, CommandEr
 pub async fn slip(context: &Context, args: &BookingArg, to: &Path) -> Result<Exit, CommandError> {
     let name = format!("bookings/{}", args.booking);
     let request = GetBookingRequest { name, consistency: None };
-    let response = rpc!(context, read, BookingServiceClient::get_booking, request)?;
+    let response = request!(context, read, BookingServiceClient::get_booking, request)?;
     let mut booking = response.commitment.unwrap_or_default();
     if booking.status() != CommitmentStatus::Booked || booking.stranded {
         let id = booking.id;
@@ -94,7 +94,7 @@ impl Context {
         let consistency =
             revision.map(|revision| Consistency { want: Some(Want::MinRevision(revision)) });
         let request = GetBookingRequest { name: name.to_owned(), consistency };
-        let response = rpc!(self, read, BookingServiceClient::get_booking, request)?;
+        let response = request!(self, read, BookingServiceClient::get_booking, request)?;
         response.commitment.ok_or(ClientError::IncompleteResponse { what: "commitment" })
     }
 }

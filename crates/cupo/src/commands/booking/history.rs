@@ -99,7 +99,7 @@ async fn fetch_history(
         author: context.session.author(),
         institution_code: context.session.institution(),
     };
-    Ok(rpc!(context, read, BookingServiceClient::list_booking_history, request)?)
+    Ok(request!(context, read, BookingServiceClient::list_booking_history, request)?)
 }
 
 fn show(

@@ -65,7 +65,7 @@ async fn practitioner_day(
     let (parent, date) =
         (format!("facilities/{clues}"), crate::commands::schedule::recurring::date(day));
     let request = GetPractitionerDayRequest { parent, practitioner, date, consistency: None };
-    let response = rpc!(context, read, BookingServiceClient::get_practitioner_day, request)?;
+    let response = request!(context, read, BookingServiceClient::get_practitioner_day, request)?;
     let rows: Vec<_> =
         response.bookings.iter().map(tables::schedules::practitioner_visit).collect();
     context.print_table(&tables::schedules::PRACTITIONER_VISIT, &rows)?;
@@ -88,7 +88,7 @@ async fn list_active(
         page_token: page.page_token.clone(),
         consistency: None,
     };
-    let page = rpc!(context, read, BookingServiceClient::list_bookings, request)?;
+    let page = request!(context, read, BookingServiceClient::list_bookings, request)?;
     let rows: Vec<_> = page.commitments.iter().map(tables::commitment).collect();
     context.print_table(&tables::COMMITMENT, &rows)?;
     context.print_list_footer(rows.len(), page.next_page_token);

@@ -77,7 +77,7 @@ async fn move_each(
                 request_id: Uuid::now_v7().to_string(),
                 ..Default::default()
             };
-            match rpc!(context, send, BookingServiceClient::transfer_booking, request) {
+            match request!(context, send, BookingServiceClient::transfer_booking, request) {
                 Ok(GrantResponse { grants, revision, .. }) => {
                     for grant in grants {
                         rows.push(exchanged(
@@ -85,8 +85,8 @@ async fn move_each(
                         ));
                     }
                 }
-                // The slot was just taken, or this is a hold, or it already moved with another
-                // participant's booking.
+                // Skip this booking: its alternative slots were just taken, or it is only a hold,
+                // or it already moved together with another participant's booking.
                 Err(error) if matches!(error.explain().exit, Exit::NoCapacity | Exit::Conflict) => {
                 }
                 Err(error) => return Err(error),
@@ -121,5 +121,5 @@ async fn fetch_stranded(
 ) -> Result<GetStrandedBookingsResponse, ClientError> {
     let consistency = Some(Consistency { want: Some(Want::Linearizable(true)) });
     let request = GetStrandedBookingsRequest { parent: parent.to_owned(), consistency };
-    rpc!(context, read, BookingServiceClient::get_stranded_bookings, request)
+    request!(context, read, BookingServiceClient::get_stranded_bookings, request)
 }

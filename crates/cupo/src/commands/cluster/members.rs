@@ -64,8 +64,8 @@ pub async fn run(context: &Context, change: ClusterChange) -> Result<Exit, Comma
     Ok(Exit::Success)
 }
 
-/// Rejects invalid addresses before calling the cluster. Peer ports are checked by the servers,
-/// which alone know them.
+/// Rejects invalid addresses before calling the cluster. Only the servers know the peer ports, so
+/// they check those themselves.
 fn check(change: &ClusterChange) -> Result<(), ConfigurationError> {
     let members = match change {
         ClusterChange::Join(new) | ClusterChange::Replace(Replacement { new, .. }) => {

@@ -1,5 +1,5 @@
-//! `cupo cluster status`: shows every member, listed in `--cluster` or not, and any other listed
-//! server.
+//! `cupo cluster status`: shows every cluster member, even if `--cluster` does not list it, and any
+//! server in `--cluster` that is not a member.
 
 use crate::commands::{CommandError, Context};
 use client::{Attempt, ClientError, Session};
@@ -58,8 +58,8 @@ async fn query_all(session: &Session) -> Vec<StatusResult> {
     session.probe_all(Attempt::status).await
 }
 
-/// Returns the members by ID, according to the ready server with the highest revision. A removed
-/// node may still list itself.
+/// Returns the members by ID, as reported by the ready server with the highest revision. Other
+/// servers may be out of date: a removed node may still list itself.
 fn membership(responses: &[StatusResult]) -> BTreeMap<u64, Member> {
     let statuses = responses.iter().filter_map(|(_, response)| response.as_ref().ok());
     let best = statuses.max_by_key(|status| (status.ready, status.revision));

@@ -1,5 +1,5 @@
-//! `cupo cluster upgrade`: finishes an upgrade once every node runs the new version, or shows which
-//! ones do.
+//! `cupo cluster upgrade`: finishes an upgrade once every node runs the new version. A dry run only
+//! shows which nodes are ready.
 
 use crate::commands::{CommandError, Context};
 use crate::messages::Notice;

@@ -235,7 +235,7 @@ pub(super) async fn run(context: &Context, command: &ConsentCommand) -> Result<E
                 author,
                 request_id,
             };
-            let response = rpc!(context, send, ConsentServiceClient::revoke_consent, request)?;
+            let response = request!(context, send, ConsentServiceClient::revoke_consent, request)?;
             print_withdrawal(context, &response)
         }
         ConsentCommand::Decide { booking, disposal, given } => {
@@ -248,7 +248,7 @@ pub(super) async fn run(context: &Context, command: &ConsentCommand) -> Result<E
                 author,
                 request_id,
             };
-            let response = rpc!(context, send, ConsentServiceClient::decide_booking, request)?;
+            let response = request!(context, send, ConsentServiceClient::decide_booking, request)?;
             print_withdrawal(context, &response)
         }
     }
@@ -271,7 +271,7 @@ async fn grant(
         author,
         request_id,
     };
-    let response = rpc!(context, send, ConsentServiceClient::grant_consent, request)?;
+    let response = request!(context, send, ConsentServiceClient::grant_consent, request)?;
     context.print_id(response.id, response.revision)
 }
 
@@ -293,7 +293,7 @@ async fn respond(
         author,
         request_id,
     };
-    let answer = rpc!(context, send, ConsentServiceClient::answer_consent_request, request)?;
+    let answer = request!(context, send, ConsentServiceClient::answer_consent_request, request)?;
     context.print_record(&ANSWERED, &answered(&answer))?;
     Ok(Exit::Success)
 }
@@ -311,7 +311,7 @@ async fn list(context: &Context, person_args: &PersonArgs) -> Result<Exit, Comma
     let (author, institution_code) = (context.session.author(), context.session.institution());
     let person = Some(person_reference(person_args)?);
     let request = GetPermissionsRequest { person, institution_code, author };
-    let response = rpc!(context, read, ConsentServiceClient::get_permissions, request)?;
+    let response = request!(context, read, ConsentServiceClient::get_permissions, request)?;
     let row = permissions(&response);
     if context.format != Format::Table {
         context.print_record(&PERMISSIONS, &row)?;

@@ -51,27 +51,29 @@ pub(crate) async fn run(context: &Context, review: &Review) -> Result<Exit, Comm
     match *review {
         Review::Show(ConsentIdArg { id }) => {
             let request = GetConsentRequest { id };
-            let response = rpc!(context, read, ConsentServiceClient::get_consent, request)?;
+            let response = request!(context, read, ConsentServiceClient::get_consent, request)?;
             let consent = response.consent.unwrap_or_default();
             context.print_record(&tables::CONSENT, &tables::consent(&consent))?;
             Ok(Exit::Success)
         }
         Review::Countersign(ConsentIdArg { id }) => {
             let request = CountersignConsentRequest { id, policy_version, author, request_id };
-            let response = rpc!(context, send, ConsentServiceClient::countersign_consent, request)?;
+            let response =
+                request!(context, send, ConsentServiceClient::countersign_consent, request)?;
             context.print_id(id, response.revision)
         }
         Review::Dispute { consent: ConsentIdArg { id }, bookings } => {
             let bookings = bookings.unwrap_or_default();
             let request =
                 DisputeConsentRequest { id, bookings, policy_version, author, request_id };
-            let response = rpc!(context, send, ConsentServiceClient::dispute_consent, request)?;
+            let response = request!(context, send, ConsentServiceClient::dispute_consent, request)?;
             print_withdrawal(context, &response)
         }
         Review::Disputes(ref page) => {
             let (page_size, page_token) = (page.page_size, page.page_token.clone());
             let request = ListConsentDisputesRequest { page_size, page_token, author };
-            let page = rpc!(context, read, ConsentServiceClient::list_consent_disputes, request)?;
+            let page =
+                request!(context, read, ConsentServiceClient::list_consent_disputes, request)?;
             let rows: Vec<_> = page.consents.iter().map(tables::consent_dispute).collect();
             context.print_table(&tables::CONSENT_DISPUTE, &rows)?;
             context.print_list_footer(rows.len(), page.next_page_token);
@@ -80,7 +82,7 @@ pub(crate) async fn run(context: &Context, review: &Review) -> Result<Exit, Comm
         Review::CloseDispute(ConsentIdArg { id }) => {
             let request = CloseConsentDisputeRequest { id, policy_version, author, request_id };
             let response =
-                rpc!(context, send, ConsentServiceClient::close_consent_dispute, request)?;
+                request!(context, send, ConsentServiceClient::close_consent_dispute, request)?;
             context.print_id(id, response.revision)
         }
     }

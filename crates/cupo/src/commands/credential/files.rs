@@ -183,7 +183,7 @@ pub(crate) async fn sign(context: &Context, args: &CredentialSign) -> Result<Exi
             let session = &context.session;
             let (author, institution_code) = (session.author(), session.institution());
             let request = GetPersonRequest { person, institution_code, author };
-            let response = rpc!(context, read, PeopleServiceClient::get_person, request)?;
+            let response = request!(context, read, PeopleServiceClient::get_person, request)?;
             let person = response.person.unwrap_or_default();
             let current = person.credential.ok_or(LocalError::NoCredential)?;
             (person.number, current.generation, current.until_date)
@@ -273,7 +273,7 @@ pub(crate) async fn list(
     let page_size = client::limits::PAGE_SIZE_MAX;
     let mut request = ListVoidCredentialsRequest { page_size, page_token: String::new() };
     loop {
-        let page = rpc!(context, read, PeopleServiceClient::list_void_credentials, request)?;
+        let page = request!(context, read, PeopleServiceClient::list_void_credentials, request)?;
         revoked.extend(page.credentials.iter().filter_map(entry));
         if page.next_page_token.is_empty() {
             break;

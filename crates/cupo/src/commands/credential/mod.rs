@@ -110,7 +110,7 @@ async fn change_credential(
         author,
         request_id,
     };
-    let response = rpc!(context, send, PeopleServiceClient::change_credential, request)?;
+    let response = request!(context, send, PeopleServiceClient::change_credential, request)?;
     context.print_record(&tables::CREDENTIAL, &tables::credential(&response))?;
     Ok(Exit::Success)
 }

@@ -90,7 +90,7 @@ impl NewService {
 pub async fn add(context: &Context, new: &NewService) -> Result<Exit, CommandError> {
     let consistency = Some(Consistency { want: Some(Want::Linearizable(true)) });
     let request = GetFacilityRequest { name: format!("facilities/{}", new.clues), consistency };
-    let facility = rpc!(context, read, CatalogueServiceClient::get_facility, request)?;
+    let facility = request!(context, read, CatalogueServiceClient::get_facility, request)?;
     let facility = facility.facility.unwrap_or_default();
     if let Some(conflict) = catalogue::conflict(&facility, &new.service, new.beds.is_some()) {
         context.print_notice(conflict);
@@ -99,7 +99,7 @@ pub async fn add(context: &Context, new: &NewService) -> Result<Exit, CommandErr
     let record = catalogue::with_service(&facility, new.record());
     let (facilities, (author, request_id)) = (vec![record], context.author_and_request_id());
     let request = ImportFacilitiesRequest { facilities, author, request_id, ..Default::default() };
-    let response = rpc!(context, send, CatalogueServiceClient::import_facilities, request)?;
+    let response = request!(context, send, CatalogueServiceClient::import_facilities, request)?;
     let outcome =
         response.outcomes.first().ok_or(ClientError::IncompleteResponse { what: "outcomes" })?;
     if let Some(rejection) = tables::rejection_text(outcome) {
@@ -117,7 +117,7 @@ pub async fn merge(context: &Context, duplicate: Clues, into: Clues) -> Result<E
     let (name, into) = (format!("facilities/{duplicate}"), format!("facilities/{into}"));
     let (author, request_id) = context.author_and_request_id();
     let request = MergeFacilityRequest { name, into, policy_version: None, author, request_id };
-    let response = rpc!(context, send, CatalogueServiceClient::merge_facility, request)?;
+    let response = request!(context, send, CatalogueServiceClient::merge_facility, request)?;
     context.print_changed(&request.into, response.revision)
 }
 
@@ -131,11 +131,11 @@ pub async fn close(context: &Context, target: &FacilityOrService) -> Result<Exit
     if target.service.is_some() {
         let request = CloseFacilityServiceRequest { name, policy_version, author, request_id };
         let response =
-            rpc!(context, send, CatalogueServiceClient::close_facility_service, request)?;
+            request!(context, send, CatalogueServiceClient::close_facility_service, request)?;
         return context.print_changed(&request.name, response.revision);
     }
     let request = CloseFacilityRequest { name, policy_version, author, request_id };
-    let response = rpc!(context, send, CatalogueServiceClient::close_facility, request)?;
+    let response = request!(context, send, CatalogueServiceClient::close_facility, request)?;
     context.print_changed(&request.name, response.revision)
 }
 
@@ -149,11 +149,11 @@ pub async fn reopen(context: &Context, target: &FacilityOrService) -> Result<Exi
     if target.service.is_some() {
         let request = ReopenFacilityServiceRequest { name, policy_version, author, request_id };
         let response =
-            rpc!(context, send, CatalogueServiceClient::reopen_facility_service, request)?;
+            request!(context, send, CatalogueServiceClient::reopen_facility_service, request)?;
         return context.print_changed(&request.name, response.revision);
     }
     let request = ReopenFacilityRequest { name, policy_version, author, request_id };
-    let response = rpc!(context, send, CatalogueServiceClient::reopen_facility, request)?;
+    let response = request!(context, send, CatalogueServiceClient::reopen_facility, request)?;
     context.print_changed(&request.name, response.revision)
 }
 
@@ -176,7 +176,7 @@ pub async fn confirm(
     let (author, request_id) = context.author_and_request_id();
     let (name, policy_version) = (name(target), None);
     let request = ConfirmCapacityRequest { name, beds, policy_version, author, request_id };
-    let response = rpc!(context, send, CatalogueServiceClient::confirm_capacity, request)?;
+    let response = request!(context, send, CatalogueServiceClient::confirm_capacity, request)?;
     context.print_changed(&request.name, response.revision)
 }
 
@@ -198,6 +198,6 @@ pub async fn intake(
         author,
         request_id,
     };
-    let response = rpc!(context, send, ReferralServiceClient::set_intake, request)?;
+    let response = request!(context, send, ReferralServiceClient::set_intake, request)?;
     context.print_changed(&request.name, response.revision)
 }

@@ -52,7 +52,7 @@ pub(crate) async fn beds(
         page_size: PAGE_SIZE_MAX,
         ..Default::default()
     };
-    let response = rpc!(context, read, CapacityServiceClient::list_capacities, request)?;
+    let response = request!(context, read, CapacityServiceClient::list_capacities, request)?;
     Ok(response.capacities)
 }
 
@@ -83,7 +83,7 @@ impl Context {
     /// Fails if it does not exist or the call fails.
     pub async fn get_facility(&self, clues: Clues) -> Result<Facility, ClientError> {
         let request = GetFacilityRequest { name: format!("facilities/{clues}"), consistency: None };
-        let response = rpc!(self, read, CatalogueServiceClient::get_facility, request)?;
+        let response = request!(self, read, CatalogueServiceClient::get_facility, request)?;
         response.facility.ok_or(ClientError::IncompleteResponse { what: "facility" })
     }
 }

@@ -107,15 +107,15 @@ pub async fn run(context: &Context, args: &Import, today: Moment) -> Result<Exit
     Ok(if has_rejections { Exit::Other } else { Exit::Success })
 }
 
-/// Sends the parsed rows, and adds a remark for each row that the cluster rejects.
+/// Sends the parsed rows, and adds a diagnostic for each row that the cluster rejects.
 async fn send(context: &Context, catalogue: &mut Catalogue) -> Result<(), CommandError> {
     put_institutions(&context.session, &catalogue.institutions()).await?;
     let mut rejected: BTreeMap<u64, Diagnostic> = BTreeMap::new();
     if catalogue.lacks_types {
         preserve_existing_profiles(context, catalogue).await?;
     }
-    // Only the report uses this, so ignore a failure, such as the catalogue changing while it is
-    // listed.
+    // The existing facilities only improve the report, so continue without them if the fetch fails,
+    // for example because the catalogue changed while it was being listed.
     let existing = ExistingFacilities::fetch(&context.session).await.unwrap_or_default();
     let unchanged = catalogue.compare_with(&existing);
     let bar = progress(catalogue.accepted());
@@ -144,8 +144,8 @@ async fn send(context: &Context, catalogue: &mut Catalogue) -> Result<(), Comman
     Ok(())
 }
 
-/// Preserves the existing profile of each facility when the file has fewer columns than a full
-/// catalogue. Such a file only adds codes and services.
+/// Replaces each row's profile with the one that the cluster already has, if any. This is for files
+/// with fewer columns than a full catalogue, which should only add codes and services.
 async fn preserve_existing_profiles(
     context: &Context,
     catalogue: &mut Catalogue,

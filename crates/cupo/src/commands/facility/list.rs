@@ -58,7 +58,7 @@ pub async fn run(context: &Context, args: &FacilityList) -> Result<Exit, Command
         show_closed: args.closed,
         ..Default::default()
     };
-    let page = rpc!(context, read, CatalogueServiceClient::list_facilities, request)?;
+    let page = request!(context, read, CatalogueServiceClient::list_facilities, request)?;
     let rows: Vec<_> = page.facilities.iter().map(tables::facility).collect();
     context.print_table(&tables::FACILITY, &rows)?;
     context.print_list_footer(rows.len(), page.next_page_token);

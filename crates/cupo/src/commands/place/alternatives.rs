@@ -12,8 +12,8 @@ use wire::v1::{
 /// The number of alternatives suggested.
 const ALTERNATIVES_MAX: usize = 3;
 
-/// If all requested places were taken, adds to the error the nearest places of the same kind as the
-/// first one. If that lookup fails, returns the error unchanged.
+/// If all requested places were taken, adds alternatives to the error: the nearest places of the
+/// same kind as the first requested one. If that search fails, returns the error unchanged.
 pub(crate) async fn with_alternatives(
     context: &Context,
     error: ClientError,
@@ -38,11 +38,12 @@ async fn search_similar(context: &Context, requested: &[String]) -> Option<Vec<C
         limit: i32::try_from(ALTERNATIVES_MAX + requested.len()).unwrap_or(i32::MAX).min(64),
         ..SearchPlacesRequest::default()
     };
-    Some(rpc!(context, read, BookingServiceClient::search_places, request).ok()?.candidates)
+    Some(request!(context, read, BookingServiceClient::search_places, request).ok()?.candidates)
 }
 
-/// Derives a need that matches a place, near its facility. Returns `None` if the place's kind is
-/// unknown: for a slot it is known only if the facility has a single appointment service.
+/// Builds a need for the same kind of care as `place`, near its facility. Returns `None` if that
+/// kind cannot be determined. A slot's name does not say which service it belongs to, so its kind
+/// is known only if the facility has a single appointment service.
 fn need_of(facility: &Facility, place: &str) -> Option<Need> {
     use service_kind::Kind;
     let mut kinds = facility

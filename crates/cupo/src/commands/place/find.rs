@@ -82,11 +82,12 @@ pub async fn run(context: &Context, args: &PlaceFind) -> Result<Exit, CommandErr
         (args.earlier_than, request.need.as_mut().and_then(|need| need.kind.as_mut()))
     {
         let booking = GetBookingRequest { name: format!("bookings/{id}"), ..Default::default() };
-        let booking = rpc!(context, read, BookingServiceClient::get_booking, booking)?.commitment;
+        let booking =
+            request!(context, read, BookingServiceClient::get_booking, booking)?.commitment;
         slot.latest_time =
             booking.and_then(|booking| booking.slot_start_time.or(booking.grant_time));
     }
-    let response = rpc!(context, read, BookingServiceClient::search_places, request)?;
+    let response = request!(context, read, BookingServiceClient::search_places, request)?;
     let now = tables::now();
     let places = response
         .candidates
@@ -125,8 +126,8 @@ fn is_nowhere(response: &SearchPlacesResponse) -> bool {
     response.remedies.as_ref().is_some_and(|remedies| remedies.nowhere)
 }
 
-/// Returns hints for relaxing a new referral that has no place yet, for the referrer to consider.
-/// Errors are ignored, because the referral has already been created.
+/// If a new referral is still searching and no place matches its need, returns suggestions for
+/// relaxing the need. Errors are ignored, because the referral has already been created.
 pub(crate) async fn referral_hints(
     context: &Context,
     requested: &ReferralCommand,
@@ -140,7 +141,7 @@ pub(crate) async fn referral_hints(
     let mut need = requested.need.unwrap_or_default();
     if need.near.is_none() && !requested.origin.is_empty() {
         let origin = GetFacilityRequest { name: requested.origin, consistency: None };
-        let origin = rpc!(context, read, CatalogueServiceClient::get_facility, origin);
+        let origin = request!(context, read, CatalogueServiceClient::get_facility, origin);
         need.near = origin.ok().and_then(|response| response.facility?.position);
     }
     let request = SearchPlacesRequest {
@@ -154,7 +155,7 @@ pub(crate) async fn referral_hints(
         author: context.session.author(),
         ..Default::default()
     };
-    let response = rpc!(context, read, BookingServiceClient::search_places, request).ok()?;
+    let response = request!(context, read, BookingServiceClient::search_places, request).ok()?;
     response.remedies.filter(|_| response.candidates.is_empty())
 }
 

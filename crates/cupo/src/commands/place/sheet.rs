@@ -141,8 +141,8 @@ struct RegionData {
     revision: u64,
 }
 
-/// Allows stale reads, because the list must be available without a quorum. It shows when each ward
-/// last reported.
+/// Returns a consistency setting that allows reads up to a day old, because the list must be
+/// available without a quorum. The list itself shows when each ward last reported.
 fn stale_consistency() -> Option<v1::Consistency> {
     use v1::consistency::Want;
     let day = prost_types::Duration { seconds: 86_400, nanos: 0 };
@@ -159,7 +159,7 @@ impl RegionData {
             ..Default::default()
         };
         loop {
-            let page = rpc!(context, read, CatalogueServiceClient::list_facilities, request)?;
+            let page = request!(context, read, CatalogueServiceClient::list_facilities, request)?;
             let by_name =
                 page.facilities.into_iter().map(|facility| (facility.name.clone(), facility));
             self.facilities.extend(by_name);
@@ -168,7 +168,8 @@ impl RegionData {
                 break;
             }
         }
-        // An empty list would be misread as all hospitals being full.
+        // Fail if the state has no facility with beds, because an empty list would be misread as
+        // all hospitals being full.
         let is_in_state =
             |facility: &v1::Facility| wire::names::code(&facility.name).starts_with(state);
         if self.facilities.values().any(is_in_state) {
@@ -186,7 +187,7 @@ impl RegionData {
             ..Default::default()
         };
         loop {
-            let page = rpc!(context, read, CapacityServiceClient::list_capacities, request)?;
+            let page = request!(context, read, CapacityServiceClient::list_capacities, request)?;
             self.beds.extend(page.capacities);
             self.revision = page.revision;
             request.page_token = page.next_page_token;

@@ -84,15 +84,16 @@ pub async fn run(context: &Context, args: &PlaceSlots) -> Result<Exit, CommandEr
                 .transpose()
                 .map_err(|error| CommandError::from(LocalError::impossible(error.texts())))
         };
-        // For today, let the server decide which slots can still be booked.
+        // For today, send no start time, so that the server decides which slots can still be
+        // booked.
         let future_start = midnight(Some(day))?.filter(|start| *start > tables::now());
         request.earliest_time = future_start.and_then(to_timestamp);
         request.latest_time = midnight(day.plus_days(1))?.and_then(to_timestamp);
     }
-    let page = rpc!(context, read, CapacityServiceClient::list_slots, request)?;
+    let page = request!(context, read, CapacityServiceClient::list_slots, request)?;
     let days: Vec<_> = page.days.iter().map(tables::free_day).collect();
     let slots: Vec<_> = page.slots.iter().map(tables::slot).collect();
-    // First-release servers return only slots, not days.
+    // Servers of the first release ignore `by_day` and return slots instead of days.
     match args.day.is_none() && slots.is_empty() {
         true => context.print_table(&tables::FREE_DAY, &days)?,
         false => context.print_table(&tables::SLOT, &slots)?,
@@ -109,8 +110,8 @@ pub async fn run(context: &Context, args: &PlaceSlots) -> Result<Exit, CommandEr
     Ok(if days.is_empty() && slots.is_empty() { Exit::NoCapacity } else { Exit::Success })
 }
 
-/// Prints the next date with a free slot after the empty day of `request`. If there is none, prints
-/// the first free date from now on.
+/// Prints the first date with a free slot after the day in `request`, which has none. If there is
+/// no later date, prints the first free date from now on.
 async fn print_next_day(context: &Context, request: &ListSlotsRequest) -> Result<(), CommandError> {
     let end = request.latest_time.and_then(|end| wire::time::moment("day", &end).ok());
     let from = end.filter(|end| *end > tables::now()).and_then(to_timestamp);
@@ -139,7 +140,7 @@ async fn first_free_date(
         ..template.clone()
     };
     loop {
-        let page = rpc!(context, read, CapacityServiceClient::list_slots, request)?;
+        let page = request!(context, read, CapacityServiceClient::list_slots, request)?;
         // A page can be empty when the server stops scanning at its limit.
         if !page.days.is_empty() || page.next_page_token.is_empty() {
             return Ok(page.days.into_iter().next().map(|day| day.date));

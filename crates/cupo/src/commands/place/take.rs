@@ -120,7 +120,7 @@ pub async fn hold(context: &Context, args: &HoldCreate) -> Result<Exit, CommandE
         request_id,
         ..Default::default()
     };
-    let response = rpc!(context, send, BookingServiceClient::create_hold, request);
+    let response = request!(context, send, BookingServiceClient::create_hold, request);
     print_outcome(context, response, &args.taking.places).await
 }
 
@@ -141,7 +141,7 @@ pub async fn book(context: &Context, args: &ReservationArgs) -> Result<Exit, Com
         request_id,
         ..Default::default()
     };
-    let response = rpc!(context, send, BookingServiceClient::book, request);
+    let response = request!(context, send, BookingServiceClient::book, request);
     print_outcome(context, response, &args.places).await
 }
 
@@ -163,7 +163,7 @@ pub async fn transfer(context: &Context, args: &TransferArgs) -> Result<Exit, Co
     if args.following {
         let (place, policy_version) = (places[0].clone(), None);
         let request = TransferSeriesRequest { name, place, policy_version, author, request_id };
-        let response = rpc!(context, send, BookingServiceClient::transfer_series, request)?;
+        let response = request!(context, send, BookingServiceClient::transfer_series, request)?;
         let rows: Vec<_> = response.bookings.iter().map(tables::schedules::exchanged).collect();
         context.print_table(&tables::schedules::EXCHANGED, &rows)?;
         print_conflicts(context, &response.in_the_way).await;
@@ -177,7 +177,7 @@ pub async fn transfer(context: &Context, args: &TransferArgs) -> Result<Exit, Co
         request_id,
         ..Default::default()
     };
-    let response = rpc!(context, send, BookingServiceClient::transfer_booking, request);
+    let response = request!(context, send, BookingServiceClient::transfer_booking, request);
     print_outcome(context, response, &places).await
 }
 
@@ -199,7 +199,7 @@ pub async fn extend(
         request_id,
         ..Default::default()
     };
-    let response = rpc!(context, send, BookingServiceClient::extend_hold, request)?;
+    let response = request!(context, send, BookingServiceClient::extend_hold, request)?;
     let grant = Grant { name: request.name, id: hold.hold, ..Default::default() };
     let response = GrantResponse {
         grants: vec![grant],
@@ -223,8 +223,8 @@ async fn print_outcome(
     }
 }
 
-/// Prints the grants. The response has no time zone, so it is read from the commitments; the grants
-/// are printed even if that read fails.
+/// Prints the grants. The response lacks the time zone, so each commitment is fetched to get it.
+/// The grants are printed even if that fails.
 async fn print_grants(
     context: &Context,
     mut response: GrantResponse,

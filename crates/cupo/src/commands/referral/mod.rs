@@ -223,7 +223,7 @@ pub async fn run(context: &Context, command: &ReferralCommand) -> Result<Exit, C
             let findings = read_findings(args.findings.as_deref())?;
             let request =
                 v1::CreateReferralRequest { findings, author, request_id, ..create_request(args) };
-            rpc!(context, send, ReferralServiceClient::create_referral, request)?
+            request!(context, send, ReferralServiceClient::create_referral, request)?
         }
         ReferralCommand::Triage { id, triage, findings } => {
             let request = v1::TriageReferralRequest {
@@ -235,11 +235,11 @@ pub async fn run(context: &Context, command: &ReferralCommand) -> Result<Exit, C
                 author,
                 request_id,
             };
-            rpc!(context, send, ReferralServiceClient::triage_referral, request)?
+            request!(context, send, ReferralServiceClient::triage_referral, request)?
         }
         ReferralCommand::Answer(reply) => {
             let request = v1::AnswerOfferRequest { author, request_id, ..answer_request(reply) };
-            rpc!(context, send, ReferralServiceClient::answer_offer, request)?
+            request!(context, send, ReferralServiceClient::answer_offer, request)?
         }
         ReferralCommand::Advance { id, to, expected } => {
             let expected = resolve_at_destination(context, *id, *expected).await?;
@@ -251,18 +251,18 @@ pub async fn run(context: &Context, command: &ReferralCommand) -> Result<Exit, C
                 author,
                 request_id,
             };
-            rpc!(context, send, ReferralServiceClient::advance_referral, request)?
+            request!(context, send, ReferralServiceClient::advance_referral, request)?
         }
         ReferralCommand::Close { id, reason } => {
             let (name, reason) = (name(*id), *reason);
             let request =
                 v1::CloseReferralRequest { name, reason, policy_version, author, request_id };
-            rpc!(context, send, ReferralServiceClient::close_referral, request)?
+            request!(context, send, ReferralServiceClient::close_referral, request)?
         }
         ReferralCommand::Return { id, places, reason } => {
             let base = return_request(*id, places, *reason);
             let request = v1::ReturnReferralRequest { author, request_id, ..base };
-            rpc!(context, send, ReferralServiceClient::return_referral, request)?
+            request!(context, send, ReferralServiceClient::return_referral, request)?
         }
     };
     print_change(context, command, &response).await
@@ -302,7 +302,7 @@ fn read_findings(file: Option<&Path>) -> Result<Option<v1::Findings>, CommandErr
 
 async fn suggest(context: &Context, file: &Path) -> Result<Exit, CommandError> {
     let request = v1::SuggestTriageRequest { findings: read_findings(Some(file))? };
-    let response = rpc!(context, read, ReferralServiceClient::suggest_triage, request)?;
+    let response = request!(context, read, ReferralServiceClient::suggest_triage, request)?;
     if response.suggestion.is_none() {
         Notice::NothingSuggested.print(context.language);
     }
@@ -341,7 +341,7 @@ async fn resolve_at_destination(
         Some(local) => local,
     };
     let request = v1::GetReferralRequest { name: name(id), consistency: None };
-    let response = rpc!(context, read, ReferralServiceClient::get_referral, request)?;
+    let response = request!(context, read, ReferralServiceClient::get_referral, request)?;
     let commitment = response.referral.unwrap_or_default().commitment;
     let zone = match commitment.is_empty() {
         true => None,
@@ -392,7 +392,7 @@ fn return_request(id: u64, places: &[String], reason: Option<i32>) -> v1::Return
 /// in the record.
 async fn show(context: &Context, id: u64) -> Result<Exit, CommandError> {
     let request = v1::GetReferralRequest { name: name(id), consistency: None };
-    let response = rpc!(context, read, ReferralServiceClient::get_referral, request)?;
+    let response = request!(context, read, ReferralServiceClient::get_referral, request)?;
     let referral = response.referral.ok_or(ClientError::IncompleteResponse { what: "referral" })?;
     context.print_record(&tables::REFERRAL, &tables::referral(&referral, context.language))?;
     print_triage_rules(context, referral.suggestion.as_ref())?;
@@ -424,7 +424,7 @@ async fn list(context: &Context, args: &ReferralList) -> Result<Exit, CommandErr
         consistency: None,
         state: args.state.clone().unwrap_or_default(),
     };
-    let page = rpc!(context, read, ReferralServiceClient::list_referrals, request)?;
+    let page = request!(context, read, ReferralServiceClient::list_referrals, request)?;
     print_referrals(context, &page.referrals, page.next_page_token)
 }
 
@@ -441,7 +441,7 @@ async fn returns(
         page_token: page.page_token.clone(),
         consistency: None,
     };
-    let page = rpc!(context, read, ReferralServiceClient::list_returns, request)?;
+    let page = request!(context, read, ReferralServiceClient::list_returns, request)?;
     print_referrals(context, &page.referrals, page.next_page_token)
 }
 
@@ -464,7 +464,7 @@ async fn offers(context: &Context, clues: Clues, page: &PageArgs) -> Result<Exit
         page_token: page.page_token.clone(),
         consistency: None,
     };
-    let page = rpc!(context, read, ReferralServiceClient::list_offers, request)?;
+    let page = request!(context, read, ReferralServiceClient::list_offers, request)?;
     let rows: Vec<_> = page.offers.iter().map(tables::pending_offer).collect();
     context.print_table(&tables::PENDING_OFFER, &rows)?;
     context.print_list_footer(rows.len(), page.next_page_token);

@@ -33,7 +33,7 @@ pub async fn run(
     };
     let note = note.map(read).transpose()?;
     let request = v1::GetReferralRequest { name: format!("referrals/{id}"), consistency: None };
-    let response = rpc!(context, read, ReferralServiceClient::get_referral, request)?;
+    let response = request!(context, read, ReferralServiceClient::get_referral, request)?;
     let referral = response.referral.ok_or(ClientError::IncompleteResponse { what: "referral" })?;
     let booking = booking(context, &referral).await?;
     let sender = party(context, &referral.origin).await?;
@@ -49,8 +49,8 @@ pub async fn run(
     Ok(Exit::Success)
 }
 
-/// Fetches the booking at the destination. Returns `None` from the counter-referral stage on, when
-/// the referral's commitment is the visit at its origin.
+/// Fetches the booking at the destination. Returns `None` once the referral has reached the
+/// counter-referral stage, because its commitment is then the follow-up visit at the origin.
 async fn booking(
     context: &Context,
     referral: &v1::Referral,
@@ -73,7 +73,7 @@ pub(crate) async fn party(context: &Context, name: &str) -> Result<Option<Party>
     let Ok(clues) = Clues::parse(wire::names::code(name)) else { return Ok(None) };
     let facility = context.get_facility(clues).await?;
     let request = v1::ListInstitutionsRequest { page_size: PAGE_SIZE_MAX, ..Default::default() };
-    let page = rpc!(context, read, CatalogueServiceClient::list_institutions, request)?;
+    let page = request!(context, read, CatalogueServiceClient::list_institutions, request)?;
     let code = wire::names::code(&facility.institution);
     let found_institution =
         page.institutions.iter().find(|entry| entry.name == facility.institution);

@@ -83,7 +83,8 @@ pub fn run(common: &GlobalOptions, args: &Remind) -> Result<Exit, CommandError> 
     let mut channel = args.destination.channel(&args.outbox)?;
     let mut outbox = Outbox::open(&args.outbox, args.facility)?;
     loop {
-        // A new secret takes effect without a restart, once its file is complete.
+        // Rebuild the channel when the secret file changes, so that no restart is needed. Keep the
+        // old channel while the new file is invalid, as it may be half written.
         let current = args.destination.settings();
         if current != settings
             && let Ok(renewed) = args.destination.channel(&args.outbox)
@@ -162,7 +163,7 @@ impl Environment for RealEnvironment<'_> {
     async fn booking(&self, id: u64) -> Result<GetBookingResponse, notifications::Error> {
         let consistency = Some(Consistency { want: Some(Want::Linearizable(true)) });
         let request = GetBookingRequest { name: format!("bookings/{id}"), consistency };
-        match rpc!(self.context, read, BookingServiceClient::get_booking, request) {
+        match request!(self.context, read, BookingServiceClient::get_booking, request) {
             Err(error) if error.explain().exit == Exit::NotFound => {
                 let commitment = Some(history::get_evicted(self.context, id).await?);
                 Ok(GetBookingResponse { commitment, ..Default::default() })

@@ -10,8 +10,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use wire::v1::Shift;
 
-/// The shifts of a timetable by the names of their services. `facility` applies to the rows that
-/// name none.
+/// Reads a timetable and returns its shifts, keyed by service name. Rows without a CLUES belong to
+/// `facility`.
 pub(crate) async fn read(
     context: &Context,
     file: &Path,
@@ -26,11 +26,12 @@ pub(crate) async fn read(
     }
     let facilities = table.keys().filter_map(|name| Clues::parse(name.split('/').nth(1)?).ok());
     let existing = services(context, facilities.collect()).await?;
-    // Publishing replaces all shifts of a service, so its rows go together however they spell it.
+    // Publishing replaces all shifts of a service, so group the rows by resolved service, since
+    // they may spell its name differently.
     let mut resolved = BTreeMap::<_, Vec<_>>::new();
     context.with_warnings(|warnings| {
         for (name, shifts) in table {
-            // The server rejects a service that does not exist.
+            // Keep a name that matches no service, and let the server reject it.
             let name = service::resolve(&name, &existing, warnings).cloned().unwrap_or(name);
             resolved.entry(name).or_default().extend(shifts);
         }
@@ -38,7 +39,8 @@ pub(crate) async fn read(
     Ok(resolved)
 }
 
-/// The names of the services of these facilities, under the given codes, which may be former ones.
+/// Returns the resource names of these facilities' services. Each name uses the CLUES as given,
+/// even if that is a former code, so that it matches the names in the file.
 async fn services(
     context: &Context,
     facilities: BTreeSet<Clues>,

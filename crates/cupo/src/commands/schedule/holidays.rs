@@ -79,8 +79,8 @@ pub async fn run(context: &Context, command: &CalendarCommand) -> Result<Exit, C
             let last = responses.iter().map(|response| response.revision).max();
             let mut rows = Vec::new();
             for entry in responses.iter().flat_map(|response| &response.affected) {
-                // Recomputing a later service may have restored this teleconsultation participant's
-                // slot.
+                // Omit a teleconsultation booking that is no longer stranded. Recomputing another
+                // participant's service, later in this run, may have fixed it.
                 if let Some(participant) =
                     entry.booking.as_ref().filter(|booking| booking.joint_count > 1)
                     && !care.preview
@@ -105,14 +105,15 @@ pub async fn run(context: &Context, command: &CalendarCommand) -> Result<Exit, C
 
 fn read_holidays(context: &Context, file: &Path) -> Result<Vec<v1::Holiday>, CommandError> {
     let bytes = crate::commands::table_files::table(file)?;
-    // Every user can read a holiday's source, so the directory is left out.
+    // The file name may be recorded as the holidays' source, which every user can read, so leave
+    // out the directory.
     let name = file.file_name().filter(|name| *name != "-").unwrap_or("stdin".as_ref());
     Ok(context
         .with_warnings(|warnings| holidays::read(&bytes, &name.to_string_lossy(), warnings))?)
 }
 
-/// Prints why a service's schedule has no slots on a day, if it gives a reason. This is only a
-/// hint, so errors are ignored.
+/// Prints why a service has no slots on a day, if its schedule shows a reason such as a closure or
+/// a holiday. This is only a hint, so errors are ignored.
 pub(crate) async fn explain_empty_day(
     context: &Context,
     clues: Clues,
@@ -153,7 +154,8 @@ async fn find_institution(
     let want = Some(v1::consistency::Want::Linearizable(true));
     let (page_size, consistency) = (PAGE_SIZE_MAX, Some(v1::Consistency { want }));
     let request = v1::ListInstitutionsRequest { page_size, consistency, ..Default::default() };
-    let all = rpc!(context, read, CatalogueServiceClient::list_institutions, request)?.institutions;
+    let all =
+        request!(context, read, CatalogueServiceClient::list_institutions, request)?.institutions;
     let codes: Vec<_> = all.iter().map(|entry| wire::names::code(&entry.name)).collect();
     let index = codes.iter().position(|entry| *entry == code);
     if index.is_none() {
@@ -181,7 +183,7 @@ async fn show_or_set_holidays(
     let ((author, request_id), policy_version) = (context.author_and_request_id(), None);
     let institution = Some(v1::Institution { holidays: Some(v1::Holidays { days }), ..existing });
     let request = v1::PutInstitutionRequest { institution, policy_version, author, request_id };
-    let response = rpc!(context, send, CatalogueServiceClient::put_institution, request)?;
+    let response = request!(context, send, CatalogueServiceClient::put_institution, request)?;
     let command = format!("cupo schedule recompute --institution {code} --preview");
     context.print_notice(t!("cli-holidays-apply-days", count, command));
     context.print_changed(&name, response.revision)
@@ -197,7 +199,7 @@ async fn facilities(
         v1::ListFacilitiesRequest { institution_code, page_size, ..Default::default() };
     let mut all = Vec::new();
     loop {
-        let page = rpc!(context, read, CatalogueServiceClient::list_facilities, request)?;
+        let page = request!(context, read, CatalogueServiceClient::list_facilities, request)?;
         let codes = page.facilities.iter().map(|entry| wire::names::code(&entry.name));
         all.extend(codes.filter_map(|code| Clues::parse(code).ok()));
         if page.next_page_token.is_empty() {

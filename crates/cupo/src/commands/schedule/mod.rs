@@ -90,7 +90,7 @@ pub async fn run(context: &Context, command: &ScheduleCommand) -> Result<Exit, C
         request_id,
         ..Default::default()
     };
-    let response = rpc!(context, send, CapacityServiceClient::block_slots, request);
+    let response = request!(context, send, CapacityServiceClient::block_slots, request);
     let is_empty = |error: &ClientError| error.reason() == Some(ErrorReason::UnknownSlot);
     if response.as_ref().map_or_else(is_empty, |_| !blocked) {
         holidays::explain_empty_day(context, hours.clues, &hours.service, hours.day).await;

@@ -5,7 +5,8 @@ use i18n::localize;
 use i18n::t;
 use wire::v1;
 
-/// The number of slots per session reserved for each use, allocated in this order from its start.
+/// The number of slots per session reserved for each use. The quotas are allocated from the start
+/// of the session, in the order of these fields.
 #[derive(Debug, Args)]
 #[group(multiple = true, conflicts_with = "file")]
 pub struct Quotas {

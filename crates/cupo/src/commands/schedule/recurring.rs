@@ -179,8 +179,9 @@ fn positive() -> RangedI64ValueParser<u32> {
     RangedI64ValueParser::new().range(1..=i64::from(calendar::DAY_MINUTES))
 }
 
-/// Sends one request per service, each with a request ID derived from the command's. Multiple
-/// requests are all previewed first, so that an error in one changes none.
+/// Sends one request per service, each with a request ID derived from the command's. If there are
+/// several requests, all are previewed first, so that an invalid one fails before any service is
+/// changed.
 macro_rules! for_each_service {
     ($context:ident, $call:ident, $care:expr, $requests:expr) => {{
         let (requests, care): (Vec<_>, ImpactOptions) = ($requests.collect(), $care);
@@ -192,7 +193,7 @@ macro_rules! for_each_service {
                 let id = Uuid::from_u128($context.session.request_id().as_u128() ^ index);
                 (request.author, request.request_id) = ($context.session.author(), id.to_string());
                 (request.preview, request.strand) = (preview, care.strand);
-                match rpc!($context, send, CapacityServiceClient::$call, request) {
+                match request!($context, send, CapacityServiceClient::$call, request) {
                     Ok(answer) => answers.push(answer),
                     Err(error) => {
                         let done = if preview { &[][..] } else { &answers };
@@ -345,7 +346,7 @@ impl ServiceSelection {
             }),
         };
         let mut schedules_found =
-            rpc!(context, read, CapacityServiceClient::get_schedules, request)?.schedules;
+            request!(context, read, CapacityServiceClient::get_schedules, request)?.schedules;
         schedules_found.retain(|entry| {
             self.service.as_ref().is_none_or(|code| code == wire::names::code(&entry.service))
         });
@@ -419,7 +420,8 @@ pub(crate) fn date(day: Option<LocalDate>) -> String {
     day.map(|day| day.to_string()).unwrap_or_default()
 }
 
-/// The minutes of `--from` and `--to`, or zeros without them. Rejects "from 9 to 6".
+/// Converts `--from` and `--to` to minutes since midnight, or returns zeros if they are absent.
+/// Rejects an ambiguous range such as "from 9 to 6".
 fn minutes(
     from: Option<shifts::TypedTime>,
     to: Option<shifts::TypedTime>,

@@ -51,11 +51,11 @@ pub async fn run(context: &Context, command: &SubscriptionCommand) -> Result<Exi
     let ((author, request_id), policy_version) = (context.author_and_request_id(), None);
     if let SubscriptionCommand::End(_) = command {
         let request = EndCalendarRequest { service, person, policy_version, author, request_id };
-        let response = rpc!(context, send, AccessServiceClient::end_calendar, request)?;
+        let response = request!(context, send, AccessServiceClient::end_calendar, request)?;
         return context.print_changed(&request.service, response.revision);
     }
     let request = ShareCalendarRequest { service, person, policy_version, author, request_id };
-    let response = rpc!(context, send, AccessServiceClient::share_calendar, request)?;
+    let response = request!(context, send, AccessServiceClient::share_calendar, request)?;
     context.print_record(&SHARED, &shared(&response))?;
     Ok(Exit::Success)
 }

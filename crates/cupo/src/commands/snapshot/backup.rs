@@ -75,8 +75,9 @@ impl BackupDirectory {
         Ok(Self { path, checkpoints, _lock: lock })
     }
 
-    /// Reads back every chunk of a backup, since chunks shared with an earlier one were not
-    /// rewritten. Then deletes all backups but this one and the previous one.
+    /// Reads back every chunk of a backup, since the chunks that it shares with an earlier backup
+    /// were not rewritten and may have been corrupted since. Then deletes all backups except this
+    /// one and the previous one.
     fn verify_and_prune(&mut self, backup: &Checkpoint) -> Result<(), StoreError> {
         let reader = self.checkpoints.reader();
         for chunk in &backup.chunks {

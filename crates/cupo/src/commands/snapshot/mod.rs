@@ -64,7 +64,8 @@ async fn save(
     to: Option<&Path>,
     jurisdiction: Jurisdiction,
 ) -> Result<bool, CommandError> {
-    // Check the destination before every server writes its whole state.
+    // Open the destination first, so that a bad path fails before the servers do the work of
+    // writing their checkpoints.
     let to = to.map(BackupDirectory::open).transpose()?;
     let save = SaveSnapshotRequest {};
     let responses =

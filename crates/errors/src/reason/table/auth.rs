@@ -1,6 +1,6 @@
 //! Authentication and authorisation errors.
 
-use super::words::words;
+use super::phrases::phrases;
 use super::{Code, Duration, Exit, Reason, first, rows};
 use i18n::t;
 
@@ -49,7 +49,7 @@ rows! {
         "cupo policy put";
 }
 
-words! {
+phrases! {
     "why" "malformed": t!("fact-why-malformed");
     "why" "unknownIssuer": t!("fact-why-unknown-issuer");
     "why" "unknownKey": t!("fact-why-unknown-key");

@@ -1,9 +1,9 @@
 //! Descriptions of the ledger's limits, keyed by their names in error metadata.
 
-use super::words::words;
+use super::phrases::phrases;
 use i18n::t;
 
-words! {
+phrases! {
     "bound" "referralTimes":
         t!("fact-bound-referral-times");
     "bound" "need":

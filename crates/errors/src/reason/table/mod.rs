@@ -3,19 +3,19 @@
 mod auth;
 mod limits;
 mod people;
+mod phrases;
 mod places;
 mod problems;
 mod request;
-mod words;
 
 use crate::{Code, Exit, Reason};
 use i18n::Message;
 use std::time::Duration;
 
-/// Makes rows:
-/// `number NAME: Code, Exit, what happened, what to do;`, each text a message.
-/// `again 100,` before the texts: nothing was decided, and the same request may be sent again after
-/// so many milliseconds. A literal at the end is how a command does it.
+/// Defines `ROWS`, a table of [`Reason`]s. Each row has the form `number NAME: Code, Exit,
+/// description, hint;`, where the description and hint are `t!` messages. An optional `again 100,`
+/// before the description marks the error as retryable after that many milliseconds. An optional
+/// string literal after the hint is the CLI command that applies the fix.
 macro_rules! rows {
     ($($number:literal $name:ident: $code:ident, $exit:ident, $(again $milliseconds:literal,)?
         t!($what:literal), $remedy:expr $(, $command:literal)?;)*) => {
@@ -44,7 +44,8 @@ pub fn all() -> impl Iterator<Item = &'static Reason> {
 
 /// Returns the localised phrase for a metadata key and value.
 pub fn phrase(key: &str, value: &str) -> Option<Message> {
-    let all = [words::WORDS, limits::WORDS, auth::WORDS, problems::WORDS].into_iter().flatten();
+    let all =
+        [phrases::PHRASES, limits::PHRASES, auth::PHRASES, problems::PHRASES].into_iter().flatten();
     let mut matches =
         all.filter(|(entry_key, entry_value, _)| (*entry_key, *entry_value) == (key, value));
     matches.next().map(|(_, _, message)| *message)

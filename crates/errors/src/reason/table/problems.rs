@@ -1,10 +1,10 @@
 //! Messages for problems in user-supplied files, by name. `{keys}` are replaced with the problem's
 //! details.
 
-use super::words::words;
+use super::phrases::phrases;
 use i18n::t;
 
-words! {
+phrases! {
     "problem" "findings.line":
         t!("problem-findings-line");
     "problem" "findings.word":

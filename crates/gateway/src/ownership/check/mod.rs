@@ -60,7 +60,7 @@ pub(crate) enum Resource {
     Feed(InstitutionCode),
     /// A booking, a referral or a consent.
     CareParties(CareParties),
-    /// A user's credentials.
+    /// A user's logins, as accessed by a call that revokes their tokens.
     Login(Author),
     /// Data about all people, such as an export.
     AllPeople,
@@ -75,7 +75,8 @@ pub(crate) struct CareParties {
     pub author: Option<Author>,
     /// The facilities involved.
     pub facilities: Vec<FacilityId>,
-    /// Whether a citizen requested the referral. The desks that cover the citizen handle it.
+    /// Whether a citizen requested the referral. Such a referral is handled by the desks of the
+    /// institution that covers the citizen.
     pub requested_by_patient: bool,
 }
 
@@ -118,8 +119,8 @@ impl CareParties {
         }
     }
 
-    /// Returns the parties to an ended record from its events. The first author counts as its
-    /// creator.
+    /// Returns the parties to a booking or referral that has ended, from its events. The author of
+    /// the first event that has one counts as its creator.
     pub fn from_events(events: &[Event]) -> Self {
         Self {
             person: events.iter().find_map(|event| event.kind.person()),
@@ -150,10 +151,13 @@ fn is_provisional(view: &View, person: PersonId) -> bool {
     matches!(status, Ok(PersonStatus::Unidentified | PersonStatus::Newborn))
 }
 
-/// A feed makes an institution cover a person, so a staff login needs the policy's permission.
+/// Checks that the policy lists `author` as allowed to supply an affiliation feed. This is
+/// restricted because a feed makes an institution cover a person, which gives its staff access to
+/// that person.
 fn may_feed(view: &View, author: Author) -> Result<(), ApiError> {
     let is_listed = view.policy().is_some_and(|(_, policy)| policy.feeders().contains(&author));
-    // Below this level no policy can list a feeder, and existing feeds must keep running.
+    // Below the feature level of `AffiliationFeeders`, a policy cannot list feeders, so allow every
+    // feed to keep existing ones running.
     if is_listed || !view.level().supports(Feature::AffiliationFeeders) {
         return Ok(());
     }
@@ -290,12 +294,14 @@ impl CallerIdentity {
         caller.is_some_and(|caller| caller.author.role == Role::Citizen && !caller.verified)
     }
 
-    /// Returns whether the caller may see their person's records created by this author.
+    /// Returns whether the caller may see a record of their own that `author` created. A citizen
+    /// with an unverified account sees only the records that they created themselves.
     pub fn may_see(&self, author: Option<Author>) -> bool {
         !self.is_unverified() || author == self.author
     }
 
-    /// Rejects staff if only other institutions cover the person.
+    /// Rejects a staff caller if the person is covered only by institutions other than the
+    /// caller's.
     pub fn covers(&self, view: &View, author: Author, person: PersonId) -> Result<(), ApiError> {
         let covering = view.covering_institutions(person, view.moment()).unwrap_or_default();
         let own = self.own_institution(view);
@@ -346,10 +352,11 @@ impl CallerIdentity {
     }
 
     /// Returns the institution on whose behalf the caller reads personal data; by default their
-    /// own. Operators and auditors read in their own right, as do citizens for their own data.
+    /// own. The default is no institution for operators and auditors, and for citizens who read
+    /// their own data.
     ///
     /// # Errors
-    /// [`ErrorReason::NotYourInstitution`].
+    /// [`ErrorReason::NotYourInstitution`] if the caller may not act for the requested institution.
     pub fn on_behalf_of(
         &self,
         view: &View,

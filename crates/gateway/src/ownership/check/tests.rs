@@ -20,7 +20,8 @@ use std::num::NonZeroU128;
 use tonic::Request;
 
 const NOW: Moment = Moment::from_seconds(1_790_000_000);
-/// Facilities of IMB, IMS and IMB, in that order.
+/// The CLUES codes of three facilities, which belong to the institutions IMB, IMS and IMB, in that
+/// order.
 const FACILITIES: [&str; 3] = ["OCIMB000010", "OCIMS000010", "OCIMB000020"];
 
 fn code(text: &str) -> InstitutionCode {
@@ -49,10 +50,10 @@ fn bed_report(service: u32) -> Report {
     }
 }
 
-/// Builds a ledger with three hospitals; Ana (1) of IMB, Beto (2) of IMS and uninsured Carla (3);
-/// bookings for Ana and Beto at their own hospitals by desks 17 and 18, and one without a patient
-/// by citizen 9; a referral for Beto by desk 18 from his hospital, and one that Ana requested
-/// herself.
+/// Builds a ledger with three hospitals and three people: Ana (1), covered by IMB; Beto (2),
+/// covered by IMS; and Carla (3), who is uninsured. Desks 17 and 18 book Ana and Beto at their own
+/// institutions' hospitals, and citizen 9 makes a booking without a patient. Desk 18 refers Beto
+/// from his hospital, and Ana requests a referral herself.
 fn sample_view() -> View {
     let (mut view, mut events) = (View::new(1), Vec::new());
     let mut apply = |author: Option<Author>, operation: Operation| {
@@ -162,9 +163,9 @@ fn callers() -> [(&'static str, CallerIdentity); 9] {
     ]
 }
 
-/// Returns one character per caller, in the order above: `.` allowed, `f` other facility, `i` other
-/// institution, `p` other person, `y` not the owner, `r` wrong role, `n` feeder not listed in the
-/// policy.
+/// Returns one character per caller, in the order of `callers`. `.` means allowed, and a letter
+/// gives the reason for a rejection: `f` other facility, `i` other institution, `p` other person,
+/// `y` not the owner, `r` wrong role, `n` feeder not listed in the policy.
 fn verdicts(view: &View, resource: &[Resource]) -> String {
     let verdict = |caller_context: &CallerIdentity| {
         let rejection =
@@ -195,8 +196,9 @@ fn each_role_can_access_only_its_own_resources() {
         Resource::CareParties(CareParties::referral(&view, record))
     };
     let [first, second, third] = [0, 1, 2].map(FacilityId);
-    // The callers: desk 17, clerk of the first facility, desk of IMB; the first facility, system of
-    // IMB; Ana, citizen 9; operator, auditor of IMS.
+    // Each character of `expected` is the verdict for one caller, in this order: desk 17, clerk of
+    // the first facility, desk of IMB, the first facility, system of IMB, Ana, citizen 9, operator,
+    // auditor of IMS.
     for (expected, resource) in [
         ("f....pp..", Resource::Facility(first)),
         ("fffffpp..", Resource::Facility(second)),

@@ -1,4 +1,4 @@
-//! Booking history, as far as this node's index has caught up.
+//! Lists booking history from this node's history index, which may lag slightly behind the ledger.
 
 use crate::admission::CallContext;
 use crate::disclosure::Reader;
@@ -18,9 +18,10 @@ use wire::convert::{event, request};
 use wire::v1::ErrorReason;
 use wire::{FieldError, InputError, Problem, names, time, v1};
 
-/// The number of polls, and their interval, while waiting for the index: two seconds in total.
+/// The maximum number of polls while waiting for the index. With [`INDEX_POLL_INTERVAL`], the wait
+/// is two seconds in total.
 const INDEX_POLLS: u32 = 80;
-/// See [`INDEX_POLLS`].
+/// The interval between two polls of the index. See [`INDEX_POLLS`].
 const INDEX_POLL_INTERVAL: Duration = Duration::from_millis(25);
 
 /// Returns a page of booking history.
@@ -46,7 +47,7 @@ pub(crate) async fn page(
         gateway.check_ownership(call, &view, &Resource::Facility(*facility))?;
     }
     wait_for_index(gateway, view.revision()).await;
-    // The index reads from disk.
+    // Query on a blocking thread, because the index reads from disk.
     let replica = gateway.replica.clone();
     let read = tokio::task::spawn_blocking(move || replica.history(&query));
     let page = read.await.map_err(|_| ErrorReason::Stopping)??;

@@ -357,8 +357,8 @@ fn granted<'a>(
     })
 }
 
-/// Sets the new place of a participant in a moved teleconsultation; empty if this node does not
-/// know it yet.
+/// Sets the new place in the grant of one participant of a moved teleconsultation. The place is
+/// left empty if this node has not applied the move yet.
 fn set_current_place(view: Option<&View>, participant: &mut v1::Grant) {
     let current =
         view.and_then(|view| Some((view, view.commitment(CommitmentId(participant.id))?.place)));

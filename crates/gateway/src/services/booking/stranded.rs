@@ -50,7 +50,8 @@ pub(crate) async fn block(
     let author = call.caller.author(input.author.as_ref())?;
     let caller = gateway.presence(call)?;
     let policy = request::policy(input.policy_version);
-    // Blocking is idempotent, so only the first command needs a request id.
+    // Each agenda gets its own command. Blocking is idempotent, so only the first command carries
+    // the request ID.
     let ids = std::iter::once(id).chain(std::iter::repeat(RequestId::Natural));
     let commands = blocks.iter().zip(ids).map(|(block, request)| {
         let operation = Operation::BlockSlots(block.clone());
@@ -96,7 +97,7 @@ fn blocks(view: &View, input: &v1::BlockSlotsRequest) -> Result<Vec<BlockSlots>,
     Ok(blocks.collect())
 }
 
-/// Returns the holds and bookings in these blocks, sorted by time.
+/// Returns the holds and bookings in the slot ranges that `blocks` select, sorted by time.
 fn booked(
     gateway: &GatewayState,
     call: &CallContext,
@@ -174,7 +175,8 @@ pub(crate) async fn list(
     Ok(v1::GetStrandedBookingsResponse { bookings, total, revision: view.revision().0 })
 }
 
-/// Returns one appointment, or a facility's stranded ones, with their start times.
+/// Returns the bookings that `parent` selects, with their start times: the named booking, or all
+/// stranded bookings of the named facility.
 fn selected_bookings(
     gateway: &GatewayState,
     call: &CallContext,
@@ -220,8 +222,8 @@ impl Rescheduling<'_> {
         let Place::Slot(own) = booking_record.place else { return Vec::new() };
         let Some(agenda) = view.agenda(own.agenda) else { return Vec::new() };
         let (hours, show_full) = (None, false);
-        // A follow-up visit keeps its quota, and slots reserved for the counter are never
-        // suggested.
+        // When a facility moves a follow-up visit within its service, the visit may use follow-up
+        // slots again. Slots reserved for booking at the counter are never suggested.
         let is_follow_up = service == agenda.service
             && caller.counter == Some(agenda.facility)
             && agenda.quota(own.index) == Some(Quota::FollowUp);
@@ -237,10 +239,12 @@ impl Rescheduling<'_> {
             .collect()
     }
 
-    /// Returns the periods in which the appointment may take place at a service: from its own time
-    /// on, except days on which the patient has or was offered another visit of this kind. A series
-    /// keeps its spacing: a full gap after the previous visit, and two thirds of one before the
-    /// next.
+    /// Returns the periods in which the appointment may be rescheduled at a service. They start at
+    /// its current time, and exclude the days on which the patient has, or was just suggested,
+    /// another visit of the same kind.
+    ///
+    /// A visit in a series also keeps its distance from the others: at least the series' usual gap
+    /// after the previous visit, and two thirds of that gap before the next.
     fn free_days(&self, service: ServiceId) -> Vec<(Moment, Moment)> {
         let Self { view, id, booking_record, now, suggested, .. } = *self;
         let Some(target) = view.service(service) else { return Vec::new() };
@@ -277,7 +281,8 @@ impl Rescheduling<'_> {
     }
 }
 
-/// Returns the fewest days between two visits of a series as it was booked; at least one.
+/// Returns the smallest number of days between two consecutive visits of a series, as it was
+/// originally booked; 1 if that cannot be determined.
 fn series_gap(view: &View, series: CommitmentId, day_of: impl Fn(Place) -> u16) -> u16 {
     let is_original = |visit: &Commitment| {
         view.service_of(visit.place).is_some()
@@ -291,11 +296,13 @@ fn series_gap(view: &View, series: CommitmentId, day_of: impl Fn(Place) -> u16) 
     };
     let smallest =
         |days: BTreeSet<u16>| days.iter().zip(days.iter().skip(1)).map(|(a, b)| b - a).min();
-    // A series that was moved as a whole has no original visits left.
+    // A series that was moved as a whole has no original visits left, so fall back to its live
+    // visits.
     smallest(days_of(true)).or_else(|| smallest(days_of(false))).unwrap_or(1)
 }
 
-/// Returns whether a slot has capacity beyond the appointments already directed to it.
+/// Returns whether a slot still has room after counting the other appointments for which it was
+/// already suggested.
 fn has_capacity(view: &View, slot: SlotId, suggested: &[(SlotId, CommitmentId)]) -> bool {
     let sent = suggested.iter().filter(|(other, _)| *other == slot).count();
     view.agenda(slot.agenda).is_some_and(|agenda| usize::from(agenda.available(slot.index)) > sent)
@@ -335,7 +342,7 @@ async fn other_services(
         ..Default::default()
     };
     let booker = Booker { counter: None, ..caller };
-    // List the booking even if the search fails.
+    // If the search fails, return no alternatives, so that the stranded booking is still listed.
     let Ok(response) = gateway.search(view, &input, booker).await else { return Vec::new() };
     let matches_found = response.candidates.into_iter();
     let services =

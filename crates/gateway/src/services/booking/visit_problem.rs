@@ -1,5 +1,5 @@
-//! Explains why a visit of a series cannot be booked. The ledger reports only its time; holidays
-//! and closures need the calendar.
+//! Explains why a visit of a series cannot be booked. The ledger reports only the time of the visit
+//! that failed, so the cause is worked out here, using the calendar for holidays and closures.
 
 use crate::errors::ApiError;
 use calendar::{Zone, holiday};
@@ -38,8 +38,9 @@ impl Visits<'_> {
         )
     }
 
-    /// Returns the problem of the visit at this time. The patient's own bookings are considered
-    /// last, as in the ledger, which has checked the legal basis by then.
+    /// Returns why the visit that starts at `start` cannot be booked. Conflicts with the patient's
+    /// own bookings are considered last. The ledger uses the same order, so it has already checked
+    /// the legal basis by the time it reports such a conflict.
     pub fn problem(&self, start: Moment) -> VisitProblem {
         let agendas = self.service.agendas.iter().filter_map(|id| self.view.agenda(*id));
         let slots = agendas.filter_map(|agenda| {
@@ -47,7 +48,8 @@ impl Visits<'_> {
             let exists = agenda.shape.slot_start(index) == start && !agenda.is_dropped(index);
             exists.then_some((agenda, index))
         });
-        // Of several slots, the one that passed the most checks determines the cause.
+        // If several slots start at this time, report the problem of the one that passed the most
+        // checks.
         let furthest = slots.map(|(agenda, index)| self.slot_problem(agenda, index)).max();
         match furthest {
             _ if start <= self.now => VisitProblem::Past,
@@ -85,7 +87,8 @@ impl Visits<'_> {
             let is_close = time.start.seconds().abs_diff(slot.start.seconds()) < SAME_DAY_SECONDS;
             same_day += usize::from(is_close && other_agenda.service == agenda.service);
         }
-        // Otherwise another request took the slot after this view was read.
+        // If no check found a problem, another request took the slot after this view was read, so
+        // report it as full.
         if same_day >= DAILY_VISITS_MAX { VisitProblem::TooManyVisits } else { VisitProblem::Full }
     }
 

@@ -58,7 +58,8 @@ fn candidates(
         CalendarOwner::AtService { service } => {
             let Some(record) = view.service(service) else { return Ok(BTreeSet::new()) };
             let from = ago(CALENDAR_SERVICE_PAST_SECONDS);
-            // A visit can be recorded as fulfilled shortly before its slot starts.
+            // Query slightly past `now`, because a visit can be recorded as fulfilled shortly
+            // before its slot starts.
             let until = now.plus_seconds(ledger::limits::ARRIVAL_EARLY_SECONDS_MAX);
             let by = HistorySubject::Facility { facility: record.facility, from, until };
             let until = now.plus_seconds(CALENDAR_AHEAD_SECONDS);

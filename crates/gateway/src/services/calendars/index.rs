@@ -23,21 +23,23 @@ pub(super) struct Booking {
     pub start: Moment,
     pub granted: Moment,
     pub status: Status,
-    /// The modality that was set on it, if any.
+    /// The teleconsultation modality that was set for this booking, if any.
     pub modality: Option<Modality>,
     joint: GroupPosition,
     person: Option<PersonId>,
     moved_from: Option<CommitmentId>,
-    /// The revision at which it was accepted, if a waiting list offered it.
+    /// If a waiting list offered this booking, the revision at which the patient accepted it.
     accepted: Option<Revision>,
-    /// The revisions between which a change of its slot affected it.
+    /// The range of revisions in which a change to the slot affected this booking: from its grant
+    /// until it was moved to another slot, if it was.
     active_revisions: (Revision, Revision),
-    /// The number of its own events that a calendar could show.
+    /// The number of this booking's own events that could change its calendar entry.
     changes: usize,
 }
 
 impl Booking {
-    /// Replays a booking's events. Returns `None` for a bed, or if the grant is not among them.
+    /// Rebuilds a booking from its events. Returns `None` if it is for a bed, or if the events do
+    /// not include its `Granted` event.
     pub fn replay(events: &[Event]) -> Option<Self> {
         let mut booking = events.iter().find_map(Self::granted)?;
         let mut is_offer = false;
@@ -173,7 +175,8 @@ impl Index {
         Ok(self.bookings[&id].clone())
     }
 
-    /// Returns the bookings granted with this one that overlap it, itself included, sorted by id.
+    /// Returns the bookings that were granted together with `booking` and overlap it in time,
+    /// including `booking` itself, sorted by ID.
     pub fn participants(&mut self, booking: &Booking) -> Result<Vec<Booking>, HistoryError> {
         let first = booking.id.0.saturating_sub(booking.joint.index.into());
         let (end, mut participants) = (self.end(booking)?, Vec::new());
@@ -219,8 +222,9 @@ impl Index {
         Ok((uid, u32::try_from(changes).unwrap_or(u32::MAX)))
     }
 
-    /// The booking that this one replaced: by a move, or when it was accepted as an offer.
-    /// It was booked earlier, so a chain of predecessors ends.
+    /// Returns the booking that this one replaced, either by a move or when this one was accepted
+    /// as a waiting-list offer. A predecessor was always booked earlier, so following predecessors
+    /// terminates.
     fn predecessor(&mut self, booking: &Booking) -> Result<Option<Booking>, HistoryError> {
         if let Some(id) = booking.moved_from {
             return self.booking(id);
@@ -234,8 +238,9 @@ impl Index {
             .find(|other| other.active_revisions.1 == accepted && other.accepted != Some(accepted)))
     }
 
-    /// Counts the closures and reopenings of a booking's slot. For a teleconsultation it adds the
-    /// publications of the schedule, which set the default modality.
+    /// Counts the closures and reopenings of a booking's slot. For a teleconsultation, it also
+    /// counts each publication of the service's schedule, because the schedule sets the default
+    /// modality.
     fn slot_changes(&mut self, booking: &Booking) -> Result<usize, HistoryError> {
         let mut trails = vec![self.trail(Trail::Agenda(booking.slot.agenda))?];
         if self.is_remote(booking) {

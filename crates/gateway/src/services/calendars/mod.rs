@@ -122,8 +122,9 @@ pub(super) async fn entry(
     Ok(v1::GetCalendarEntryResponse { entry, revision: view.revision().0 })
 }
 
-/// Runs a blocking read once the history index has caught up with the view. A lagging index is an
-/// error: a calendar app then keeps its entries, whereas it would accept wrong ones.
+/// Runs a blocking read once the history index has caught up with the view. It fails if the index
+/// still lags at the deadline, because a calendar app keeps its current entries after an error, but
+/// would accept outdated ones as correct.
 async fn with_index<T: Send + 'static>(
     gateway: &GatewayState,
     call: &CallContext,

@@ -15,8 +15,8 @@ use wire::convert::person;
 use wire::v1::ErrorReason;
 use wire::{FieldError, Problem, names, v1};
 
-/// Verifies the credential that a request carries, if any. Returns the call with its holder named
-/// as present, so that the ledger rejects a request about another person.
+/// Verifies the patient's signed credential in `code`, if there is one. Returns the call with the
+/// credential's holder set as its person, so that the ledger rejects a request about anyone else.
 pub(crate) async fn with_credential(
     gateway: &GatewayState,
     call: &CallContext,
@@ -97,7 +97,8 @@ pub(crate) async fn get(
     }
     gateway.record_disclosure_async(call, [consent.person], None, Purpose::Booking);
     let mut message = person::consent_message(&view, id, consent);
-    // Other institutions may have made bookings under the same consent.
+    // List only the bookings that the caller may see, because other institutions may have made
+    // bookings under the same consent.
     message.commitments.retain(|name| {
         let booking = names::commitment("name", name).ok().and_then(|id| view.commitment(id));
         let care =

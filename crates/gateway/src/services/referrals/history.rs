@@ -1,5 +1,5 @@
-//! A referral's history, as far as this node's index has caught up, with each decision's costs
-//! recomputed.
+//! Lists a referral's history from this node's history index, which may lag slightly behind the
+//! ledger. The costs of each routing decision are recomputed.
 
 use crate::admission::CallContext;
 use crate::errors::ApiError;
@@ -27,7 +27,7 @@ pub(crate) async fn page(
     let id = names::referral("name", &input.name)?;
     let limit = pagination::page_size(input.page_size, PAGE_ENTRIES_MAX)?;
     let after = history::parse_page_token(&input.page_token)?;
-    // The index reads from disk.
+    // Query on a blocking thread, because the index reads from disk.
     let replica = gateway.replica.clone();
     let read = move || replica.referral(id, after.as_ref(), limit);
     let page = tokio::task::spawn_blocking(read).await.map_err(|_| ErrorReason::Stopping)??;

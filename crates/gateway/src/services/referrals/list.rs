@@ -172,20 +172,22 @@ pub(crate) fn is_visible(
         || gateway.check_ownership(call, view, &Resource::CareParties(care())).is_ok()
 }
 
-/// Returns whether a referral belongs to this state, whose desks handle it.
+/// Returns whether a referral belongs to this Mexican state, and is therefore handled by that
+/// state's desks. The state is that of the referring facility, or else of the facility nearest to
+/// the patient.
 fn is_in_state(view: &View, index: &ServiceIndex, record: &Referral, state: &str) -> bool {
     let near = || index.nearest_facility(record.need.kind.class(), record.need.near?);
     let facility = record.origin.or_else(near).and_then(|id| view.facility(id));
     facility.is_some_and(|facility| facility.clues.state().eq_ignore_ascii_case(state))
 }
 
-/// Returns whether `facility` is `here`, following any merges since it referred or accepted.
+/// Returns whether `facility` is `here`, or has been merged into `here`.
 fn is_at(view: &View, facility: Option<FacilityId>, here: FacilityId) -> bool {
     facility.is_some_and(|id| view.surviving_facility(id) == here)
 }
 
-/// Returns a service's unanswered offers. An accepted offer needs no action, even if the place was
-/// gone by then.
+/// Returns a referral's offers to `service` that are still unanswered. An accepted offer needs no
+/// further action, even if its place was already gone when it was accepted.
 fn unanswered(record: &Referral, service: ServiceId) -> impl Iterator<Item = &Offer> {
     let open = record.open_offers();
     open.filter(move |offer| offer.service == service && offer.answer == OfferAnswer::Open)

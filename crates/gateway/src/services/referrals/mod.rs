@@ -161,8 +161,9 @@ impl ReferralService for Referrals {
 }
 
 impl Referrals {
-    /// Finds a place for a new referral, so that the response can include one. Skipped before
-    /// triage, and for invalid requests, whose error is reported when the command is built.
+    /// Finds a place for a new referral, so that the response can include one. It finds none if the
+    /// referral has no triage level yet, or if the request is invalid. An invalid request's error
+    /// is reported later, when the command is built.
     async fn advice(
         &self,
         call: &CallContext,
@@ -185,7 +186,8 @@ impl Referrals {
         router::advise(&index, &view, &operation, author, self.0.now(&view))
     }
 
-    /// Finds a bed nearer than the one held, for a patient whose triage has become urgent.
+    /// For a patient whose triage has become urgent, finds a bed that is nearer than the bed
+    /// currently held.
     async fn nearer_advice(
         &self,
         call: &CallContext,
@@ -245,8 +247,8 @@ fn state_response(changed: &AppliedChange) -> Result<v1::ReferralChangeResponse,
 }
 
 impl Referrals {
-    /// Adds the patient's other open referrals and conflicting commitments, one of which may
-    /// already suffice.
+    /// Adds the patient's other open referrals and conflicting commitments to the response, because
+    /// one of them may already meet the patient's need.
     async fn with_others(
         &self,
         call: &CallContext,

@@ -115,7 +115,8 @@ impl Exporter {
         Ok(Some((chunk, self)))
     }
 
-    /// Encodes some batches, and the trailer after the last one.
+    /// Encodes up to `JOURNAL_BATCHES_PER_STEP` batches, and the export's trailer after its last
+    /// batch.
     fn step(&mut self) -> Result<(), ApiError> {
         for _ in 0..JOURNAL_BATCHES_PER_STEP {
             let Some(batch) = self.leaves.next() else {

@@ -77,8 +77,9 @@ pub(crate) async fn events(
     Ok(until_closing(gateway, call, messages))
 }
 
-/// Returns whether an event is a death that ends a booking at this facility. The facility's
-/// reminders need it, or they would announce the cancellation to the dead patient.
+/// Returns whether an event is a patient's death that ends a booking at this facility. The
+/// facility's reminder service needs this event, or it would send a cancellation notice to the dead
+/// patient.
 fn ends_booking(event: &Event, batch: &[Event], facility: Option<FacilityId>) -> bool {
     let EventKind::PersonDied { mistake: None, .. } = event.kind else { return false };
     batch.iter().any(|other| {
@@ -118,14 +119,14 @@ struct EventReader {
     /// The last revision sent.
     last_sent: Revision,
     leaves: Option<Leaves>,
-    /// The last revision to send, which is the newest at the time of the request; `None` when
-    /// following.
+    /// The last revision to send, which is the newest at the time of the request; `None` if the
+    /// stream keeps following new events.
     until: Option<Revision>,
 }
 
 impl EventReader {
-    /// Returns the next message, or `None` at the end. The journal lags slightly, until it is
-    /// synced.
+    /// Returns the next message, or `None` at the end of the stream. It may have to wait, because
+    /// new events become readable only once the journal is synced.
     async fn next(mut self) -> Result<Option<(v1::TailEventsResponse, Self)>, ApiError> {
         loop {
             let before = self.last_sent;
@@ -147,7 +148,8 @@ impl EventReader {
         }
     }
 
-    /// Reads some batches.
+    /// Reads up to `JOURNAL_BATCHES_PER_STEP` journal batches, and returns their events that match
+    /// the filter.
     fn step(mut self) -> (Result<Vec<v1::Event>, ApiError>, Self) {
         let from = self.last_sent.next();
         let mut leaves = self.leaves.take().unwrap_or_else(|| self.gateway.replica.leaves(from));
@@ -157,7 +159,8 @@ impl EventReader {
             if matching.len() >= EVENTS_PER_MESSAGE_MAX {
                 break;
             }
-            // At the end, drop the reader; it is reopened when the journal has grown.
+            // At the end of the journal, drop the `leaves` iterator. The next step opens a new one,
+            // which sees any new batches.
             let Some(batch) = leaves.next() else { return (Ok(matching), self) };
             let read = batch.and_then(|batch| Ok((batch.first(), batch.last(), batch.events()?)));
             let (first, last, events) = match read {

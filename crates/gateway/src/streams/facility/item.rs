@@ -13,9 +13,10 @@ use wire::convert::{agenda, booking, capacity};
 use wire::{FieldError, InputError, Problem, names, v1};
 
 impl StreamSender {
-    /// Returns an item's command. Self-identifying items (a report by its number, an arrival by its
-    /// commitment) can be resent at any time. Others are deduplicated by sequence number, for as
-    /// long as the ledger retains the stream.
+    /// Returns an item's command. Items that identify themselves (a report by its sequence number,
+    /// an arrival by its commitment) need no request ID and can be resent at any time. Other items
+    /// are deduplicated by their position in the stream, for as long as the ledger retains the
+    /// stream.
     pub(super) fn command(
         &self,
         view: &View,
@@ -106,8 +107,8 @@ impl StreamSender {
         Ok(Heartbeat { facility, incarnation: input.incarnation })
     }
 
-    /// Rejects another facility's resource on a single-facility stream. Resources unknown here
-    /// pass, and the ledger checks them.
+    /// Rejects another facility's resource on a single-facility stream. Resources that this node
+    /// does not know yet are not checked here, but are left to the ledger.
     fn check_facility(&self, field: &str, facility: FacilityId) -> Result<(), FieldError> {
         if self.facility.is_none_or(|own| own == facility) {
             return Ok(());

@@ -72,7 +72,8 @@ struct StreamSender {
 struct StreamStart {
     gateway: Arc<GatewayState>,
     sender: StreamSender,
-    /// The initial messages: the opening, and the live commitments unless the stream resumes.
+    /// The initial messages: `StreamOpened`, followed by the live commitments unless the stream is
+    /// resuming.
     head: Vec<Down>,
     /// The watch and its start revision, for a single-facility stream.
     changes: Option<(Watch, Revision)>,
@@ -102,7 +103,8 @@ impl StreamStart {
         };
         let resumed = match first.resume_after_revision.map(Revision) {
             Some(revision) => match gateway.watch_after(revision, call.deadline).await {
-                // The events since then are compacted, so send the current state instead.
+                // The events after the requested revision were compacted, so send the current state
+                // instead.
                 Err(error) if error.reason() == v1::ErrorReason::RevisionCompacted => None,
                 watch => Some((watch?, revision)),
             },

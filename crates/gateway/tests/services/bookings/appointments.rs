@@ -115,7 +115,8 @@ async fn series_keeps_local_time_across_dst_and_reports_gaps() {
 async fn citizen_manages_only_their_own_appointments() {
     let served = AuthenticatedNode::new().await;
     let room = || format!("facilities/{HOSPITAL}/services/room");
-    // Tokens need the system clock. Today's slots depend on the hour, so these start later.
+    // This node uses the system clock, because tokens need it. Which of today's slots remain
+    // depends on the hour, so the shift starts in two days.
     let today = Zone::CAPITAL.local(served.world.nodes[0].replica.view().moment()).date;
     let shift = v1::Shift {
         weekdays: (1..=7).collect(),

@@ -6,7 +6,8 @@ use wire::v1;
 use wire::v1::operation::Operation as Asked;
 
 const HOSPITAL: &str = "OCIMB000010";
-/// The first service registered is number 0, and its beds are place 0.
+/// The place number of the hospital's beds. The first service registered gets ID 0, and its beds
+/// are place 0.
 const WARD: u64 = 0;
 
 async fn ready(beds: u32) -> World {

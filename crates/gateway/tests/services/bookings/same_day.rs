@@ -14,7 +14,8 @@ async fn same_day_search_finds_the_first_day_on_which_both_fit() {
     let kind = Some(v1::ServiceKind { kind });
     record.services.push(v1::ServiceRecord { code: "teeth".into(), kind, ..Default::default() });
     world.import(vec![record]).await;
-    // One slot a day, which ends when the room's first slot starts.
+    // The dentistry service gets one slot a day, which ends when the first slot of the `room`
+    // service starts.
     (hours.service, hours.request_id) = (hours.service.replace("room", "teeth"), request_id());
     (hours.shifts[0].from_minute, hours.shifts[0].until_minute) = (420, 480);
     world.capacity().await.publish_schedule(hours).await.expect("publish the schedule");

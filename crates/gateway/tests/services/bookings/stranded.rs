@@ -88,7 +88,7 @@ async fn booking_in_a_blocked_slot_is_listed_until_it_moves() {
     assert_eq!(names(opened.into_inner()), []);
     let listed = desk.get_stranded_bookings(clinic).await.expect("a list").into_inner();
     assert_eq!(listed.total, 0);
-    // Alternatives can be requested for any appointment.
+    // Alternatives can be requested for any appointment, even one that is not stranded.
     let listed = desk.get_stranded_bookings(of(&booked[1])).await.expect("a list").into_inner();
     assert_eq!(listed.bookings[0].places[0].name, slot(3));
 }
@@ -97,7 +97,7 @@ async fn booking_in_a_blocked_slot_is_listed_until_it_moves() {
 async fn stranded_visits_of_a_patient_get_different_days() {
     let (world, _) = clinic("America/Tijuana", 20).await;
     let (mut desk, mut capacity) = (world.booking().await, world.capacity().await);
-    // Two slots a day: the visits are on the first, second and fourth day.
+    // The clinic has two slots a day, so slots 0, 2 and 6 are on the first, second and fourth day.
     let all = slots(&world).await;
     for at in [0, 2, 6] {
         let request = v1::BookRequest { person: vec![7; 16].into(), ..book(&all[at].name) };

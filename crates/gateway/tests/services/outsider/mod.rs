@@ -1,4 +1,5 @@
-//! Staff of an institution that does not cover a patient, with a valid token and her CURP.
+//! Tests what an outsider can do: a staff member who has a valid token and knows a patient's CURP,
+//! but whose institution does not cover that patient.
 
 mod property;
 mod random_request;
@@ -25,7 +26,8 @@ const HER_HOSPITAL: &str = "OCIMS000010";
 /// The CURP of a sample person, without its check digit.
 const ANA: &str = "XEXA400413MOCXXXA";
 
-/// Ana, who has booking 0 at her own hospital, consent 0 for a third institution, and referral 0.
+/// The test setup. The patient Ana has booking 0 at her own hospital, consent 0 for a third
+/// institution, and referral 0.
 struct Scenario {
     node: AuthenticatedNode,
     ana: Uuid,
@@ -147,7 +149,7 @@ impl Scenario {
         Bytes::copy_from_slice(self.ana.as_bytes())
     }
 
-    /// A request that claims that Ana is at the counter.
+    /// Wraps a message in a request whose `x-cupo-person` header claims that Ana is at the counter.
     fn with_ana<T>(&self, message: T) -> Request<T> {
         let mut request = Request::new(message);
         let ana = self.ana.to_string().parse().expect("plain text");

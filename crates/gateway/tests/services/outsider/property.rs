@@ -1,5 +1,6 @@
-//! Random calls by one outside token never widen what it can read or change. The exceptions are a
-//! recorded emergency, a booking on a staff statement, and the death of a patient who has arrived.
+//! Checks that no sequence of random calls with one outsider's token widens what that token can
+//! read or change. The exceptions are a recorded emergency, a booking under a consent backed only
+//! by a staff statement, and recording the death of a patient who has arrived.
 //!
 //! `CUPO_SEED=N` adds another seed.
 
@@ -69,7 +70,7 @@ fn protected(view: &View, ana: PersonId) -> String {
     format!("{:?}\n{consent:?}\n{booking:?}\n{referral:?}", view.person(ana))
 }
 
-/// Returns the reads of Ana's data that succeed for a caller.
+/// Tries each way of reading Ana's data as `caller`, and returns the names of those that succeed.
 async fn readable(scenario: &Scenario, caller: &Connection) -> Vec<&'static str> {
     let person = || by_curp(&curp(ANA));
     let (mut people, mut consents) = (People::new(caller.clone()), Consents::new(caller.clone()));

@@ -50,7 +50,8 @@ impl<'a> Filler<'a> {
     fn message(&mut self, descriptor: &MessageDescriptor) -> DynamicMessage {
         let mut message = DynamicMessage::new(descriptor.clone());
         for field in descriptor.fields() {
-            // A later member of a oneof replaces an earlier one half of the time.
+            // Skip each member of a oneof half of the time, so that the last member does not always
+            // replace the earlier ones.
             let is_alternative = field.containing_oneof().is_some_and(|all| all.fields().len() > 1);
             if field.is_map() || is_alternative && self.rng.random() {
                 continue;

@@ -29,7 +29,8 @@ fn llave_mx(curp: &str, level: &str) -> String {
             let _ = stream.read(&mut buffer);
             let head = format!("HTTP/1.1 200 OK\r\ncontent-length: {}\r\n", person.len());
             let _ = write!(stream, "{head}connection: close\r\n\r\n{person}");
-            // Closing with part of the request unread would reset the connection.
+            // Read the rest of the request first, because closing with unread input would reset the
+            // connection.
             let _ = stream.shutdown(std::net::Shutdown::Write);
             let _ = std::io::copy(&mut stream, &mut std::io::sink());
         }
@@ -53,14 +54,15 @@ fn signer(seed: u8) -> Issuer {
     Issuer::generate(&RandomBytes::new([seed; 32]))
 }
 
-/// Returns a verifier that trusts signer 1.
+/// Returns a verifier that trusts only the key of `signer(1)`.
 pub fn verifier() -> Arc<Verifier> {
     let key =
         PublishedKey::of(&signer(1), day(-2), day(9), day(9)).expect("the dates are in order");
     Arc::new(Verifier::new(PublishedKeys::new(vec![key]).expect("a valid key set")))
 }
 
-/// The scanned code of a credential. Only signer 1 is trusted.
+/// Returns the text that scanning a credential yields, signed by `signer(signer_seed)`. Only seed 1
+/// is trusted.
 pub fn credential_code(signer_seed: u8, holder: uuid::Uuid, generation: u16) -> String {
     let person =
         wire::convert::request::person("", holder.as_bytes()).ok().flatten().expect("a number");

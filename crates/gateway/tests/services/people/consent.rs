@@ -257,7 +257,8 @@ async fn verification_discloses_nothing_without_a_legal_basis() {
     assert_eq!(other, nothing, "a denied caller gets only the reason");
 }
 
-/// With consent, the start date is the day on which it was given.
+/// If the legal basis is a consent, the reported start date is the day on which the consent was
+/// given.
 #[tokio::test]
 async fn verification_reports_the_start_date_of_a_consent() {
     let scenario = scenario().await;
@@ -516,7 +517,8 @@ async fn read_of_a_persons_history_is_journalled() {
     }
 }
 
-/// An institution is denied immediately, and the person can later see the attempt.
+/// An institution without a legal basis is denied immediately, and the person can later see the
+/// attempt.
 #[tokio::test]
 async fn denied_verification_is_journalled() {
     let scenario = scenario().await;

@@ -7,7 +7,8 @@ use ledger::model::{Clues, CommitmentId, PersonId};
 use std::num::NonZeroU128;
 use wire::v1;
 
-/// Books for Ana, and returns the booking's name and the envelope destination.
+/// Books a bed for Ana, the test patient. Returns the booking's name and the `Destination` to which
+/// its envelopes are sealed.
 async fn booked(scenario: &Scenario) -> (String, Destination) {
     let held = scenario.hold_with_consent().await;
     scenario.confirm(&held).await.expect("confirm the hold");
@@ -108,7 +109,7 @@ async fn envelope_is_released_only_to_the_facility_with_consent() {
         desk.attach_envelope(attach(note.to_vec())).await.expect_err("the note is not sealed");
     assert_eq!(reason(&plain), "INVALID_ARGUMENT");
     assert!(!format!("{plain:?}").contains("Ana"));
-    // Her consent covers the booking, but not her documents.
+    // The patient's consent covers the booking, but not her documents.
     let error = desk
         .attach_envelope(attach(sealed.to_bytes()))
         .await
@@ -140,7 +141,7 @@ async fn envelope_is_released_only_to_the_facility_with_consent() {
     let opened = open(&envelope, &key, &destination).expect("open the envelope");
     assert_eq!(&opened[..], note);
 
-    // Withdrawn consent also applies to a repeated request.
+    // Once consent is withdrawn, even a retry of the earlier successful release is rejected.
     scenario.revoke(documents).await;
     let error = desk.release_envelope(request).await.expect_err("the consent is withdrawn");
     assert_eq!(reason(&error), "NEEDS_PERMISSION");
@@ -157,7 +158,8 @@ async fn envelope_is_released_only_to_the_facility_with_consent() {
     assert_eq!(reason(&gone), "NO_ENVELOPE");
 }
 
-/// Even while an envelope is being replaced, the one returned is the one journalled.
+/// Even while an envelope is being replaced, each release returns the same envelope whose hash the
+/// journal records for that release.
 #[tokio::test]
 async fn returned_envelope_matches_the_journalled_release() {
     let scenario = scenario().await;

@@ -49,7 +49,7 @@ fn get_request(person: Option<v1::PersonReference>) -> v1::GetPersonRequest {
     v1::GetPersonRequest { person, author: Some(REGISTRAR), ..Default::default() }
 }
 
-/// Returns a feed part without lines.
+/// Returns a request for one part of an affiliation feed, with no affiliation lines.
 fn feed(sequence: u64) -> v1::FeedAffiliationsRequest {
     v1::FeedAffiliationsRequest {
         institution_code: "IMB".into(),

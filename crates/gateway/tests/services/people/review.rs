@@ -1,5 +1,5 @@
-//! The review worker: an appointment after the end of an affiliation automatically needs the
-//! patient's decision.
+//! The review worker: if an appointment falls after the patient's affiliation ends, the worker
+//! flags it as needing the patient's decision.
 
 use crate::people::consent::{DESK, HOSPITAL, OPERATOR, Scenario, later, policy, scenario};
 use crate::world::{book, request_id};
@@ -62,7 +62,8 @@ async fn booking_after_coverage_ends_is_flagged_in_advance() {
         "the appointment is beyond the review horizon"
     );
 
-    // With five days to decide, the patient is asked ten days ahead.
+    // The policy gives patients five days to decide, so the worker reviews appointments up to ten
+    // days ahead.
     let decide_within = Some(prost_types::Duration { seconds: 5 * DAY, nanos: 0 });
     let put = v1::PutPolicyRequest {
         policy: Some(v1::Policy { decide_within, ..policy() }),

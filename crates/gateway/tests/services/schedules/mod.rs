@@ -36,7 +36,8 @@ pub async fn clinic(zone: &str, horizon_days: u32) -> (World, v1::PublishSchedul
         until_minute: 600,
         slot_minutes: 60,
         first_date: today.plus_days(3).expect("a day").to_string(),
-        // Ends before the horizon, so that no day opens while a test counts slots.
+        // The shift ends before the schedule's horizon, so that no new day of slots opens while a
+        // test is counting them.
         last_date: today.plus_days(horizon_days as u16 - 3).expect("a day").to_string(),
         on_holidays: true,
         ..Default::default()
@@ -128,7 +129,8 @@ async fn closure_lists_bookings_and_needs_strand_to_proceed() {
 async fn booking_of_a_removed_agenda_has_no_time_or_zone() {
     let (world, mut hours) = clinic("America/Tijuana", 30).await;
     let (last, mut desk) = (slots(&world).await.pop().expect("a slot"), world.booking().await);
-    // A released hold: a cancelled booking would keep its week, because it can be restored.
+    // Use a released hold, because a cancelled booking can be restored and would therefore keep its
+    // week's agenda from being removed.
     let legs = book(&last.name).legs;
     let hold = v1::CreateHoldRequest { legs, request_id: request_id(), ..Default::default() };
     let held = desk.create_hold(hold).await.expect("hold the slot").into_inner();

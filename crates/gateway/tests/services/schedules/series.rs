@@ -1,4 +1,5 @@
-//! Whole series: why one cannot be booked, and changing it in one step.
+//! Series of appointments: the reasons why a series cannot be booked, and changing a whole series
+//! in one request.
 
 use super::{ROOM, clinic, hour, slots};
 use crate::world::{book, reason, request_id};
@@ -34,7 +35,8 @@ async fn rejected_series_names_its_cause() {
 
 #[tokio::test]
 async fn series_is_moved_cancelled_and_restored_in_one_step_each() {
-    // Longer than the interval between DST changes, so the series always crosses one.
+    // 300 days is longer than the interval between daylight saving time changes, so the series
+    // always crosses a change.
     let (world, _) = clinic(ZONE, 300).await;
     let (all, mut desk) = (slots(&world).await, world.booking().await);
     let visits =

@@ -14,7 +14,8 @@ use std::time::{Duration, Instant};
 const START: &str = "2027-02-09T10:00:00-06:00";
 
 thread_local! {
-    /// Each test has its own thread.
+    /// The calling test's fixed clock, if it has one. Each test runs on its own thread, so tests do
+    /// not share it.
     static FIXED: Cell<Option<Fixed>> = const { Cell::new(None) };
 }
 

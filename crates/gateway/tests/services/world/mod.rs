@@ -80,7 +80,7 @@ impl World {
         let members = (1..=nodes).map(member).collect();
         world.nodes[0].replica.initialize(members).await.expect("bootstrap the cluster");
         world.put_institution("IMB").await;
-        // A quorum confirms its leader within a few heartbeats; before that no node is ready.
+        // No node is ready until a quorum has confirmed the leader, which takes a few heartbeats.
         while world.nodes.iter().any(|node| node.replica.status().age.is_none()) {
             tokio::time::sleep(Duration::from_millis(5)).await;
         }
@@ -162,7 +162,8 @@ impl World {
         self.catalogue().await.put_institution(request).await.expect("register the institution");
     }
 
-    /// Registers a hospital with confirmed beds `ward` and a consulting room `room`.
+    /// Registers a hospital with two services: `ward`, which has `beds` confirmed beds, and the
+    /// consulting room `room`.
     pub async fn hospital(&self, clues: &str, beds: u32) {
         let outcomes = self.import(vec![hospital(clues, beds)]).await;
         assert_eq!(outcomes[0].reason(), v1::ErrorReason::Unspecified, "{outcomes:?}");
@@ -309,7 +310,7 @@ pub fn with_timeout<T>(seconds: u64, message: T) -> Request<T> {
     request
 }
 
-/// Returns the published reason of an error.
+/// Returns the reason code in an error's `ErrorInfo`, or an empty string if there is none.
 pub fn reason(status: &Status) -> String {
     let details: ErrorDetails = status.get_error_details();
     details.error_info().map(|info| info.reason.clone()).unwrap_or_default()

@@ -20,8 +20,8 @@ const COUNT: i64 = -70_001;
 const ENTRIES: i64 = -70_002;
 
 /// The credentials revoked as of a given time. Each entry is the first eight bytes of the SHA-256
-/// of person and generation, so the list reveals nothing without the card. With a million entries,
-/// the false positive probability is 2^-44.
+/// of the person id and generation, so the list reveals nothing to someone who does not have the
+/// card. With a million entries, the false positive probability is 2^-44.
 #[derive(Clone, PartialEq, Eq)]
 pub struct RevocationList {
     issued_at_seconds: u64,
@@ -116,7 +116,8 @@ impl RevocationList {
         if next_update_seconds <= issued_at_seconds || i64::try_from(next_update_seconds).is_err() {
             return Err(ListError::Moments { issued_at_seconds, next_update_seconds });
         }
-        // One entry over the limit is enough to detect overflow, however long the input is.
+        // Read at most one entry more than the limit: that is enough to detect a list that is too
+        // long.
         let revoked = revoked.into_iter().take(count_max + 1);
         let mut entries: Vec<u64> =
             revoked.map(|(person, generation)| entry(person, generation)).collect();

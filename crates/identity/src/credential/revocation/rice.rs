@@ -1,9 +1,9 @@
 //! Rice coding of the deltas between sorted numbers, a near-optimal encoding for hashes.
 //!
 //! The deltas of n numbers sampled from 2^64 average 2^64 / n. Each delta is written as its high
-//! part in unary (ones, then a zero), followed by as many low bits as that mean has. The width
-//! follows from n, so the encoding is canonical, and the decoder's memory use is bounded by the
-//! input size.
+//! part in unary (ones, then a zero), followed by a fixed number of low bits, chosen to match the
+//! size of the average delta. That number depends only on n, so the encoding is canonical. The
+//! decoder's memory use is bounded by the input size.
 
 /// Encodes strictly ascending numbers.
 pub(super) fn encode(numbers: &[u64]) -> Vec<u8> {
@@ -46,7 +46,8 @@ pub(super) fn decode(count: usize, bytes: &[u8]) -> Option<Vec<u64>> {
     bits.is_exhausted().then_some(numbers)
 }
 
-/// Returns the width of the low part: the bits of the mean delta, minus one.
+/// Returns how many low bits of each delta are written in binary: the bit length of the average
+/// delta, minus one. Returns `None` if `count` is zero.
 fn width(count: usize) -> Option<u32> {
     Some(63 - count.checked_ilog2()?)
 }

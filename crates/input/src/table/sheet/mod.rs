@@ -131,17 +131,17 @@ fn open_error(bytes: &[u8]) -> TableError {
     TableError::workbook("it is corrupt or password-protected")
 }
 
-/// Assembles a stream of cells into rows. A merged cell is repeated in each of its rows, in its
-/// first column.
+/// Assembles a stream of cells into rows. The value of a merged cell is repeated in every row that
+/// the cell spans, in its leftmost column.
 struct RowAssembler<F> {
     cells: Vec<String>,
     /// The length of the text in `cells`.
     bytes: usize,
     /// The 0-based index of the current row.
     row: u32,
-    /// The last row of each merged cell, by its first row and column.
+    /// Maps the first row and column of each vertically merged cell to its last row.
     merges: BTreeMap<(u32, u32), u32>,
-    /// The last row and the value of the merged cell that continues in each column.
+    /// For each column inside a vertically merged cell, that cell's last row and value.
     continued: BTreeMap<usize, (u32, String)>,
     on_line: F,
 }

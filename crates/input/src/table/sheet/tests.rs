@@ -24,7 +24,8 @@ fn workbook(rows: &str) -> Vec<u8> {
     two_sheets(("visible", "<row r=\"1\"><c r=\"A1\"><v>2027</v></c></row>"), rows, "")
 }
 
-/// A workbook with a first sheet of this state and rows, and a second with rows and merged cells.
+/// Builds a workbook with two sheets. The first has the visibility `state` and the rows `first`;
+/// the second has `rows` and the merged cells `merges`.
 fn two_sheets((state, first): (&str, &str), rows: &str, merges: &str) -> Vec<u8> {
     let relation = |at: u8, kind: &str, to: &str| {
         format!(

@@ -13,12 +13,14 @@ pub enum AvailabilitySummary {
     Full,
     /// The service has a free bed or published slots.
     Available {
-        /// Bed occupancy in whole twelfths, up to 11; 0 for slots.
+        /// The share of beds that are occupied, in whole twelfths (0 to 11). Always 0 for an
+        /// appointment service.
         twelfths: u8,
     },
 }
 
-/// `Available` is encoded as this base plus its twelfths, which fills the four bits.
+/// `Available` is encoded as this base plus its occupancy in twelfths, so it uses the remaining
+/// four-bit codes, 4 to 15.
 const AVAILABLE_BASE: u64 = 4;
 
 impl AvailabilitySummary {

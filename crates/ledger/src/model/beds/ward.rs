@@ -23,21 +23,22 @@ pub enum Registered {
     Unknown,
     /// Taken from an import or a first report. No beds are granted until it is confirmed.
     Proposed(u32),
-    /// Confirmed by an operator. Beds reported beyond it are not granted.
+    /// Confirmed by an operator. If the ward reports more beds than this, the extra beds cannot be
+    /// booked.
     Confirmed(u32),
 }
 
-/// Bed counts by physical state and by usability. Each of the two groups sums to the total number
-/// of beds (HL7 v2 table 0116 mixes them).
+/// Bed counts in two groups: by physical state and by usability. Each group sums to the total
+/// number of beds. HL7 v2 table 0116 (bed status) mixes both groups in one code set.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct BedCount {
     /// Physically free.
     pub free: u32,
-    /// Occupied by a patient (0116: O).
+    /// Occupied by a patient (HL7 v2 table 0116, bed status `O`).
     pub occupied: u32,
-    /// Vacated, but not yet cleaned (K).
+    /// Vacated, but not yet cleaned (HL7 v2 table 0116, bed status `K`).
     pub dirty: u32,
-    /// Being cleaned (H).
+    /// Being cleaned (HL7 v2 table 0116, bed status `H`).
     pub cleaning: u32,
     /// Broken or removed.
     pub out_of_order: u32,
@@ -48,7 +49,7 @@ pub struct BedCount {
     pub blocked: u32,
     /// Would be opened only in a surge.
     pub surge: u32,
-    /// Closed (C).
+    /// Closed (HL7 v2 table 0116, bed status `C`).
     pub closed: u32,
 }
 
@@ -82,8 +83,8 @@ pub struct WardReport {
     pub accounted_through: u64,
     /// Commitment numbers up to `accounted_through` that the report does not include.
     pub exceptions: BTreeSet<u64>,
-    /// Set for a manual count, which carries no commitment numbers: the watermark of the last full
-    /// report, from which the next one may continue.
+    /// Set only for a manual count, which carries no commitment numbers. It holds
+    /// `accounted_through` of the last full report, from which the next full report may continue.
     pub reported_through: Since<u64>,
 }
 
@@ -110,8 +111,8 @@ impl WardReport {
     }
 }
 
-/// A report of more beds than are registered. It is shown to operators, and the excess is not
-/// granted.
+/// A report of more beds than are registered. It is shown to operators, and the extra beds cannot
+/// be booked until an operator confirms them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct ExcessClaim {
     /// Beds claimed.
@@ -131,21 +132,22 @@ pub struct Ward {
     pub report: Option<WardReport>,
     /// The latest report's bed total, if it exceeded the registered number.
     pub claim: Option<ExcessClaim>,
-    /// The time of the last fresh information: a changed report, a count or a heartbeat. Repeated
-    /// figures are fresh only if they were recounted. [`Moment::ZERO`] before the first report and
-    /// after the service is closed.
+    /// The time of the last fresh information: a changed report, a count or a heartbeat. A report
+    /// that repeats the previous numbers is fresh only if the beds were recounted. [`Moment::ZERO`]
+    /// before the first report and after the service is closed.
     pub last_heard: Moment,
-    /// The time of the last bed count; the report's arrival time if it specified none.
+    /// The time at which the beds were last counted. If the report gave no such time, the time at
+    /// which the report arrived.
     pub counted: Since<Moment>,
-    /// Beds returned by acknowledgement since the report.
+    /// The number of beds that the ward has acknowledged as free again since the latest report.
     pub returned: u32,
     /// Commitments included in the report that have since ended, and whose beds the ward has not
     /// yet acknowledged as free.
     pub awaiting_return: BTreeSet<u64>,
-    /// The number of the newest commitment here; numbers are dense, from 1.
+    /// The number of this ward's newest commitment. Numbers start at 1 and have no gaps.
     pub last_number: u64,
-    /// The newest commitment number at the time of the last fresh report of spare capacity. All
-    /// commitments up to it have a bed, including those granted over capacity.
+    /// The value of `last_number` when a fresh report last showed spare capacity. All commitments
+    /// up to this number have a bed, including those granted over capacity.
     pub placed_through: Since<u64>,
     /// The number of patients whose recorded arrival contradicts the latest report; unset if zero.
     pub contradicted: Since<u32>,

@@ -90,8 +90,6 @@ impl ServiceKind {
 
 /// The descriptive part of a service record, which a catalogue import replaces and queries return
 /// whole. New fields must be wrapped in [`Since`].
-///
-/// [`Since`]: super::Added
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct ServiceProfile {
     /// The kind of service, which is immutable.
@@ -203,8 +201,8 @@ numbered!(Sex: Any, Female, Male);
 pub struct Intake {
     /// The sex to which the service is restricted, if any.
     pub sex: Sex,
-    /// Beds reserved for the institution's own affiliates. Other patients get a ward's last beds
-    /// only in an emergency or by judicial order.
+    /// The number of beds reserved for the institution's own affiliates. Other patients get these
+    /// last free beds only in an emergency or by judicial order.
     pub reserved: u16,
     /// Whether an offer is accepted as soon as it is made.
     pub accepts: Acceptance,

@@ -10,7 +10,8 @@ pub struct FeatureLevel(pub u16);
 impl FeatureLevel {
     /// The level of the first release, at which every cluster starts.
     pub const FIRST: Self = Self(1);
-    /// The highest level that this build supports. All changes between two releases share one.
+    /// The highest level that this build supports. All features added between two releases share
+    /// one level.
     pub const NEWEST: Self = Self(9);
 
     /// Whether the feature is enabled at this level.
@@ -48,7 +49,7 @@ features! {
     Base = 1,
     /// A cluster can be restored from a backup.
     Restore = 2,
-    /// A mistyped ID or a later request cannot take a patient's place.
+    /// A mistyped ID or a later request cannot take a place away from a patient.
     PlaceProtection = 2,
     /// Only the patient or their provider may act on the patient's records.
     OwnershipChecks = 3,
@@ -85,7 +86,7 @@ features! {
     InstitutionHolidays = 7,
     /// Facilities have street addresses.
     FacilityAddresses = 7,
-    /// One agenda holds the same shift of all weeks.
+    /// One agenda holds the slots of the same shift for all weeks.
     WeeklyAgendas = 8,
     /// A teleconsultation's participant can move into a longer slot.
     MoveIntoLongerSlot = 8,
@@ -93,7 +94,8 @@ features! {
     ConsentEvidence = 9,
     /// The policy lists the staff logins that may send affiliation feeds.
     AffiliationFeeders = 9,
-    /// Slots name their practitioner, who has no patients in two services at once.
+    /// Slots name their practitioner, so that a practitioner cannot be booked in two services at
+    /// the same time.
     PractitionerResources = 9,
     /// A patient's bookings narrow or end their waiting-list entry, and an accepted offer replaces
     /// their later booking. An offer is withdrawn when its slot is closed.
@@ -104,7 +106,8 @@ features! {
     LinkedSeries = 9,
     /// Slots that were booked together move together, and a moved booking names its successor.
     GroupMoves = 9,
-    /// A cancellation can be undone, and a new schedule keeps the slots that corrections need.
+    /// A cancellation can be undone, and a schedule change keeps the slots whose bookings may still
+    /// be corrected.
     CancellationUndo = 9,
 }
 

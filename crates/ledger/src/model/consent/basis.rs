@@ -28,8 +28,8 @@ pub enum BasisKind {
     /// that.
     ConsentRequest = 4,
     /// The booking lost its legal basis but was kept: by the patient's decision, by the policy's
-    /// default, or because the patient had already arrived. The reference is the lost basis, or 0
-    /// if that was coverage by the patient's own institution.
+    /// default, or because the patient had already arrived. [`Basis::reference`] is the ID of the
+    /// lost basis, or 0 if what the patient lost was coverage by their own institution.
     Kept = 5,
 }
 

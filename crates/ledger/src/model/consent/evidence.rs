@@ -31,7 +31,8 @@ pub struct Attestation {
     pub facility: Option<FacilityId>,
     /// The second staff member who confirmed a staff statement.
     pub countersigned_by: Option<Author>,
-    /// Whether the one booking that a lone statement permits has taken place or was missed.
+    /// Whether the consent is used up. An uncountersigned staff statement permits only one booking,
+    /// and this is set once that visit has taken place or was missed.
     pub used: bool,
 }
 
@@ -50,7 +51,8 @@ impl Attestation {
 pub struct EvidenceRules {
     /// Purposes for which one staff member's statement suffices.
     pub staff_statement: Purposes,
-    /// Further purposes for which it suffices once it is countersigned.
+    /// Further purposes for which a staff statement suffices once a second staff member has
+    /// countersigned it.
     pub countersigned: Purposes,
 }
 

@@ -56,7 +56,8 @@ pub struct Policy {
     pub overdue_seconds: Since<u32>,
     /// The evidence that a consent needs for each purpose; [`EvidenceRules::DEFAULT`] if unset.
     pub evidence: Since<EvidenceRules>,
-    /// The staff logins that may send their institution's affiliation feed.
+    /// The staff logins that may send their institution's affiliation feed (the updates on who is
+    /// affiliated with it).
     pub feeders: Since<Arc<Feeders>>,
 }
 
@@ -74,7 +75,7 @@ impl Policy {
     }
 }
 
-/// A policy's list of affiliation feeders.
+/// The staff logins that a policy allows to send affiliation feeds.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Feeders {
     /// Their logins.

@@ -96,7 +96,8 @@ impl Consent {
         self.attestation.0.is_some_and(|attestation| attestation.is_lone_statement())
     }
 
-    /// Whether it is a lone statement whose booking has taken place.
+    /// Whether the consent rests only on one staff member's statement, and the single booking that
+    /// this permits has taken place.
     #[must_use]
     pub fn is_used_up(&self) -> bool {
         self.is_lone_statement() && self.attestation.0.is_some_and(|attestation| attestation.used)
@@ -151,8 +152,8 @@ pub struct ConsentRequest {
     pub purposes: Purposes,
     /// The institutions that the consent would cover.
     pub institutions: Vec<InstitutionCode>,
-    /// The time of the last visit concerned, or the latest arrival time for a bed. The consent must
-    /// be valid beyond it.
+    /// The time of the last visit that the request covers or, for a bed, the latest arrival time.
+    /// The consent must remain valid beyond this time.
     pub through: Moment,
     /// The deadline for an answer.
     pub deadline: Moment,
@@ -194,7 +195,7 @@ pub enum JustificationReason {
     LifeInDanger = 1,
     /// The patient was unable to give consent.
     UnableToConsent = 2,
-    /// No place of their own institution was near enough.
+    /// No place at the patient's own institution was near enough.
     NoneNearer = 3,
     /// The nearest facility of the patient's own institution was full or could not provide the
     /// care.

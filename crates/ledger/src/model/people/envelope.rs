@@ -60,8 +60,8 @@ impl fmt::Debug for Fingerprint {
 /// A public key that a facility published for encrypting its envelopes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct EnvelopeKey {
-    /// The facility code in the key, which is cryptographically bound to each envelope. The
-    /// facility's current code may differ.
+    /// The facility code that was published with the key. Each envelope is cryptographically bound
+    /// to this code, which may differ from the facility's current code.
     pub clues: Clues,
     /// The public key (X25519).
     pub public: [u8; 32],

@@ -24,8 +24,8 @@ impl PersonId {
     }
 }
 
-/// A token that maps an identifier (a CURP, a wristband) to a person: its HMAC-SHA-256, truncated
-/// to 128 bits, under a key that only the gateway holds.
+/// A token that maps an identifier (such as a CURP or a wristband number) to a person. It is the
+/// identifier's HMAC-SHA-256, truncated to 128 bits, under a key that only the gateway holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Link {
     /// The version of the gateway key that produced the token. Keys are rotated.
@@ -121,14 +121,15 @@ pub enum CredentialStatus {
 
 numbered!(CredentialStatus: Active, Suspended, Revoked);
 
-/// A person's record. It usually takes only 40 bytes, because there are 120 million.
+/// A person's record. It is kept to 40 bytes in the usual case, because the ledger holds 120
+/// million people.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Person {
     /// The registration status.
     pub status: PersonStatus,
     /// The newest identifier token.
     pub link: Option<Link>,
-    /// One of the person's affiliations; any others are in `rare`.
+    /// One of the person's affiliations; any others are in `extras`.
     pub affiliation: Option<Affiliation>,
     /// Their credential.
     pub credential: Option<Credential>,
@@ -141,7 +142,8 @@ pub struct Person {
 pub struct PersonExtras {
     /// Further affiliations.
     pub affiliations: Vec<Affiliation>,
-    /// Further links, made by older keys or of temporary identifiers.
+    /// Further identifier tokens: those computed with older keys, and those of temporary
+    /// identifiers.
     pub links: Vec<Link>,
     /// The person into whom this duplicate was merged.
     pub merged_into: Option<PersonId>,

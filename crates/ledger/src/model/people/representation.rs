@@ -25,7 +25,7 @@ pub enum RepresentationKind {
     Parent = 1,
     /// Appointed by a court.
     Guardian = 2,
-    /// Chosen by an adult, who still gives and revokes consent personally.
+    /// A helper chosen by an adult. The adult still gives and revokes consent personally.
     Helper = 3,
 }
 

@@ -24,9 +24,9 @@ pub struct Offer {
     pub arrival_seconds: u32,
     /// The offer's outcome so far.
     pub answer: OfferAnswer,
-    /// The legal basis at the time of a cross-institution offer. It has no reference yet if the
-    /// consent request or justification is created only when an invitation is accepted. The basis
-    /// is checked again on acceptance.
+    /// For a cross-institution offer, the legal basis at the time of the offer. For an invitation,
+    /// the consent request or justification is created only on acceptance, so the basis may have no
+    /// `reference` yet. The basis is checked again on acceptance.
     pub basis: Since<Basis>,
 }
 

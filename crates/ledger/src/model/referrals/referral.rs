@@ -66,7 +66,8 @@ pub struct Referral {
     pub round: u32,
     /// The current stage.
     pub stage: Stage,
-    /// The time at which the current search, or the current later stage, began.
+    /// The time at which the current stage began. `Requested`, `Searching` and `Offered` count as
+    /// one stage here: the search for a place.
     pub since: Moment,
     /// The time of the next automatic transition.
     pub deadline: Moment,
@@ -85,7 +86,7 @@ pub struct Referral {
     pub last_offer: u32,
     /// Services that declined or did not answer. They get no new offer until the search is widened.
     pub skipped_services: Vec<ServiceId>,
-    /// The routing decision behind the latest offers, or behind finding none.
+    /// The routing decision that led to the latest offers, or that found no place to offer.
     pub decision: Option<Arc<Decision>>,
     /// The facility where the patient is already known, if specified.
     pub known_at: Since<FacilityId>,
@@ -142,8 +143,9 @@ impl Referral {
         QueuePriority::of(self.urgency().unwrap_or(Triage::Blue), self.requested)
     }
 
-    /// Returns the priority of an escalation: the patient's urgency until admission, then the
-    /// lowest. An untriaged patient may be in danger and counts as at least yellow.
+    /// Returns the priority that this referral has when it is escalated: the patient's urgency
+    /// until admission, and the lowest priority afterwards. A patient who has not been triaged may
+    /// be in danger, and so counts as at least yellow.
     #[must_use]
     pub fn escalation_priority(&self) -> Triage {
         if self.stage >= Stage::Admitted {
@@ -185,7 +187,8 @@ impl Referral {
         let offer_deadline = self.open_offers().map(|offer| offer.deadline).min();
         let stage_timer = match (self.stage, self.escalated) {
             (Stage::Closed(_), _) | (_, None) => self.stage_deadline(timeouts),
-            // Open offers are always allowed to finish.
+            // An escalated referral does not expire while offers are open: only their deadlines
+            // apply.
             (Stage::Offered, Some(_)) => Moment::MAX,
             (Stage::Requested | Stage::Searching, Some(last)) => {
                 // The search cannot succeed after the requested slot window.

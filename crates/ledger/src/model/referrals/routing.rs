@@ -10,13 +10,14 @@ use alloc::vec::Vec;
 pub struct Routing {
     /// The ratio of road distance to straight-line distance, in thousandths.
     pub detour_permille: u16,
-    /// Overrides of that ratio for mountainous states, sorted by INEGI code (1 to 32).
+    /// Overrides of `detour_permille` for mountainous states, sorted by the state's INEGI code (1
+    /// to 32).
     pub detours: Vec<Detour>,
     /// Speed on the first 10 km of road, in km/h.
     pub town_kmh: u16,
     /// Speed on the next 50 km, in km/h.
     pub country_kmh: u16,
-    /// Speed beyond, in km/h.
+    /// Speed after the first 60 km, in km/h.
     pub highway_kmh: u16,
     /// The travel time multiplier between 20:00 and 06:00 solar time, in thousandths.
     pub night_permille: u16,

@@ -23,9 +23,9 @@ pub enum Stage {
     Arrived = 7,
     /// The patient has been admitted.
     Admitted = 8,
-    /// The patient was discharged and must be referred back to the origin.
+    /// The patient was discharged and must be referred back to the referring facility.
     ReturnOwed = 9,
-    /// A visit at the origin is booked.
+    /// The patient was referred back: a visit at the referring facility is booked.
     Returned = 10,
     /// The referral is closed.
     Closed(CloseReason) = 11,
@@ -83,7 +83,7 @@ impl Stage {
 pub enum CloseReason {
     /// The patient was referred back to the origin, or a reason for not doing so was recorded.
     Returned = 1,
-    /// The patient was discharged, and the referral has no origin.
+    /// The patient was discharged, and there is no referring facility to return to.
     Discharged = 2,
     /// The request was withdrawn.
     Withdrawn = 3,
@@ -105,7 +105,7 @@ numbered!(CloseReason:
     Returned, Discharged, Withdrawn, Died, Improved, TakenElsewhere, Expired, Unreturned, NoShow,
 );
 
-/// Why a patient is not returned to the origin.
+/// Why a patient is not referred back to the referring facility.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 #[repr(u8)]
 pub enum ReturnReason {

@@ -11,7 +11,7 @@ use crate::model::since::Since;
 use crate::model::text::Text;
 use alloc::vec::Vec;
 
-/// A number of seconds for each of the five levels, from red to blue.
+/// A number of seconds for each of the five triage levels, from red to blue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct ByTriage(pub [u32; 5]);
 
@@ -38,7 +38,8 @@ pub struct ReferralTimes {
     /// Seconds from the request within which a place must be found, per triage level. After that
     /// the referral is escalated to the region's worklist.
     pub within: ByTriage,
-    /// Overrides per institution, sorted by code. The referring facility's institution applies.
+    /// Overrides of `within` per institution, sorted by institution code. A referral uses those of
+    /// the referring facility's institution.
     pub institutions: Vec<InstitutionTimes>,
     /// How long a facility has to answer an offer, by level, in seconds.
     pub answer: ByTriage,
@@ -122,7 +123,8 @@ impl ReferralTimes {
     }
 }
 
-/// The queue delay per triage level, in seconds: a day for yellow, a week for green and two weeks
-/// for blue. Red and orange always go first. The largest delay bounds starvation: a non-emergency
-/// request is never overtaken by another one made more than two weeks later.
+/// The delay added to a request's time when ordering the queue, per triage level, in seconds: a day
+/// for yellow, a week for green and two weeks for blue. Red and orange always go first. The largest
+/// delay bounds starvation: a non-emergency request is never overtaken by another one made more
+/// than two weeks later.
 pub const QUEUE_HEAD_START: ByTriage = ByTriage([0, 0, 86_400, 7 * 86_400, 14 * 86_400]);

@@ -134,10 +134,11 @@ pub struct Agenda {
     pub shape: AgendaShape,
     /// Slots that accept no new commitments (for example, because the doctor is on leave).
     pub blocked: BTreeSet<u16>,
-    /// The blocked slots that were removed from the service's schedule.
+    /// The *dropped* slots: those that are blocked because they were removed from the service's
+    /// schedule.
     pub dropped: Since<Arc<DroppedSlots>>,
-    /// Dropped slots that had been blocked manually. Their time stays blocked if the schedule
-    /// includes it again.
+    /// Slots that had been blocked manually before they were removed from the schedule. If the
+    /// schedule includes their time again, that time stays blocked.
     pub closed: Since<Arc<SlotList>>,
     /// The quotas and the overbooking of its slots.
     pub sessions: Since<Arc<Sessions>>,
@@ -210,8 +211,8 @@ impl Agenda {
         (start..end, last_end.plus_seconds(UNREPORTED_AFTER_SECONDS))
     }
 
-    /// Whether a slot is omitted from listings: it was dropped from a weekly agenda and has no
-    /// commitments.
+    /// Whether a slot is omitted from listings: the agenda is weekly, and the slot was removed from
+    /// the schedule and has no commitments.
     #[must_use]
     pub fn is_hidden(&self, index: u16) -> bool {
         self.is_weekly() && self.is_dropped(index) && self.taken.count_at(index) == 0
@@ -240,7 +241,8 @@ impl Agenda {
         before: Moment,
     ) -> impl Iterator<Item = (u16, Moment, u8)> + use<'_> {
         let slots = self.slots_between(from, before);
-        // Avoid a cache miss on the booking counts: most agendas have no slot on a given day.
+        // Most agendas have no slot on a given day. In that case, do not read the booking counts,
+        // which would cost a cache miss.
         let counts = if slots.is_empty() { &[] } else { self.taken.counts_from(slots.start) };
         let mut counts = counts.iter().peekable();
         slots.filter_map(move |index| {

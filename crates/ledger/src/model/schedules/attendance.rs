@@ -21,7 +21,8 @@ impl Attendance {
         declared.min(OVERBOOKING_PERCENT_MAX).min(half as u8)
     }
 
-    /// Adds `delta` to the count for `ending`. A negative value undoes an earlier call.
+    /// Adds `delta` to the no-show count if `ending` is `NoShow`, and otherwise to the count of
+    /// completed visits. A negative value undoes an earlier call.
     pub(crate) fn count(&mut self, ending: Ending, delta: i16) {
         let count = if ending == Ending::NoShow { &mut self.no_shows } else { &mut self.fulfilled };
         *count = count.saturating_add_signed(delta);

@@ -50,7 +50,8 @@ impl Occupancy {
             Ok(at) => counts[at].1 += 1,
             Err(at) => counts.insert(at, (index, 1)),
         }
-        // Only a correction re-adds a commitment that is not the newest.
+        // Keep the list sorted by ID. The new ID is the highest, unless a correction is restoring
+        // an older commitment.
         let later = live.iter().rev().take_while(|(other, _)| *other > id).count();
         live.insert(live.len() - later, (id, index));
         true

@@ -67,7 +67,8 @@ pub struct Session {
     pub quotas: Quotas,
     /// Recurrence data, set only in a weekly agenda.
     pub weekly: Since<Weekly>,
-    /// In a command: the practitioner to whose slots it applies. Agendas do not store it.
+    /// The staff number of the practitioner whose slots this session covers. It is set only in
+    /// commands; agendas do not store it.
     pub practitioner: Since<u32>,
 }
 
@@ -122,8 +123,8 @@ pub struct Sessions {
     pub overbooking: u8,
 }
 
-/// The properties of a booking request that quotas depend on. The default is a desk of another
-/// facility, which also applies to referrals.
+/// The properties of a booking request that decide which quotas it may use. The default value
+/// describes a desk at another facility, and is also used for referrals.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Booker {
     /// Whether the caller is a member of the public rather than staff.
@@ -152,8 +153,9 @@ impl Agenda {
         session.quotas.at(seconds.checked_div(session.step_seconds.into())?)
     }
 
-    /// Returns the start of the first available slot in `from..before`. Walk-in slots are ignored,
-    /// because they stay free until their day however busy the clinic is.
+    /// Returns the start of the first available slot in `from..before`. Slots reserved for walk-in
+    /// patients are ignored, because they cannot be booked ahead and so look free even at a fully
+    /// booked clinic.
     #[must_use]
     pub fn first_available(&self, from: Moment, before: Moment) -> Option<Moment> {
         let mut open = self.available_slots(from, before);
@@ -198,8 +200,9 @@ impl Agenda {
                 && self.session(index).is_some_and(|(session, _)| session.from <= soon))
     }
 
-    /// Returns the time at which booking closes for a slot: its start or, at the counter, the end
-    /// of its session. If no session is recorded, the slot's row counts as the session.
+    /// Returns the time at which booking closes for a slot. That is the slot's start or, for staff
+    /// at the facility's own counter, the end of the slot's session. If no session is recorded, the
+    /// slot's row in the agenda's grid counts as the session.
     #[must_use]
     pub fn booking_closes_at(&self, index: u16, booker: Booker) -> Moment {
         let shape = &self.shape;
@@ -222,7 +225,7 @@ impl Agenda {
         if self.is_busy(index) { 0 } else { self.unused(index, now) }
     }
 
-    /// Like `left`, but ignores whether the practitioner is busy.
+    /// Like `remaining`, but ignores whether the practitioner is busy.
     pub(crate) fn unused(&self, index: u16, now: Moment) -> u8 {
         let served = self.served.0.as_ref().filter(|_| self.shape.slot_start(index) <= now);
         let used =

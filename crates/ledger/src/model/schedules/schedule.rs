@@ -15,7 +15,8 @@ pub struct Shift {
     pub weekdays: u8,
     /// The minute of the day at which its first slot begins.
     pub from_minute: u16,
-    /// The minute of the day at which it ends; on the next day unless it is after `from_minute`.
+    /// The minute of the day at which the shift ends. If it is not after `from_minute`, the shift
+    /// ends on the next day.
     pub until_minute: u16,
     /// Duration of a slot in minutes.
     pub slot_minutes: u16,
@@ -25,8 +26,8 @@ pub struct Shift {
     pub capacity: u8,
     /// The recurrence interval in weeks, counted from its first day.
     pub every_weeks: u8,
-    /// The occurrences of the weekday within a month, as a bit mask: first to fourth, then last. 0
-    /// means all.
+    /// Which occurrences of the weekday within a month have this shift, as a bit mask: bits 0 to 3
+    /// for the first to the fourth, and bit 4 for the last. 0 means all.
     pub month_weeks: u8,
     /// Its first day.
     pub first: Day,
@@ -49,7 +50,8 @@ pub struct Closure {
     pub last: Day,
     /// The minute of each day at which the closure starts.
     pub from_minute: u16,
-    /// The minute at which it ends; on the next day unless it is after `from_minute`.
+    /// The minute of the day at which the closure ends. If it is not after `from_minute`, the
+    /// closure ends on the next day.
     pub until_minute: u16,
     /// The absent practitioner. If set, only their shifts lose slots.
     pub practitioner: Since<u32>,
@@ -104,7 +106,8 @@ pub struct Horizon {
 }
 
 impl Horizon {
-    /// The seconds ahead of UTC at a moment, extrapolated beyond the known offsets.
+    /// Returns the UTC offset at `at`, in seconds ahead of UTC. Outside the period that `offsets`
+    /// covers, the nearest known offset is used.
     pub(crate) fn nearest_offset(&self, at: Moment) -> i32 {
         let latest = self.offsets.iter().rfind(|offset| offset.from <= at);
         latest.or(self.offsets.first()).map_or(0, |offset| offset.seconds)

@@ -8,7 +8,8 @@ use alloc::vec::Vec;
 /// The practitioners of an agenda's slots.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct Staffing {
-    /// In slot order. Each applies up to the next one.
+    /// The assignments, in slot order. Each applies from its first slot up to the first slot of the
+    /// next assignment.
     pub runs: Vec<Assignment>,
     /// The slots whose practitioner has a patient in another service at the same time.
     pub busy: Derived<BTreeSet<u16>>,
@@ -23,10 +24,11 @@ pub struct Assignment {
     pub practitioner: Option<u32>,
 }
 
-/// The practitioners of the shapes in a schedule command.
+/// The practitioner of each slot grid ([`AgendaShape`](crate::model::AgendaShape)) in a schedule
+/// command.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct Practitioners {
-    /// One staff number per shape; 0 for none.
+    /// One staff number per grid, in the same order; 0 if the grid has no practitioner.
     pub numbers: Vec<u32>,
 }
 

@@ -8,9 +8,9 @@ use crate::rejection::Rejection;
 use crate::state::{ApplyContext, State};
 use alloc::vec::Vec;
 
-/// A bed count without report or commitment numbers, made by a person or by a client without a
-/// stream. It is assumed to include the patients who had arrived by then, and none who were still
-/// expected.
+/// A bed count that has no report sequence number or commitment numbers, made by a person or by a
+/// client without a stream. It is assumed to include the patients who had arrived by the time of
+/// the count, and none who were still expected.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct CountBeds {
     /// The bed service.
@@ -45,7 +45,8 @@ impl CountBeds {
         let last_report = ward.report.as_ref();
         let report = Report {
             service: self.service,
-            // Keep the sequence number, so that a reporting client can continue with its next one.
+            // Reuse the last report's sequence number, so that a client that sends reports can
+            // still continue with the next number.
             sequence: last_report.map_or(0, |last_report| last_report.sequence),
             incarnation: context.state.incarnation,
             beds,
@@ -72,8 +73,9 @@ impl CountBeds {
     }
 }
 
-/// Returns the commitments that a count at this time includes, as a watermark and its exceptions.
-/// If there are too many exceptions, later commitments are left out, which offers fewer beds.
+/// Returns the commitments that a count made at `counted` includes, as the `accounted_through` and
+/// `exceptions` of a report. If there would be too many exceptions, the later commitments are
+/// treated as not included, so that fewer beds are offered rather than too many.
 fn included_commitments(state: &State, ward: &Ward, counted: Moment) -> (u64, Vec<u64>) {
     let (mut through, mut within, mut others) = (0, 0, Vec::new());
     for (number, id) in ward.live.iter() {

@@ -32,8 +32,8 @@ pub struct Report {
     pub accounted_through: u64,
     /// Commitment numbers up to `accounted_through` that the report does not include.
     pub exceptions: Vec<u64>,
-    /// The time of the count, which determines the report's age. If unset, a report with unchanged
-    /// figures does not count as fresh.
+    /// The time of the count, which determines the report's age. If unset, a report that repeats
+    /// the previous numbers does not count as fresh.
     pub counted: Since<Moment>,
 }
 
@@ -127,8 +127,8 @@ impl Report {
             };
             let before = (ward.available(), ward.overcommitted());
             let report = self.to_ward_report();
-            // Unchanged figures are fresh only if they were recounted: 45 % of hospitals' daily
-            // reports repeat the previous day's.
+            // A report that repeats the previous numbers is fresh only if the beds were recounted,
+            // because 45 % of hospitals' daily reports repeat the previous day's.
             let repeats = ward.current_report().is_some_and(|last| last.has_same_figures(&report));
             let default_time = if repeats { ward.last_counted() } else { moment };
             let counted = self.counted.0.map_or(default_time, |counted| counted.min(moment));

@@ -14,8 +14,8 @@ pub struct Arrive {
 }
 
 impl Arrive {
-    /// Rejections, in order: those of a [booking](ApplyContext::active_booking),
-    /// [`Rejection::TooEarly`], then a legal denial if the booking's basis has expired. Idempotent,
+    /// Rejections, in order: those of [`ApplyContext::active_booking`], [`Rejection::TooEarly`],
+    /// then a rejection for lack of a legal basis if the booking's basis has expired. Idempotent,
     /// so a retry after a lost response succeeds.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let booking = context.active_booking(self.commitment)?;

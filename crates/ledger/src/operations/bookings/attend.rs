@@ -13,7 +13,7 @@ pub struct Attend {
 }
 
 impl Attend {
-    /// Idempotent. Rejections: those of an [upcoming](Step::upcoming) appointment.
+    /// Idempotent. Rejections: those of [`ApplyContext::upcoming`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let booking = context.upcoming(self.commitment)?;
 
@@ -25,8 +25,8 @@ impl Attend {
 }
 
 impl ApplyContext<'_> {
-    /// Returns an appointment that has not started. Rejections, in order: those of a
-    /// [booking](ApplyContext::active_booking), [`Rejection::WrongKind`] for a bed,
+    /// Returns an appointment that has not started. Rejections, in order: those of
+    /// [`ApplyContext::active_booking`], [`Rejection::WrongKind`] for a bed,
     /// [`Rejection::AlreadyArrived`], [`Rejection::SlotBegun`], and [`Rejection::Blocked`], so that
     /// a patient does not travel to a closed slot.
     pub(crate) fn upcoming(&self, id: CommitmentId) -> Result<Commitment, Rejection> {

@@ -26,16 +26,16 @@ pub struct BookSeries {
 }
 
 impl BookSeries {
-    /// Rejections, in order: those of a [clinic](State::open_clinic), [`Rejection::OutOfBounds`];
-    /// then, for the first failing visit, [`Rejection::SeriesBroken`] if it has no free slot or
-    /// conflicts with another booking, or any other rejection of a [`Hold`].
+    /// Rejections, in order: those of [`State::open_clinic`], [`Rejection::OutOfBounds`]; then, for
+    /// the first failing visit, [`Rejection::SeriesBroken`] if it has no free slot or conflicts
+    /// with another booking, or any other rejection of a [`Hold`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         context.state.open_clinic(self.service)?;
         if !(1..=SERIES_VISITS_MAX).contains(&self.starts.len()) {
             return Err(Rejection::OutOfBounds { bound: Limit::Visits });
         }
-        // Each visit is checked against the earlier ones, so they are written first and rolled back
-        // on rejection.
+        // Each visit is checked against the earlier visits, so write them one by one and roll all
+        // of them back on a rejection.
         context.atomically(|context| self.book(context))
     }
 
@@ -80,7 +80,7 @@ impl BookSeries {
     }
 }
 
-/// Whether a visit was rejected because of its time, which another time could fix.
+/// Whether a visit was rejected only because of its time, so that it might succeed at another time.
 pub(crate) const fn is_unavailable(rejection: &Rejection) -> bool {
     matches!(
         rejection,

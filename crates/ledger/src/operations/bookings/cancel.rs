@@ -13,7 +13,7 @@ pub struct Cancel {
 }
 
 impl Cancel {
-    /// Rejections, in order: those of a [booking](ApplyContext::active_booking), then
+    /// Rejections, in order: those of [`ApplyContext::active_booking`], then
     /// [`Rejection::AlreadyArrived`] for any member of its group.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let booking = context.active_booking(self.commitment)?;

@@ -13,7 +13,7 @@ pub struct CancelSeries {
 }
 
 impl CancelSeries {
-    /// Rejections: those of the [rest of a series](Step::rest_of_series).
+    /// Rejections: those of [`ApplyContext::rest_of_series`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let visits = context.rest_of_series(self.commitment)?;
         let places = visits.iter().map(|id| Ok(context.state.find_commitment(*id)?.place));

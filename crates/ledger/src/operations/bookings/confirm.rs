@@ -17,9 +17,9 @@ pub struct Confirm {
 }
 
 impl Confirm {
-    /// Rejections, in order: those of a [hold](ApplyContext::active_hold),
-    /// [`Rejection::PersonMissing`], a legal denial if the hold's basis is gone or does not permit
-    /// booking, and [`Rejection::OutOfBounds`] if the new basis has too many dependents.
+    /// Rejections, in order: those of [`ApplyContext::active_hold`], [`Rejection::PersonMissing`],
+    /// a rejection for lack of a legal basis if the hold's basis is gone or does not permit
+    /// booking, and [`Rejection::OutOfBounds`] if too many commitments depend on the new basis.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let hold = context.active_hold(self.commitment, self.fencing)?;
         let mut bases = [None; ITEMS_MAX];

@@ -35,8 +35,9 @@ impl Correct {
     /// [`Rejection::NotYours`]; if the booking has a different status, [`Rejection::NotRecorded`],
     /// [`Rejection::NotBooked`], [`Rejection::NotArrived`], [`Rejection::AlreadyArrived`] or the
     /// rejection for its ending; then [`Rejection::GivenAway`] or another rejection of its place,
-    /// [`Rejection::WrongStage`] if its referral has progressed, and a legal denial. For a
-    /// cancellation, [`Rejection::PersonDied`] and [`Rejection::HasAnother`] come before the place.
+    /// [`Rejection::WrongStage`] if its referral has progressed, and a rejection for lack of a
+    /// legal basis. For a cancellation, [`Rejection::PersonDied`] and [`Rejection::HasAnother`]
+    /// come before the place.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let booking = context.accessible_commitment(self.commitment)?;
         if (self.ended, booking.status) != (Some(Ending::Cancelled), CANCELLED) {
@@ -110,7 +111,8 @@ fn check_can_uncancel(context: &ApplyContext<'_>, booking: &Commitment) -> Resul
         booking.person.map_or_else(Vec::new, |person| context.state.booked_for(person));
     booked.retain(|(_, id)| {
         let other = id.and_then(|id| context.state.commitments.get(id.0));
-        // The deadline of an ended booking is the time at which it ended.
+        // Consider only bookings made since the cancellation. The `deadline` of an ended booking
+        // holds the time at which it ended.
         other.is_some_and(|candidate| {
             candidate.granted >= booking.deadline && candidate.fencing != booking.fencing
         })

@@ -23,11 +23,11 @@ pub struct Exchange {
 }
 
 impl Exchange {
-    /// Rejections, for each booking in turn: those of a [booking](Step::booking),
-    /// [`Rejection::WrongKind`] for a bed and a slot, [`Rejection::NotArrived`]. Then
-    /// [`Rejection::SameWard`]. Then for each: a legal denial at the new place,
+    /// Rejections, for each booking in turn: those of [`ApplyContext::active_booking`],
+    /// [`Rejection::WrongKind`] if one is a bed and the other a slot, [`Rejection::NotArrived`].
+    /// Then [`Rejection::SameWard`]. Then for each booking: lack of a legal basis at the new place,
     /// [`Rejection::PersonDied`], [`Rejection::RoleMissing`] for an anonymous cross-institution
-    /// move, and [`Rejection::OutOfBounds`] for too many dependents of one basis.
+    /// move, and [`Rejection::OutOfBounds`] if too many commitments depend on one basis.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         if context.state.level.supports(Feature::Quotas)
             && matches!(context.active_booking(self.one)?.place, Place::Slot(_))
@@ -55,8 +55,9 @@ impl Exchange {
         Ok(Done::Plain)
     }
 
-    /// Rejections: those of an [appointment that can move](Step::movable) for each,
-    /// [`Rejection::NotExchangeable`], then for each a legal denial and [`Rejection::SlotTwice`].
+    /// Swaps two appointments. Rejections: those of [`ApplyContext::movable`] for each booking,
+    /// [`Rejection::NotExchangeable`], then for each booking the lack of a legal basis and
+    /// [`Rejection::SlotTwice`].
     fn exchange_appointments(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let (one, other) = (context.movable(self.one)?, context.movable(self.other)?);
         let [(here, _, start), (there, _, other_start)] =

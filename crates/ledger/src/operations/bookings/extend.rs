@@ -20,10 +20,9 @@ pub struct Extend {
 }
 
 impl Extend {
-    /// Rejections, in order: [`Rejection::OutOfBounds`], those of a
-    /// [hold](ApplyContext::active_hold), [`Rejection::OutOfBounds`] again if the total duration
-    /// would exceed the maximum, then a legal denial: a hold that awaits consent cannot be
-    /// extended.
+    /// Rejections, in order: [`Rejection::OutOfBounds`], those of [`ApplyContext::active_hold`],
+    /// [`Rejection::OutOfBounds`] again if the total duration would exceed the maximum, then a
+    /// rejection for lack of a legal basis: a hold that awaits consent cannot be extended.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         if !(HOLD_SECONDS_MIN..=HOLD_SECONDS_MAX).contains(&self.seconds) {
             return Err(Rejection::OutOfBounds { bound: Limit::HoldSeconds });

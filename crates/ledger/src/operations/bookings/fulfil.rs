@@ -13,8 +13,8 @@ pub struct Fulfil {
 }
 
 impl Fulfil {
-    /// Rejections, in order: those of a [booking](ApplyContext::active_booking),
-    /// [`Rejection::WrongKind`], [`Rejection::TooEarly`], [`Rejection::NotArrived`]. Idempotent.
+    /// Rejections, in order: those of [`ApplyContext::active_booking`], [`Rejection::WrongKind`],
+    /// [`Rejection::TooEarly`], [`Rejection::NotArrived`]. Idempotent.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         context.fulfil(self.commitment, |place| matches!(place, Place::Slot(_)))
     }

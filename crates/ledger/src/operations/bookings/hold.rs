@@ -19,13 +19,14 @@ use crate::state::{
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// Atomically takes one place per item, choosing the first candidate that has free capacity now. A
-/// stale view can therefore cause a worse choice, but never overbooking. Capacity stays reserved
-/// for higher-priority invitations until their ward answers.
+/// Atomically takes one place per item, choosing the first candidate that has free capacity now.
+/// Candidates ranked on an outdated view can therefore lead to a worse choice, but never to
+/// overbooking. Capacity stays reserved for the open invitations of higher-priority referrals until
+/// the invited ward answers.
 ///
-/// A person can have one hold per service class at a time, and it can contain only one bed of that
-/// class, so that undecided patients do not block others. Several slots may be held together (a
-/// teleconsultation's two units, a course of visits). A hold never blocks a direct booking.
+/// A person can have one hold per service class at a time, and that hold can contain only one bed
+/// of the class, so that undecided patients do not block others. Several slots may be held together
+/// (a teleconsultation's two units, a course of visits). A hold never blocks a direct booking.
 ///
 /// A person cannot have two places in one slot. A second bed of the same kind, an overlapping
 /// visit, or a visit beyond the [daily limit](crate::limits::DAILY_VISITS_MAX) must be requested
@@ -104,13 +105,14 @@ impl Hold {
     /// [`Rejection::UnknownPerson`], [`Rejection::PersonErased`], [`Rejection::PersonDied`].
     ///
     /// If every candidate of an item fails, the most actionable of their rejections is returned: a
-    /// legal denial at a place with capacity; else [`Rejection::HoldsAnother`],
-    /// [`Rejection::SlotTwice`], [`Rejection::HasAnother`] or [`Rejection::TooManyVisits`]; else
-    /// [`Rejection::Taken`], [`Rejection::Reserved`] or [`Rejection::PractitionerBusy`]; else
-    /// [`Rejection::StaleFacility`], [`Rejection::Blocked`], or the first candidate's rejection.
+    /// rejection for lack of a legal basis at a place with capacity; else
+    /// [`Rejection::HoldsAnother`], [`Rejection::SlotTwice`], [`Rejection::HasAnother`] or
+    /// [`Rejection::TooManyVisits`]; else [`Rejection::Taken`], [`Rejection::Reserved`] or
+    /// [`Rejection::PractitionerBusy`]; else [`Rejection::StaleFacility`], [`Rejection::Blocked`],
+    /// or the first candidate's rejection.
     ///
     /// Last come [`Rejection::RoleMissing`] for an anonymous cross-institution request, and
-    /// [`Rejection::OutOfBounds`] for too many dependents of one basis.
+    /// [`Rejection::OutOfBounds`] if too many commitments depend on one legal basis.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let granted = self.grant(context, None)?;
         if self.terms == Terms::Book {
@@ -215,8 +217,8 @@ impl Hold {
         let holder = self.person.filter(|_| is_plain_hold);
         let mut held =
             holder.map_or_else(Vec::new, |id| context.state.held_classes(id, context.moment));
-        // Referrals also skip the conflict check, since an admitted patient may be referred
-        // elsewhere. So does red triage.
+        // Skip the check for conflicting bookings for a referral, since an admitted patient may be
+        // referred elsewhere. Also skip it for red triage, or if the caller allows conflicts.
         let conflict_allowed =
             self.allow_conflict.0 == Some(true) || self.triage == Some(Triage::Red);
         let checked_person = self.person.filter(|_| referral.is_none() && !conflict_allowed);
@@ -382,7 +384,8 @@ struct Chosen {
     bases: [Option<Basis>; ITEMS_MAX],
 }
 
-/// Sets the reference of all bases of this kind, once their record has an ID.
+/// Fills in `reference` for all legal bases of this kind, once the consent request or justification
+/// that they refer to has an ID.
 fn set_reference(bases: &mut [Option<Basis>; ITEMS_MAX], kind: BasisKind, reference: u64) {
     for basis in bases.iter_mut().flatten().filter(|basis| basis.kind == kind) {
         basis.reference = reference;
@@ -404,11 +407,12 @@ pub(crate) struct Search<'a, W, T> {
     pub held: &'a [HeldClass],
     /// The patient's bookings, which a new place must not conflict with.
     pub booked: &'a [BookedPlace],
-    /// The booking that moves: it does not make its own practitioner busy.
+    /// The booking that is being moved, if any. It is ignored when checking whether a practitioner
+    /// is busy.
     pub leaving: Option<CommitmentId>,
     /// Builds the access request for a place.
     pub access: W,
-    /// Returns how much of a place the same command already takes.
+    /// Returns how many of the same command's earlier items already take a given place.
     pub taken: T,
 }
 

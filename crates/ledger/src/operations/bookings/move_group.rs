@@ -10,12 +10,13 @@ use crate::state::ApplyContext;
 use alloc::vec::Vec;
 
 impl ApplyContext<'_> {
-    /// Moves one participant to the first of these slots at which all others can follow: see
-    /// [`State::plan_move`](crate::state::State::plan_move). All get new IDs, in their original
-    /// order.
+    /// Moves a booking of a group to the first of these slots for which the rest of the group can
+    /// move along: see [`State::plan_move`](crate::state::State::plan_move). All bookings get new
+    /// IDs, in their original order.
     ///
-    /// Rejections are those of the first candidate: from planning the move, then for each
-    /// participant those of a [`Transfer`](super::Transfer)'s place.
+    /// If no slot works, returns the first candidate's rejection. That comes from planning the
+    /// move, or else from checking each participant's new place as a [`Transfer`](super::Transfer)
+    /// does.
     pub(crate) fn move_group(
         &mut self,
         id: CommitmentId,
@@ -57,7 +58,8 @@ impl ApplyContext<'_> {
             let patient = self.state.patient(participant.person, self.moment)?;
             let person = patient.map(|patient| patient.id).or(participant.person);
             let taken = places[..index].iter().filter(|(_, other)| *other == place).count();
-            // A slot that the group already has is handed over as it is.
+            // If the new slot already belongs to a booking of this group, it is handed over without
+            // the checks below and keeps its overcapacity reason.
             let hands_over = taken == 0 && self.state.level.supports(Feature::GroupMoves);
             let mut group =
                 places.iter().filter_map(|(id, _)| self.state.find_commitment(*id).ok());

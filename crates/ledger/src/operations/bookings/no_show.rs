@@ -13,7 +13,7 @@ pub struct NoShow {
 }
 
 impl NoShow {
-    /// Rejections, in order: those of a [booking](ApplyContext::active_booking),
+    /// Rejections, in order: those of [`ApplyContext::active_booking`],
     /// [`Rejection::AlreadyArrived`], [`Rejection::SlotNotBegun`]. Idempotent.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         if context.already_ended_as(self.commitment, Ending::NoShow).is_some() {

@@ -4,8 +4,8 @@ use crate::model::{FacilityId, Moment};
 use crate::state::ApplyContext;
 use crate::{Done, EventKind, ReadEvent, Rejection};
 
-/// Records that a facility's bookings or events were read. It is one event, however many patients
-/// they name.
+/// Records that a facility's bookings or events were read. It emits a single event, however many
+/// patients the list names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct ReadList {
     /// The facility.
@@ -18,7 +18,8 @@ impl ReadList {
     /// Never rejects, because the read has already happened.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let Self { facility, at } = *self;
-        // Emit it without a facility, or all of the facility's screens would reload their lists.
+        // Emit the event without a facility, because an event for the facility would make all of
+        // its screens reload their lists.
         context.emit(None, EventKind::Read(ReadEvent::ListRead { facility, at }));
         Ok(Done::Plain)
     }

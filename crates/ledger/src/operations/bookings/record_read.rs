@@ -6,8 +6,8 @@ use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
-/// Records a read by the person's own institution, or by a caller who knows their booking's ID. It
-/// is journalled asynchronously, and the person can see it.
+/// Records a read by the person's own institution, or by a caller who knows the ID of the person's
+/// booking. The read is journalled asynchronously, and the person can see that it happened.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct RecordRead {
     /// The person whose data was read.

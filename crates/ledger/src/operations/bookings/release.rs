@@ -16,7 +16,7 @@ pub struct Release {
 }
 
 impl Release {
-    /// Rejections: those of a [hold](Step::hold).
+    /// Rejections: those of [`ApplyContext::active_hold`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let hold = context.active_hold(self.commitment, self.fencing)?;
 

@@ -15,9 +15,9 @@ pub struct SetModality {
 }
 
 impl SetModality {
-    /// Rejections, in order: those of a [booking](ApplyContext::active_booking),
-    /// [`Rejection::NotRemote`], [`Rejection::AlreadyEnded`] for the specialist, then a legal
-    /// denial: consent to a teleconsultation does not cover an in-person visit.
+    /// Rejections, in order: those of [`ApplyContext::active_booking`], [`Rejection::NotRemote`],
+    /// [`Rejection::AlreadyEnded`] for the specialist, then a rejection for lack of a legal basis:
+    /// consent to a teleconsultation does not cover an in-person visit.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         context.active_booking(self.commitment)?;
         let commitment = context.state.specialist(self.commitment).ok_or(Rejection::NotRemote)?;
@@ -42,8 +42,9 @@ impl SetModality {
 }
 
 impl ApplyContext<'_> {
-    /// Copies the modality when a teleconsultation moves within its service. In-person is copied
-    /// only on the same legal basis, since another may not cover a visit.
+    /// Copies the modality to the new booking when a teleconsultation moves within its service.
+    /// `InPerson` is copied only if both bookings have the same legal basis, since a different
+    /// basis may not cover an in-person visit.
     pub(crate) fn keep_modality(&mut self, from: CommitmentId, to: CommitmentId) {
         let (Ok(old), Ok(new)) = (self.state.find_commitment(from), self.state.find_commitment(to))
         else {

@@ -26,11 +26,11 @@ pub struct Transfer {
 }
 
 impl Transfer {
-    /// Rejections, in order: [`Rejection::OutOfBounds`]; those of a
-    /// [booking](ApplyContext::active_booking); those of [moving the group](Step::move_sides) if it
-    /// has other live members and the patient has arrived at none, else those of a
-    /// [`Hold`](super::Hold)'s candidates; [`Rejection::RoleMissing`] for an anonymous
-    /// cross-institution move; [`Rejection::OutOfBounds`] for too many dependents of one basis.
+    /// Rejections, in order: [`Rejection::OutOfBounds`]; those of [`ApplyContext::active_booking`];
+    /// those of [`ApplyContext::move_group`] if the booking's group has other live members and the
+    /// patient has arrived at none of them, else those of a [`Hold`](super::Hold)'s candidates;
+    /// [`Rejection::RoleMissing`] for an anonymous cross-institution move;
+    /// [`Rejection::OutOfBounds`] if too many commitments depend on one legal basis.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let bound = if !(1..=CANDIDATES_MAX).contains(&self.candidates.len()) {
             Some(Limit::Candidates)
@@ -100,7 +100,8 @@ impl Transfer {
         if basis.is_some() && context.author.is_none() {
             return Err(Rejection::RoleMissing);
         }
-        // Keeping the same basis does not add a dependent.
+        // Check the limit on commitments per legal basis only if the basis changes. Otherwise the
+        // new booking just replaces the old one.
         let same = |basis: &Basis| (basis.kind, basis.reference);
         if let Some(other) = basis.filter(|basis| booking.basis().map(same) != Some(same(basis))) {
             context.state.check_dependent_limit(&other, 1)?;

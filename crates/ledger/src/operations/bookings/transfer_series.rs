@@ -8,8 +8,8 @@ use crate::{Done, Rejection};
 use alloc::vec;
 use alloc::vec::Vec;
 
-/// Moves a visit to a slot, and the following booked visits of its series to that slot's service by
-/// the same amount of local time. All move or none.
+/// Moves a visit to a new slot. The following booked visits of its series move to that slot's
+/// service and shift by the same amount of local time. Either all visits move or none does.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct TransferSeries {
     /// The first visit to move.
@@ -19,9 +19,9 @@ pub struct TransferSeries {
 }
 
 impl TransferSeries {
-    /// Rejections, in order: those of the [rest of a series](Step::rest_of_series), those of an
-    /// unknown place and of a [clinic](State::open_clinic); then [`Rejection::SeriesBroken`] for a
-    /// visit whose new time is unavailable, or any other rejection of a [`Transfer`].
+    /// Rejections, in order: those of [`ApplyContext::rest_of_series`], those for an unknown place,
+    /// those of [`State::open_clinic`]; then [`Rejection::SeriesBroken`] for a visit whose new time
+    /// is unavailable, or any other rejection of a [`Transfer`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let visits = context.rest_of_series(self.commitment)?;
         let to = self.place;
@@ -34,7 +34,8 @@ impl TransferSeries {
         let local = |state: &State, place| clock.local(state.start_of(place));
         let shift = local(context.state, to) - local(context.state, places[0]);
         let mut order: Vec<usize> = (0..visits.len()).collect();
-        // A visit may move into the slot of the next one, which must be vacated first.
+        // When moving to later times, move the last visit first, because a visit may take the slot
+        // of the one after it.
         if shift > 0 {
             order.reverse();
         }

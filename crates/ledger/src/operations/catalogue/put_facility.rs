@@ -17,12 +17,12 @@ use crate::state::{ApplyContext, State};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
-/// Registers a facility, or updates the one that any of the codes resolves to. If a known code is
-/// given as an alias, the facility is renamed and keeps the old code as an alias. Services that are
-/// not listed are unchanged, and closed ones stay closed.
+/// Registers a facility, or updates the one that any of the codes resolves to. If the facility's
+/// current code is given as an alias, the facility takes the new code and keeps the old one as an
+/// alias. Services that are not listed are unchanged, and closed ones stay closed.
 ///
-/// Catalogues keep listing retired codes with outdated data. Such a row changes nothing, unless it
-/// lists the current code as an alias.
+/// Catalogues keep listing retired codes with outdated data. A command for a retired code therefore
+/// changes nothing, unless it lists the facility's current code as an alias.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct PutFacility {
     /// The facility's current code.
@@ -74,8 +74,8 @@ impl PutFacility {
 
     /// Rejections, in order: [`Rejection::OutOfBounds`], [`Rejection::UnknownInstitution`],
     /// [`Rejection::CodesDisagree`], [`Rejection::FacilityClosed`], [`Rejection::KindFixed`],
-    /// [`Rejection::CatalogueFull`]. A retired code returns its facility's ID before the last two
-    /// checks.
+    /// [`Rejection::CatalogueFull`]. If `clues` is a retired code, the facility's ID is returned
+    /// without any change, before the last two checks.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         self.check_limits()?;
         if !context.state.institutions.contains_key(&self.profile.institution) {

@@ -87,7 +87,8 @@ impl AnswerConsentRequest {
         let (request, person) = (self.request, request.person);
         let answered = EventKind::ConsentAnswered { request, person, consent: Some(consent) };
         context.emit(None, answered);
-        // A staff statement covers all holds of the request that it answers.
+        // If the evidence is a staff member's statement, treat all holds of this request as the one
+        // booking that such a consent permits.
         let statement = (self.evidence.0 == Some(Evidence::StaffStatement)).then_some(Basis {
             kind: BasisKind::Consent,
             reference: consent.0,

@@ -6,7 +6,8 @@ use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Records a patient's decision about a booking whose consent was revoked or whose coverage is
-/// ending. The booking is kept on that decision alone, or released with its group.
+/// ending. The booking is either kept, with that decision as its only legal basis, or released
+/// together with its group.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct DecideBooking {
     /// The booking.

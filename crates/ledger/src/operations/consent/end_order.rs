@@ -8,8 +8,8 @@ use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Ends an order that the court withdrew or that was entered by mistake. Bookings with no other
-/// basis await the patient's decision. If the person was erased, the court and case number are
-/// redacted; an expired order may be ended for that purpose.
+/// legal basis await the patient's decision. If the person was erased, the court and case number
+/// are redacted; an order that has already expired may be ended just to redact them.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct EndOrder {
     /// The order.

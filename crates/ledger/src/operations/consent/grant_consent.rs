@@ -126,9 +126,10 @@ impl ApplyContext<'_> {
         Ok(id)
     }
 
-    /// The consent to evict when a person has too many: the oldest that has ended, or else the
-    /// oldest lone statement, so that staff cannot crowd out the person's own consents. One that a
-    /// commitment depends on or whose dispute is open is kept.
+    /// Returns the consent to evict when a person has too many: the oldest that has ended, or else
+    /// the oldest that rests only on one staff member's statement, so that staff cannot crowd out
+    /// the person's own consents. A consent is never evicted while a commitment depends on it or
+    /// its dispute is open.
     fn evictable(&self, person: PersonId) -> Option<ConsentId> {
         let permissions = &self.state.permissions;
         let oldest = |matches: &dyn Fn(&Consent) -> bool| {

@@ -8,7 +8,7 @@ use crate::state::ApplyContext;
 
 /// Records why an emergency left no time to obtain consent. Overdue justifications are still
 /// accepted. If the emergency was declared in error, its commitments lose their legal basis, as
-/// when a consent is revoked without a disposition.
+/// when a person revokes a consent without saying whether to keep their bookings.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Justify {
     /// The pending justification.

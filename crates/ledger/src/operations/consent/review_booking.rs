@@ -5,10 +5,11 @@ use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
-/// Reviews an appointment whose patient will no longer be covered by the institution on its day. If
-/// another legal basis permits the visit, the booking depends on that from now on, so that a
-/// revocation reaches it. Otherwise it awaits the patient's decision. It is safe to repeat: a
-/// booking that is undecided or has a basis is unchanged.
+/// Reviews an appointment whose patient will no longer be covered by the institution on the day of
+/// the visit. If another legal basis permits the visit, the booking depends on that basis from now
+/// on, so that revoking the basis affects the booking. Otherwise the booking awaits the patient's
+/// decision. The operation is safe to repeat: a booking that is undecided or has a basis is
+/// unchanged.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct ReviewBooking {
     /// The booking.

@@ -35,9 +35,9 @@ impl CountersignConsent {
     }
 }
 
-/// The person reports that they did not give a consent. This withdraws it, as
-/// [`RevokeConsent`](super::RevokeConsent) does, and opens an item for the auditor. A consent that
-/// has ended can be disputed too: it may have been used.
+/// Records a person's report that they did not give a consent. This withdraws the consent, as
+/// [`RevokeConsent`](super::RevokeConsent) does, and opens a dispute for an auditor. A consent that
+/// has ended can be disputed too, because it may already have been used.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct DisputeConsent {
     /// The consent.
@@ -47,8 +47,9 @@ pub struct DisputeConsent {
 }
 
 impl DisputeConsent {
-    /// Returns [`Done::Withdrawn`]. A second report changes nothing. Rejections, in order:
-    /// [`Rejection::RoleMissing`], [`Rejection::UnknownConsent`], [`Rejection::OtherPerson`].
+    /// Returns [`Done::Withdrawn`]. Disputing the same consent again changes nothing. Rejections,
+    /// in order: [`Rejection::RoleMissing`], [`Rejection::UnknownConsent`],
+    /// [`Rejection::OtherPerson`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let consent = context.state.permissions.consents.get(self.consent.0);
         let consent = consent.ok_or(Rejection::UnknownConsent)?;
@@ -74,8 +75,8 @@ pub struct CloseConsentDispute {
 }
 
 impl CloseConsentDispute {
-    /// Closing it again changes nothing. Rejections, in order: [`Rejection::RoleMissing`],
-    /// [`Rejection::UnknownConsent`] also for a consent that was never disputed.
+    /// Closing a dispute again changes nothing. Rejections, in order: [`Rejection::RoleMissing`];
+    /// [`Rejection::UnknownConsent`] if the consent does not exist or was never disputed.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let consent = context.state.permissions.consents.get(self.consent.0);
         let dispute = consent.and_then(|consent| consent.dispute.0);

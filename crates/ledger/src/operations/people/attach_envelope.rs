@@ -10,8 +10,9 @@ use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
-/// The second step of disclosure. After a facility has accepted, the desk attaches the patient's
-/// identity, encrypted for that facility alone. It replaces any earlier envelope.
+/// Attaches the patient's identity to a booking, encrypted for the receiving facility alone. The
+/// desk does this only after the facility has accepted the patient. It replaces any earlier
+/// envelope.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct AttachEnvelope {
     /// The booking.
@@ -25,8 +26,8 @@ pub struct AttachEnvelope {
 }
 
 impl AttachEnvelope {
-    /// Rejections, in order: those of a [booking](ApplyContext::active_booking),
-    /// [`Rejection::PersonMissing`], a legal denial of the disclosure,
+    /// Rejections, in order: those of [`ApplyContext::active_booking`],
+    /// [`Rejection::PersonMissing`], a rejection if the disclosure has no legal basis,
     /// [`Rejection::WrongEnvelopeKey`] for an envelope that the facility could not decrypt,
     /// [`Rejection::CatalogueFull`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
@@ -83,8 +84,9 @@ impl ApplyContext<'_> {
             purpose,
             self.moment,
         );
-        // A facility that receives an emergency patient needs their records. The emergency basis
-        // opens only this booking's envelope, and is justified afterwards.
+        // A facility that receives an emergency patient needs their records, so fall back on the
+        // booking's emergency basis. That permits access only to this booking's envelope, and must
+        // be justified afterwards.
         let emergency = |basis: &&Basis| basis.kind == BasisKind::Emergency;
         let emergency_basis = commitment.effective_basis().filter(emergency).copied();
         let emergency_basis =

@@ -13,16 +13,16 @@ pub struct Disclose {
     /// The person whose data is disclosed.
     pub person: PersonId,
     /// The receiving institution; `None` for roles that [read without
-    /// one](crate::words::Role::looks_in_own_right).
+    /// one](crate::model::Role::reads_without_institution).
     pub institution: Option<InstitutionCode>,
     /// The purpose of the disclosure.
     pub purpose: Purpose,
 }
 
 impl Disclose {
-    /// Rejections, in order: [`Rejection::UnknownPerson`], [`Rejection::PersonErased`], a legal
-    /// denial (journalled for any caller), [`Rejection::RoleMissing`]. Without a policy, the role
-    /// of a caller who names no institution is not checked.
+    /// Rejections, in order: [`Rejection::UnknownPerson`], [`Rejection::PersonErased`], a rejection
+    /// for lack of a legal basis (journalled for any caller), [`Rejection::RoleMissing`]. Without a
+    /// policy, the role of a caller who names no institution is not checked.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let (person, _) = context.state.people.person(self.person)?;
         let basis = match self.institution {

@@ -16,10 +16,10 @@ use alloc::vec::Vec;
 /// affiliations, revokes their consents and credential, and destroys their envelopes.
 ///
 /// Their bookings stay, because facilities rely on them. Envelopes are destroyed immediately, since
-/// they are the only data beside a booking that identifies the patient. The court and case number
-/// of past judicial orders are redacted; orders in force are redacted when they are ended, even
-/// after expiry. Only an unlinked random ID and the hashes of the destroyed data remain, here and
-/// in the journal.
+/// they are the only data attached to a booking that identifies the patient. The court and case
+/// number of past judicial orders are redacted. An order that is still in force is redacted when an
+/// officer ends it, which is possible even after it has expired. Only an unlinked random ID and the
+/// hashes of the destroyed data remain, here and in the journal.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct ErasePerson {
     /// The person to erase.

@@ -19,8 +19,8 @@ pub struct RegisterPerson {
 }
 
 impl RegisterPerson {
-    /// Returns the person's ID. Rejections, in order: [`Rejection::PersonErased`] for the status
-    /// merged or erased, [`Rejection::PersonTaken`], [`Rejection::CatalogueFull`].
+    /// Returns the person's ID. Rejections, in order: [`Rejection::PersonErased`] if `status` is
+    /// `Merged` or `Erased`, [`Rejection::PersonTaken`], [`Rejection::CatalogueFull`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         if matches!(self.status, PersonStatus::Merged | PersonStatus::Erased) {
             return Err(Rejection::PersonErased);

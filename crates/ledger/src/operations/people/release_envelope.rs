@@ -15,9 +15,9 @@ pub struct ReleaseEnvelope {
 }
 
 impl ReleaseEnvelope {
-    /// Rejections, in order: [`Rejection::RoleMissing`] unless the caller is a facility, those of a
-    /// [booking](ApplyContext::active_booking), [`Rejection::PersonMissing`],
-    /// [`Rejection::NoEnvelope`], a legal denial.
+    /// Rejections, in order: [`Rejection::RoleMissing`] unless the caller is a facility, those of
+    /// [`ApplyContext::active_booking`], [`Rejection::PersonMissing`], [`Rejection::NoEnvelope`], a
+    /// rejection for lack of a legal basis.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let booking = context.active_booking(self.commitment)?;
         let person = booking.person.ok_or(Rejection::PersonMissing)?;

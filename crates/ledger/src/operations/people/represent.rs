@@ -79,7 +79,8 @@ impl ApplyContext<'_> {
         let representation =
             self.caller.person.0.and_then(representation).ok_or(Rejection::NotRepresented)?;
         let binds_until = match operation {
-            // A calendar feed's URL would outlast the representation.
+            // A representative may never request these, because their effect would outlast the
+            // representation. For example, a calendar feed's URL would keep working.
             Operation::ErasePerson(_)
             | Operation::EndRepresentation(_)
             | Operation::PutCalendar(_) => Moment::MAX,
@@ -94,7 +95,8 @@ impl ApplyContext<'_> {
             | Operation::DecideBooking(_) => self.moment,
             _ => return Ok(()),
         };
-        // A parent's consent must not extend into the child's adulthood.
+        // The effect must end with the representation, so that a parent's consent does not extend
+        // into the child's adulthood. A helper may not make any of these decisions.
         let allowed = representation.kind != RepresentationKind::Helper
             && binds_until <= representation.until.start();
         if allowed { Ok(()) } else { Err(Rejection::OnlyThePerson) }

@@ -13,8 +13,7 @@ pub struct ShredEnvelope {
 }
 
 impl ShredEnvelope {
-    /// Rejections, in order: those of a [booking](ApplyContext::active_booking),
-    /// [`Rejection::NoEnvelope`].
+    /// Rejections, in order: those of [`ApplyContext::active_booking`], [`Rejection::NoEnvelope`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         context.active_booking(self.commitment)?;
         if context.destroy_envelope(self.commitment) {

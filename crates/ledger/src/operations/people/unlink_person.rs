@@ -9,8 +9,8 @@ use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
 
-/// Removes identifier tokens from a person: because they were linked by mistake, or because their
-/// key was rotated and could be misused. The person's other records are unchanged.
+/// Removes identifier tokens from a person, because they were linked by mistake or because the key
+/// that produced them was rotated and could be misused. The person's other records are unchanged.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct UnlinkPerson {
     /// The person.

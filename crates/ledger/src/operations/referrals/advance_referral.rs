@@ -26,8 +26,9 @@ pub enum Progress {
         /// The estimated arrival time.
         expected: Moment,
     },
-    /// The patient has departed. A bed is reserved at least until the estimated arrival plus a
-    /// margin, so that it does not expire in transit. Repeat this to correct the estimate.
+    /// The patient has departed. A booked bed is reserved at least until the estimated arrival plus
+    /// a margin, so that the booking does not expire while the patient is travelling. Repeat this
+    /// to correct the estimate.
     Departed {
         /// The estimated arrival time.
         expected: Moment,
@@ -112,7 +113,8 @@ impl ApplyContext<'_> {
             return None;
         }
         let announced = expected?.plus_seconds(ARRIVAL_MARGIN_SECONDS);
-        // An overdue booking's deadline is the time at which the policy ends it.
+        // For an overdue booking, `before` is not an arrival deadline but the time at which the
+        // policy ends the booking, so it is not used as a minimum.
         let default_deadline = || self.state.booking_deadline(place, granted, arrival_seconds);
         let minimum = if is_update { default_deadline() } else { before };
         let deadline = if overdue { announced } else { announced.max(minimum) };

@@ -37,10 +37,10 @@ pub enum OfferReply {
 impl AnswerOffer {
     /// Rejections, in order: [`Rejection::RoleMissing`], [`Rejection::UnknownReferral`],
     /// [`Rejection::Forgotten`], [`Rejection::ReferralClosed`], [`Rejection::UnknownOffer`],
-    /// [`Rejection::OfferOver`]. Accepting a held place can then meet a legal denial; accepting an
-    /// invitation can meet [`Rejection::AlreadyHeld`] and the rejections of a
-    /// [`Hold`](super::Hold). An acceptance rejected in these ways is still recorded: the offer
-    /// stays open, and its timeout does not count as unanswered.
+    /// [`Rejection::OfferOver`]. Accepting a held place can then be rejected for lack of a legal
+    /// basis; accepting an invitation can fail with [`Rejection::AlreadyHeld`] and the rejections
+    /// of a [`Hold`](super::Hold). An acceptance rejected in these ways is still recorded: the
+    /// offer stays open, and its timeout does not count as unanswered.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let referral = context.state.referrals.open(self.referral)?;
         let offer = *open_offer(context, referral, self.offer)?;
@@ -111,9 +111,9 @@ impl ApplyContext<'_> {
         Ok(())
     }
 
-    /// Accepts an invitation, which reserved nothing, so capacity and legal basis are checked now.
-    /// If only the basis is missing or too short, the place is held while the patient's consent is
-    /// requested.
+    /// Accepts an invitation. An invitation reserves no place, so capacity and legal basis are
+    /// checked now. If the only problem is that the basis is missing or ends too early, the place
+    /// is held while the patient's consent is requested.
     fn accept_invitation(
         &mut self,
         id: ReferralId,

@@ -6,12 +6,13 @@ use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
-/// Proposes a search result for a referral. The round makes it safe to repeat after a crash.
+/// Proposes a search result for a referral. It is safe to repeat after a crash, because it is
+/// rejected unless `round` is still the referral's current round.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct MakeOffers {
     /// The referral.
     pub referral: ReferralId,
-    /// The round for which the search was made.
+    /// The referral's round (its count of changes) at the time of the search.
     pub round: u32,
     /// The search result.
     pub offering: Offering,

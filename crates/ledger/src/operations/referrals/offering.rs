@@ -68,7 +68,8 @@ impl Offering {
     /// [`Rejection::WrongStage`], [`Rejection::NotAnEmergency`], [`Rejection::UnknownAgenda`],
     /// [`Rejection::UnknownSlot`], [`Rejection::UnknownService`], [`Rejection::PassedOver`],
     /// [`Rejection::AlreadyHeld`]; then those of a [`Hold`](super::Hold) if a place is taken, or
-    /// the first candidate's legal denial if no invitation could be accepted.
+    /// the first candidate's rejection for lack of a legal basis if no invitation could be
+    /// accepted.
     pub(crate) fn make(
         &self,
         context: &mut ApplyContext<'_>,
@@ -208,8 +209,8 @@ impl Offering {
         };
         let granted = match context.grant_for_referral(id, referral, &hold(&choices)) {
             Err(Rejection::Taken) if self.mode == OfferMode::Notified => {
-                // An emergency patient must be admitted somewhere, so retry over capacity with the
-                // given reason.
+                // All candidates are full, but an emergency patient must be admitted somewhere, so
+                // retry over capacity with the given reason.
                 let overcapacity = Some(self.overcapacity.clone().ok_or(Rejection::Taken)?);
                 choices.retain(|choice| context.state.allows_overcapacity(services[*choice]));
                 if choices.is_empty() {
@@ -254,7 +255,8 @@ impl Offering {
                 }
                 referral.offers.push(Offer { number: referral.last_offer, ..offer });
             }
-            // Evict finished offers, oldest first. Open ones never reach the limit.
+            // Evict finished offers, oldest first. There is always one, because the open offers
+            // alone never reach the limit.
             while referral.offers.len() > OFFERS_MAX {
                 let finished = referral.offers.iter().position(|offer| !offer.answer.is_open());
                 referral.offers.remove(finished.unwrap_or(0));

@@ -55,8 +55,9 @@ impl RequestReferral {
         if self.known_at.0.is_some_and(|id| context.state.facilities.get(id.0.into()).is_none()) {
             return Err(Rejection::UnknownFacility);
         }
-        // The policy decides whether a registered person is required. A merged ID is resolved to
-        // the current one.
+        // With a policy in force, this rejects an unregistered person, or a missing one if the
+        // policy requires a person. The ID of a merged duplicate is then resolved to the current
+        // ID.
         context.state.patient(self.person, context.moment)?;
         context.state.check_alive(self.person)?;
         let now = |id| context.state.people.person(id).map_or(id, |(now, _)| now);

@@ -1,4 +1,4 @@
-//! Refer a patient back to the origin, or waive the return.
+//! Refer a patient back to the referring facility, or waive that return.
 
 use super::referral_holds::hold_for;
 use crate::events::referral::ReferralEvent;
@@ -11,8 +11,9 @@ use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
 
-/// Completes a pending return by booking a visit at the origin or giving a reason for waiving it. A
-/// referral with an origin is closed as returned only in one of these two ways.
+/// Completes a pending return, by booking a visit at the referring facility or by giving a reason
+/// for waiving the return. These are the only two ways in which a referral from a facility can be
+/// closed as `Returned`.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct ReturnReferral {
     /// The referral.
@@ -24,7 +25,7 @@ pub struct ReturnReferral {
 /// The way in which a return is completed.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub enum Return {
-    /// Book the first available of these places at the origin.
+    /// Book the first available of these places at the referring facility.
     Visit {
         /// The places, best first.
         candidates: Vec<Place>,

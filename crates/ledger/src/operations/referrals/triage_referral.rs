@@ -12,11 +12,13 @@ use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
 
-/// Sets the level assigned by a person, the level suggested by a rule set, or both. Unset fields
-/// keep their values. A person may raise or lower their level; the more urgent of the two applies.
+/// Sets the triage level assigned by a person, the level suggested by a rule set, or both. Unset
+/// fields keep their values. The assigned level may be raised or lowered; the more urgent of the
+/// two levels applies.
 ///
-/// If the urgency rises, open offers get the shorter answer time of the new level. If it becomes an
-/// emergency, no answer is awaited: a held place is booked, unless a nearer one is found.
+/// If the urgency rises, open offers get the shorter answer time of the new level. If the referral
+/// becomes an emergency, no answer is awaited: a held place is booked, unless a nearer one is
+/// found.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct TriageReferral {
     /// The referral.
@@ -87,7 +89,8 @@ impl TriageReferral {
         if matches!(referral.stage, Stage::Searching | Stage::Offered)
             && changed.is_more_urgent_than(referral)
         {
-            // The time limit has changed, so the referral escalates again when that passes.
+            // The time limit has changed, so clear the escalation. The referral is escalated again
+            // when the new limit passes.
             changed.escalated = None;
             if changed.urgency().is_some_and(is_emergency) {
                 changed.unskip_unanswered();
@@ -102,8 +105,8 @@ impl Referral {
         self.urgency().zip(before.urgency()).is_some_and(|(now, before)| now < before)
     }
 
-    /// Makes services that did not answer eligible again. An emergency needs no answer, and one of
-    /// them may be the nearest.
+    /// Lets services that did not answer an offer be candidates again. An emergency needs no
+    /// answer, and one of those services may be the nearest.
     fn unskip_unanswered(&mut self) {
         let offers = &self.offers;
         self.skipped_services.retain(|service| {
@@ -154,7 +157,8 @@ impl ApplyContext<'_> {
             self.state.referrals.open(id).is_ok_and(|now| now.stage == Stage::Offered);
         let Some((number, hold)) = held.filter(|_| still_offered) else { return };
         match self.book_held(id, number, hold) {
-            // If the emergency is no sufficient basis, the patient may still consent.
+            // If the emergency is not a sufficient legal basis, keep the hold, because the patient
+            // may still answer the consent request.
             Ok(()) | Err(Rejection::AwaitingAnswer { .. }) => {}
             Err(_) => self.end_other_offers(id, None, OfferAnswer::Ended),
         }

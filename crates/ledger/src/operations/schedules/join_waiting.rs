@@ -21,10 +21,10 @@ pub struct JoinWaiting {
 }
 
 impl JoinWaiting {
-    /// Rejections, in order: those of a [clinic](crate::state::State::clinic),
+    /// Rejections, in order: those of [`State::open_clinic`](crate::state::State::open_clinic),
     /// [`Rejection::OtherPerson`], [`Rejection::UnknownPerson`], [`Rejection::PersonErased`],
-    /// [`Rejection::PersonDied`], a legal denial of booking there now, [`Rejection::NotYours`],
-    /// [`Rejection::OutOfBounds`].
+    /// [`Rejection::PersonDied`], lack of a legal basis for booking there now,
+    /// [`Rejection::NotYours`], [`Rejection::OutOfBounds`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let (Self { service, person, earliest, latest }, now) = (self.clone(), context.moment);
         let author = context.author.ok_or(Rejection::RoleMissing)?;

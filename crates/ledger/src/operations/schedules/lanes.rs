@@ -1,5 +1,5 @@
-//! The slots that a schedule requires, in one lane per practitioner. The slots of one lane never
-//! overlap; those of different lanes may.
+//! The slots that a schedule requires, split into *lanes*: one list of slots per practitioner. The
+//! slots of one lane never overlap; those of different lanes may.
 
 use crate::limits::{OFFSETS_MAX, SLOTS_PER_SCHEDULE_MAX};
 use crate::model::{AgendaShape, Horizon, Moment, Opening, Practitioners, ServiceId, Sessions};
@@ -19,19 +19,20 @@ pub(crate) struct Layout<'a> {
     pub sessions: Option<&'a Sessions>,
 }
 
-/// The slots of one practitioner, or those without one.
+/// The slots that a schedule requires for one practitioner, or those that have no practitioner.
 pub(crate) struct Lane {
     pub practitioner: Option<u32>,
-    /// Its rows in time order, excluding slots that have started.
+    /// The slots in time order, as rows (runs of evenly spaced slots), excluding slots that have
+    /// started.
     pub rows: Vec<AgendaShape>,
-    /// The number of leading rows that may overlap an existing slot.
+    /// How many of the first `rows` may overlap a slot of an existing agenda.
     pub near: usize,
-    /// The slots of those rows.
+    /// The individual slots of the first `near` rows.
     pub wanted: Vec<Wanted>,
 }
 
 pub(crate) struct Wanted {
-    /// The slot, with only the capacity that no existing agenda provides.
+    /// The slot. Its capacity is only the part that no existing agenda provides.
     pub slot: Opening,
     /// Whether its time was blocked manually.
     pub closed: bool,
@@ -97,19 +98,19 @@ impl Layout<'_> {
 }
 
 impl Lane {
-    /// The wanted slot with exactly this time.
+    /// Returns the index in `wanted` of the slot with exactly this start and end.
     pub fn find(&self, slot: Opening) -> Option<usize> {
         let time = |wanted: &Wanted| (wanted.slot.start, wanted.slot.end);
         self.wanted.binary_search_by_key(&(slot.start, slot.end), time).ok()
     }
 
-    /// The wanted slots that overlap this time.
+    /// Returns the slots in `wanted` that overlap this time.
     pub fn overlapping(&mut self, slot: Opening) -> impl Iterator<Item = &mut Wanted> {
         let first = self.wanted.partition_point(|wanted| wanted.slot.end <= slot.start);
         self.wanted[first..].iter_mut().take_while(move |item| item.slot.start < slot.end)
     }
 
-    /// Returns the parts of its rows that no existing agenda covers.
+    /// Returns the slots of this lane that no existing agenda provides, as single-row grids.
     pub fn missing(&self) -> Vec<AgendaShape> {
         let (mut parts, mut rest) = (Vec::new(), &self.wanted[..]);
         for row in &self.rows[..self.near] {

@@ -4,8 +4,8 @@ use crate::model::{Ending, PersonId, ServiceId};
 use crate::state::ApplyContext;
 use crate::{Done, Rejection, ScheduleEvent};
 
-/// Removes a patient from the waiting list and releases their offer. The cluster also issues it for
-/// exhausted entries.
+/// Removes a patient from the waiting list and releases any slot offered to them. The cluster also
+/// issues this operation for entries that cannot get any further offer.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct LeaveWaiting {
     /// The service.

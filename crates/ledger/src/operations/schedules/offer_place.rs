@@ -8,8 +8,9 @@ use crate::{Done, Rejection, ScheduleEvent};
 use alloc::vec;
 use alloc::vec::Vec;
 
-/// Holds a slot for a waiting patient, in the name of the entry's author. It is an ordinary hold,
-/// which is confirmed, is released or expires. The same slot is never offered to a patient twice.
+/// Holds a slot for a waiting patient, in the name of the caller who added them to the list. It is
+/// an ordinary hold, which is later confirmed or released, or expires. The same slot is never
+/// offered to a patient twice.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct OfferPlace {
     /// The slot.
@@ -19,7 +20,8 @@ pub struct OfferPlace {
 }
 
 impl OfferPlace {
-    /// Rejections, in order: [`Rejection::NotWaiting`] for this place, then those of a [`Hold`].
+    /// Rejections, in order: [`Rejection::NotWaiting`] if the patient has no entry that this slot
+    /// can be offered to, then those of a [`Hold`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let Self { place, person } = self.clone();
         let (service, record) =

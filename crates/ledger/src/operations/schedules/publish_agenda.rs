@@ -57,8 +57,8 @@ impl PublishAgenda {
         Err(Rejection::OutOfBounds { bound })
     }
 
-    /// Rejects slots that overlap the service's existing ones, which is a mistake. Model a second
-    /// room as another service or as more capacity.
+    /// Rejects slots that overlap the service's existing ones, since an overlap is assumed to be a
+    /// mistake. Model a second room as another service or as more capacity.
     fn check_overlaps(
         &self,
         state: &State,
@@ -71,7 +71,8 @@ impl PublishAgenda {
                     let slot = agenda.shape.opening(index);
                     !agenda.is_dropped(index) && self.shape.overlaps_interval(slot.start, slot.end)
                 };
-                // A weekly agenda retains days that were removed from the schedule.
+                // A weekly agenda's grid still contains the slots that were removed from the
+                // schedule, so check its slots one by one and ignore those.
                 self.shape.overlaps(&agenda.shape)
                     && (!agenda.is_weekly() || agenda.slots().any(overlaps_slot))
             })

@@ -24,7 +24,8 @@ pub struct PutSchedule {
     pub shapes: Vec<AgendaShape>,
     /// The quotas of these slots, and the most overbooking that the clinic accepts.
     pub sessions: Since<Sessions>,
-    /// The practitioner of each shape. If set, only each practitioner's shapes must be in order.
+    /// The practitioner of each entry in `shapes`. If set, `shapes` needs to be in time order only
+    /// per practitioner.
     pub practitioners: Since<Practitioners>,
     /// Whether existing bookings may lose their slots.
     pub allow_stranding: bool,
@@ -47,7 +48,7 @@ impl PutSchedule {
         }
     }
 
-    /// Rejections, in order: those of a [clinic](crate::state::State::clinic),
+    /// Rejections, in order: those of [`State::open_clinic`](crate::state::State::open_clinic),
     /// [`Rejection::ScheduleMoved`], [`Rejection::OutOfBounds`], [`Rejection::CatalogueFull`],
     /// [`Rejection::WouldStrand`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {

@@ -28,7 +28,7 @@ pub(crate) struct ReconcilePlan {
     is_weekly: bool,
     lanes: Vec<Lane>,
     changes: BTreeMap<AgendaId, Change>,
-    /// The new slots, each with the index of its lane.
+    /// The agendas to create or extend for the new slots, each with its index in `lanes`.
     new: Vec<(usize, Growth)>,
 }
 
@@ -39,17 +39,19 @@ struct Change {
     restored: Vec<u16>,
     /// Restored slots whose time had been blocked manually.
     closed: Vec<u16>,
-    /// The new list of dropped slots that stay manually blocked, if it changes.
+    /// The new list of slots that are removed from the schedule but whose time stays manually
+    /// blocked; `None` if the list is unchanged.
     kept_closed: Option<Vec<u16>>,
     /// The slots that get another practitioner.
     reassigned: BTreeMap<u16, Option<u32>>,
-    /// The new number of rows, if the agenda shrinks. Zero withdraws it.
+    /// The new number of rows (weeks, in a weekly agenda), if the agenda shrinks. Zero withdraws
+    /// the agenda.
     rows: Option<u16>,
 }
 
 impl Change {
-    /// Determines which rows can be removed: trailing rows of a weekly agenda, or all rows of any
-    /// agenda.
+    /// Determines how far the agenda can shrink. A weekly agenda can lose its last weeks if they
+    /// are unused, and any agenda can be withdrawn if all of it is unused.
     fn shorten(&mut self, agenda: &Agenda, is_correctable: impl Fn(u16) -> bool) {
         let has = |slots: &[u16], index| slots.binary_search(&index).is_ok();
         let still_closed = self.kept_closed.as_deref().unwrap_or(agenda.closed());
@@ -66,9 +68,9 @@ impl Change {
 }
 
 impl ReconcilePlan {
-    /// Plans the changes. The schedule replaces slots that start after now and before `replaced`;
-    /// all other existing slots take precedence over it. Rejections, in order:
-    /// [`Rejection::OutOfBounds`], [`Rejection::CatalogueFull`].
+    /// Plans the changes. The schedule replaces the slots that start after now and before
+    /// `replaced`; all other existing slots take precedence over the schedule. Rejections, in
+    /// order: [`Rejection::OutOfBounds`], [`Rejection::CatalogueFull`].
     pub fn plan(
         context: &ApplyContext<'_>,
         service: ServiceId,
@@ -79,11 +81,13 @@ impl ReconcilePlan {
         let agenda = |id: &AgendaId| Some((*id, context.state.agendas.get(u64::from(id.0))?));
         let agendas: Vec<_> = record.agendas.iter().filter_map(agenda).collect();
         let is_weekly = context.state.level.supports(Feature::WeeklyAgendas);
-        // Rows after the last existing slot cannot overlap one, so they need no comparison.
+        // Rows of new slots that start after the last existing slot cannot overlap any, so they
+        // need no comparison.
         let end = agendas.iter().map(|(_, agenda)| agenda.shape.end()).max();
         let lanes =
             layout.lanes(service, context.moment, |row| !is_weekly || Some(row.start) < end)?;
-        // Moving the horizon back would open a day twice and duplicate its dropped slots.
+        // Reject a horizon that moves back: the days in between would later be opened a second
+        // time, duplicating their slots that were removed from the schedule.
         let open = record.timetable.0.as_ref().map_or(Moment::ZERO, |record| record.horizon.until);
         if is_weekly && layout.horizon.until < open {
             return Err(Rejection::OutOfBounds { bound: Limit::Schedule });
@@ -126,7 +130,8 @@ impl ReconcilePlan {
         left.count() + self.new.iter().filter(|(_, growth)| growth.agenda.is_none()).count()
     }
 
-    /// Decides what happens to each existing slot, and which wanted slots are still missing.
+    /// Decides what happens to each existing slot, and which of the slots that the schedule
+    /// requires are still missing.
     fn review(
         &mut self,
         context: &ApplyContext<'_>,
@@ -170,8 +175,9 @@ impl ReconcilePlan {
         }
     }
 
-    /// Determines which rows can be removed. A booking that can still be corrected needs its slot;
-    /// such bookings are looked up only if a row would be removed.
+    /// Determines how far each agenda can shrink. An ended booking that can still be corrected
+    /// needs its slot, so such slots are kept. Those bookings are looked up only if an agenda would
+    /// shrink.
     fn shorten(&mut self, state: &State, agendas: &[(AgendaId, &Agenda)]) {
         let mut shorten = |correctable: &BTreeSet<SlotId>| {
             let shortened = agendas.iter().filter_map(|&(id, agenda)| {
@@ -187,8 +193,9 @@ impl ReconcilePlan {
         }
     }
 
-    /// Applies an existing slot's effect to the wanted slots that overlap it. Returns whether there
-    /// are any.
+    /// Updates the schedule's required slots that overlap an existing slot. They inherit its manual
+    /// block, and are not created if the existing slot stays (unless the two have different
+    /// practitioners). Returns whether any required slot overlaps.
     fn note_overlap(
         &mut self,
         slot: Opening,
@@ -210,7 +217,8 @@ impl ReconcilePlan {
         is_wanted
     }
 
-    /// Keeps a slot that its own practitioner still has. Returns whether it did.
+    /// Keeps an existing slot if the schedule still gives the same time to the same practitioner.
+    /// Returns whether the slot was kept.
     fn keep(&mut self, id: AgendaId, agenda: &Agenda, index: u16) -> bool {
         let own = agenda.practitioner(index);
         let lane = self.lanes.iter().position(|lane| lane.practitioner == own);
@@ -233,8 +241,8 @@ impl ReconcilePlan {
         self.changes.entry(id).or_default().dropped.extend(dropped);
     }
 
-    /// Matches an existing slot to the lane's slot at the same time, if that has at least
-    /// `capacity_min` unclaimed places. Returns whether it matched.
+    /// Matches an existing slot to the slot that `lane` requires at the same time, if the required
+    /// slot has at least `capacity_min` places not yet matched. Returns whether it matched.
     fn claim(
         &mut self,
         lane: usize,
@@ -330,7 +338,8 @@ impl ReconcilePlan {
     }
 }
 
-/// Returns the slots whose patient has arrived, which count as started.
+/// Returns the slots whose patient has arrived. A schedule change treats them as already started
+/// and leaves them alone.
 fn attended(state: &State, agenda: &Agenda) -> BTreeSet<u16> {
     let arrived = agenda.taken.live().iter().filter(|(id, _)| {
         state.commitments.get(id.0).is_some_and(|item| item.status == Status::Arrived)

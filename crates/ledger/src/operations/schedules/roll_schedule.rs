@@ -9,8 +9,9 @@ use crate::state::ApplyContext;
 use crate::{Done, Rejection, ScheduleEvent};
 use alloc::vec::Vec;
 
-/// Advances a service's horizon. It takes effect once and not early, however often it is proposed.
-/// It only adds slots, and never where the service already has one.
+/// Advances a service's booking horizon. However often it is proposed, it takes effect only once,
+/// and not before it is due. It only adds slots, and never at a time when the service already has
+/// one.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct RollSchedule {
     /// The service.
@@ -23,7 +24,8 @@ pub struct RollSchedule {
     pub shapes: Vec<AgendaShape>,
     /// The quotas of these slots, and the most overbooking that the clinic accepts.
     pub sessions: Since<Sessions>,
-    /// The practitioner of each shape. If set, only each practitioner's shapes must be in order.
+    /// The practitioner of each entry in `shapes`. If set, `shapes` needs to be in time order only
+    /// per practitioner.
     pub practitioners: Since<Practitioners>,
 }
 
@@ -37,9 +39,9 @@ impl RollSchedule {
         }
     }
 
-    /// Rejections, in order: those of a [clinic](crate::state::State::clinic),
-    /// [`Rejection::NoSchedule`], [`Rejection::ScheduleMoved`] (also if it is too early),
-    /// [`Rejection::OutOfBounds`], [`Rejection::CatalogueFull`].
+    /// Rejections, in order: those of [`State::open_clinic`](crate::state::State::open_clinic),
+    /// [`Rejection::NoSchedule`], [`Rejection::ScheduleMoved`] (also if the horizon is not yet due
+    /// to advance), [`Rejection::OutOfBounds`], [`Rejection::CatalogueFull`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let service = self.service;
         let timetable = context

@@ -1,6 +1,6 @@
-//! Packs rows of slots into weekly agendas. The same shift of all weeks is one record, which grows
-//! as the horizon advances. A holiday or a UTC offset change ends it, and the next week starts a
-//! new one.
+//! Packs rows of slots (one shift on one day) into weekly agendas. One agenda holds the same shift
+//! for consecutive weeks, and grows as the booking horizon advances. A holiday or a UTC offset
+//! change ends the agenda, and the next week starts a new one.
 
 use crate::limits::{SLOTS_PER_AGENDA_MAX, WEEK_SECONDS};
 use crate::model::{AgendaId, AgendaShape, Moment};
@@ -17,11 +17,13 @@ pub(crate) struct Growth {
     pub shape: AgendaShape,
 }
 
-/// The properties that a row must match to continue an agenda.
+/// What a row of slots must match to become an agenda's next week: start, step in seconds, slot
+/// length in seconds, number of slots and capacity.
 type Row = (Moment, u32, u32, u16, u8);
 
-/// Appends each row, in time order, to the agenda that has the same row a week earlier. If several
-/// match, the last is used.
+/// Appends each row of slots, in time order, to the agenda that has the same row a week earlier, or
+/// else starts a new agenda. If several agendas match, the last is used. Returns the agendas that
+/// are new or have grown.
 pub(crate) fn pack(
     existing: impl Iterator<Item = (AgendaId, AgendaShape)>,
     rows: impl Iterator<Item = AgendaShape>,

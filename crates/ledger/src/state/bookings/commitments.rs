@@ -76,8 +76,8 @@ impl ApplyContext<'_> {
         }
     }
 
-    /// Returns the place of a retained booking that already has this ending, so that a retry after
-    /// a lost response succeeds.
+    /// If the booking has already ended with `ending` and is still retained, returns its place.
+    /// This lets a retry after a lost response succeed.
     pub fn already_ended_as(&self, id: CommitmentId, ending: Ending) -> Option<Place> {
         let commitment = self.accessible_commitment(id).ok()?;
         (commitment.status == Status::Ended(ending)).then_some(commitment.place)
@@ -156,8 +156,8 @@ fn may_act(owner: Author, caller: Option<Author>) -> bool {
     })
 }
 
-/// Whether the caller is a desk and the author is a citizen, whose self-referral has no facility to
-/// manage it.
+/// Whether the caller is a desk and `owner` is a citizen. A citizen's self-referral has no
+/// referring facility, so any desk may manage it.
 fn is_desk_for_citizen(owner: Author, caller: Option<Author>) -> bool {
     owner.role == Role::Citizen && caller.is_some_and(|caller| caller.role == Role::Desk)
 }

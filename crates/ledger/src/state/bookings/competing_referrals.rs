@@ -7,7 +7,8 @@ use crate::state::{ApplyContext, State};
 use alloc::vec::Vec;
 
 impl State {
-    /// Whether this level is an emergency, in which facilities are only notified.
+    /// Whether this triage level counts as an emergency, in which facilities are notified of the
+    /// patient instead of being asked.
     pub fn is_emergency(&self, triage: Triage) -> bool {
         triage <= self.permissions.policy().map_or(Triage::Orange, |(_, policy)| policy.emergency)
     }
@@ -17,8 +18,8 @@ impl State {
     }
 
     /// Returns another referral of the same patient that has a place of the same kind and so blocks
-    /// this one. An emergency is blocked only by another emergency's place, and only until that
-    /// referral is escalated.
+    /// this one. An emergency referral is blocked only by the place of another emergency referral,
+    /// and only until that other referral is escalated.
     pub fn held_elsewhere(&self, id: ReferralId, referral: &Referral) -> Option<ReferralId> {
         let urgent = self.is_emergency_referral(referral);
         let blocks = |other: &Referral| {
@@ -63,9 +64,10 @@ impl ApplyContext<'_> {
         }
     }
 
-    /// Frees the patient's other places of the same kind, in the same commit, when an emergency
-    /// referral gets a place. Those referrals search again, but are closed if they are emergencies
-    /// too (and so duplicates) or the patient is overdue.
+    /// When an emergency referral gets a place, frees the places of the same kind that the
+    /// patient's other referrals have, in the same commit. Those referrals search again, unless
+    /// they are also emergencies (and so duplicates) or their patient is overdue, in which case
+    /// they are closed.
     pub fn release_superseded_places(&mut self, id: ReferralId) {
         let Some(referral) = self.state.referrals.records.get(id.0) else { return };
         if !self.state.is_emergency_referral(referral) {

@@ -28,11 +28,12 @@ impl State {
 }
 
 impl ApplyContext<'_> {
-    /// Returns the ward number that a restored booking gets, or a rejection if its place was given
-    /// away.
+    /// Returns the number among its ward's commitments that a restored booking gets (0 for a slot),
+    /// or a rejection if its place was given away.
     ///
-    /// A ward that has reported since then already counts a patient who is in a bed. It may have
-    /// counted an expected patient's bed as free, so that booking takes a new bed.
+    /// If the ward has reported since the booking ended, the report already counts a patient who is
+    /// in a bed, so that booking keeps its number. But the report may count the bed of a patient
+    /// who has yet to arrive as free, so such a booking takes a new bed and a new number.
     pub fn restored_number(
         &self,
         id: CommitmentId,
@@ -255,8 +256,8 @@ impl ApplyContext<'_> {
         closed.collect()
     }
 
-    /// Reopens the referrals that a mistaken arrival closed. A return referral waits for the visit
-    /// again, and the others resume searching.
+    /// Reopens the referrals that a mistaken arrival closed. A referral that was closed as
+    /// `Returned` waits again for the return visit, and the others resume searching.
     fn reopen_closed_referrals(&mut self, booking: CommitmentId, at: Moment) {
         for (id, reason) in self.referrals_closed_by(booking, at) {
             if reason == CloseReason::Returned {

@@ -62,7 +62,7 @@ impl ApplyContext<'_> {
             self.state.people.update(person, |record| record.set_death(Some(now)));
             self.emit(None, EventKind::PersonDied { person, mistake: None });
         }
-        // A visit that has already started may have taken place.
+        // Leave out visits that have already started, because they may have taken place.
         let upcoming = self.state.owned_by(person).filter_map(|id| {
             let record = self.state.commitments.get(id.0)?;
             let start = self.slot_start(record.place);

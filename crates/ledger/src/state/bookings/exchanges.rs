@@ -43,8 +43,8 @@ impl ApplyContext<'_> {
         });
     }
 
-    /// Makes the patient's new service the one that accepted the referral, so that it owes the
-    /// return.
+    /// After a bed exchange, records the patient's new service as the one that accepted the
+    /// referral, so that this service must refer the patient back.
     pub fn accepted_by_exchange(&mut self, id: CommitmentId) {
         let record = self.state.commitments.get(id.0);
         let Some((place, referral)) =

@@ -7,11 +7,13 @@ use alloc::vec::Vec;
 
 impl State {
     /// Returns the new slot of each booking of a group when the booking `id` moves to `to`. All
-    /// keep their relative times. Those in its service follow it to the new service, and those with
-    /// its practitioner to the new practitioner. The group's own slots count as free.
+    /// bookings keep their relative times. Those in the same service as `id` move to the new
+    /// service, and those with the same practitioner move to the new practitioner. The group's own
+    /// slots count as free.
     ///
-    /// Rejections, in order: [`Rejection::GrantedTogether`] unless all are booked slots,
-    /// [`Rejection::WrongKind`], those of the new slot, [`Rejection::SideCannotFollow`].
+    /// Rejections, in order: [`Rejection::GrantedTogether`] unless all members are booked slots,
+    /// [`Rejection::WrongKind`], any rejection from checking the capacity of `to`,
+    /// [`Rejection::SideCannotFollow`].
     pub(crate) fn plan_group_move(
         &self,
         booker: Booker,

@@ -23,14 +23,15 @@ impl State {
         })
     }
 
-    /// Returns the first participant that is a teleconsultation.
+    /// Returns the specialist's commitment: the first of the visit's participants whose service is
+    /// a teleconsultation service.
     pub fn specialist(&self, id: CommitmentId) -> Option<CommitmentId> {
         self.participants(id)
             .find_map(|(id, member)| (self.is_remote(member.place) == Ok(true)).then_some(id))
     }
 
-    /// Whether a slot that a visit needs was blocked before it ended. By telephone or in person, a
-    /// teleconsultation needs only its specialist.
+    /// Whether a slot that the visit needs is blocked and has not ended yet. A teleconsultation
+    /// held by telephone or in person needs only the specialist's slot.
     pub fn is_stranded(&self, id: CommitmentId) -> bool {
         let specialist = self.specialist(id);
         let modality = specialist.and_then(|member| self.commitments.get(member.0)?.modality());
@@ -50,14 +51,16 @@ impl State {
             && needed.any(|(_, member)| is_pending(member) && is_closed(member))
     }
 
-    /// Returns the new slot of each participant of a teleconsultation when one moves to `to`. Each
-    /// of the others shifts by the same amount within its own service, or else takes a slot that
-    /// spans the new one. If the time is unchanged, they keep their slots. Other groups move as
-    /// described at [`State::plan_group_move`], if the feature level allows it.
+    /// Returns the new slot of each participant of a teleconsultation when the participant `id`
+    /// moves to `to`. Each of the others shifts by the same amount of time within its own service,
+    /// or else takes a slot that spans the whole of `to`. If the time is unchanged, the others keep
+    /// their slots. Groups that are not teleconsultations move as described at
+    /// [`State::plan_group_move`], if the feature level allows it.
     ///
     /// Rejections, in order: [`Rejection::GrantedTogether`] for a group that cannot move,
     /// [`Rejection::WrongKind`] for a bed or a slot that would change which participant is the
-    /// specialist, those of the new slot, [`Rejection::SideCannotFollow`].
+    /// specialist, any rejection from checking the capacity of `to`,
+    /// [`Rejection::SideCannotFollow`].
     pub fn plan_move(
         &self,
         booker: Booker,

@@ -14,11 +14,12 @@ use crate::rejection::Rejection;
 use crate::state::State;
 use alloc::vec::Vec;
 
-/// A place that a patient has booked, and the booking; `None` if the current command is taking it.
+/// A place that a patient has booked, and the booking's ID. The ID is `None` if the current command
+/// is taking the place.
 pub(crate) type BookedPlace = (Place, Option<CommitmentId>);
 
-/// A service class in which a patient has a hold, and the hold; `None` if the current command is
-/// taking it.
+/// A service class in which a patient has a hold, and the hold's ID. The ID is `None` if the
+/// current command is creating the hold.
 pub(crate) type HeldClass = (ServiceClass, Option<CommitmentId>);
 
 impl State {
@@ -180,7 +181,8 @@ impl State {
         let booking = if agenda.shape.capacity > 1 {
             self.owned_by(person).find(is_in_slot)
         } else if agenda.taken.count_at(slot.index) > 0 {
-            // The single-place slot is being filled over capacity.
+            // The slot takes one patient and is already occupied, so this is an overcapacity
+            // booking. Check whether an occupant is the same person.
             let person_of =
                 |id: &CommitmentId| self.commitments.get(id.0).and_then(|item| item.person);
             let is_same_person =
@@ -195,8 +197,9 @@ impl State {
         Ok(())
     }
 
-    /// Returns the class that a bed blocks for the other items of the same command. Slots block
-    /// nothing, because they may belong together.
+    /// For a bed, returns its service class, in which the other items of the same command may not
+    /// take a second place. Returns `None` for a slot, because several slots of one class may
+    /// belong together.
     pub fn held_bed_class(&self, place: Place) -> Option<HeldClass> {
         let Place::Bed(service) = place else { return None };
         self.services.get(u64::from(service.0)).map(|service| (service.profile.kind.class(), None))
@@ -207,7 +210,7 @@ impl State {
         if held.is_empty() {
             return Ok(());
         }
-        // The capacity check reports an unknown place.
+        // Ignore an unknown place here, because the capacity check rejects it.
         let Ok((_, service)) = self.service_of(place) else { return Ok(()) };
         let class = service.profile.kind.class();
         let same = held.iter().filter(|(record, _)| *record == class).map(|(_, hold)| *hold);

@@ -15,8 +15,8 @@ impl State {
         all.filter_map(|(_, id)| Some((*id, self.commitments.get(id.0)?)))
     }
 
-    /// A visit and the later visits of its series that have the same status, by time. Empty if it
-    /// is not part of a series.
+    /// Returns a visit and the later visits of its series that have the same status, in time order.
+    /// Empty if the visit is not part of a series.
     pub fn this_and_following(&self, id: CommitmentId) -> Vec<CommitmentId> {
         let Some(anchor) = self.commitments.get(id.0) else { return Vec::new() };
         let visits = anchor.series().into_iter().flat_map(|series| self.visits_of(series));
@@ -66,9 +66,8 @@ impl ApplyContext<'_> {
 
     /// Returns a booked visit and the following booked visits of its series, by time.
     ///
-    /// Rejections, in order: those of a [booking](ApplyContext::active_booking),
-    /// [`Rejection::NotInSeries`], [`Rejection::AlreadyArrived`], and [`Rejection::NotYours`] for
-    /// any of the following visits.
+    /// Rejections, in order: those of [`ApplyContext::active_booking`], [`Rejection::NotInSeries`],
+    /// [`Rejection::AlreadyArrived`], and [`Rejection::NotYours`] for any of the following visits.
     pub fn rest_of_series(&self, id: CommitmentId) -> Result<Vec<CommitmentId>, Rejection> {
         let booking = self.active_booking(id)?;
         booking.series().ok_or(Rejection::NotInSeries)?;
@@ -80,7 +79,8 @@ impl ApplyContext<'_> {
         Ok(visits)
     }
 
-    /// Runs a change that writes as it goes, and rolls it back if it is rejected.
+    /// Runs `change`, which may modify the state before it is rejected. On a rejection, restores
+    /// the state and discards the new events.
     pub fn atomically<T>(
         &mut self,
         change: impl FnOnce(&mut Self) -> Result<T, Rejection>,

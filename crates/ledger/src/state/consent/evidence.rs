@@ -1,5 +1,5 @@
-//! Which consents have enough evidence for an action, and the one booking that a lone staff
-//! statement permits.
+//! Decides whether a consent has enough evidence for an action. A consent backed only by one staff
+//! member's statement permits a single booking.
 
 use crate::model::{Action, Basis, BasisKind, Consent, ConsentId, Ending, EvidenceRules};
 use crate::state::{AccessRequest, State};
@@ -31,8 +31,9 @@ impl State {
         dependents.any(|commitment| commitment.fencing <= self.revision)
     }
 
-    /// Marks a lone statement as used when its booking has taken place or was missed. A booking
-    /// that was cancelled or moved can be replaced under the same statement.
+    /// Marks a consent that rests only on one staff member's statement as used, once its visit has
+    /// taken place or was missed. A booking that was cancelled or moved can be replaced under the
+    /// same consent.
     pub(crate) fn use_up(&mut self, basis: &Basis, ending: Ending) {
         let consents = &mut self.permissions.consents;
         if basis.kind == BasisKind::Consent

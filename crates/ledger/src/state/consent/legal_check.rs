@@ -34,8 +34,9 @@ pub(crate) struct AccessRequest {
 }
 
 impl AccessRequest {
-    /// Returns the time beyond which a requested consent must be valid to confirm the hold. A bed's
-    /// arrival period starts at confirmation, which can be as late as the longest hold.
+    /// Returns the time beyond which a requested consent must be valid for the hold to be
+    /// confirmed. For a bed, this adds the longest hold duration, because the time allowed for
+    /// arrival starts only at confirmation.
     pub fn required_until(&self) -> Moment {
         let has_arrival_period = self.through > self.begins;
         self.through.plus_seconds(if has_arrival_period { u64::from(HOLD_SECONDS_MAX) } else { 0 })
@@ -81,7 +82,8 @@ impl State {
             return if required { Err(Rejection::PersonMissing) } else { Ok(None) };
         };
         if policy.is_none() {
-            // Without a policy nothing is checked, and the register may be empty.
+            // Without a policy nothing is checked, so do not look the person up: no people may be
+            // registered yet.
             return Ok(None);
         }
         let (id, person) = self.people.person(id)?;
@@ -131,8 +133,9 @@ impl State {
         Ok(())
     }
 
-    /// Whether an appointment after `now` and up to `until` has no legal basis but will need one,
-    /// because the patient's coverage ends before its day.
+    /// Whether this appointment will need a legal basis that it does not have, because the
+    /// patient's coverage ends before the day of the visit. Only appointments that start after
+    /// `now` and no later than `until` are considered.
     pub fn coverage_lapses(&self, id: CommitmentId, now: Moment, until: Moment) -> bool {
         let Some(commitment) = self.commitments.get(id.0) else { return false };
         let extras = commitment.extras.as_deref();
@@ -261,7 +264,8 @@ impl ApplyContext<'_> {
         triage: Option<Triage>,
     ) -> Result<Option<Basis>, Rejection> {
         if commitment.person.is_none() && action == Action::Receive {
-            // It was granted before the policy required a person, so any patient is admitted.
+            // The commitment names no patient because it was granted before the policy required
+            // one, so the arrival needs no legal basis.
             return Ok(None);
         }
         let patient = match self.state.patient(commitment.person, self.moment) {
@@ -278,7 +282,8 @@ impl ApplyContext<'_> {
         let resolved = resolved.map_err(|rejection| self.explain_if_undecided(id, rejection))?;
         let same = |basis: &Basis| (basis.kind, basis.reference);
         let other = resolved.filter(|resolved| current.as_ref().map(same) != Some(same(resolved)));
-        // The limit on dependents never turns away a patient who has arrived.
+        // Skip the limit on commitments per legal basis for an arrival, so that it never turns away
+        // a patient at the door.
         if let Some(other) = other.filter(|_| action != Action::Receive) {
             self.state.check_dependent_limit(&other, 1)?;
         }
@@ -287,8 +292,8 @@ impl ApplyContext<'_> {
 }
 
 impl ApplyContext<'_> {
-    /// Replaces a missing-consent rejection with `AwaitingDecision` if the booking is undecided,
-    /// because the patient can resolve that immediately.
+    /// If the booking awaits the patient's decision to keep or release it, replaces
+    /// `NeedsPermission` with `AwaitingDecision`, because the patient can resolve that immediately.
     fn explain_if_undecided(&self, id: CommitmentId, rejection: Rejection) -> Rejection {
         let booking =
             self.state.commitments.get(id.0).and_then(|booking| booking.extras.as_deref());
@@ -378,8 +383,9 @@ impl<'a> Patient<'a> {
         }
     }
 
-    /// The newest consent that covers the action and has enough evidence. A lone staff statement
-    /// is the last resort, and a commitment keeps the statement that it has.
+    /// Finds the newest consent that covers the action and has enough evidence. Consents that rest
+    /// only on one staff member's statement are the last resort; among those, the one that the
+    /// commitment already uses is preferred.
     fn consent(&self, request: &AccessRequest, policy: &Policy) -> BasisLookup {
         let newest = |matches: &dyn Fn(ConsentId, &Consent) -> bool| {
             let usable = self.state.permissions.consents_of(self.id).filter(|&(id, consent)| {
@@ -418,8 +424,8 @@ impl<'a> Patient<'a> {
     }
 }
 
-/// Returns the newest scope that covers the action for long enough. Otherwise reports the latest
-/// end among those that are too short.
+/// Returns the ID of the newest consent or order whose scope covers the action for long enough. If
+/// the matching scopes all end too early, reports the latest of their end times.
 fn best_scope<'a>(
     scopes: impl Iterator<Item = (u64, &'a Scope)>,
     request: &AccessRequest,

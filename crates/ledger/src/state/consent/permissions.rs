@@ -32,14 +32,15 @@ pub(crate) struct Permissions {
     pub next_request: u64,
     pub justifications: PersistentArray<Justification, 1>,
     pub next_justification: u64,
-    /// The records of each person. Derived.
+    /// An index of the consents, judicial orders and consent requests by person. Derived from those
+    /// records.
     pub by_person: BasisIndex,
-    /// The live commitments that depend on each basis. Derived.
+    /// The live commitments that depend on each legal basis. Derived from the commitments.
     pub dependents: Dependents,
-    /// Live bookings that await the patient's decision, under the person ID of the booking.
-    /// Derived.
+    /// Live bookings that await the patient's decision to keep or release them, under the person ID
+    /// of the booking. Derived from the commitments.
     pub undecided: OrdSet<(PersonId, CommitmentId)>,
-    /// Consents whose dispute waits for an auditor. Derived.
+    /// Consents whose dispute waits for an auditor. Derived from `consents`.
     pub disputed: OrdSet<ConsentId>,
 }
 
@@ -207,8 +208,8 @@ impl ApplyContext<'_> {
         }
     }
 
-    /// Ends a commitment that lost its legal basis, along with its group, except where the patient
-    /// has arrived. Returns the number ended.
+    /// Ends a commitment that lost its legal basis, together with the rest of its group. Members
+    /// whose patient has already arrived are left alone. Returns the number of commitments ended.
     pub fn withdraw_group(&mut self, id: CommitmentId) -> u32 {
         let group = self.state.commitments.get(id.0).map(|commitment| commitment.group_ids(id));
         let mut ended = 0;
@@ -241,8 +242,9 @@ impl ApplyContext<'_> {
             let action = match (status, &basis) {
                 (Status::Held, _) => Action::Hold,
                 (Status::Booked, _) => Action::Book,
-                // An arrived patient stays. The basis is replaced, because a false emergency must
-                // not carry over to a transfer.
+                // A patient who has arrived keeps their place. Replace the emergency basis with
+                // `Kept`, so that an emergency declared by mistake cannot carry over to a later
+                // transfer.
                 (Status::Arrived, Some(basis)) if kind == BasisKind::Emergency => {
                     let basis = self.kept_basis(Some(basis));
                     self.set_basis(id, Some(basis));
@@ -313,8 +315,8 @@ impl ApplyContext<'_> {
         self.state.service_of(place).ok().map(|(_, service)| service.facility)
     }
 
-    /// Returns the `Kept` basis for a booking that lost `lost`, which is `None` if it relied on the
-    /// patient's own coverage.
+    /// Returns the `Kept` basis for a booking that is kept after losing the basis `lost`. `lost` is
+    /// `None` if the booking relied on coverage by the patient's own institution.
     pub fn kept_basis(&self, lost: Option<&Basis>) -> Basis {
         let (policy, reference) =
             (self.state.permissions.version(), lost.map_or(0, |lost| lost.reference));

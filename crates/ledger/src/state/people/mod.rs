@@ -19,12 +19,13 @@ use imbl::{OrdMap, OrdSet};
 #[derive(Clone, Debug, Default)]
 pub(crate) struct People {
     records: PersistentMap<Person>,
-    /// One key per identifier token: the first half of the token, then the first half of the
-    /// person's ID. A match must be verified against the person's record. Derived.
+    /// The index from identifier tokens to people, derived from `records`. Each key is the first
+    /// half of a token followed by the first half of the person's ID, so a match must be verified
+    /// against the person's record.
     index: PersistentMap<()>,
-    /// Pairs of (representative, represented person). Derived.
+    /// Pairs of (representative, represented person). Derived from `records`.
     pub(super) representing: OrdSet<(PersonId, PersonId)>,
-    /// The position of each institution's affiliation feed.
+    /// How far each institution's affiliation feed has been applied.
     pub feeds: OrdMap<InstitutionCode, Feed>,
     /// The revocation list: credentials invalidated early, sorted by the day on which they expire
     /// anyway.
@@ -32,7 +33,7 @@ pub(crate) struct People {
     voided_digest: Digest,
 }
 
-/// The position of an institution's affiliation feed.
+/// How far an institution's affiliation feed (its updates on who is affiliated) has been applied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Feed {
     /// The sequence number of the last applied batch.
@@ -50,7 +51,8 @@ impl People {
         loop {
             let person = self.records.get(id.key()).ok_or(Rejection::UnknownPerson)?;
             match person.merged_into() {
-                // At most one hop, because a merge also redirects the duplicate's own duplicates.
+                // The loop follows at most one merge, because merging a record also redirects the
+                // duplicates that had been merged into it.
                 Some(into) => id = into,
                 None if person.status == PersonStatus::Erased => {
                     return Err(Rejection::PersonErased);

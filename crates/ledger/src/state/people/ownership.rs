@@ -42,9 +42,9 @@ impl ApplyContext<'_> {
         if mismatch { Err(Rejection::OtherPerson) } else { Ok(()) }
     }
 
-    /// Checks that the caller may relay this person's decision about a record identified only by
-    /// its ID. IDs are guessable, so the caller must name the person, own one of the affected
-    /// commitments, or be an operator.
+    /// Checks that the caller may pass on this person's decision about a record that the command
+    /// identifies only by its ID. Such IDs can be guessed, so the caller must name the person, be
+    /// the author of one of the affected commitments, or be an operator.
     pub fn check_may_answer_for(
         &self,
         person: Option<PersonId>,

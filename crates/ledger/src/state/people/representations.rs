@@ -17,8 +17,8 @@ impl People {
         self.stored_for_representative(id).filter_map(move |entry| self.in_force(entry, day))
     }
 
-    /// Returns the representation between two people on `day`. If a merge left two, returns the
-    /// broader one.
+    /// Returns the representation between two people on `day`. If a merge left two, returns the one
+    /// with more authority: parent, then guardian, then helper.
     pub fn representation(
         &self,
         person: PersonId,

@@ -7,16 +7,17 @@ use crate::model::{Author, Moment};
 use crate::rejection::Rejection;
 use imbl::{OrdMap, OrdSet};
 
-/// Expired revocations evicted per insertion. It exceeds one, so that the table stays small.
+/// How many expired revocations are evicted on each insertion. It is more than one, so that the
+/// table stays small.
 const EVICTED_PER_INSERT: usize = 2;
 
 /// The callers whose tokens were revoked, retained while such tokens may still be unexpired.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Revocations {
     revoked_at: OrdMap<Author, Moment>,
-    /// The same entries, oldest first. Derived.
+    /// The same entries, oldest first. Derived from `revoked_at`.
     order: OrdSet<(Moment, Author)>,
-    /// The sum of the record hashes. Derived.
+    /// The sum of the record hashes. Derived from `revoked_at`.
     digest: Digest,
 }
 

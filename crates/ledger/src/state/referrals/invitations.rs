@@ -41,8 +41,9 @@ impl State {
         if invited == 0 || free() > taken + invited { Ok(()) } else { Err(Rejection::Taken) }
     }
 
-    /// Counts the open invitations to a place that have higher priority. Returns zero if the
-    /// requester is invited too, because the ward then chooses among them.
+    /// Counts the open invitations to a place whose referrals have a higher priority than the
+    /// requester. Returns zero if the requester's referral is invited too, because the ward then
+    /// chooses among the invited patients.
     fn invitations_ahead(&self, place: Place, now: Moment, requester: &QueuedRequester) -> usize {
         if !self.level.supports(Feature::PlaceProtection) || self.referrals.offered.is_empty() {
             return 0;
@@ -67,8 +68,9 @@ impl State {
 }
 
 impl ApplyContext<'_> {
-    /// Returns the requester, with the referral's priority or else `default_priority`. Returns
-    /// `None` for a facility or operator acting without a referral, since a facility knows its own
+    /// Describes the caller's request for the check against open invitations, with the referral's
+    /// priority or else `default_priority`. Returns `None` for a facility or operator acting
+    /// without a referral. They are exempt from the check, since a facility knows its own
     /// invitations.
     pub fn requester(
         &self,

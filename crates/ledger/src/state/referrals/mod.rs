@@ -23,7 +23,8 @@ use imbl::OrdSet;
 pub(crate) struct Referrals {
     pub records: PersistentArray<Referral, 1>,
     pub next: u64,
-    /// The ID ranges lost in restorations. Derived.
+    /// The ranges of referral IDs that were lost in restorations. Derived from
+    /// `State::restorations`.
     pub lost: Vec<Range<u64>>,
     /// Searching referrals, by service class and priority.
     pub queue: OrdSet<(ServiceClass, QueuePriority, ReferralId)>,

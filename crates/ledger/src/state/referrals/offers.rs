@@ -44,8 +44,8 @@ impl ApplyContext<'_> {
                 self.end_offer(id, offer, OfferAnswer::Ended, false);
             }
             OfferKind::Invited | OfferKind::Notified(_) => {
-                // The place was not held, so the missing answer is compared with its current
-                // availability.
+                // The place was not held, so check whether it is free now. Only then does the
+                // missing answer count against the service.
                 let free = self.state.check_capacity(offer.place, self.moment, 0, false).is_ok();
                 self.end_unanswered(id, offer, free);
             }

@@ -26,8 +26,8 @@ impl Referral {
 }
 
 impl ApplyContext<'_> {
-    /// Handles a referral's timer. It implements the last column of the table in
-    /// [`crate::words::Referral`]'s module.
+    /// Handles a referral's timer. It implements the last column of the table in the module
+    /// documentation of [`crate::model::Referral`].
     pub fn referral_due(&mut self, id: ReferralId) {
         let Some(referral) = self.state.referrals.records.get(id.0) else {
             unreachable!("a referral with a timer must exist")
@@ -95,8 +95,8 @@ impl ApplyContext<'_> {
                 self.close_referral(id, CloseReason::Unreturned);
             }
             (Stage::Returned, _) => self.require_return(id),
-            // A no-show is not searched for again. If a place is still needed, a new referral is
-            // requested.
+            // After a no-show the search does not resume. If the patient still needs a place, a new
+            // referral must be requested.
             _ if absent => self.close_referral(id, CloseReason::NoShow),
             (_, Ending::Unreported) => self.on_unreported(id, commitment),
             _ => self.reopen(id, commitment, previous, ending),
@@ -122,10 +122,10 @@ impl ApplyContext<'_> {
         }
     }
 
-    /// Resumes the search after a booking ended before the patient arrived. The service is skipped
-    /// if the booking was cancelled or marked as a no-show, or if the patient withdrew a booking
-    /// that needed no legal basis, since it would be found again immediately. A facility that
-    /// cancels a booking within its capacity is penalised.
+    /// Resumes the search after a booking ended before the patient arrived. The new search skips
+    /// the booking's service, which it would otherwise find again immediately, if the booking was
+    /// cancelled or marked as a no-show, or if the patient withdrew a booking that needed no legal
+    /// basis. A facility that cancels a booking that was within its capacity is penalised.
     fn reopen(
         &mut self,
         id: ReferralId,
@@ -161,8 +161,9 @@ impl ApplyContext<'_> {
         }
     }
 
-    /// Handles a visit whose outcome was never reported. Most patients attend, so the return is
-    /// owed and the referral stays on the worklist. The search does not resume.
+    /// Handles a visit whose outcome was never reported. Most patients attend, so a patient from
+    /// another facility must be referred back, and the referral is escalated to the worklist. Any
+    /// other referral is closed as expired. The search does not resume.
     fn on_unreported(&mut self, id: ReferralId, booking: CommitmentId) {
         if self.came_from_elsewhere(id, booking) {
             self.require_return(id);
@@ -264,7 +265,8 @@ impl ApplyContext<'_> {
         let stage = self.state.update_referral(id, |referral| {
             if referral.stage != Stage::Returned {
                 referral.stage = Stage::Accepted;
-                // The new service counts as the accepting one and will owe the return.
+                // The new service now counts as the one that accepted, so it must later refer the
+                // patient back.
                 if let Some(offer) = referral.accepted_offer() {
                     (offer.service, offer.place, offer.basis) = (service, place, basis);
                     offer.kind = offer.kind.with_commitment(to);
@@ -284,8 +286,8 @@ impl ApplyContext<'_> {
     }
 }
 
-/// Returns the outcome of an offer whose place was given up: declined if consent was lacking,
-/// otherwise ended.
+/// Returns the outcome of an offer whose place was given up: `Declined` if the patient's consent
+/// was refused, revoked or not given in time, otherwise `Ended`.
 fn outcome_of_lost_place(previous: &Commitment, ending: Ending) -> OfferAnswer {
     match (ending, previous.basis().map(|basis| basis.kind)) {
         (Ending::Withdrawn, Some(BasisKind::Consent | BasisKind::ConsentRequest))

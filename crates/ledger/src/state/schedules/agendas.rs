@@ -59,8 +59,8 @@ impl ApplyContext<'_> {
         id
     }
 
-    /// Changes the number of rows of a weekly agenda. Returns `false` if no row would remain or a
-    /// removed row has commitments.
+    /// Changes the number of weeks (`rows`) of a weekly agenda. Returns `false` if no week would
+    /// remain or a removed week has commitments.
     pub fn set_rows(&mut self, id: AgendaId, rows: u16) -> bool {
         let changed = self.state.agendas.update(u64::from(id.0), |agenda| {
             let (before, end) = (agenda.slots().end, rows.checked_mul(agenda.shape.columns)?);
@@ -82,8 +82,9 @@ impl ApplyContext<'_> {
         true
     }
 
-    /// Handles an agenda's eviction timer. Each call ends one unreported booking or, once there are
-    /// none, evicts the past slots. Their holds expired long before.
+    /// Handles an agenda's eviction timer. Each call ends one past booking whose outcome was never
+    /// reported or, once there are none, evicts the past slots. Any holds on those slots expired
+    /// long before.
     pub(crate) fn agenda_due(&mut self, id: AgendaId) {
         let Some(agenda) = self.state.agendas.get(u64::from(id.0)) else {
             unreachable!("an agenda with a timer must exist")

@@ -8,9 +8,9 @@ use imbl::{OrdMap, OrdSet};
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Calendars {
     by_owner: OrdMap<CalendarOwner, Calendar>,
-    /// Index by the hash of the secret. Derived.
+    /// An index by the hash of each feed's secret. Derived from `by_owner`.
     hashes: OrdSet<([u8; 32], CalendarOwner)>,
-    /// The sum of the record hashes. Derived.
+    /// The sum of the record hashes. Derived from `by_owner`.
     digest: Digest,
 }
 

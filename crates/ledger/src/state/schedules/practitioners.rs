@@ -1,8 +1,8 @@
-//! A practitioner as a resource: a patient in one service makes the practitioner's overlapping
-//! slots in the facility's other services busy.
+//! Keeps a practitioner from being booked twice at once: a patient in one service marks the
+//! practitioner's overlapping slots in the facility's other services as busy.
 //!
-//! Each agenda stores its busy slots as derived state, so a search reads a single agenda and agrees
-//! with the ledger. Agendas without practitioners never reach this code.
+//! Each agenda stores its busy slots as derived state, so a search needs to read only one agenda to
+//! get the same answer as the ledger. Agendas without practitioners never reach this code.
 
 use crate::model::{Agenda, AgendaId, Assignment, CommitmentId, Moment, Opening, SlotId, Staffing};
 use crate::state::State;
@@ -83,7 +83,8 @@ impl State {
         });
     }
 
-    /// Updates the practitioner's other services after a slot was taken or freed.
+    /// After a slot was taken or freed, updates which of its practitioner's slots in other services
+    /// are busy.
     pub fn update_practitioner_busy(&mut self, slot: SlotId, now: Moment) {
         let Ok(agenda) = self.agenda_of(slot) else { return };
         if let Some(practitioner) = agenda.practitioner(slot.index) {

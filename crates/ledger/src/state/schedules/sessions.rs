@@ -11,7 +11,8 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 impl State {
-    /// Returns the quota-related properties of a caller who works at `caller_facility`.
+    /// Returns the properties that decide which slot quotas a caller who works at `caller_facility`
+    /// may use.
     pub fn booker(&self, author: Option<Author>, caller_facility: Option<FacilityId>) -> Booker {
         let is_public = author.is_none_or(|author| author.role == Role::Citizen);
         let counter =
@@ -54,14 +55,15 @@ impl State {
 }
 
 impl ApplyContext<'_> {
-    /// Returns the quota-related properties of the caller.
+    /// Returns the properties that decide which slot quotas the caller may use.
     pub fn booker(&self) -> Booker {
         self.state.booker(self.author, self.caller.facility.0)
     }
 
-    /// Assigns sessions to a service's agendas, with the overbooking that its no-show rate allows.
-    /// If only the horizon advanced, `first_new` is the first new agenda: older agendas keep their
-    /// sessions, and weekly ones gain those of their new rows.
+    /// Assigns sessions (occurrences of shifts, with their quotas) to a service's agendas, with the
+    /// overbooking that the service's no-show rate allows. If only the booking horizon advanced,
+    /// `first_new` is the first new agenda: older agendas keep their sessions, and older weekly
+    /// agendas also gain the sessions of their new weeks.
     pub fn set_sessions(
         &mut self,
         id: ServiceId,
@@ -100,8 +102,9 @@ impl ApplyContext<'_> {
     }
 }
 
-/// Selects the sessions that apply to an agenda from each practitioner's list. Two can overlap only
-/// if the practitioner changes within a row; the earlier one then applies.
+/// Selects the sessions that apply to an agenda from each practitioner's list. Two sessions can
+/// overlap only if the practitioner changes within one row of the agenda's grid; the earlier
+/// session then applies.
 fn sessions_of(agenda: &Agenda, by_practitioner: &[&[Session]]) -> Vec<Session> {
     let (start, end) = (agenda.shape.start, agenda.shape.end());
     let mut list = Vec::new();
@@ -128,9 +131,9 @@ fn has_slots(agenda: &Agenda, session: &Session) -> bool {
     !agenda.slots_between(session.from, session.until).is_empty()
 }
 
-/// Returns the overbooking rate for a session of a weekly agenda. A different rate moves the extra
-/// places to other slots, so a session with an occupied extra place keeps its rate, or gets zero if
-/// that exceeds `wanted`.
+/// Returns the overbooking percentage for a session of a weekly agenda, normally `wanted`. Changing
+/// the percentage would move the overbooked places to other slots. So if one of them is occupied,
+/// the session keeps its current percentage, or gets zero if the current one exceeds `wanted`.
 fn overbooking_rate(agenda: &Agenda, session: &Session, wanted: u8) -> u8 {
     let slots = agenda.slots_between(session.from, session.until);
     let taken = agenda.taken.counts_from(slots.start).iter();
@@ -145,8 +148,8 @@ fn overbooking_rate(agenda: &Agenda, session: &Session, wanted: u8) -> u8 {
         .unwrap_or(0)
 }
 
-/// Returns a weekly agenda's existing sessions that end by `cutoff` and before `next`, followed by
-/// `next`.
+/// Returns the sessions in `next`, preceded by those existing sessions of a weekly agenda that end
+/// by `cutoff` and before `next` starts.
 fn append_sessions(agenda: &Agenda, cutoff: Moment, next: Vec<Session>) -> Vec<Session> {
     let cutoff = next.first().map_or(cutoff, |first| first.from.min(cutoff));
     let existing =

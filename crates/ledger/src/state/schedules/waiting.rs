@@ -45,7 +45,7 @@ impl State {
         patient.permit(&self.access_request(Place::Bed(id), Action::Book, now, 0)?).map(drop)
     }
 
-    /// Whether a waiting-list entry has no hold and cannot get another one.
+    /// Whether a waiting-list entry has no current hold and cannot get any further offer.
     pub fn is_entry_exhausted(&self, id: ServiceId, entry: &WaitingEntry, now: Moment) -> bool {
         let gone = match self.people.person(entry.person) {
             Ok((_, person)) => person.has_died(),
@@ -85,8 +85,9 @@ impl ApplyContext<'_> {
         if allowed { Ok(()) } else { Err(Rejection::NotYours) }
     }
 
-    /// Removes a patient from the waiting list when they confirm the offered slot, unless it was
-    /// blocked since. Any other hold counts as a direct booking.
+    /// Updates the waiting list after a hold was confirmed. If the hold was an offer from the list,
+    /// the patient leaves the list; any other hold is handled as a direct booking. Does nothing if
+    /// the slot has been blocked in the meantime.
     pub fn on_hold_confirmed(&mut self, hold: CommitmentId, place: Place) {
         let Place::Slot(slot) = place else { return };
         if self.state.agenda_of(slot).is_ok_and(|agenda| agenda.blocked.contains(&slot.index)) {

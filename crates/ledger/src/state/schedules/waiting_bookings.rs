@@ -1,7 +1,8 @@
 //! How a patient's bookings affect their entry on the waiting list of the same service.
 //!
-//! A single visit narrows the entry to earlier slots. The limit is computed from the live bookings,
-//! so the entry widens again when the visit is cancelled or its slot is closed.
+//! Once the patient has booked a visit (not part of a group or series), only earlier slots are
+//! offered to them. This cutoff is computed from the live bookings, so later slots are offered
+//! again when the visit is cancelled or its slot is closed.
 
 use crate::ScheduleEvent;
 use crate::limits::WAITING_NOTICE_SECONDS;
@@ -12,8 +13,9 @@ use crate::state::{ApplyContext, State};
 use alloc::vec::Vec;
 
 impl State {
-    /// Returns the patient's single visits that meet the need of their entry, as (start, booking,
-    /// whether its slot is blocked). A visit that was imminent when they joined is for an earlier
+    /// Returns the patient's booked visits that meet the need of their waiting-list entry, as
+    /// (start, booking, whether its slot is blocked). Groups and series are excluded. So is a visit
+    /// that was already imminent when the patient joined the list, because it is for an earlier
     /// need.
     fn visits_of_entry(
         &self,
@@ -41,8 +43,8 @@ impl State {
         open.map(|(start, ..)| start).fold(entry.latest, Moment::min)
     }
 
-    /// The booking that an offer starting at `offered` would replace: the patient's next one that
-    /// is later or stranded.
+    /// Returns the booking that an offer starting at `offered` would replace: the patient's
+    /// earliest booking that starts later than the offer or is stranded.
     pub fn replaceable(
         &self,
         service: ServiceId,
@@ -73,9 +75,9 @@ impl State {
 }
 
 impl ApplyContext<'_> {
-    /// Updates the patient's entry after a booking that did not come from the list. The entry ends
-    /// if no offer could replace the booking, and an offer that is no better goes to the next
-    /// patient.
+    /// Updates the patient's waiting-list entry after a booking that did not come from the list.
+    /// The entry is removed if no offer could replace that booking. A pending offer that is no
+    /// better than the booking goes to the next patient.
     pub fn on_direct_booking(&mut self, id: CommitmentId) {
         if self.state.waiting.is_empty() || !self.state.level.supports(Feature::LinkedWaitingLists)
         {

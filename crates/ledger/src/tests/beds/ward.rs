@@ -86,7 +86,7 @@ fn report_is_compared_with_recorded_arrivals() {
     // A bed is set aside for the overdue patient, and walk-ins occupy the others.
     let aside = "101 f1 report OCIMB000011/icu #2 total=4 free=1 available=0 through=2 => ok";
     assert_eq!(after_report(aside), None);
-    // The next report resets the count.
+    // A later report that agrees with the arrivals clears the count of contradictions.
     let both = "101 f1 report OCIMB000011/icu #2 total=4 free=1 through=2 => ok
         102 f1 arrive 1 => ok
         103 f1 report OCIMB000011/icu #3 total=4 free=1 through=2 => ok";

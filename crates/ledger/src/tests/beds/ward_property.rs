@@ -11,7 +11,8 @@ use alloc::collections::{BTreeMap, BTreeSet, VecDeque};
 use alloc::vec::Vec;
 use proptest::prelude::*;
 
-/// The confirmed number of beds, followed by the ward's minimum and maximum.
+/// The confirmed number of beds. The next two constants are the fewest and the most beds that the
+/// simulated ward actually has.
 const BEDS: u32 = 5;
 const BEDS_MIN: usize = 3;
 const BEDS_MAX: usize = 8;
@@ -240,7 +241,8 @@ impl Scenario {
             return;
         }
         let number = live[which % live.len()];
-        // The patient's paperwork names the commitment, so the ward may know 7 before 5.
+        // The patient's paperwork carries the commitment number, so the ward may learn of number 7
+        // before number 5.
         self.highest_known = self.highest_known.max(number);
         self.assign(number);
     }
@@ -344,7 +346,7 @@ fn step(outsiders: bool) -> impl Strategy<Value = Step> {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(512))]
 
-    /// A bed is never granted twice, and leaks at most until the next report.
+    /// A bed is never granted twice, and a free bed is unavailable at most until the next report.
     #[test]
     fn bed_is_never_granted_twice(steps in proptest::collection::vec(step(true), 1..120)) {
         let mut scenario = Scenario::new();

@@ -1,4 +1,5 @@
-//! A patient has at most one place of each kind, and another place never blocks an emergency.
+//! A patient has at most one place of each kind, and a place that they already have for a less
+//! urgent referral never blocks an emergency.
 
 use crate::model::{CloseReason, CommitmentId, Ending, ReferralId, Stage, Status};
 use crate::tests::check;

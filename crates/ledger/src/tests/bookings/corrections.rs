@@ -90,7 +90,7 @@ fn bed_booking_is_restored_according_to_ward_reports() {
     assert!(booking.deadline < Moment::MAX, "the restored booking must have an arrival deadline");
 }
 
-/// A patient with two referrals, one of which has an origin and is accepted.
+/// A patient with two referrals. The first was made by a referring facility and has been accepted.
 const TWO_REFERRALS: &str = "
     0 o1 level 3 => ok
     0 - register 1 registered => person 1

@@ -7,7 +7,8 @@ use crate::tests::script::Script;
 use alloc::format;
 use alloc::vec::Vec;
 
-/// A patient with several referrals and holds for a bed, and one of each for a visit.
+/// A patient with several referrals and holds for a bed, plus one referral and one hold for a
+/// visit.
 const SEVERAL_SEARCHES: &str = "
     0 - register 1 registered => person 1
     0 - register 2 registered => person 2
@@ -61,7 +62,8 @@ fn direct_transfer_closes_the_matching_referral() {
     assert_eq!(stages(&script)[1], Stage::Searching, "a referral for other care must continue");
 }
 
-/// Arriving in one bed cancels the bed booked elsewhere. The arrival's own referral continues.
+/// Arriving in one bed cancels the bed booked elsewhere. A referral that led to the bed in which
+/// the patient arrived stays open.
 #[test]
 fn arrival_cancels_a_bed_booked_elsewhere() {
     let script = check(

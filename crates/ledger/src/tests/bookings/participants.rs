@@ -6,7 +6,8 @@ use crate::tests::schedules::publishing;
 use crate::tests::script::Script;
 use alloc::format;
 
-/// Runs a table in which agenda 0 is a room and agenda 1 a specialist, at the same three hours.
+/// Runs a test table in which agenda 0 has a room's slots and agenda 1 a specialist's slots, at the
+/// same three hours.
 #[track_caller]
 fn check(level: u16, table: &str) -> Script {
     let specialist = "0 f3 publish OCIMB000023/tele start=3600 step=3600 cols=3 => agenda 1";
@@ -105,7 +106,7 @@ fn freed_slot_goes_to_the_waiting_list_first() {
         )
     };
     check(6, &table("2 d2 book 0-2 => granted 1 at 0"));
-    // The slot is after the first patient's time window.
+    // The slot is after the first waiting patient's time window, so it is offered to the second.
     let passed_on = "
         2 d2 book 0-2 => Taken
         3 c2 release 1 => ok

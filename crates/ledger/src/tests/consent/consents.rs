@@ -138,7 +138,8 @@ fn revocation_takes_effect_at_its_revision() {
         0 c1 revoke 1 bookings=release => kept 1 released 0 undecided 0
         0 c1 revoke 0 bookings=release => kept 0 released 1 undecided 0
     ");
-    // One member of the group has another consent, but the whole group ends.
+    // One hold of the group is also covered by another consent, but the revocation still ends the
+    // whole group.
     run("
         0 c1 grant 1 until=3601 => consent 0
         0 c1 grant 1 => consent 1
@@ -252,7 +253,8 @@ fn place_is_held_while_consent_is_requested() {
         899 c1 answer 0 yes until=90000 => consent 0
         899 d1 confirm 0 => ok
     ");
-    // Any accepted answer lasts long enough to confirm the bed until its hold expires.
+    // A consent is accepted as an answer only if it lasts long enough for the bed to be confirmed
+    // at any time before its hold expires.
     run("
         0 o1 policy asking:hold:all consent:all:all answer=7200 replaces=1 => policy 2
         0 d1 hold OCIMB000011/icu person=1 ask=yes for=7200 => granted 0 at 0
@@ -287,8 +289,8 @@ fn place_is_held_while_consent_is_requested() {
     ");
 }
 
-/// A revocation handles all dependents in one command, so no transfer, confirmation or revocation
-/// may exceed their limit.
+/// A revocation handles all commitments that depend on the consent in one command, so no transfer,
+/// confirmation or revocation may push their number over the limit.
 #[test]
 fn dependents_of_one_consent_are_limited() {
     let mut table = String::from(

@@ -117,7 +117,8 @@ fn emergency_declared_in_error_is_no_legal_basis() {
     }
 }
 
-/// The booking is listed for its patient, whichever of their IDs it was made with.
+/// A booking that awaits the patient's decision is listed for that patient, whichever of their IDs
+/// it was made with.
 #[test]
 fn undecided_booking_is_listed_after_a_merge() {
     let table = "

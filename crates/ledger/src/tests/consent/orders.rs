@@ -89,8 +89,8 @@ fn expired_order_of_erased_person_can_be_redacted() {
     assert!(orders.all(|(_, order)| order.issuer.is_empty() && order.case.is_empty()));
 }
 
-/// Every decision scans the person's orders, so their number is limited, including ended orders and
-/// after merges.
+/// Every legal-basis check scans the person's orders, so their number is limited. The limit counts
+/// ended orders and also applies to merges.
 #[test]
 fn orders_per_person_are_limited() {
     let mut table = String::from(SETUP);

@@ -78,7 +78,7 @@ fn step() -> impl Strategy<Value = Step> {
 /// The model's consent or judicial order.
 struct ModelBasis {
     person: usize,
-    /// The index of its institution; one past the last means all.
+    /// The index of its institution in `PLACES`; `PLACES.len()` means all institutions.
     place: usize,
     until: u64,
     signed: bool,

@@ -59,7 +59,8 @@ fn old_requests_get_cached_outcome_or_are_rejected() {
             // A retry of a recovered request gets its cached outcome.
             ("101 d1 book OCIMB000011/icu id=1.1", "granted 0 at 0"),
             ("101 d1 book 0-1 stream=1/1", "granted 2 at 0"),
-            // It is unknown whether these were applied.
+            // It is unknown whether these requests were applied before the data was lost, so they
+            // are rejected.
             ("101 d1 book 0-2 id=50.1", "RequestTooOld"),
             ("101 d1 book 0-2 stream=1/2", "RequestTooOld"),
             ("101 d1 book 0-2 stream=2/1", "RequestTooOld"),

@@ -1,5 +1,5 @@
-//! Journal replay onto an older copy of the state. It is checked after every table, and in a
-//! dedicated test.
+//! Journal replay onto an older copy of the state. Replay is checked after every test table, and in
+//! a dedicated test.
 
 use crate::model::{AgendaId, CommitmentId, Place, Status};
 use crate::tests::check;

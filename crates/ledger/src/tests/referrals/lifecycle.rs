@@ -324,7 +324,8 @@ fn search_resumes_after_the_place_is_lost() {
         9 f2 accept 0 3 => referral 0 Accepted round 8 by 2
         ",
     );
-    // Only the facility's cancellation counts against it, because it had reported a free bed.
+    // Of the two cancellations, only the facility's own raises its unreliability count, because it
+    // had reported a free bed.
     let unreliability =
         script.ledger.service(script.service("OCIMS000015/icu")).map(|s| s.unreliability);
     assert_eq!(unreliability.map(|unreliability| unreliability.count), Some(1));
@@ -351,7 +352,8 @@ fn no_show_closes_the_referral() {
     assert_eq!(closed, Some(Stage::Closed(CloseReason::NoShow)));
 }
 
-/// A no-show reported before the arrival deadline only takes the bed back.
+/// A no-show reported before the arrival deadline only frees the bed: the referral searches again
+/// instead of being closed.
 #[test]
 fn early_no_show_reopens_the_referral() {
     let script = check(
@@ -482,7 +484,8 @@ fn missed_return_visit_closes_as_unreturned() {
     assert_eq!(closed, Some(Stage::Closed(CloseReason::Unreturned)));
 }
 
-/// The visit's outcome is never reported, but no timeout may change the close reason.
+/// The outcome of the return visit is never reported, but the referral stays closed as `Returned`:
+/// no later timeout may change that.
 #[test]
 fn arrival_at_the_origin_closes_as_returned() {
     let script = check(

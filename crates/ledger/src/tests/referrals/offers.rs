@@ -364,8 +364,8 @@ fn failed_automatic_acceptance_skips_the_service() {
     );
 }
 
-/// Each invitation names the legal basis for accepting it. A place without one is left out, and the
-/// attempt is journalled.
+/// Each invitation names the legal basis for accepting it. A place without a legal basis is left
+/// out, and the denied attempt is journalled.
 #[test]
 fn every_invitation_names_its_legal_basis() {
     let script = check(

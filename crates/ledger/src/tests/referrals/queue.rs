@@ -65,9 +65,9 @@ const LEVELS: [(&str, Triage); 5] = [
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
 
-    /// Each level is first come, first served. More urgent requests go before simultaneous ones,
-    /// and emergencies before all others. A non-emergency is never overtaken by another one made
-    /// two weeks later.
+    /// Within a triage level, requests are served in order of arrival. A more urgent request goes
+    /// before a less urgent one made at the same time, and emergencies go before all others. A
+    /// non-emergency is never overtaken by another one made more than two weeks later.
     #[test]
     fn no_referral_starves(arrivals in proptest::collection::vec((0_u64..200_000, 0_usize..5), 2..12)) {
         let (mut now, mut lines) = (0, String::new());

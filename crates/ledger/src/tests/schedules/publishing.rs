@@ -7,8 +7,9 @@ use crate::{Command, Operation};
 use alloc::format;
 use alloc::vec::Vec;
 
-/// Runs a table with schedules enabled; `CARD` expands to the clinic. Also checks that both a
-/// checkpoint and journal replay recover its service and agendas.
+/// Runs a table with schedules enabled; `CARD` expands to the clinic's cardiology service. Also
+/// checks that the service and its agendas can be recovered both from a checkpoint and by replaying
+/// the journal.
 #[track_caller]
 pub fn check(table: &str) -> Script {
     let script = crate::tests::check(&format!(

@@ -1,11 +1,13 @@
-//! Quotas, the counter, overbooking, exchanged appointments and teleconsultations.
+//! Quotas, bookings at the facility's own counter, overbooking, exchanged appointments and
+//! teleconsultations.
 
 use super::publishing::{self, free};
 use crate::model::{Attendance, CommitmentId, Ending, Modality};
 use crate::tests::script::Script;
 use alloc::format;
 
-/// Runs a table with quotas enabled. `HERE` expands to the clinic's own counter.
+/// Runs a table with quotas enabled. `HERE` expands to the option that places the caller at the
+/// clinic's own counter.
 #[track_caller]
 pub fn check(table: &str) -> Script {
     let table = table.replace("HERE", "office=OCIMB000023");

@@ -51,8 +51,8 @@ fn slot_is_bookable_until_it_starts() {
     );
 }
 
-/// Searches rely on this bound. If it is too late they miss a free slot; if too early they scan
-/// every full clinic.
+/// Searches rely on `earliest_opening` as a lower bound for a service's first free slot. If the
+/// bound is too late they miss a free slot; if it is too early they scan every full clinic.
 #[test]
 fn earliest_opening_tracks_the_first_free_slot() {
     #[track_caller]
@@ -99,7 +99,8 @@ fn blocking_slots_keeps_existing_commitments() {
     );
 }
 
-/// A mistyped ID must not end next month's appointment.
+/// Recording an arrival or a visit under a mistyped ID must not end someone's appointment for next
+/// month.
 #[test]
 fn arrival_long_before_the_appointment_is_rejected() {
     let script = check(

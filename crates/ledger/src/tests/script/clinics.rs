@@ -49,7 +49,7 @@ pub fn operation(
     service_operation(script, words, options)
 }
 
-/// The verbs that name a service.
+/// Parses a verb whose first argument is a service. Returns `None` for any other verb.
 fn service_operation(
     script: &Script,
     words: &[&str],
@@ -68,7 +68,7 @@ fn service_operation(
             end: start.plus_seconds(length),
             capacity,
         });
-        // A row for each day.
+        // Group the slots by day, so that each day gets its own agenda shapes.
         let slots: Vec<_> = slots.collect();
         let days = slots.chunk_by(|item, next| next.start < item.start.plus_seconds(86_400));
         days.flat_map(|day| AgendaShape::from_openings(day.iter().copied())).collect::<Vec<_>>()
@@ -121,7 +121,9 @@ fn service_operation(
     })
 }
 
-/// A session for each row. `quotas=10200` has a digit for each quota of the first practitioner.
+/// Builds one session for each shape in `rows`. `digits` (as in `quotas=10200`) gives the walk-in,
+/// desk, app, first-visit and follow-up quotas, in that order. The sessions belong to
+/// `practitioner`.
 fn sessions(rows: &[AgendaShape], digits: &str, practitioner: Option<u32>) -> Vec<Session> {
     let [walk_in, desk, app, first_visit, follow_up] =
         core::array::from_fn(|at| number(&digits[at..=at]) as u16);

@@ -104,7 +104,8 @@ impl Script {
         // Fire the timers first, so that the effect of a rejected command can be isolated.
         self.ledger.apply(moment, &[Command::unkeyed(Operation::Tick)], &mut self.events);
         let (before, events) = (self.ledger.clone(), self.events.len());
-        // A facility's acceptance is recorded even if the command is rejected.
+        // A facility's acceptance of an offer is recorded even if the command is rejected, so the
+        // referrals are left out of the comparison below.
         let answers_offer = matches!(command.operation, Operation::AnswerOffer(_));
         let applied = self.ledger.apply(moment, &[command], &mut self.events);
         if let Outcome::Rejected(rejection) = &applied[0].outcome {

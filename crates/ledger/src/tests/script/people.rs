@@ -273,7 +273,7 @@ fn actions(text: &str) -> Actions {
     Actions(text.split('+').map(action).sum())
 }
 
-/// `person[@link]:active|suspended:from:until`.
+/// Parses an affiliation line of the form `person[@link]:active|suspended:from:until`.
 fn line(text: &str) -> AffiliationLine {
     let parts: Vec<&str> = text.split(':').collect();
     let (id, token) = parts[0].split_once('@').map_or((parts[0], None), |(w, t)| (w, Some(t)));

@@ -141,7 +141,8 @@ fn need(text: &str, options: &Options<'_>) -> Need {
     }
 }
 
-/// Builds a decision record with this many rows, whose content the ledger ignores.
+/// Builds a decision record with `rows` ranked candidates. Their values are arbitrary, because the
+/// ledger ignores them.
 pub fn decision(rows: usize) -> Decision {
     let row = |at: usize| RankedCandidate {
         service: ServiceId(u32::try_from(at).unwrap()),

@@ -28,7 +28,7 @@ pub struct Party {
 pub struct TransferForm {
     /// The referral.
     pub referral: v1::Referral,
-    /// The sending facility; `None` if the patient made the request.
+    /// The sending facility; `None` if the patient referred themselves.
     pub sender: Option<Party>,
     /// The receiving facility; `None` until a place is booked.
     pub receiver: Option<Party>,
@@ -216,7 +216,8 @@ fn physician(document: &mut Document, form: &TransferForm) {
     ]);
 }
 
-/// What the receiving facility fills in at discharge (NOM-046-SSA2-2005's *contrarreferencia*).
+/// Adds the counter-referral section, which the receiving facility fills in at discharge
+/// (*contrarreferencia* in NOM-046-SSA2-2005).
 fn counter_referral(document: &mut Document) {
     document.section("Contrarreferencia: la llena la unidad receptora al egreso");
     document.row(&[

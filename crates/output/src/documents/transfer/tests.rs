@@ -17,7 +17,7 @@ fn party(clues: &str, name: &str, zone: &str) -> Party {
     Party { facility, institution: "IMSS-Bienestar (IMB)".into() }
 }
 
-/// Builds a complete form whose note texts repeat a phrase this many times.
+/// Builds a complete form. Each long text of its note repeats a phrase `words` times.
 fn full(words: usize) -> TransferForm {
     let mut table: toml::Table = note::sample().parse().expect("the sample is TOML");
     for key in ["reason", "diagnosis", "illness", "studies", "prognosis"] {

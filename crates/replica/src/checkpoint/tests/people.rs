@@ -206,7 +206,8 @@ fn text<const MAX: usize>(text: &str) -> Text<MAX> {
     Text::new(text).expect("within the length limit")
 }
 
-/// Returns a person ID, spread like a random one.
+/// Returns a deterministic person ID for `number`. The IDs are distributed as evenly as random
+/// ones.
 fn person(number: u64) -> PersonId {
     let spread = u128::from(number).wrapping_mul(0x9e37_79b9_7f4a_7c15_f39c_c060_5ced_c835);
     PersonId(NonZeroU128::new(spread).expect("multiplying by an odd factor keeps it non-zero"))

@@ -30,7 +30,8 @@ const STAGES: [Stage; 13] = [
     Stage::ReturnOwed,
     Stage::Returned,
     Stage::Closed(CloseReason::Withdrawn),
-    // One whose offer was declined, and one with several invitations.
+    // The last two are a referral whose offer was declined, and a referral with several
+    // invitations.
     Stage::Searching,
     Stage::Offered,
 ];
@@ -138,7 +139,8 @@ fn advance_to_stage(country: &mut SyntheticCountry, number: u64) {
     }
 }
 
-/// Builds a ledger with a referral at every stage, and enough searching ones to fill a chunk.
+/// Builds a ledger with a referral at every stage, and enough referrals in the `Searching` stage to
+/// fill a chunk.
 fn country() -> SyntheticCountry {
     let mut country = SyntheticCountry::new(4);
     for number in 0..STAGES.len() as u64 {

@@ -37,7 +37,8 @@ impl Generator {
         &choices[self.below(choices.len())]
     }
 
-    /// Returns a number that `accept` accepts: zero, a small one, a random one or the maximum.
+    /// Generates a number (zero, a small one, a random one or the maximum), and truncates it until
+    /// `accept` converts it to a value.
     pub fn number<T>(&mut self, accept: impl Fn(u64) -> Option<T>) -> T {
         let number = match self.below(4) {
             0 => 0,
@@ -50,16 +51,18 @@ impl Generator {
         accepted.or_else(|| accept(1)).expect("a small number is accepted")
     }
 
-    /// Returns 16 or 32 bytes, whichever `accept` accepts.
+    /// Generates 16 or 32 random bytes, whichever length `accept` takes, and returns the converted
+    /// value.
     pub fn raw<T>(&mut self, accept: impl Fn(&[u8]) -> Option<T>) -> T {
         let mut bytes = self.bytes::<32>();
-        // Some of these types must not be zero.
+        // Set one bit, because some of the target types reject a value of all zeros.
         bytes[15] |= 1;
         let accepted = [16, 32].into_iter().find_map(|length| accept(&bytes[..length]));
         accepted.expect("16 or 32 bytes are accepted")
     }
 
-    /// Returns a text that `take` accepts: arbitrary characters, or a code.
+    /// Generates texts of several forms (arbitrary characters, or a code such as a CLUES), and
+    /// returns the first that `accept` converts to a value.
     pub fn text<T>(&mut self, accept: impl Fn(&str) -> Option<T>) -> T {
         let length = self.below(16);
         let any: String =

@@ -24,7 +24,7 @@ const SNAPSHOTS: [(&str, &[&str]); 5] = [
     ("records", &["Chunk", "CheckpointMeta"]),
 ];
 
-/// Returns the message type of the golden with this name.
+/// Returns the message type of the golden example called `name`.
 fn message(messages: &[&'static str], name: &str) -> &'static str {
     match name {
         "entry" => "Entry",
@@ -75,7 +75,7 @@ fn fields(of: &impl Message) -> Vec<u8> {
 /// Returns the names and bytes in a snapshot. Each golden has three lines: its name, its bytes, and
 /// its fields as text.
 pub fn load_goldens(snapshot: &str) -> Vec<(String, Vec<u8>)> {
-    let name = format!("src/codec/snapshots/replica__codec__codec_test__{snapshot}.snap");
+    let name = format!("src/codec/tests/snapshots/replica__codec__tests__{snapshot}.snap");
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(name);
     let text = std::fs::read_to_string(path).unwrap_or_default();
     let lines: Vec<&str> = text.lines().collect();

@@ -260,8 +260,8 @@ fn unknown_fields_are_skipped_but_kept_in_the_log() {
     assert!(entry.windows(newer.len()).any(|window| window == newer));
 }
 
-/// The operation numbers of the first release. Every later operation must declare its feature
-/// level.
+/// The operation numbers that existed in the first release. Every operation added since must
+/// declare its feature level.
 const FIRST_ACTS: [RangeInclusive<u32>; 9] =
     [1..=1, 10..=22, 30..=32, 40..=50, 60..=66, 70..=78, 80..=80, 90..=93, 100..=106];
 
@@ -335,8 +335,8 @@ proptest! {
         let _ = records(&bytes);
     }
 
-    /// Nearly valid bytes reach deeper into the decoder. Any value that decodes must also
-    /// round-trip.
+    /// Changes one byte of a valid encoding, because nearly valid bytes reach deeper into the
+    /// decoder than random ones. Any value that decodes must also round-trip.
     #[test]
     fn mutated_bytes_round_trip_or_are_rejected(
         command in any_of(Command::draw),

@@ -1,4 +1,5 @@
-//! Schema and random-value support for each field mode in `field`.
+//! For each field mode of the codec's `field` module, the functions that add such a field to the
+//! schema and generate a random value for it.
 
 use super::{Generator, MessageBuilder, TestFields, TestValue};
 

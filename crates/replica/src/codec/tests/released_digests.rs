@@ -1,9 +1,9 @@
-//! Checks that the digest of every stored operation, outcome and record still equals the one that a
-//! release computed.
+//! Checks that the digest of every stored operation, outcome and record still equals the digest
+//! that a released version computed.
 //!
-//! The codec's snapshots hold an example of every stored field, including those that no data set
-//! reaches. `CUPO_RELEASE=1` adds the digests of new examples to `tests/compatibility/digests.txt`,
-//! and never changes a listed one.
+//! The codec's snapshots hold an example of every stored field, including fields that no test data
+//! set contains. `CUPO_RELEASE=1` adds the digests of new examples to
+//! `tests/compatibility/digests.txt`, and never changes a listed digest.
 
 use super::goldens::load_goldens;
 use super::records;
@@ -50,7 +50,7 @@ fn every_stored_type_keeps_its_digest() {
 
 /// Returns the digests of the values in one snapshot example.
 fn digests(snapshot: &str, name: &str, bytes: &[u8]) -> Vec<Digest> {
-    // The ledger recognises a retried request by this pair.
+    // The ledger recognises a retried request by the digest of its operation and author.
     let request = |command: Command| digest!((command.operation, command.author));
     match snapshot {
         "acts" if name == "entry" => {

@@ -110,7 +110,7 @@ impl Schema {
             let mut values = String::new();
             for number in 0..=u8::MAX {
                 let word = from(number).map(|word| format!("{word:?}"));
-                // These variants are named after their inner reason alone.
+                // A variant that wraps a reason is named in the schema after that reason alone.
                 let inner = word
                     .as_deref()
                     .map(|word| word.trim_start_matches("Refused(").trim_start_matches("Ended("));

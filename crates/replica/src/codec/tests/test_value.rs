@@ -1,6 +1,6 @@
 //! Test support for each encoded type: its schema declaration, and how to generate a random value.
-//! The tables derive this for nearly all types. This file covers those with a hand-written
-//! encoding.
+//! The codec's field tables derive both for nearly all types. This file covers the types with a
+//! hand-written encoding.
 
 use super::mode::{added, maybe, one};
 use super::{Generator, MessageBuilder, Schema};

@@ -1,6 +1,7 @@
-//! Prunes from the index the events that the journal is about to drop, so that none outlives its
-//! retention period. A journal segment is deleted once the index has nothing left of it, and the
-//! tree's state at its end becomes the journal's note.
+//! Prunes from the index the events that the journal is about to drop, so that no event outlives
+//! its retention period. A journal segment is deleted once none of its events are left in the
+//! index. The Merkle tree's state at the end of that segment then becomes the journal's note (its
+//! summary of the pruned batches).
 
 use super::JournalFollower;
 use super::error::HistoryError;
@@ -27,13 +28,14 @@ pub struct Retention {
 pub enum PruneResult {
     /// Nothing is old enough, or the index has not reached the segment's end.
     Nothing,
-    /// Part of the oldest segment was pruned: this many events and entries.
+    /// Part of the oldest segment was pruned from the index. The value is the number of events plus
+    /// batches removed.
     Part(usize),
     /// The index has nothing left of the oldest segment, so the journal may delete it.
     Segment {
         /// The segment's last revision.
         through: Revision,
-        /// The note for the journal to store.
+        /// The summary of everything pruned so far, which the journal must store as its note.
         note: Vec<u8>,
     },
 }
@@ -81,15 +83,16 @@ impl JournalFollower {
         if pruned.mark.revision != segment.last {
             return Ok(PruneResult::Nothing);
         }
-        // Flush first, because the index can prune a segment only while the journal still has it.
+        // Make the removals durable before the journal deletes the segment, because the index needs
+        // the segment's events to find the keys to remove.
         index.flush()?;
         Ok(PruneResult::Segment { through: Revision(segment.last), note: pruned.encode() })
     }
 }
 
 impl PrunedPrefix {
-    /// Extends the pruned prefix by the next batch, and adds the removal of its rows to `changes`.
-    /// Returns the amount of work: its events plus one.
+    /// Extends the pruned prefix by the next batch, and adds the removal of that batch's index rows
+    /// to `changes`. Returns the amount of work done: the batch's number of events plus one.
     fn absorb(&mut self, batch: &Batch, changes: &mut Vec<Change>) -> Result<usize, HistoryError> {
         let (first, revision) = (batch.first, self.mark.revision);
         if first != revision + 1 {

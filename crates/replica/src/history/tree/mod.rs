@@ -1,6 +1,7 @@
-//! The Merkle tree over the journal's batches, stored in the index: one row per leaf with the
-//! subtrees that it completes, and one for the tree's current state. Only the frontier is in
-//! memory. The tree is rebuilt from the journal along with the index.
+//! The Merkle tree over the journal's batches, stored in the index. Each leaf has one row, with the
+//! roots of the subtrees that the leaf completes, and one more row holds the tree's current state.
+//! Only the frontier (the roots of the largest complete subtrees) is kept in memory. The tree is
+//! rebuilt from the journal along with the index.
 
 use super::error::HistoryError;
 use super::pruned_prefix::PrunedPrefix;
@@ -236,7 +237,7 @@ impl<'a> Tree<'a> {
     /// Returns the journal's state after `batches` batches, or `None` if there are fewer.
     ///
     /// # Errors
-    /// Fails if it was pruned, or the index cannot be read.
+    /// Fails if that part of the tree was pruned, or the index cannot be read.
     pub fn head_at(&self, batches: u64) -> Result<Option<TreeHead>, HistoryError> {
         let root = match self.frontier(batches)? {
             Some(frontier) => frontier.root(),
@@ -267,7 +268,7 @@ impl<'a> Tree<'a> {
     /// fewer.
     ///
     /// # Errors
-    /// Fails if it was pruned, or the index cannot be read.
+    /// Fails if that part of the tree was pruned, or the index cannot be read.
     pub fn frontier(&self, batches: u64) -> Result<Option<Frontier>, HistoryError> {
         if batches > self.size {
             return Ok(None);
@@ -283,22 +284,23 @@ impl<'a> Tree<'a> {
         Ok(Frontier::new(batches, peaks))
     }
 
-    /// Proves that a leaf is in the tree over the first `batches` batches. Returns `None` if it is
-    /// not.
+    /// Proves that a leaf is in the tree over the first `batches` batches. Returns `None` if `leaf`
+    /// or `batches` is out of range.
     ///
     /// # Errors
-    /// Fails if it was pruned, or the index cannot be read.
+    /// Fails if a hash needed for the proof was pruned, or the index cannot be read.
     pub fn inclusion(&self, leaf: u64, batches: u64) -> Result<Option<Inclusion>, HistoryError> {
         if batches > self.size { Ok(None) } else { Inclusion::prove(self, leaf, batches) }
     }
 
     /// Proves that the tree of `from` batches is a prefix of the tree of `to` batches. Returns
-    /// `None` if there is nothing to prove.
+    /// `None` if `from` is 0 or exceeds `to`, or if there are fewer than `to` batches.
     ///
     /// # Errors
-    /// Fails if it was pruned, or the index cannot be read.
+    /// Fails if the earlier tree was pruned, or the index cannot be read.
     pub fn consistency(&self, from: u64, to: u64) -> Result<Option<Consistency>, HistoryError> {
-        // A few pruned sizes could still be proven, but rejecting all of them is more predictable.
+        // Reject every `from` inside the pruned prefix. A few such values could still be proven
+        // from the stored peaks, but rejecting all of them is more predictable.
         if from > 0 && from < self.pruned.frontier.size() {
             return Err(self.removed());
         }

@@ -46,14 +46,15 @@ pub(crate) struct GossipMessage {
     /// The sender's progress and start time. The first release leaves it unset.
     #[prost(message, optional, tag = "6")]
     pub run: Option<ProcessRunMessage>,
-    /// The last entry that the receiver is known to have held before it last started.
+    /// The index of the last log entry that the receiver is known to have held before it last
+    /// started. The receiver uses it to detect that its disk was rolled back.
     #[prost(uint64, tag = "7")]
     pub held_before: u64,
     /// The fingerprints of the sender's identity keys, by version.
     #[prost(btree_map = "uint32, fixed64", tag = "8")]
     pub identity_keys: BTreeMap<u32, u64>,
-    /// In a request: the receiver's start time that `had` refers to. The receiver may have
-    /// restarted since.
+    /// Set only in a request: the start time of the receiver's process run that `held_before`
+    /// refers to. It is needed because the receiver may have restarted since.
     #[prost(uint64, optional, tag = "9")]
     pub held_before_start: Option<u64>,
     /// The recent failures of the sender's background tasks.
@@ -77,7 +78,8 @@ pub(crate) struct Gossip {
     pub digests: Arc<Digests>,
     pub leadership_transfer: LeadershipTransfer,
     pub interval: Duration,
-    /// This process run, with the last entry that it held at startup.
+    /// This node's current process run, with the index of the last log entry that the node held at
+    /// startup.
     pub run: ProcessRun,
     /// The latest status of each member.
     pub peers: Arc<Mutex<BTreeMap<NodeId, PeerStatus>>>,
@@ -90,17 +92,17 @@ pub(crate) struct PeerStatus {
     pub revision: Revision,
     /// The highest feature level that it supports.
     pub level: FeatureLevel,
-    /// Its progress in the current and earlier process runs.
+    /// The member's progress through the log, in its current and earlier process runs.
     run: ProcessRun,
-    /// Whether it should not lead.
+    /// Whether the member should not lead, because its disk is nearly full or its clock is skewed.
     unfit: bool,
     /// The version of an identity key that differs from this node's, if any.
     mismatched_key: Option<u32>,
     at: Instant,
 }
 
-/// The number of gossip intervals after which a silent member is no longer considered as a
-/// successor.
+/// The number of gossip intervals without a status after which a member counts as silent, and is no
+/// longer considered for taking over leadership.
 const SILENT_INTERVALS: u32 = 4;
 
 impl Gossip {
@@ -196,7 +198,8 @@ impl Gossip {
         message: &GossipMessage,
     ) -> Result<GossipMessage, PeerError> {
         let held_before = self.record_status(from, message);
-        // Check here too, because a disk from before this node joined lists no peers to ask.
+        // Check for a rolled-back disk here too, not only at startup: a disk restored to before
+        // this node joined lists no peers that the startup check could ask.
         if message.held_before_start == Some(self.run.started) {
             self.check_not_rolled_back(message.held_before);
         }
@@ -215,7 +218,8 @@ impl Gossip {
         self.core.tasks.failures().set_remote(from, &message.failures);
         let (revision, unfit) = (Revision(message.revision), message.unfit);
         let level = reported_level(message.level);
-        // Entries that it acknowledges after its startup check say nothing about its earlier state.
+        // Count the peer's acknowledgements only while it is still starting up. Entries that it
+        // acknowledges after its startup check say nothing about what it held before the restart.
         let starting = message.run.as_ref().filter(|run| !run.startup_checked);
         let acknowledged = starting.map_or(0, |run| self.acknowledged(from, run.term));
         let mut all = self.peers.lock().unwrap_or_else(PoisonError::into_inner);
@@ -265,8 +269,9 @@ impl Gossip {
         run.held_before
     }
 
-    /// Stops this node if a majority has different identity keys, because one CURP would map to two
-    /// people. Returns whether some keys differ and this node is not known to be in the majority.
+    /// Stops this node if a majority of the voters has different identity keys from it, because one
+    /// CURP (national person ID) would map to two people. Returns whether some keys differ and this
+    /// node is not known to be in the majority.
     fn check_identity_keys(&self, voters: &[NodeId]) -> bool {
         let peers = self.peers.lock().unwrap_or_else(PoisonError::into_inner);
         let reported = voters.iter().filter_map(|id| Some((*id, peers.get(id)?.mismatched_key)));
@@ -288,9 +293,9 @@ impl Gossip {
         in_doubt
     }
 
-    /// Returns the last entry that a node has acknowledged to this leader. Returns 0 if this node
-    /// does not lead or is in an older term, because a later leader may have truncated that node's
-    /// log.
+    /// Returns the index of the last entry that node `id`, which is in `term`, has acknowledged to
+    /// this leader. Returns 0 if this node does not lead, or if its term is older than `term`,
+    /// because a later leader may have truncated that node's log.
     fn acknowledged(&self, id: NodeId, term: u64) -> u64 {
         let metrics = self.core.metrics.borrow();
         if metrics.current_term < term {
@@ -320,8 +325,9 @@ impl Gossip {
         self.check_not_rolled_back(response.held_before)
     }
 
-    /// Stops this node if it started with fewer entries than it `had` before. Returns false in that
-    /// case.
+    /// Stops this node if its log ended before `held_before` at startup. That is the last entry
+    /// that a peer knows it held earlier, so its disk must have been rolled back. Returns false in
+    /// that case.
     fn check_not_rolled_back(&self, held_before: u64) -> bool {
         let (node, holds) = (self.core.node, self.run.held);
         let may_continue = held_before <= holds;

@@ -1,6 +1,7 @@
-//! Detects rolled-back disks. A node whose disk was restored from an older copy does not know what
-//! it had acknowledged, and might vote for a leader that lacks it. Its peers remember this across
-//! its restarts, for as long as they keep running.
+//! Detects rolled-back disks. A node whose disk was restored from an older copy has forgotten
+//! entries that it had acknowledged, and might vote for a leader that lacks them. So its peers
+//! remember how much of the log it held in each process run (from one start to the next), for as
+//! long as they keep running themselves.
 
 use crate::raft::messages::{decode_store_id, encode_store_id};
 use bytes::Bytes;
@@ -15,7 +16,7 @@ pub(crate) struct ProcessRunMessage {
     /// The node's clock at startup, in microseconds since 1970.
     #[prost(uint64, tag = "2")]
     pub started: u64,
-    /// The node's last applied entry, which is durable there.
+    /// The index of the node's last applied entry, which is durable on that node.
     #[prost(uint64, tag = "3")]
     pub applied: u64,
     /// The node's current term.
@@ -34,9 +35,10 @@ pub(crate) struct ProcessRun {
     pub store: u128,
     /// The node's clock at startup.
     pub started: u64,
-    /// The last entry that the node is known to hold.
+    /// The index of the last log entry that the node is known to hold.
     pub held: u64,
-    /// The last entry that it is known to have held in earlier runs with the same store.
+    /// The index of the last log entry that the node is known to have held in earlier runs with the
+    /// same store.
     pub held_before: u64,
     /// The start time of the previous run, whose late messages are ignored.
     pub previous_started: u64,
@@ -49,8 +51,9 @@ impl ProcessRun {
         ProcessRunMessage { store, started, applied, term, startup_checked }
     }
 
-    /// Returns the state after receiving a node's message. `acknowledged` is the last entry that
-    /// the node acknowledged to this one, if this one is still its leader.
+    /// Returns the updated record after receiving a node's message. `acknowledged` is the last
+    /// entry that the sender acknowledged to the local node, if the local node is still its leader,
+    /// and otherwise 0.
     pub fn updated(self, message: &ProcessRunMessage, acknowledged: u64) -> Self {
         let ProcessRunMessage { started, applied, .. } = *message;
         let store = decode_store_id(&message.store);
@@ -80,10 +83,10 @@ mod tests {
         let rows = [
             // The same run continues.
             (run(7, 1, 20, 5), (7, 1, 30), 99, run(7, 1, 30, 5)),
-            // It restarts with fewer entries than it had applied or acknowledged.
+            // The node restarts with fewer entries than it had applied or acknowledged.
             (run(7, 1, 20, 5), (7, 2, 10), 0, run(7, 2, 10, 20)),
             (run(7, 1, 20, 5), (7, 2, 10), 25, run(7, 2, 10, 25)),
-            // Its store was replaced.
+            // The node's store was replaced.
             (run(7, 1, 20, 5), (8, 2, 0), 25, run(8, 2, 0, 0)),
             (ProcessRun::default(), (7, 1, 30), 0, run(7, 1, 30, 0)),
             // A message from the previous run arrives late.

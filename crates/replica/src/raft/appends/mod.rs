@@ -1,8 +1,9 @@
 //! Sends entries to one peer.
 //!
-//! openraft waits for one heartbeat interval and then resends everything. For a peer that is busy
-//! with several megabytes, that doubles the load and delays it further. So a request stays in
-//! flight, whether or not openraft still waits for it.
+//! If a peer does not respond within one heartbeat interval, openraft gives up and resends
+//! everything. For a peer that is busy with several megabytes, that doubles the load and delays it
+//! further. So this module keeps a request in flight, whether or not openraft still waits for it,
+//! and uses its response to answer the retry.
 
 use crate::limits::APPEND_BYTES_PER_SECOND_MIN;
 use crate::member::Member;
@@ -20,7 +21,8 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 use tokio::sync::oneshot;
 
-/// How long a commit notification waits for entries to piggyback on: about the time of one group.
+/// How long a commit notification waits for new entries that it can piggyback on: about the time
+/// that one group of commands takes to commit.
 const COMMIT_NOTIFY_DELAY: Duration = Duration::from_millis(5);
 
 /// The stream of entries and heartbeats to one peer.
@@ -51,7 +53,8 @@ pub(crate) struct InFlight {
     previous: Option<LogId>,
     /// The peer's last entry if the request succeeds.
     last: Option<LogId>,
-    /// Whether openraft has requested it yet. False if it was sent early.
+    /// Whether openraft has asked for these entries to be sent yet. False if
+    /// [`AppendStream::send_early`] sent them first.
     requested: bool,
     response: oneshot::Receiver<TimedResponse>,
 }
@@ -79,8 +82,8 @@ impl AppendStream {
         }
     }
 
-    /// Sends the leader's new entries before openraft requests it, if the peer has all earlier
-    /// entries and no request is in flight.
+    /// Sends the leader's new entries before openraft asks for them to be sent, if the peer has all
+    /// earlier entries and no request is in flight.
     pub fn send_early(&mut self, entries: &[Entry], committed: Option<LogId>) {
         let (Some(vote), Some((last, _)), Some(first)) = (self.vote, self.matched, entries.first())
         else {
@@ -95,10 +98,10 @@ impl AppendStream {
         }
     }
 
-    /// Sends entries. If openraft retries while they are still in flight, this keeps waiting for
-    /// the first response and reports its result immediately, and openraft sends the rest itself.
-    /// So a response may be older than openraft assumes, and no lease may depend on when it last
-    /// heard from a quorum.
+    /// Sends entries. If openraft retries while the entries are still in flight, this waits for the
+    /// original request's response instead of resending. It then reports which entries arrived, and
+    /// openraft sends any newer ones itself. A response may therefore be older than openraft
+    /// assumes, so no lease may depend on when openraft last heard from a quorum.
     ///
     /// # Errors
     /// Fails if there is no valid response in time.
@@ -161,8 +164,9 @@ impl AppendStream {
             self.matched = last.max(before).map(|last| (last, at));
             self.acknowledged = self.acknowledged.max(last);
         }
-        // A conflict would make openraft stop this leader. The peer detects its rollback through
-        // gossip and stops instead.
+        // The peer has lost entries that it had acknowledged. Reporting that conflict would make
+        // openraft stop this leader, so return an error instead. The peer detects its rollback
+        // through gossip and stops itself.
         if response == AppendEntriesResponse::Conflict && previous <= self.acknowledged {
             return Err(unknown(
                 "the peer lacks entries that it had acknowledged: its disk was rolled back",

@@ -90,8 +90,8 @@ async fn timed_out_append_is_not_resent() {
         let timed_out = tokio::time::timeout(HEARTBEAT, appends.send(request(5..=7))).await;
         assert!(timed_out.is_err());
     }
-    // There are more entries by now. The response reports which ones arrived, and openraft sends
-    // the rest itself.
+    // The retry has more entries than the original request. The response reports which ones
+    // arrived, and openraft sends the rest itself.
     let part = AppendEntriesResponse::PartialSuccess(Some(log_id(7)));
     for (next, expected) in [(5..=9, part), (8..=9, AppendEntriesResponse::Success)] {
         let response = tokio::time::timeout(HEARTBEAT, appends.send(request(next))).await;

@@ -1,7 +1,8 @@
-//! Implements openraft's log storage on the store's log, with guards G1 to G3.
+//! Implements openraft's log storage on the store's log, with three safety rules, guards G1 to G3.
 //!
-//! - **G1** A restarted leader reads its own vote as uncommitted, so it must win an election before
-//!   it leads or serves reads. Votes for other nodes keep their leader's lease.
+//! - **G1** A restarted leader reads its vote for itself as uncommitted, so it must win an election
+//!   before it leads or serves reads. A vote for another node stays committed, so that node's
+//!   leader lease is still respected.
 //! - **G2** No entry is purged before a durable checkpoint covers it.
 //! - **G3** A range whose start was purged reads as empty, never with a gap.
 
@@ -35,10 +36,10 @@ pub(crate) struct LogStore {
     early_send: Arc<EarlySend>,
     /// The last entry that a durable checkpoint covers, or 0 if there is none.
     covered: watch::Receiver<u64>,
-    /// The commit position that has not been written yet. It is written with the next entries,
-    /// because a separate request would wake the writer once more for each. A node that loses it
-    /// applies those entries again when a leader sends its commit index. A former leader does so
-    /// only after an election (G1).
+    /// The commit position that has not been written yet. It is written together with the next
+    /// entries, because a separate request would wake the writer once more for each commit. If a
+    /// crash loses it, the node applies those entries again once a leader sends its commit index. A
+    /// former leader does so only after an election (guard G1).
     committed: Option<LogId>,
 }
 
@@ -169,8 +170,8 @@ impl RaftLogReader<RaftTypes> for EntryReader {
             Bound::Excluded(end) => *end,
             Bound::Unbounded => u64::MAX,
         };
-        // openraft requests 64 entries at a time, or those that it is about to apply, and needs all
-        // of them.
+        // No byte limit, because openraft needs every entry that it requests here: 64 entries at a
+        // time, or those that it is about to apply.
         self.read(start, end, u64::MAX).map_err(read_error)
     }
 
@@ -224,7 +225,8 @@ impl RaftLogStorage<RaftTypes> for LogStore {
             return Ok(None);
         };
         let mut message = VoteMessage::decode(&bytes[..]).map_err(read_error)?;
-        // Guard G1. openraft reads the vote once, at startup.
+        // Guard G1: read this node's vote for itself as uncommitted. This affects only restarts,
+        // because openraft reads the vote once, at startup.
         if message.node == self.node {
             message.committed = false;
         }
@@ -260,8 +262,10 @@ impl RaftLogStorage<RaftTypes> for LogStore {
                 EntryPayload::Normal(proposal) => (proposal.ticket, proposal.term),
                 _ => (0, 0),
             };
-            // openraft checks only who leads now. A node that missed another's term and leads again
-            // would move every node's time backwards with an entry that it timestamped earlier.
+            // Reject an entry that was timestamped in an earlier term. openraft checks only that
+            // this node leads now. If this node lost and regained leadership in between, the
+            // entry's timestamp could be older than those of the other leader's entries, and would
+            // move every node's time backwards.
             if ticket != 0 && term != entry.log_id.leader_id.term {
                 return Err(write_error("a group was timestamped in an earlier term"));
             }
@@ -285,7 +289,8 @@ impl RaftLogStorage<RaftTypes> for LogStore {
     }
 
     async fn purge(&mut self, upto: LogId) -> Result<(), RaftStorageError> {
-        // Guard G2. Another task is installing the checkpoint, or has finished it.
+        // Guard G2: wait until a durable checkpoint covers these entries. Another task is
+        // installing that checkpoint, or has already finished.
         let covers = self.covered.wait_for(|covered| *covered >= upto.index).await;
         covers
             .map_err(|_| write_error("the checkpoint that covers the purge was never completed"))?;

@@ -115,7 +115,7 @@ async fn g3_range_with_purged_start_reads_as_empty() {
     let mut reader = fixture.store.get_log_reader().await;
     fixture.covered.send_replace(40);
     fixture.store.purge(log_id(20)).await.unwrap();
-    // (start index, end index, expected number of entries)
+    // Each row is (start index, end index, expected number of entries).
     let rows = [(5, 30, 0), (20, 30, 0), (21, 30, 9), (41, 50, 0), (39, 50, 2), (7, 7, 0)];
     for (start, end, expected) in rows {
         let read = reader.limited_get_log_entries(start, end).await.unwrap();

@@ -27,7 +27,8 @@ pub struct TaskFailure {
     /// The task's name.
     #[prost(string, tag = "2")]
     pub task: String,
-    /// The resource name of the item that it last failed on; empty if there was none.
+    /// The resource name of the item on which the task last failed; empty if the failure concerned
+    /// no item.
     #[prost(string, tag = "3")]
     pub item: String,
     /// Failures since the node started.

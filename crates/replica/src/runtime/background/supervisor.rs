@@ -2,7 +2,7 @@
 //!
 //! A panic in anything that consensus or durability depends on stops the node: its state can no
 //! longer be trusted, and the other nodes take over. A job that only reads the journal continues
-//! instead, because the same entry would stop every node in turn.
+//! after a panic, because otherwise the entry that caused the panic would stop every node in turn.
 
 use crate::runtime;
 use crate::runtime::background::failures::TaskFailures;

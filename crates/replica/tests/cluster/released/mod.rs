@@ -1,6 +1,6 @@
-//! Opens data of every released format at its final timestamp. Checkpoint, log, journal and index
-//! must yield exactly the state and journal that the release had. `tests/compatibility/release.sh`
-//! creates a data set.
+//! Opens a data set of every released storage format, with the clock frozen at the data set's last
+//! timestamp. Checkpoint, log, journal and index must yield exactly the state and journal that the
+//! release had. `tests/compatibility/release.sh` creates a data set.
 
 mod contents;
 
@@ -86,7 +86,8 @@ fn unpack(name: &str) -> TempDir {
     directory
 }
 
-/// Opens an unpacked data set, checks it against its file `end`, and returns its ledger.
+/// Opens an unpacked data set, checks it against the expected values in its file named `end`, and
+/// returns its ledger.
 async fn replay(set: &Path) -> Arc<Ledger> {
     let end = fs::read_to_string(set.join("end")).unwrap();
     let end: BTreeMap<&str, &str> = end.lines().filter_map(|l| l.split_once(' ')).collect();
@@ -94,7 +95,8 @@ async fn replay(set: &Path) -> Arc<Ledger> {
     let check = async |index: Box<dyn IndexStorage>| {
         let replica = open(&data, index, end["moment"].parse().unwrap()).await;
         let revision = Revision(end["revision"].parse().unwrap());
-        // The end of the log is known to be committed once the node is leader.
+        // Wait for the final revision: the node learns that its last log entries are committed only
+        // once it has become leader.
         let deadline = Instant::now() + READY_TIMEOUT;
         let ledger = replica.read(Consistency::AtLeast(revision), deadline).await.unwrap();
         let status = replica.status();

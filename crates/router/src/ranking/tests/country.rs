@@ -88,8 +88,8 @@ impl Country {
         }
     }
 
-    /// Returns a random bed type of any kind. The synthetic hospitals have no recovery beds or
-    /// paediatric intensive care beds of their own.
+    /// Returns a random bed type of any kind. This adds the types that the synthetic hospitals
+    /// lack, such as recovery beds and paediatric intensive care beds.
     pub fn random_bed_type(&mut self) -> BedType {
         BedType {
             area: *self.rng.pick(&BedArea::ALL),
@@ -110,7 +110,8 @@ impl Country {
         if self.rng.percent(5) {
             return;
         }
-        // Where nearly all wards are full, the search scans those with free beds directly.
+        // Make some bed areas nearly full everywhere, to exercise the search path that scans the
+        // few wards with free beds directly.
         let percent_with_free_beds = match area {
             BedArea::NeonatalIntensive | BedArea::Burns => 3,
             BedArea::Intensive | BedArea::Newborn => 20,
@@ -125,7 +126,8 @@ impl Country {
         }
     }
 
-    /// Dentists rarely publish schedules, so their slots are as scarce as free beds can be.
+    /// Decides at random whether a service of this specialty publishes a schedule. Dentists
+    /// (specialty 36) rarely do, so that one kind of slot is as scarce as the rarest free beds.
     fn publishes(&mut self, specialty: Specialty) -> bool {
         self.rng.percent(if specialty == Specialty(36) { 2 } else { 95 })
     }

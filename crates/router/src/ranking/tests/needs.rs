@@ -8,8 +8,8 @@ use ledger::Requester;
 use ledger::model::{BedType, FacilityId, Level, Need, NeedKind, Position, Sex, Specialty, Triage};
 use std::sync::Arc;
 
-/// A third of the real number. 10,000 exhaustive scans take seconds at this size, and half a minute
-/// at full size.
+/// The number of facilities: a third of Mexico's real number. 10,000 exhaustive scans take seconds
+/// at this size, and half a minute at full size.
 const FACILITIES: u32 = 10_000;
 
 const NEEDS: u32 = 10_000;

@@ -134,15 +134,16 @@ impl World {
         self.put_policy(None, routing, ReferralTimes::standard());
     }
 
-    /// Installs the same policy with the default weights and the given search radius for referrals.
+    /// Installs the policy of [`World::policy`] with the default weights and the given search
+    /// radius for referrals.
     pub fn policy_with_reach(&mut self, reach: SearchRadius) {
         let times =
             ReferralTimes { search_radius: Since(Some(reach)), ..ReferralTimes::standard() };
         self.put_policy(None, Routing::standard(), times);
     }
 
-    /// Installs the same policy with an overcapacity rule: an emergency is sent to a full ward if
-    /// no bed is free within this travel time.
+    /// Installs the policy of [`World::policy`] with an overcapacity rule: an emergency is sent to
+    /// a full ward if the nearest free bed is more than `extra_travel_seconds` farther away.
     pub fn policy_with_overcapacity(&mut self, extra_travel_seconds: u32) {
         let reason = Text::new("full").expect("short");
         let overcapacity = Since(Some(Overcapacity { extra_travel_seconds, beds: 2, reason }));

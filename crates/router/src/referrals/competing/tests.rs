@@ -23,8 +23,8 @@ fn request(triage: Triage, kilometres: i32, sex: Sex) -> RequestReferral {
     }
 }
 
-/// Checks whether a green referral at the origin is advised the nearby free bed while the `waiting`
-/// referrals are queued.
+/// Checks whether a new green referral at the origin is initially offered the nearby free bed while
+/// the `waiting` referrals are queued.
 #[track_caller]
 fn check(waiting: &[RequestReferral], expected: bool) {
     let mut world = World::new();

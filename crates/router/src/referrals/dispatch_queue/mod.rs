@@ -28,18 +28,18 @@ pub struct DispatchQueue {
     attempts: BTreeMap<ReferralId, Attempt>,
     freed: FreedPlaces,
     /// The referrals in the latest proposals. The newest view may not include those proposals yet,
-    /// so other free places go to the referrals behind them.
+    /// so these referrals are skipped and newly freed places go to the referrals behind them.
     last_proposed: BTreeSet<ReferralId>,
 }
 
 /// The last planning attempt for a referral.
 #[derive(Clone, Copy, Debug)]
 struct Attempt {
-    /// The number of services of its class that had free capacity.
+    /// The number of services of the referral's class that had free capacity at the time.
     available_services: usize,
     /// The referral's round at the time.
     round: u32,
-    /// The latest time at which it is planned again.
+    /// The latest time at which the referral is planned again.
     retry_at: Duration,
 }
 

@@ -90,7 +90,8 @@ fn freed_place_is_offered_immediately_to_next_in_queue() {
     let visit = NeedKind::Slot { specialty: Specialty(8), remote: false, earliest, latest };
     let waiting = [(); 3].map(|()| world.request(visit, Triage::Green));
     let mut queue = DispatchQueue::default();
-    // The empty result is proposed once, so that the journal records the reason.
+    // The search finds nothing. That result is proposed once, so that the journal records why the
+    // referrals wait.
     for proposal in world.plan_pass(&mut queue, 0) {
         world.apply_ok(Operation::MakeOffers(proposal));
     }

@@ -32,7 +32,7 @@ pub fn plan(atlas: &ServiceIndex, view: &View, id: ReferralId, now: Moment) -> O
 }
 
 /// Returns the offers to attach to a new referral request: those that the planner would propose
-/// right afterwards. The advice is empty if another patient who could use the place has waited
+/// right afterwards. The offering is empty if another patient who could use the place has waited
 /// longer.
 #[must_use]
 pub fn advise(
@@ -52,7 +52,8 @@ pub fn advise(
     }))
 }
 
-/// A decision row, recomputed from its recorded facts.
+/// One ranked candidate of a recorded decision, with its cost recomputed from the recorded cost
+/// inputs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Recomputed {
     /// The recorded row.
@@ -63,7 +64,7 @@ pub struct Recomputed {
     pub matches: bool,
 }
 
-/// Recomputes the costs of a decision from its recorded facts, with the weights of its policy
+/// Recomputes the costs of a decision from its recorded cost inputs, with the weights of its policy
 /// version. Returns `None` if that version is not in the view.
 #[must_use]
 pub fn recompute(view: &View, decision: &Decision) -> Option<Vec<Recomputed>> {

@@ -148,7 +148,8 @@ fn advice_equals_the_plan_made_right_afterwards() {
         world.apply_as(Role::Desk, Operation::RequestReferral(request));
         let mut planned = world.plan(ReferralId(0));
         if let (Some(advised), Some(planned)) = (&advice.0, &mut planned) {
-            // It is the same decision, made on a newer view.
+            // The two decisions differ only in the revision of the view that they were made on, so
+            // ignore that field.
             Arc::make_mut(&mut planned.decision).revision = advised.decision.revision;
         }
         assert_eq!(advice.0, planned);
@@ -194,8 +195,9 @@ fn declined_offer_moves_to_next_ward_then_retries_all() {
     assert_eq!(world.stage(id), Stage::Offered);
 }
 
-/// No consent is requested for that institution's next facility either. The patient's own
-/// institution remains, at any distance.
+/// Once the patient denies consent for an institution, or does not answer, no consent is requested
+/// for that institution's other facilities either. Facilities of the patient's own institution
+/// remain eligible, at any distance.
 #[test]
 fn institution_is_skipped_after_consent_is_not_given() {
     #[track_caller]
@@ -391,8 +393,9 @@ fn waiting_referral_is_placed_when_a_bed_becomes_free() {
 
 #[test]
 fn emergency_is_moved_to_bed_nearer_than_the_held_one() {
-    // The arguments are the distance of the held bed, the distances of beds that are now free, the
-    // new triage level, and how many of those beds qualify.
+    // The arguments are the distance of the held bed, the distances of the beds that are now free
+    // (both in kilometres), the new triage level, and how many of the free beds should be offered
+    // instead of the held one.
     #[track_caller]
     fn check(held_km: i32, free: &[i32], triage: Triage, expected: usize) {
         let mut world = World::new();

@@ -37,8 +37,9 @@ impl SearchBoundary {
     }
 
     /// Ranks the places within the radius. If there are none, widens the search immediately, unless
-    /// the policy requires a wait. There is no wait if the services that had a place declined. On
-    /// return, `query` holds the radius that was searched.
+    /// the policy requires a wait before widening. That wait is skipped if the radius contains
+    /// services that had a place but declined. On return, `query` holds the radius that was
+    /// searched.
     pub fn rank(
         &self,
         atlas: &ServiceIndex,

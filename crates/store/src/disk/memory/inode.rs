@@ -64,7 +64,7 @@ impl Inode {
         }
     }
 
-    /// Simulates a power cut. All synced data survives. Of each later change, a random subset of
+    /// Simulates a power cut. All synced data survives. Of each unsynced change, a random subset of
     /// blocks survives, and the others are missing, zeroed or garbled.
     pub(super) fn power_cut(&mut self, rng: &mut Random) {
         self.in_flight = 0;

@@ -130,8 +130,8 @@ impl MemoryDisk {
         self.state().faults.sync_fails_after = Some(successes);
     }
 
-    /// Makes syncs report success without doing anything, as a negative control for power-cut
-    /// tests.
+    /// Makes syncs report success without doing anything. Power-cut tests use this to confirm that
+    /// they do detect lost data.
     pub fn set_fake_syncs(&self, fake: bool) {
         self.state().faults.fake_syncs = fake;
     }
@@ -217,7 +217,8 @@ impl DiskState {
         left == 0
     }
 
-    /// Completes in-flight syncs, because a caller that continues after a sync relies on it.
+    /// Completes in-flight syncs. The next sync, rename or removal calls this, because code that
+    /// continues after a sync relies on that sync having finished.
     fn complete_syncs(&mut self) {
         self.inodes.values_mut().for_each(Inode::complete_sync);
     }

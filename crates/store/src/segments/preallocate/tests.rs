@@ -51,7 +51,7 @@ fn filled(count: u8) -> (MemoryDisk, Segments) {
 #[test]
 fn preallocation_grows_in_steps_up_to_segment_size() {
     let end = |count: u8| HEADER_BYTES as u64 + u64::from(count) * RECORD;
-    // (records, the file's size)
+    // Each row is (number of records, expected file size).
     let rows = [
         (0, end(0)),
         (1, end(1) + 400),
@@ -114,7 +114,8 @@ fn records_are_written_when_preallocation_does_not_fit() {
 #[test]
 fn torn_tail_and_corruption_are_distinguished() {
     let third = HEADER_BYTES as u64 + 2 * RECORD;
-    // (name, offset to corrupt, records found, bytes of the torn write)
+    // Each row is (name, offset to corrupt, records recovered or `None` for corruption, bytes from
+    // the first invalid record to the zeros).
     let rows = [
         ("nothing", None, Some(5), 0),
         ("a torn header", Some(third + 2 * RECORD + 3), Some(4), RECORD),

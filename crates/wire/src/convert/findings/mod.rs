@@ -59,8 +59,8 @@ pub fn suggest(input: Option<&v1::Findings>) -> Result<Option<Suggestion>, Field
     Ok(read.and_then(|findings| triage::suggest(&findings)))
 }
 
-/// Converts a suggestion to a message, with the rule texts if it was made with the current rule
-/// set.
+/// Converts a suggestion to a message. The texts of the matching rules are included only if the
+/// suggestion was made with this build's rule set.
 #[must_use]
 pub fn explained_message(input: Suggestion) -> v1::Suggestion {
     let rule = |(number, rule): (u32, &triage::Rule)| v1::TriageRule {

@@ -56,7 +56,8 @@ async fn user_and_application_access_tokens_are_accepted() {
 #[tokio::test]
 async fn id_tokens_and_unauthorised_applications_are_rejected() {
     for (claims, expected) in [
-        // An ID token has the same audience and roles, and no nonce after the device flow.
+        // These are ID tokens. An ID token has the same audience and roles as an access token, and
+        // has no nonce if it came from the device flow.
         (json!({ "preferred_username": "sample@hospital.example" }), AuthError::WrongTokenType),
         (json!({ "azp": API }), AuthError::WrongTokenType),
         (json!({ "azpacr": "1", "nonce": "1" }), AuthError::WrongTokenType),

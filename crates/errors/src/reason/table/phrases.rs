@@ -5,17 +5,17 @@ use i18n::{Message, t};
 /// A metadata key, a value, and the localised phrase for them.
 pub type Phrase = (&'static str, &'static str, Message);
 
-/// Makes words: `"key" "value": message;`.
-macro_rules! words {
+/// Defines `PHRASES`, a table of [`Phrase`]s. Each entry has the form `"key" "value": message;`.
+macro_rules! phrases {
     ($($key:literal $value:literal: $message:expr;)*) => {
         /// The phrases defined in this file.
-        pub const WORDS: &[crate::reason::table::words::Phrase] =
+        pub const PHRASES: &[crate::reason::table::phrases::Phrase] =
             &[$(($key, $value, $message)),*];
     };
 }
-pub(super) use words;
+pub(super) use phrases;
 
-words! {
+phrases! {
     "booking" "": t!("fact-booking-none");
     "cause" "": t!("fact-cause-none");
     "cause" "PAST": t!("fact-cause-past");
