@@ -68,9 +68,8 @@ fn shrunk_scenario_is_shorter_and_still_fails() {
     assert_eq!(fault, None, "the shrunk scenario passes with the correct model");
     // Require only a halving: earlier commands that determine the IDs used by the last commands
     // cannot be removed.
-    let (describe, before) =
-        (significant_commands(&shorter), significant_commands(&failure.scenario));
-    assert!(describe * 2 <= before, "{describe} of {before}");
+    let (after, before) = (significant_commands(&shorter), significant_commands(&failure.scenario));
+    assert!(after * 2 <= before, "{after} of {before}");
 }
 
 /// Returns the first failure that a model mutant causes.

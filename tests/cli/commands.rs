@@ -86,8 +86,12 @@ async fn check_add_service(cluster: &Cluster, clues: &str) {
     let invalid = run_line(format!("facility add {clues} Corazón --specialty 8")).await;
     assert!(invalid.code == Some(2) && invalid.err.contains("code"), "{}", invalid.err);
     let mut after = run_line(get).await.json();
-    let [had, has] = [&mut before, &mut after].map(|one| one["services"].take().to_string());
-    assert!(!had.contains("cardiology") && has.contains("cardiology"), "{has}");
+    let [services_before, services_after] =
+        [&mut before, &mut after].map(|one| one["services"].take().to_string());
+    assert!(
+        !services_before.contains("cardiology") && services_after.contains("cardiology"),
+        "{services_after}"
+    );
     before["service_count"] = 2.into();
     assert_eq!(before, after, "no other field changes");
     run_line(format!("facility close {clues} heart")).await.expect_success();

@@ -110,9 +110,10 @@ fn string_field<'a>(value: &'a Value, key: &str) -> &'a str {
 /// with other nesting is rejected.
 fn is_allowed(license: &str, allowed: &[&str]) -> bool {
     let license = license.replace('/', " OR ");
-    let one = |one: &str| allowed.contains(&one.trim().trim_end_matches('+'));
+    let is_allowed_name =
+        |is_allowed_name: &str| allowed.contains(&is_allowed_name.trim().trim_end_matches('+'));
     match license.split_once(" AND ") {
         Some((first, others)) => is_allowed(first, allowed) && is_allowed(others, allowed),
-        None => license.trim_matches(['(', ')', ' ']).split(" OR ").any(one),
+        None => license.trim_matches(['(', ')', ' ']).split(" OR ").any(is_allowed_name),
     }
 }

@@ -127,8 +127,8 @@ async fn run_pages(pages: &[String]) -> usize {
             home.path().display(),
             data.display(),
         );
-        for documented_commands in documented_commands(manual) {
-            let command = ids.substitute(&documented_commands.command);
+        for documented_command in documented_commands(manual) {
+            let command = ids.substitute(&documented_command.command);
             let command = command.replace("/tmp/demo", &data.display().to_string());
             if command.starts_with("export ") {
                 session.push_str(&format!("{command}\n"));
@@ -143,7 +143,7 @@ async fn run_pages(pages: &[String]) -> usize {
                     output.out,
                     output.err
                 );
-                ids.learn(&documented_commands, &output.out);
+                ids.learn(&documented_command, &output.out);
                 count += 1;
             }
         }

@@ -54,13 +54,16 @@ async fn upgrade(packed: &Path) {
     // equal `old`.
     let new = known_level(&cluster, first).await;
     assert!(new >= old, "the current binary supports level {new}, the release {old}");
-    let early = cluster.cli(&UPGRADE).await;
+    let early_upgrade = cluster.cli(&UPGRADE).await;
     if new > old {
-        assert_eq!(early.code, Some(5), "{early:?}");
+        assert_eq!(early_upgrade.code, Some(5), "{early_upgrade:?}");
         let expected = format!("node {} knows {old}", last + 1);
-        assert!(early.err.contains(&expected), "{early:?} does not contain {expected}");
+        assert!(
+            early_upgrade.err.contains(&expected),
+            "{early_upgrade:?} does not contain {expected}"
+        );
     } else {
-        early.expect_success();
+        early_upgrade.expect_success();
     }
     // A node can be downgraded as long as the feature level has not been raised.
     replace(&mut cluster, &desk, first, Some(&released)).await;

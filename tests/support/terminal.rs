@@ -37,7 +37,7 @@ impl Terminal {
                 let file = entry.expect("an entry").path();
                 let text = fs::read_to_string(&file).expect("the example file is readable");
                 let name = file.file_name().expect("a file has a name");
-                fs::write(target.join(name), terminal.with_ports(&text))
+                fs::write(target.join(name), terminal.with_test_ports(&text))
                     .expect("the file is writable");
             }
         }
@@ -54,7 +54,7 @@ impl Terminal {
         format!("127.0.0.1:{}", self.port + node - 1)
     }
 
-    fn with_ports(&self, text: &str) -> String {
+    fn with_test_ports(&self, text: &str) -> String {
         (0..8).fold(text.replace("10.0.0.", "127.0.0."), |text, nth| {
             text.replace(&format!(":{}", 7_401 + nth), &format!(":{}", self.port + nth))
         })
@@ -62,7 +62,7 @@ impl Terminal {
 
     /// Runs a command line and waits for it. A line that ends with `&` runs in the background.
     pub fn run(&mut self, line: &str) -> CommandOutput {
-        let line = self.with_ports(line);
+        let line = self.with_test_ports(line);
         if line.starts_with("export ") {
             self.exports.push(line);
             return CommandOutput { code: Some(0), out: String::new(), err: String::new() };

@@ -29,12 +29,12 @@ pub fn chain(head: &Hash, first: u64, last: u64, payload: &[u8]) -> Hash {
 #[cfg(test)]
 mod tests {
     use super::{GENESIS, chain};
-    use crate::hexadecimal;
+    use crate::to_hex;
 
     #[test]
     fn chain_hash_matches_the_store_crate() {
         // The golden value of `store/src/journal/batch.rs`.
         let golden = "4fc466e16c62f00e9313d68689fe473017991d52e19b15cea86f2140fe4b0fc5";
-        assert_eq!(hexadecimal(&chain(&GENESIS, 1, 2, b"payload")), golden);
+        assert_eq!(to_hex(&chain(&GENESIS, 1, 2, b"payload")), golden);
     }
 }

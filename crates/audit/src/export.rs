@@ -10,10 +10,10 @@
 use crate::chain::{GENESIS, Hash};
 use crate::frame::{self, Kind, MAGIC};
 use crate::head::{SignedHead, Signer};
-use crate::hexadecimal;
 use crate::jurisdiction::Jurisdiction;
 use crate::limits::PEAKS_MAX;
 use crate::lines::{Reader, TextError, Writer};
+use crate::to_hex;
 use crate::tree::Frontier;
 use sha2::{Digest, Sha256};
 
@@ -74,15 +74,15 @@ impl Header {
         lines.line("node", self.node);
         lines.line("from", self.from);
         lines.line("to", self.to);
-        lines.line("key", hexadecimal(&self.key));
+        lines.line("key", to_hex(&self.key));
         lines.line("last", self.last);
         lines.line("before.revision", self.base.revision);
-        lines.line("before.chain", hexadecimal(&self.base.chain));
+        lines.line("before.chain", to_hex(&self.base.chain));
         lines.line("before.events", self.base.events);
         lines.line("before.moment", self.base.moment);
         lines.line("before.batches", self.base.tree.size());
         for peak in self.base.tree.peaks() {
-            lines.line("before.peak", hexadecimal(peak));
+            lines.line("before.peak", to_hex(peak));
         }
         lines.finish()
     }
@@ -127,7 +127,7 @@ impl Trailer {
     fn signed_text(batches: u64, header: &Hash) -> String {
         let mut lines = Writer::new(END);
         lines.line("batches", batches);
-        lines.line("header", hexadecimal(header));
+        lines.line("header", to_hex(header));
         lines.finish()
     }
 
@@ -168,7 +168,7 @@ pub fn head(out: &mut Vec<u8>, head: &SignedHead) {
 pub fn end(out: &mut Vec<u8>, header: &Header, batches: u64, signer: &Signer) {
     let hash = hash_of_header(header.text().as_bytes());
     let text = Trailer::signed_text(batches, &hash);
-    let signature = hexadecimal(&signer.sign_bytes(text.as_bytes()));
+    let signature = to_hex(&signer.sign_bytes(text.as_bytes()));
     let text = format!("{text}signature = {signature}\n");
     frame::write(out, Kind::End, &[text.as_bytes()]);
 }

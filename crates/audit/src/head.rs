@@ -1,9 +1,9 @@
 //! Signed heads: a node's signed statement of its journal's position and Merkle root.
 
 use crate::chain::Hash;
-use crate::hexadecimal;
 use crate::jurisdiction::Jurisdiction;
 use crate::lines::{Reader, TextError, Writer};
+use crate::to_hex;
 use ed25519_dalek::{Signature, Signer as _, SigningKey, VerifyingKey};
 
 /// The state of a journal at one revision. Except for the node and its jurisdiction, it is the same
@@ -58,8 +58,8 @@ impl Head {
         lines.line("revision", self.revision);
         lines.line("batches", self.batches);
         lines.line("events", self.events);
-        lines.line("chain", hexadecimal(&self.chain));
-        lines.line("root", hexadecimal(&self.root));
+        lines.line("chain", to_hex(&self.chain));
+        lines.line("root", to_hex(&self.root));
         lines.line("moment", self.moment);
         lines.finish()
     }
@@ -90,7 +90,7 @@ impl SignedHead {
     /// Returns the head's text, followed by the key and the signature.
     #[must_use]
     pub fn text(&self) -> String {
-        let (key, signature) = (hexadecimal(&self.key), hexadecimal(&self.signature));
+        let (key, signature) = (to_hex(&self.key), to_hex(&self.signature));
         format!("{}key = {key}\nsignature = {signature}\n", self.head.text())
     }
 
@@ -146,7 +146,7 @@ impl Signer {
 impl std::fmt::Debug for Signer {
     /// Prints only the public key.
     fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        out.debug_tuple("Signer").field(&hexadecimal(&self.key())).finish()
+        out.debug_tuple("Signer").field(&to_hex(&self.key())).finish()
     }
 }
 

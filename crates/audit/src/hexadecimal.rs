@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 /// Encodes each byte as two lower-case digits.
 #[must_use]
-pub fn hexadecimal(bytes: &[u8]) -> String {
+pub fn to_hex(bytes: &[u8]) -> String {
     let mut text = String::with_capacity(bytes.len() * 2);
     for byte in bytes {
         write!(text, "{byte:02x}").expect("writing to a String cannot fail");
@@ -15,7 +15,7 @@ pub fn hexadecimal(bytes: &[u8]) -> String {
 /// Decodes exactly `N` pairs of lower-case digits. Returns `None` for anything else, so that each
 /// value has one encoding.
 #[must_use]
-pub fn from_hexadecimal<const N: usize>(text: &str) -> Option<[u8; N]> {
+pub fn from_hex<const N: usize>(text: &str) -> Option<[u8; N]> {
     let digits = text.as_bytes();
     if digits.len() != 2 * N {
         return None;
@@ -34,15 +34,15 @@ pub fn from_hexadecimal<const N: usize>(text: &str) -> Option<[u8; N]> {
 
 #[cfg(test)]
 mod tests {
-    use super::{from_hexadecimal, hexadecimal};
+    use super::{from_hex, to_hex};
 
     #[test]
     fn only_canonical_hex_is_accepted() {
         let bytes = [0, 1, 0xab, 0xff];
-        assert_eq!(hexadecimal(&bytes), "0001abff");
-        assert_eq!(from_hexadecimal("0001abff"), Some(bytes));
+        assert_eq!(to_hex(&bytes), "0001abff");
+        assert_eq!(from_hex("0001abff"), Some(bytes));
         for wrong in ["0001abf", "0001abff0", "0001ABff", "0001abfg", "é01abff", ""] {
-            assert_eq!(from_hexadecimal::<4>(wrong), None, "{wrong}");
+            assert_eq!(from_hex::<4>(wrong), None, "{wrong}");
         }
     }
 }

@@ -29,7 +29,7 @@ mod verify;
 pub use chain::{GENESIS, Hash, chain};
 pub use finding::{Finding, Problem, VerifyError};
 pub use head::{Head, SignedHead, Signer};
-pub use hexadecimal::{from_hexadecimal, hexadecimal};
+pub use hexadecimal::{from_hex, to_hex};
 pub use jurisdiction::Jurisdiction;
 pub use lines::TextError;
 pub use proof::{Consistency, Inclusion, Nodes};

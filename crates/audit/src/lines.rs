@@ -58,7 +58,7 @@ impl<'a> Reader<'a> {
     }
 
     pub fn bytes<const N: usize>(&mut self, key: &'static str) -> Result<[u8; N], TextError> {
-        crate::from_hexadecimal(self.text(key)?).ok_or(TextError { key })
+        crate::from_hex(self.text(key)?).ok_or(TextError { key })
     }
 
     /// Returns whether the next line has this key.

@@ -111,7 +111,7 @@ pub fn describe(error: &ureq::Error) -> Texts<String> {
     match error {
         ureq::Error::Io(error) => i18n::io_error(error).map(|error| format!("io: {error}")),
         ureq::Error::Timeout(ureq::Timeout::Global) => t!("auth-timeout-global").into(),
-        other => Texts::same(other),
+        other => Texts::untranslated(other),
     }
 }
 

@@ -29,5 +29,5 @@ pub use tls::subject::{Certificate, Subject};
 pub use tokens::authenticator::{AuthError, Authenticator};
 pub use tokens::citizens::CitizenSignIn;
 pub use tokens::dpop::{Binding, RequestTarget};
-pub use tokens::issuer::{IssuerError, TokenClaims, TrustedIssuer};
+pub use tokens::issuer::{BuiltInIssuer, IssuerError, TokenClaims};
 pub use tokens::unverified::{UnverifiedClaims, binding};

@@ -14,7 +14,8 @@ pub const BACKDATED_SECONDS: u64 = 5 * 60;
 
 // A revocation must be remembered for as long as the revoked token is valid.
 const _: () = assert!(
-    TOKEN_SECONDS_MAX + BACKDATED_SECONDS + LEEWAY_SECONDS < ledger::limits::REVOCATION_SECONDS
+    TOKEN_SECONDS_MAX + BACKDATED_SECONDS + LEEWAY_SECONDS
+        < ledger::limits::REVOCATION_RETENTION_SECONDS
 );
 
 /// The maximum characters shown of a provider's error.

@@ -24,10 +24,10 @@ const IN_FLIGHT: usize = 64;
 
 /// The kind of operation measured.
 #[derive(Clone, Copy, PartialEq)]
-enum Change {
+enum BookingAction {
     Booking,
-    TwoSided,
-    Move,
+    TwoLegBooking,
+    Transfer,
 }
 
 impl TestBed {
@@ -39,10 +39,12 @@ impl TestBed {
     ) -> Result<(), DemoError> {
         // Measure transfers and two-leg bookings first. Publishing schedules removes many of the
         // slots in `self.pool`, and booking those slots would be rejected.
-        for (name, change) in [("move", Change::Move), ("two-sided", Change::TwoSided)] {
+        for (name, change) in
+            [("move", BookingAction::Transfer), ("two-sided", BookingAction::TwoLegBooking)]
+        {
             let (plain, other) = interleave(
                 args.seconds,
-                async |seconds| self.measure_changes(Change::Booking, seconds).await,
+                async |seconds| self.measure_changes(BookingAction::Booking, seconds).await,
                 async |seconds| self.measure_changes(change, seconds).await,
             )
             .await?;
@@ -53,8 +55,13 @@ impl TestBed {
         self.publish_schedules(args, loaded_at).await?;
         self.peak(args, loaded_at, 0).await?;
         let duration = args.seconds;
-        let messages =
-            BulkOptions { streams: 2, per_message: 4_096, ahead: 2, duration, steady: false };
+        let messages = BulkOptions {
+            streams: 2,
+            per_message: 4_096,
+            messages_in_flight: 2,
+            duration,
+            steady: false,
+        };
         let (filled, _) = bulk::book(&self.leader().await?, &self.pool, messages).await?;
         self.peak(args, loaded_at, filled.counted).await
     }
@@ -96,7 +103,7 @@ impl TestBed {
     /// Runs one kind of operation for `seconds`, then cancels the remaining bookings.
     async fn measure_changes(
         &self,
-        change: Change,
+        change: BookingAction,
         seconds: Duration,
     ) -> Result<Measurement, DemoError> {
         let connections = self.leader().await?;
@@ -114,7 +121,7 @@ impl TestBed {
         &self,
         connections: &Connections,
         worker: usize,
-        change: Change,
+        change: BookingAction,
         seconds: Duration,
     ) -> (Measurement, Vec<u64>) {
         let mut client = BookingServiceClient::new(connections.channel(worker));
@@ -123,12 +130,13 @@ impl TestBed {
             |number| vec![v1::Place { place: Some(v1::place::Place::Number(number)) }];
         while let Some(place) = self.pool.take().filter(|_| started.elapsed() < seconds) {
             let mut request = book_request(place, person(worker as u64, measurement.operations));
-            if change == Change::TwoSided {
+            if change == BookingAction::TwoLegBooking {
                 let other =
                     self.pool.take().map(|place| v1::Leg { candidates: single_candidate(place) });
                 request.get_mut().legs.extend(other);
             }
-            let (sent_at, moved) = (Instant::now(), live.pop_if(|_| change == Change::Move));
+            let (sent_at, moved) =
+                (Instant::now(), live.pop_if(|_| change == BookingAction::Transfer));
             let response = match moved {
                 None => client.book(request).await,
                 Some(id) => {

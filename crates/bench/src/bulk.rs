@@ -36,7 +36,7 @@ pub struct BulkOptions {
     /// Operations per message.
     pub per_message: u32,
     /// Messages in flight per stream.
-    pub ahead: u32,
+    pub messages_in_flight: u32,
     /// Duration of the run.
     pub duration: Duration,
     /// Whether each booking is cancelled later. Half of the operations are then cancellations.
@@ -79,7 +79,7 @@ pub async fn cancel_all(
     let options = BulkOptions {
         streams: 1,
         per_message: 4_096,
-        ahead: 2,
+        messages_in_flight: 2,
         duration: Duration::from_secs(600),
         steady: false,
     };
@@ -118,7 +118,7 @@ impl OperationSource {
     /// Returns the next message's operations, or an empty list when there is nothing left to do.
     fn next(&mut self) -> Vec<Operation> {
         let count = self.options.per_message as usize;
-        let surplus = self.cancel.len() > count * self.options.ahead as usize;
+        let surplus = self.cancel.len() > count * self.options.messages_in_flight as usize;
         let cancels = self.pool.is_none() || (self.options.steady && surplus);
         if cancels {
             let ids = self.cancel.drain(..count.min(self.cancel.len()));
@@ -153,7 +153,7 @@ async fn drive(
     mut source: OperationSource,
     duration: Duration,
 ) -> Result<(Measurement, Vec<u64>), Status> {
-    let (requests, queue) = mpsc::channel(source.options.ahead as usize + 1);
+    let (requests, queue) = mpsc::channel(source.options.messages_in_flight as usize + 1);
     let mut client = BookingServiceClient::new(channel)
         .max_decoding_message_size(MESSAGE_BYTES_MAX)
         .max_encoding_message_size(MESSAGE_BYTES_MAX);
@@ -166,7 +166,9 @@ async fn drive(
     let mut sequence = 1;
     let started = Instant::now();
     loop {
-        while in_flight.len() < source.options.ahead as usize && started.elapsed() < duration {
+        while in_flight.len() < source.options.messages_in_flight as usize
+            && started.elapsed() < duration
+        {
             let operations = source.next();
             let Some(first) = operations.first() else { break };
             let is_booking = matches!(first.operation, Some(Asked::Book(_)));

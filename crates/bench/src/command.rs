@@ -358,7 +358,7 @@ const fn bulk_options(args: BenchBulk) -> BulkOptions {
     BulkOptions {
         streams: args.streams,
         per_message: args.per_message,
-        ahead: args.ahead,
+        messages_in_flight: args.ahead,
         duration: args.scale.seconds,
         steady: args.scale.steady,
     }

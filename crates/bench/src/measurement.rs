@@ -164,12 +164,12 @@ mod tests {
             single.record_latency(Duration::from_millis(worker));
             total.merge(&single);
         }
-        let to_json = total.to_json("unary", &json!({ "in_flight": 4 }));
-        assert_eq!(to_json["per_second"], 100.0);
-        assert_eq!(to_json["operations_per_second"], 200.0);
-        assert_eq!(to_json["counted"], 200);
-        let max = to_json["latency_micros"]["max"].as_u64().expect("a number");
-        assert!((4_000..4_010).contains(&max), "{to_json}");
+        let report = total.to_json("unary", &json!({ "in_flight": 4 }));
+        assert_eq!(report["per_second"], 100.0);
+        assert_eq!(report["operations_per_second"], 200.0);
+        assert_eq!(report["counted"], 200);
+        let max = report["latency_micros"]["max"].as_u64().expect("a number");
+        assert!((4_000..4_010).contains(&max), "{report}");
         assert!(Measurement::new().rate().abs() < f64::EPSILON);
         let half =
             Measurement { counted: 100, elapsed: Duration::from_secs(2), ..Measurement::new() };

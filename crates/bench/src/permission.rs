@@ -33,8 +33,10 @@ pub async fn measure(
     with_policy: &TestBed,
     args: &BenchPeople,
 ) -> Result<(), DemoError> {
-    let (plain, checked) =
-        (Variant::open(without_policy, args).await?, Variant::open(with_policy, args).await?);
+    let (plain, checked) = (
+        ClusterUnderTest::open(without_policy, args).await?,
+        ClusterUnderTest::open(with_policy, args).await?,
+    );
     install_immediate_policy(&checked.connections).await?;
     for in_flight in args.in_flight.iter().copied() {
         let without = async |seconds| plain.book(in_flight, seconds).await;
@@ -55,13 +57,13 @@ pub async fn measure(
 }
 
 /// One of the two clusters, and the people registered there.
-struct Variant<'a> {
+struct ClusterUnderTest<'a> {
     bed: &'a TestBed,
     connections: Connections,
     persons: Arc<[Bytes]>,
 }
 
-impl<'a> Variant<'a> {
+impl<'a> ClusterUnderTest<'a> {
     async fn open(bed: &'a TestBed, args: &BenchPeople) -> Result<Self, DemoError> {
         let connections = bed.leader().await?;
         let curps = people::feed(&connections, args.people).await?;

@@ -48,7 +48,7 @@ async fn drive(
     mut wards: Vec<Ward>,
     options: BulkOptions,
 ) -> Result<Measurement, Status> {
-    let (requests, queue) = mpsc::channel(options.ahead as usize + 1);
+    let (requests, queue) = mpsc::channel(options.messages_in_flight as usize + 1);
     let opening =
         StreamCapacityRequest { stream_id: Uuid::now_v7().to_string(), ..Default::default() };
     let closed = |_| Status::unavailable("the stream ended");
@@ -62,7 +62,9 @@ async fn drive(
     let mut started = Instant::now();
     loop {
         if let Some(incarnation) = incarnation {
-            while in_flight.len() < options.ahead as usize && started.elapsed() < options.duration {
+            while in_flight.len() < options.messages_in_flight as usize
+                && started.elapsed() < options.duration
+            {
                 let items = (0..options.per_message).map(|_| {
                     ward_index += 1;
                     sequence += 1;

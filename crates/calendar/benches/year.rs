@@ -27,8 +27,8 @@ const MORNINGS: Shift = Shift {
     first: Day(0),
     last: Day::MAX,
     on_holidays: false,
-    quotas: Since(None),
-    practitioner: Since(None),
+    quotas: AddedField(None),
+    practitioner: AddedField(None),
 };
 
 fn apply(ledger: &mut Ledger, now: Moment, operation: Operation) {
@@ -47,7 +47,7 @@ fn resident_bytes() -> f64 {
 fn ledger_with(facilities: u32) -> Ledger {
     let mut ledger = Ledger::new(1);
     let code = InstitutionCode::parse("IMB").expect("valid institution code");
-    let institution = Institution::named(Text::new("IMSS-Bienestar").expect("short"));
+    let institution = Institution::with_name(Text::new("IMSS-Bienestar").expect("short"));
     apply(&mut ledger, NOW, Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }));
     apply(&mut ledger, NOW, Operation::PutInstitution(PutInstitution { code, institution }));
     for number in 0..facilities {
@@ -70,7 +70,8 @@ fn next_operation(
     // One service in ten is in a zone with daylight saving.
     let border = Zone::parse("America/Tijuana").ok().filter(|_| service.0.is_multiple_of(10));
     let calendar = border.unwrap_or(Zone::CAPITAL).into();
-    let quotas = |from, until| Since(sessions(schedule, calendar, from, until).expect("sessions"));
+    let quotas =
+        |from, until| AddedField(sessions(schedule, calendar, from, until).expect("sessions"));
     if let Some(current) = ledger.service(service).and_then(|record| record.timetable.0.as_ref()) {
         let (horizon, shapes) = roll(schedule, calendar, now, &current.horizon).expect("hours");
         let (version, sessions) = (current.version, quotas(current.horizon.until, horizon.until));
@@ -125,7 +126,7 @@ fn main() {
     let divisor: u32 = std::env::args().find_map(|argument| argument.parse().ok()).unwrap_or(1);
     let schedule_of =
         |shift, horizon_days| Schedule { shifts: vec![shift], horizon_days, ..Schedule::default() };
-    let quotas = Since(Some(Quotas { walk_in: 3, app: 6, ..Quotas::default() }));
+    let quotas = AddedField(Some(Quotas { walk_in: 3, app: 6, ..Quotas::default() }));
     let _ledgers = [
         measure("a year", 31_000 / divisor, &schedule_of(MORNINGS, 365), 0),
         measure("90 days", 2_700 / divisor, &schedule_of(MORNINGS, 90), 120),

@@ -62,7 +62,7 @@ pub enum LocalTimeError {
     #[error("that local time does not exist: it is skipped when clocks go forward")]
     Gap {
         /// The first instant after the clocks went forward.
-        resumes: Moment,
+        gap_end: Moment,
     },
     /// The time was repeated when clocks went back.
     #[error("that local time is ambiguous: it occurs twice when clocks go back")]

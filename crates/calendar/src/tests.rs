@@ -45,7 +45,7 @@ fn check(zone: Zone, jiff_zone: &TimeZone, second: i64) {
         }
         AmbiguousOffset::Gap { .. } => {
             let change = jiff_zone.following(earlier).next().unwrap();
-            Err(LocalTimeError::Gap { resumes: moment(change.timestamp()) })
+            Err(LocalTimeError::Gap { gap_end: moment(change.timestamp()) })
         }
     };
     let (date, time) = from_jiff(civil);

@@ -58,12 +58,12 @@ pub enum ClientError {
         request: Uuid,
     },
     /// No TLS connection could be established, for lack of a valid certificate.
-    #[error("{address}: {why}")]
+    #[error("{address}: {cause}")]
     Unsecured {
         /// The last server tried.
         address: String,
         /// The TLS problem.
-        why: TlsError,
+        cause: TlsError,
         /// The request ID.
         request: Uuid,
     },
@@ -127,7 +127,7 @@ impl ClientError {
             },
             Self::Timeout { .. } => timed_out_text(),
             Self::Rejected { status, .. } => describe(status),
-            Self::Unsecured { why, .. } => why.texts(),
+            Self::Unsecured { cause, .. } => cause.texts(),
             _ => self.explain().description,
         }
     }
@@ -198,17 +198,19 @@ impl Explain for ClientError {
                 t!("client-use-server-machine-sign"),
             ),
             Self::Unreachable { servers, request } => unreachable(servers, *request),
-            Self::Unsecured { address, why, request } => unsecured(address, why, *request),
+            Self::Unsecured { address, cause, request } => {
+                explain_tls_failure(address, cause, *request)
+            }
             Self::Timeout { purpose: CallKind::Read, address, timeout, no_quorum, request } => {
                 read_timeout(address, *timeout, *no_quorum, *request)
             }
             Self::Timeout { purpose, address, timeout, no_quorum, request } => {
                 let change_timeout = change_timeout(*purpose, address, *timeout, *request);
-                if *no_quorum { without_quorum(change_timeout) } else { change_timeout }
+                if *no_quorum { explain_no_quorum(change_timeout) } else { change_timeout }
             }
             Self::Rejected { status, request } => rejected(status, *request),
             Self::RevisionAhead { revision, newest, request } => {
-                ahead(*revision, *newest, *request)
+                explain_revision_ahead(*revision, *newest, *request)
             }
             Self::IncompleteResponse { what } => Explanation::new(
                 Exit::Other,
@@ -256,14 +258,14 @@ fn unreachable(servers: &[UnresponsiveServer], request: Uuid) -> Explanation {
         Exit::NoQuorum,
         "UNREACHABLE",
         t!("client-no-server-responding"),
-        Texts::each(describe),
+        Texts::from_fn(describe),
         t!("client-contact-cluster-operators"),
     );
     explanation.request = Some(request);
     explanation
 }
 
-fn unsecured(address: &str, why: &TlsError, request: Uuid) -> Explanation {
+fn explain_tls_failure(address: &str, why: &TlsError, request: Uuid) -> Explanation {
     let mut explanation = Explanation::new(
         Exit::Denied,
         "NOT_SECURED",
@@ -287,13 +289,13 @@ fn read_timeout(address: &str, timeout: Duration, no_quorum: bool, request: Uuid
     if no_quorum {
         let entry = catalogue_entry(ErrorReason::NoQuorum);
         explanation.description =
-            Texts::each(|language| entry.description(&Metadata::default(), language));
+            Texts::from_fn(|language| entry.description(&Metadata::default(), language));
     }
     explanation.request = Some(request);
     explanation
 }
 
-fn ahead(revision: u64, newest: u64, request: Uuid) -> Explanation {
+fn explain_revision_ahead(revision: u64, newest: u64, request: Uuid) -> Explanation {
     let entry = catalogue_entry(ErrorReason::RevisionAhead);
     Explanation {
         hint: entry.cli_hint(&Metadata::new()),
@@ -331,7 +333,7 @@ fn change_timeout(
 }
 
 /// Explains a change that timed out while the cluster had no quorum.
-fn without_quorum(change_timeout: Explanation) -> Explanation {
+fn explain_no_quorum(change_timeout: Explanation) -> Explanation {
     let description = t!("client-cluster-no-quorum").into();
     Explanation { exit: Exit::NoQuorum, description, ..change_timeout }
 }
@@ -363,7 +365,7 @@ fn rejected(status: &Status, request: Uuid) -> Explanation {
         format!("{key} = {}", shown.as_ref().unwrap_or(value))
     });
     let further: Vec<String> = resource_name.into_iter().chain(shown_metadata).collect();
-    let why = Texts::each(|language| [&why.get(language)[..], &further].concat().join("; "));
+    let why = Texts::from_fn(|language| [&why.get(language)[..], &further].concat().join("; "));
     let (exit, code) = match (reason, info) {
         (Some(_), _) => (entry.exit, entry.name.to_owned()),
         // Proxies send no reason, and newer servers may send an unknown one.
@@ -375,6 +377,6 @@ fn rejected(status: &Status, request: Uuid) -> Explanation {
     Explanation {
         hint: entry.cli_hint(&metadata),
         request: Some(request),
-        ..Explanation::new(exit, &code, Texts::same(what), why, Texts::default())
+        ..Explanation::new(exit, &code, Texts::untranslated(what), why, Texts::default())
     }
 }

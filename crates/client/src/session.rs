@@ -64,13 +64,13 @@ pub struct Attempt {
 impl Attempt {
     /// Builds a request with this attempt's deadline, language and request ID.
     pub fn request<T>(&self, message: T) -> Request<T> {
-        let mut request = self.endless(message);
+        let mut request = self.streaming_request(message);
         request.set_timeout(self.remaining);
         request
     }
 
     /// Builds a request for a stream, which has no deadline.
-    pub fn endless<T>(&self, message: T) -> Request<T> {
+    pub fn streaming_request<T>(&self, message: T) -> Request<T> {
         let mut request = Request::new(message);
         let metadata = request.metadata_mut();
         metadata.clone_from(&self.caller);
@@ -255,7 +255,7 @@ impl Session {
         F: Fn(Attempt) -> A,
         A: Future<Output = Result<Response<T>, Status>>,
     {
-        let mut result = self.try_in_turn(purpose, attempt).await;
+        let mut result = self.call_with_failover(purpose, attempt).await;
         // A server without a leader waits for one until the deadline, so the call can time out
         // before any server reports a lack of quorum. Check for that separately.
         if let Err(ClientError::Timeout { no_quorum: no_quorum @ false, .. }) = &mut result {
@@ -272,7 +272,11 @@ impl Session {
         !ready.is_empty() && !ready.contains(&true)
     }
 
-    async fn try_in_turn<T, F, A>(&self, purpose: CallKind, attempt: F) -> Result<T, ClientError>
+    async fn call_with_failover<T, F, A>(
+        &self,
+        purpose: CallKind,
+        attempt: F,
+    ) -> Result<T, ClientError>
     where
         F: Fn(Attempt) -> A,
         A: Future<Output = Result<Response<T>, Status>>,
@@ -308,7 +312,7 @@ impl Session {
                 reason_of(&status).map_or(no_quorum, |reason| reason == ErrorReason::NoQuorum);
             let left = until.saturating_duration_since(Instant::now());
             let pause = status::retry_delay(&status, turn + 1, self.servers.len());
-            futile = if is_futile(purpose, &status) { futile + 1 } else { 0 };
+            futile = if is_retry_futile(purpose, &status) { futile + 1 } else { 0 };
             let keep_trying =
                 futile < self.servers.len() || began.elapsed() < limits::CONNECTION_REFUSED_TIMEOUT;
             let Some(pause) = pause.filter(|pause| *pause < left && keep_trying) else {
@@ -438,8 +442,8 @@ impl Session {
         if status::is_timeout(&status) {
             return self.timeout_error(purpose, &address, false);
         }
-        if let Some(why) = TlsError::find_in(&status) {
-            return ClientError::Unsecured { address, why, request: self.request };
+        if let Some(cause) = TlsError::find_in(&status) {
+            return ClientError::Unsecured { address, cause, request: self.request };
         }
         if status::is_transport(&status) {
             record_failure(&mut servers, address, status::describe(&status));
@@ -485,7 +489,7 @@ fn channel(address: &str, tls: Option<&ClientTls>) -> Result<Channel, ClientErro
 }
 
 /// Returns whether a retry is unlikely to help.
-fn is_futile(purpose: CallKind, status: &Status) -> bool {
+fn is_retry_futile(purpose: CallKind, status: &Status) -> bool {
     let rejected = purpose == CallKind::Membership && status::is_membership_rejected(status);
     rejected || status::is_connection_refused(status)
 }

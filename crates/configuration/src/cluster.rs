@@ -1,7 +1,7 @@
 //! Cluster-wide settings.
 
 use super::error::ConfigurationError;
-use super::origin::{SourcedValue, layered};
+use super::origin::{SourcedValue, merge_layers};
 use crate::limits;
 use audit::Jurisdiction;
 use i18n::{Texts, t};
@@ -141,7 +141,10 @@ impl Cluster {
             return Err(ConfigurationError::OutOfRange {
                 key: "name",
                 value: format!("{:?}", self.name),
-                range: Texts::same(format!("1..={} a-z 0-9 -", limits::CLUSTER_NAME_BYTES_MAX)),
+                range: Texts::untranslated(format!(
+                    "1..={} a-z 0-9 -",
+                    limits::CLUSTER_NAME_BYTES_MAX
+                )),
             });
         }
         let Consensus { heartbeat_milliseconds: heartbeat, .. } = self.consensus;
@@ -232,12 +235,16 @@ pub(super) fn check_range(
         return Ok(());
     }
     let bound = format!("{min}..={max} {unit}").trim_end().to_owned();
-    Err(ConfigurationError::OutOfRange { key, value: value.to_string(), range: Texts::same(bound) })
+    Err(ConfigurationError::OutOfRange {
+        key,
+        value: value.to_string(),
+        range: Texts::untranslated(bound),
+    })
 }
 
 /// Reads and validates the file.
 pub(super) fn read(file: &Path) -> Result<(Cluster, Vec<SourcedValue>), ConfigurationError> {
-    let (cluster, values): (Cluster, _) = layered(file, Vec::new())?;
+    let (cluster, values): (Cluster, _) = merge_layers(file, Vec::new())?;
     cluster.check()?;
     Ok((cluster, values))
 }

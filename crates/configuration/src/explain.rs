@@ -46,7 +46,9 @@ impl Explain for ConfigurationError {
                 shared_address(*first, *second, address)
             }
             Self::ListenMismatch { node, listen, member } => listen_mismatch(*node, listen, member),
-            Self::OutsideJurisdiction { here, allowed } => outside_jurisdiction(here, allowed),
+            Self::OutsideJurisdiction { node_jurisdiction, allowed } => {
+                outside_jurisdiction(node_jurisdiction, allowed)
+            }
             Self::NotLoopback { address, missing } => not_loopback(address, missing),
         }
     }

@@ -65,8 +65,9 @@ pub fn read(
         });
     }
     if !cluster.allowed().contains(&node.residence()) {
-        let (here, allowed) = (node.residence().to_string(), cluster.jurisdictions.join(", "));
-        return Err(ConfigurationError::OutsideJurisdiction { here, allowed });
+        let (node_jurisdiction, allowed) =
+            (node.residence().to_string(), cluster.jurisdictions.join(", "));
+        return Err(ConfigurationError::OutsideJurisdiction { node_jurisdiction, allowed });
     }
     Ok(Configuration { cluster, node, values })
 }

@@ -2,7 +2,7 @@
 
 use super::cluster::check_range;
 use super::error::ConfigurationError;
-use super::origin::{Origin, Override, SourcedValue, layered};
+use super::origin::{Origin, Override, SourcedValue, merge_layers};
 use super::rates::LoopbackRates;
 use crate::limits;
 use audit::Jurisdiction;
@@ -209,7 +209,7 @@ pub(super) fn read(
     overrides.extend(flag_values.into_iter().filter_map(|(key, value)| {
         Some(Override { key: key.into(), value: value?, origin: Origin::Flag(key.into()) })
     }));
-    let (mut node, mut values): (Node, _) = layered(file, overrides)?;
+    let (mut node, mut values): (Node, _) = merge_layers(file, overrides)?;
     node.admission.resolve_rates(!node.callers.as_os_str().is_empty(), &mut values);
     node.check()?;
     Ok((node, values))
@@ -282,7 +282,7 @@ impl Node {
             return Err(ConfigurationError::OutOfRange {
                 key: "jurisdiction",
                 value: format!("{:?}", self.jurisdiction),
-                range: Texts::same("MX …: ISO 3166-1"),
+                range: Texts::untranslated("MX …: ISO 3166-1"),
             });
         }
         self.check_tls()?;
@@ -293,7 +293,7 @@ impl Node {
             return Err(ConfigurationError::OutOfRange {
                 key: "log",
                 value: format!("{:?}", self.log),
-                range: Texts::same("info, replica=debug,warn …"),
+                range: Texts::untranslated("info, replica=debug,warn …"),
             });
         }
         // A browser never sends an origin with a path or trailing slash.
@@ -304,7 +304,7 @@ impl Node {
             return Err(ConfigurationError::OutOfRange {
                 key: "origins",
                 value: format!("{invalid:?}"),
-                range: Texts::same("https://citas.example.mx, http://localhost:3000 …"),
+                range: Texts::untranslated("https://citas.example.mx, http://localhost:3000 …"),
             });
         }
         check_range("stop_seconds", self.stop_seconds, 1, 300, "s")?;

@@ -58,7 +58,7 @@ pub struct Override {
 ///
 /// # Errors
 /// If the file is unreadable or not valid TOML, a key is unknown, or a value has the wrong type.
-pub fn layered<T>(
+pub fn merge_layers<T>(
     file: &Path,
     overrides: Vec<Override>,
 ) -> Result<(T, Vec<SourcedValue>), ConfigurationError>
@@ -70,7 +70,7 @@ where
         .map_err(|error| ConfigurationError::Unreadable { file: path_text.clone(), error })?;
     let syntax_error = |error: config::ConfigError| ConfigurationError::Syntax {
         file: path_text.clone(),
-        problem: Texts::same(error),
+        problem: Texts::untranslated(error),
     };
     i18n::from_toml::<toml::Table>(&text, &[])
         .map_err(|problem| ConfigurationError::Syntax { file: path_text.clone(), problem })?;
@@ -148,7 +148,10 @@ fn wrong_type(
     file: &str,
 ) -> ConfigurationError {
     let config::ConfigError::Type { key: Some(key), unexpected, expected, .. } = error else {
-        return ConfigurationError::Syntax { file: file.to_owned(), problem: Texts::same(error) };
+        return ConfigurationError::Syntax {
+            file: file.to_owned(),
+            problem: Texts::untranslated(error),
+        };
     };
     ConfigurationError::WrongType {
         key: key.clone(),

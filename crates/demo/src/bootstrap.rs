@@ -7,7 +7,7 @@ use super::feed::Feed;
 use super::people::OPERATOR;
 use client::{ClientError, Session};
 use input::import::{BATCH_ROWS, import_batch, put_institutions};
-use ledger::model::{AgendaShape, Moment, ServiceKind, Since, Text};
+use ledger::model::{AddedField, AgendaShape, Moment, ServiceKind, Text};
 use ledger::operations::PutFacility;
 use output::progress;
 use std::time::{Duration, Instant};
@@ -154,9 +154,10 @@ pub async fn load_country(
     let mut establishments: Vec<Establishment> = country.establishments().collect();
     for (establishment, number) in establishments.iter_mut().zip(1..) {
         // Use a fictitious telephone number: no real area code begins with a zero.
-        establishment.record.profile.telephone = Since(Text::new(&format!("000 {number:07}")).ok());
+        establishment.record.profile.telephone =
+            AddedField(Text::new(&format!("000 {number:07}")).ok());
         establishment.record.profile.address =
-            Since(Text::new(&format!("Calle del Ejemplo {number}")).ok());
+            AddedField(Text::new(&format!("Calle del Ejemplo {number}")).ok());
     }
     let codes = establishments
         .iter()

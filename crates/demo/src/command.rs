@@ -39,26 +39,26 @@ const CHECK_DURATION: Duration = Duration::from_secs(60);
 const RESTART_PAUSE: Duration = Duration::from_secs(1);
 
 /// How often the screen is redrawn.
-const REDRAW: Duration = Duration::from_secs(1);
+const REDRAW_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Free beds are counted once per this many redraws, because listing the whole country takes
 /// several pages.
-const COUNT_EVERY: u32 = 5;
+const REDRAWS_PER_BED_COUNT: u32 = 5;
 
 /// Minimum interval between kills of the leader with `--check`.
-const KILL_EVERY_MIN: Duration = Duration::from_secs(10);
+const KILL_INTERVAL_MIN: Duration = Duration::from_secs(10);
 
 /// How long to wait for the last killed server to recover before reading the nodes' final state.
 const RECOVERY_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Ward behaviour in a normal demo, with walk-ins and discharges.
-const DEMO_HABITS: WardRates =
-    WardRates { notice: 60, arrive: 10, leave: 6, clean: 30, walk_in: 5 };
+const DEMO_WARD_RATES: WardRates =
+    WardRates { set_bed_aside_rate: 60, arrive: 10, leave: 6, clean: 30, walk_in: 5 };
 
 /// Ward behaviour with `--check`: no walk-ins and no discharges, so that each ward's capacity stays
 /// fixed and can be compared with its live commitments.
-const CHECK_HABITS: WardRates =
-    WardRates { notice: 60, arrive: 10, leave: 0, clean: 30, walk_in: 0 };
+const CHECK_WARD_RATES: WardRates =
+    WardRates { set_bed_aside_rate: 60, arrive: 10, leave: 0, clean: 30, walk_in: 0 };
 
 /// Runs the demo until its duration elapses or it receives Ctrl-C, SIGTERM or SIGHUP.
 ///
@@ -130,13 +130,13 @@ impl DemoRun<'_> {
         let loaded = load_country(&desk_session, &self.connections, country, now).await?;
         install_immediate_policy(&self.connections).await?;
         let visitor = register_with_consent(&desk_session).await?;
-        let manual_facility = self.sign_in(&desk_session, &loaded).await?;
+        let manual_facility = self.issue_logins(&desk_session, &loaded).await?;
         screen.print(self.welcome(&loaded, Uuid::from_bytes(visitor)));
         let counters = Arc::new(Counters::default());
         let history = Arc::new(History::default());
         let stop = CancellationToken::new();
         let mut tasks = JoinSet::new();
-        let habits = if self.demo.check { CHECK_HABITS } else { DEMO_HABITS };
+        let habits = if self.demo.check { CHECK_WARD_RATES } else { DEMO_WARD_RATES };
         let simulated =
             loaded.wards.iter().filter(|ward| ward.facility != manual_facility).cloned();
         let hospitals =
@@ -167,7 +167,7 @@ impl DemoRun<'_> {
     /// Issues a token for each role, and returns the facility that the staff tokens belong to,
     /// preferably a hospital with intensive care. That facility's wards are not simulated, so that
     /// the user can report their beds by hand.
-    async fn sign_in(
+    async fn issue_logins(
         &self,
         session: &Session,
         loaded: &LoadedCountry,
@@ -229,11 +229,11 @@ impl DemoRun<'_> {
             (None, true) => Some(CHECK_DURATION),
             (None, false) => None,
         };
-        let kill_every = duration.map_or(Duration::MAX, |total| (total / 5).max(KILL_EVERY_MIN));
+        let kill_every = duration.map_or(Duration::MAX, |total| (total / 5).max(KILL_INTERVAL_MIN));
         let started = Instant::now();
         let (mut last, mut killed) = (started, started);
         let mut dashboard = Dashboard::default();
-        let mut redraw = tokio::time::interval(REDRAW);
+        let mut redraw = tokio::time::interval(REDRAW_INTERVAL);
         for round in 0_u32.. {
             loop {
                 tokio::select! {
@@ -250,13 +250,13 @@ impl DemoRun<'_> {
             dashboard.previous = std::mem::replace(&mut dashboard.counters, counters.snapshot());
             dashboard.interval = last.elapsed();
             last = Instant::now();
-            if round.is_multiple_of(COUNT_EVERY) {
+            if round.is_multiple_of(REDRAWS_PER_BED_COUNT) {
                 dashboard.free = self.free_beds().await.unwrap_or(dashboard.free);
             }
             screen.draw(&dashboard)?;
             let remaining = duration.map(|total| total.saturating_sub(started.elapsed()));
             // Do not kill near the end, so that the server has time to restart.
-            let in_time = remaining.is_some_and(|remaining| remaining > KILL_EVERY_MIN / 2);
+            let in_time = remaining.is_some_and(|remaining| remaining > KILL_INTERVAL_MIN / 2);
             if self.demo.check
                 && in_time
                 && killed.elapsed() >= kill_every
@@ -340,7 +340,7 @@ impl DemoRun<'_> {
             loop {
                 match status(&self.connections.channel(server_index)).await {
                     Ok(status) if status.ready && status.leader_id.is_some() => break,
-                    _ if Instant::now() < deadline => tokio::time::sleep(REDRAW / 4).await,
+                    _ if Instant::now() < deadline => tokio::time::sleep(REDRAW_INTERVAL / 4).await,
                     Ok(_) => return Err(DemoError::NoLeader { timeout: RECOVERY_TIMEOUT }),
                     Err(status) => return Err(status.into()),
                 }
@@ -381,6 +381,6 @@ async fn free_beds(
 
 const _: () = {
     // The last killed server must have time to restart before the nodes' final state is read.
-    assert!(KILL_EVERY_MIN.as_millis() > 2 * RESTART_PAUSE.as_millis());
-    assert!(CHECK_DURATION.as_millis() >= 5 * KILL_EVERY_MIN.as_millis());
+    assert!(KILL_INTERVAL_MIN.as_millis() > 2 * RESTART_PAUSE.as_millis());
+    assert!(CHECK_DURATION.as_millis() >= 5 * KILL_INTERVAL_MIN.as_millis());
 };

@@ -33,7 +33,7 @@ const IN_FLIGHT_MAX: usize = 512;
 const CANDIDATES: i32 = 8;
 
 /// Maximum number of attempts before a request counts as failed.
-const TRIES_MAX: usize = 6;
+const ATTEMPTS_MAX: usize = 6;
 
 /// Maximum timer ticks per second. Very short intervals are not accurate.
 const TICKS_PER_SECOND: u32 = 100;
@@ -119,7 +119,7 @@ impl Desks {
 struct PatientRequest {
     need: Need,
     /// Whether the desk holds the place first and then confirms it.
-    in_two_steps: bool,
+    hold_first: bool,
 }
 
 impl PatientRequest {
@@ -149,7 +149,7 @@ impl PatientRequest {
             _ => Kind::Teleconsultation(slot(Specialty::FamilyMedicine)),
         };
         let need = Need { kind: Some(kind), near: Some(near), ..Need::default() };
-        Self { need, in_two_steps: rng.percent(40) }
+        Self { need, hold_first: rng.percent(40) }
     }
 }
 
@@ -171,7 +171,7 @@ impl Desk {
         };
         self.history.record_sent(person);
         let started = Instant::now();
-        let response = match patient_request.in_two_steps {
+        let response = match patient_request.hold_first {
             true => self.hold_and_confirm(items, person).await,
             false => self.book(items, person).await,
         };
@@ -277,13 +277,13 @@ impl Desk {
     }
 }
 
-/// Retries the same request until it gets a final response, up to `TRIES_MAX` attempts.
+/// Retries the same request until it gets a final response, up to `ATTEMPTS_MAX` attempts.
 pub(super) async fn with_retry<T, A>(attempt: impl Fn() -> A) -> Result<T, ClientError>
 where
     A: Future<Output = Result<T, ClientError>>,
 {
     let mut response = attempt().await;
-    for _ in 1..TRIES_MAX {
+    for _ in 1..ATTEMPTS_MAX {
         match &response {
             Err(error) if !is_final_error(error) => response = attempt().await,
             _ => break,

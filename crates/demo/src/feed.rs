@@ -32,7 +32,7 @@ const RETRY_PAUSE: Duration = Duration::from_millis(200);
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(15);
 
 /// Maximum number of consecutive attempts without progress: about a minute of pauses.
-const TRIES_MAX: u32 = 300;
+const ATTEMPTS_MAX: u32 = 300;
 
 /// A capacity stream for many facilities that reconnects automatically.
 #[derive(Debug)]
@@ -61,7 +61,7 @@ impl Feed {
     /// Returns the cluster's incarnation, which every report must include.
     ///
     /// # Errors
-    /// Returns the last error if no server is reachable after `TRIES_MAX` attempts.
+    /// Returns the last error if no server is reachable after `ATTEMPTS_MAX` attempts.
     pub async fn incarnation(&mut self) -> Result<u64, Status> {
         let mut tries = 0;
         loop {
@@ -75,7 +75,7 @@ impl Feed {
     /// Sends items and returns their outcomes, in order.
     ///
     /// # Errors
-    /// Returns the last error if no server is reachable after `TRIES_MAX` attempts.
+    /// Returns the last error if no server is reachable after `ATTEMPTS_MAX` attempts.
     pub async fn send(&mut self, items: Vec<Item>) -> Result<Vec<Outcome>, Status> {
         let mut pending: VecDeque<CapacityItem> = VecDeque::with_capacity(items.len());
         for item in items {
@@ -145,7 +145,7 @@ impl Feed {
     /// Pauses and switches to the next server, or fails after too many attempts.
     async fn fail_over(&mut self, tries: &mut u32, status: Status) -> Result<(), Status> {
         *tries += 1;
-        if *tries > TRIES_MAX {
+        if *tries > ATTEMPTS_MAX {
             return Err(status);
         }
         self.server_index += 1;

@@ -5,7 +5,7 @@
 use super::connections::Connections;
 use super::error::DemoError;
 use super::layout::Layout;
-use auth::{Authority, CitizenSignIn, ClientTls, Subject, TokenClaims, TrustedIssuer};
+use auth::{Authority, BuiltInIssuer, CitizenSignIn, ClientTls, Subject, TokenClaims};
 use client::ClientError;
 use identity::{Day, PublishedKey, PublishedKeys, RandomBytes};
 use ledger::model::{Author, Clues, PersonId, Role};
@@ -32,7 +32,7 @@ const CALLERS: &str = "callers.toml";
 #[derive(Debug)]
 pub struct Logins {
     directory: PathBuf,
-    issuer: TrustedIssuer,
+    issuer: BuiltInIssuer,
 }
 
 impl Logins {
@@ -49,7 +49,7 @@ impl Logins {
         let cluster = configuration::read_cluster(&layout.cluster_file());
         let cluster = cluster.map_err(ClientError::from)?.name;
         let authority = Authority::create(&directory, &cluster).map_err(ClientError::from)?;
-        let issuer = TrustedIssuer::generate(&cluster).map_err(io::Error::other)?;
+        let issuer = BuiltInIssuer::generate(&cluster).map_err(io::Error::other)?;
         write_private(&directory.join("token-keys.toml"), &issuer.to_text())?;
         let published = directory.join("token-keys.json");
         write_private(&published, &issuer.public_keys())?;

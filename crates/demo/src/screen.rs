@@ -132,7 +132,7 @@ fn line(dashboard: &Dashboard) -> Texts<String> {
     let total = dashboard.counters.booked;
     t!(
         "demo-leader-revision-bookings",
-        leader = Texts::each(|language| leader(dashboard, language)),
+        leader = Texts::from_fn(|language| leader(dashboard, language)),
         revision = dashboard.revision,
         booked,
         total,

@@ -287,7 +287,7 @@ mod tests {
         let arguments: Vec<_> =
             command.as_std().get_args().map(|word| word.to_string_lossy()).collect();
         let current_language = process::current();
-        assert_eq!(i18n::Language::of_tag(&arguments[1]), Some(current_language));
+        assert_eq!(i18n::Language::from_tag(&arguments[1]), Some(current_language));
         assert_eq!(
             arguments,
             ["--lang", current_language.code(), "server", "run", "--config", "node.toml"]

@@ -51,13 +51,13 @@ pub struct Hospital {
     sequence: u64,
     revision: Option<u64>,
     live: BTreeMap<String, BTreeMap<u64, ReceivedCommitment>>,
-    habits: WardRates,
+    rates: WardRates,
 }
 
 impl Hospital {
     /// Groups wards into hospitals, and returns the first [`STREAMS_MAX`] of them.
     #[must_use]
-    pub fn from_wards(wards: &[Ward], seed: u64, habits: WardRates) -> Vec<Self> {
+    pub fn from_wards(wards: &[Ward], seed: u64, rates: WardRates) -> Vec<Self> {
         let mut hospitals: BTreeMap<&str, Vec<Ward>> = BTreeMap::new();
         for ward in wards {
             hospitals.entry(&ward.facility).or_default().push(ward.clone());
@@ -70,7 +70,7 @@ impl Hospital {
             sequence: 0,
             revision: None,
             live: BTreeMap::new(),
-            habits,
+            rates,
         };
         (0..).zip(hospitals).map(build).take(STREAMS_MAX).collect()
     }
@@ -216,7 +216,7 @@ impl Hospital {
     fn round(&mut self, incarnation: u64, idle_rounds: &mut u32) -> Vec<CapacityItem> {
         let mut items = Vec::new();
         for Ward { service, simulated, .. } in &mut self.wards {
-            for action in simulated.round(self.habits, &mut self.rng) {
+            for action in simulated.round(self.rates, &mut self.rng) {
                 items.push(match action {
                     WardEvent::Arrived(id) => Item::Arrived(id),
                     WardEvent::Discharged(id) => Item::Discharged(id),

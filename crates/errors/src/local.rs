@@ -167,7 +167,7 @@ impl LocalError {
             | Self::NoProvider
             | Self::NoOperator => String::new(),
         };
-        Texts::same(message)
+        Texts::untranslated(message)
     }
 
     fn remedy(&self) -> Texts<String> {

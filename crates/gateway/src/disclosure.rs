@@ -129,7 +129,7 @@ impl GatewayState {
         purpose: Purpose,
     ) {
         let view = self.replica.view();
-        let caller = self.presence(call).unwrap_or_default();
+        let caller = self.caller_context(call).unwrap_or_default();
         if !view.level().supports(Feature::OwnershipChecks) {
             return;
         }
@@ -186,7 +186,7 @@ impl GatewayState {
             && self.reads.is_new((author, facility), Instant::now())
         {
             let operation = Operation::ReadList(ReadList { facility, at: self.clock.now() });
-            let caller = self.presence(call).unwrap_or_default();
+            let caller = self.caller_context(call).unwrap_or_default();
             self.record_reads_async(
                 call,
                 vec![Command { author, caller, ..Command::unkeyed(operation) }],
@@ -222,7 +222,7 @@ impl GatewayState {
         operations: Vec<Operation>,
     ) -> Result<Revision, ApiError> {
         let (request, not_after) = (RequestId::Natural, call.not_after);
-        let caller = self.presence(call)?;
+        let caller = self.caller_context(call)?;
         let command =
             |operation| Command { request, not_after, author, caller, policy: None, operation };
         let commands = operations.into_iter().map(command).collect();

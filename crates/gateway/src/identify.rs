@@ -3,13 +3,13 @@
 
 use crate::errors::ApiError;
 use identity::{
-    Curp, CurpError, Identifier, Keys, Spanish, Temporary, TemporaryError, TemporaryKind, Token,
+    Bilingual, Curp, CurpError, Identifier, Keys, Temporary, TemporaryError, TemporaryKind, Token,
 };
 use ledger::model::{Clues, Link, PersonId, PersonStatus};
 use ledger::{Rejection, View};
 use std::num::NonZeroU8;
 use wire::convert::person;
-use wire::convert::person::Reference;
+use wire::convert::person::ParsedPersonReference;
 use wire::v1::ErrorReason;
 use wire::{FieldError, InputError, Problem, v1};
 
@@ -100,15 +100,15 @@ pub(crate) fn parse_reference(
     input: Option<&v1::PersonReference>,
 ) -> Result<PersonRef, ApiError> {
     let identifier: Identifier = match person::reference(field, input)? {
-        Reference::Number(id) => return Ok(PersonRef::Number(id)),
-        Reference::Curp(text) => {
+        ParsedPersonReference::Number(id) => return Ok(PersonRef::Number(id)),
+        ParsedPersonReference::Curp(text) => {
             let invalid = |error: CurpError| {
                 let problem = Problem::Identifier(error.texts());
                 FieldError::new("curp", problem).within(field)
             };
             Curp::parse(text).map_err(invalid)?.into()
         }
-        Reference::Temporary(input) => {
+        ParsedPersonReference::Temporary(input) => {
             temporary(input).map_err(|error| error.within("temporary").within(field))?.into()
         }
     };

@@ -8,7 +8,7 @@ use crate::ownership::resources;
 use crate::read_audit::ReadAudit;
 use crate::settings::Settings;
 use ledger::model::{
-    CallerContext, Clues, CommitmentId, Feature, Moment, RequestId, Revision, Since,
+    AddedField, CallerContext, Clues, CommitmentId, Feature, Moment, RequestId, Revision,
 };
 use ledger::{Applied, Command, Done, Operation, Outcome, Rejection, View};
 use replica::{Clock, Consistency, Instant, Replica, Role};
@@ -74,7 +74,7 @@ impl GatewayState {
     }
 
     /// Returns the caller's facility and person for the ledger, if the feature level supports them.
-    pub fn presence(&self, call: &CallContext) -> Result<CallerContext, InputError> {
+    pub fn caller_context(&self, call: &CallContext) -> Result<CallerContext, InputError> {
         let CallerIdentity { facility, person, .. } = call.caller;
         if facility.is_none() && person.is_none() {
             return Ok(CallerContext::default());
@@ -89,8 +89,12 @@ impl GatewayState {
             };
             let resolve = |code: &Clues| view.resolve(code).ok_or_else(|| unknown(code));
             let facility = facility.as_ref().map(resolve).transpose()?;
-            let representative = Since(call.caller.representative);
-            Ok(CallerContext { facility: Since(facility), person: Since(person), representative })
+            let representative = AddedField(call.caller.representative);
+            Ok(CallerContext {
+                facility: AddedField(facility),
+                person: AddedField(person),
+                representative,
+            })
         })
     }
 
@@ -173,7 +177,7 @@ impl GatewayState {
         build: &(dyn Fn(&View) -> Result<Operation, InputError> + Sync),
     ) -> Result<AppliedChange, ApiError> {
         let request = RequestId::Unique(request::uuid("request_id", message.request_id())?);
-        let (author, caller) = (call.caller.author(message.author())?, self.presence(call)?);
+        let (author, caller) = (call.caller.author(message.author())?, self.caller_context(call)?);
         let operation = match self.replica.look_up(build) {
             Err(InputError::Unknown { .. }) => {
                 let view = self.replica.read(Consistency::Linearizable, call.deadline).await?;
@@ -290,7 +294,7 @@ impl GatewayState {
 /// Returns the ownership error of a command, if any. A request that was already applied passes even
 /// if its resource no longer exists, so that it gets its cached response.
 fn ownership_error(caller: &CallerIdentity, view: &View, command: &Command) -> Option<ApiError> {
-    match resources::of_operation(view, &command.operation) {
+    match resources::accessed_resources(view, &command.operation) {
         Ok(target) => target.iter().find_map(|target| caller.authorize(view, target).err()),
         Err(_) if view.cached_outcome(&command.request).is_some() => None,
         Err(rejection) => Some(rejection.into()),

@@ -8,7 +8,7 @@
 #[derive(Clone, Copy, Debug)]
 pub struct State {
     /// The two-letter code that starts a CLUES.
-    pub letters: &'static str,
+    pub clues_prefix: &'static str,
     /// The state's name.
     pub name: &'static str,
     /// Population in 2020, in thousands.
@@ -37,13 +37,13 @@ pub struct Town {
 }
 
 const fn state(
-    letters: &'static str,
+    clues_prefix: &'static str,
     name: &'static str,
     population_thousands: u32,
     handed_over: bool,
     towns: &'static [Town],
 ) -> State {
-    State { letters, name, population_thousands, handed_over, towns }
+    State { clues_prefix, name, population_thousands, handed_over, towns }
 }
 
 const fn town(

@@ -43,14 +43,14 @@ impl<T> Texts<T> {
     }
 
     /// Builds the text for each language.
-    pub fn each(make: impl Fn(Language) -> T) -> Self {
+    pub fn from_fn(make: impl Fn(Language) -> T) -> Self {
         Self { es: make(Language::Es), en: make(Language::En) }
     }
 }
 
 impl Texts<String> {
     /// A text that is not translated, such as a file name or the error of a library.
-    pub fn same(text: impl std::fmt::Display) -> Self {
+    pub fn untranslated(text: impl std::fmt::Display) -> Self {
         let text = text.to_string();
         Self { es: text.clone(), en: text }
     }
@@ -77,7 +77,7 @@ impl Language {
 
     /// Parses the language at the start of a tag such as `en-GB` or `es_MX.UTF-8`.
     #[must_use]
-    pub fn of_tag(tag: &str) -> Option<Self> {
+    pub fn from_tag(tag: &str) -> Option<Self> {
         match tag.get(..2)?.to_ascii_lowercase().as_str() {
             "es" => Some(Self::Es),
             "en" => Some(Self::En),

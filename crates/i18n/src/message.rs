@@ -42,13 +42,13 @@ impl Message {
     /// The text of a message that has no variables, in every language.
     #[must_use]
     pub fn texts(self) -> Texts<&'static str> {
-        Texts::each(|language| self.into_language(language))
+        Texts::from_fn(|language| self.into_language(language))
     }
 
     /// Formats the message in every language.
     #[must_use]
     pub fn with(self, arguments: &Arguments<'_>) -> Texts<String> {
-        Texts::each(|language| language.localize_with(self, arguments))
+        Texts::from_fn(|language| language.localize_with(self, arguments))
     }
 
     /// The names of the variables that the message uses in `language`.

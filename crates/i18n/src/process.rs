@@ -8,7 +8,7 @@ use crate::Language;
 /// Returns the language of the first setting that names a supported language, or Spanish if none
 /// does. The locales `C` and `POSIX` name no language.
 fn choose<'a>(settings: impl IntoIterator<Item = Option<&'a str>>) -> Language {
-    settings.into_iter().flatten().find_map(Language::of_tag).unwrap_or_default()
+    settings.into_iter().flatten().find_map(Language::from_tag).unwrap_or_default()
 }
 
 static CURRENT: OnceLock<Language> = OnceLock::new();

@@ -16,11 +16,11 @@ pub fn io_error(error: &Error) -> Texts<String> {
     let description = describe(error).filter(|_| error.get_ref().is_none());
     match (description, error.raw_os_error()) {
         (Some(description), Some(code)) => t!("system-error-code", description, code),
-        (Some(description), None) => Texts::each(|language| match language {
+        (Some(description), None) => Texts::from_fn(|language| match language {
             Language::En => error.to_string(),
             _ => description.into_language(language).to_owned(),
         }),
-        (None, _) => Texts::same(error),
+        (None, _) => Texts::untranslated(error),
     }
 }
 
@@ -30,10 +30,10 @@ pub fn io_error(error: &Error) -> Texts<String> {
 pub fn error_chain(error: &(dyn std::error::Error + 'static)) -> Texts<String> {
     let mut chain = std::iter::successors(Some(error), |error| error.source());
     let Some(cause) = chain.find_map(|error| error.downcast_ref::<Error>()) else {
-        return Texts::same(error);
+        return Texts::untranslated(error);
     };
     let (text, original, localized) = (error.to_string(), cause.to_string(), io_error(cause));
-    Texts::each(|language| text.replace(&original, localized.get(language)))
+    Texts::from_fn(|language| text.replace(&original, localized.get(language)))
 }
 
 fn describe(error: &Error) -> Option<Message> {

@@ -18,7 +18,7 @@ use toml::Value;
 pub fn from_toml<T: DeserializeOwned>(text: &str, custom: &[Message]) -> Result<T, Texts<String>> {
     toml::from_str(text).map_err(|error| {
         let table = text.parse().ok().map(Value::Table);
-        let typed = table.and_then(|table| T::deserialize(Replay(table)).err());
+        let typed = table.and_then(|table| T::deserialize(ValueDeserializer(table)).err());
         describe(text, &error, typed, custom)
     })
 }
@@ -37,7 +37,7 @@ pub fn expected_type(name: &str) -> Texts<String> {
         "an unsigned 16 bit integer" => t!("toml-expected-unsigned", bits = 16),
         "an unsigned 32 bit integer" => t!("toml-expected-unsigned", bits = 32),
         "an unsigned 64 bit or less integer" => t!("toml-expected-unsigned-up-to", bits = 64),
-        other => Texts::same(other),
+        other => Texts::untranslated(other),
     }
 }
 
@@ -52,7 +52,7 @@ pub fn unexpected_value(value: Unexpected<'_>) -> Texts<String> {
         Unexpected::Str(value) => t!("toml-found-string", value = format!("{value:?}")),
         Unexpected::Seq => t!("toml-found-sequence").into(),
         Unexpected::Map => t!("toml-found-map").into(),
-        other => Texts::same(other),
+        other => Texts::untranslated(other),
     }
 }
 
@@ -69,7 +69,7 @@ fn describe(
     let typed = typed.filter(|typed| typed.original.to_string() == english);
     let problem = (custom.map(|message| (*message).into()))
         .or_else(|| typed?.localized)
-        .unwrap_or_else(|| Texts::same(english));
+        .unwrap_or_else(|| Texts::untranslated(english));
     let Some(before) = error.span().and_then(|span| text.get(..span.start)) else {
         return problem;
     };
@@ -78,7 +78,7 @@ fn describe(
     // The `toml` crate prints a heading, three lines that quote the file, and the problem. Keep
     // only the three quoted lines.
     let excerpt: String = error.to_string().split_inclusive('\n').skip(1).take(3).collect();
-    Texts::each(|language| {
+    Texts::from_fn(|language| {
         let heading = t!(language, "toml-position", line, column);
         format!("{heading}\n{excerpt}{}\n", problem.get(language))
     })
@@ -135,16 +135,16 @@ fn one_of(names: &[&str]) -> Option<Texts<String>> {
     let names: Vec<_> = names.iter().map(|name| format!("`{name}`")).collect();
     Some(match &names[..] {
         [] => return None,
-        [name] => Texts::same(name),
+        [name] => Texts::untranslated(name),
         [first, second] => t!("toml-either", first, second),
         names => t!("toml-one-of", names = names.join(", ")),
     })
 }
 
 /// Deserializes a parsed value, failing with a [`TypedError`].
-struct Replay(Value);
+struct ValueDeserializer(Value);
 
-impl IntoDeserializer<'_, TypedError> for Replay {
+impl IntoDeserializer<'_, TypedError> for ValueDeserializer {
     type Deserializer = Self;
 
     fn into_deserializer(self) -> Self {
@@ -152,7 +152,7 @@ impl IntoDeserializer<'_, TypedError> for Replay {
     }
 }
 
-impl<'de> de::Deserializer<'de> for Replay {
+impl<'de> de::Deserializer<'de> for ValueDeserializer {
     type Error = TypedError;
 
     fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, TypedError> {

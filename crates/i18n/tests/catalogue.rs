@@ -30,7 +30,7 @@ struct Call {
 
 #[test]
 fn every_language_has_the_same_messages_and_variables() {
-    let Texts { es, en } = Texts::each(catalogue);
+    let Texts { es, en } = Texts::from_fn(catalogue);
     let mut problems = Vec::new();
     for id in es.keys().chain(en.keys()).collect::<BTreeSet<_>>() {
         match (es.get(id), en.get(id)) {
@@ -59,7 +59,7 @@ fn every_message_is_embedded_and_has_text() {
 
 #[test]
 fn every_message_is_used_and_every_call_matches_its_message() {
-    let Texts { es: mut messages, en } = Texts::each(catalogue);
+    let Texts { es: mut messages, en } = Texts::from_fn(catalogue);
     for (id, variables) in en {
         messages.entry(id).or_default().extend(variables);
     }

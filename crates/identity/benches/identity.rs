@@ -3,7 +3,7 @@
 
 use criterion::{BatchSize, Criterion, Throughput, criterion_group, criterion_main};
 use identity::{
-    Credential, Curp, Day, Destination, FacilityKey, Identifier, Issuer, Keys, Presented,
+    Credential, Curp, Day, Destination, FacilityKey, Identifier, Issuer, Keys, PresentationTime,
     PublishedKey, PublishedKeys, RandomBytes, RevocationList, SignedCredential, Verifier, open,
     seal,
 };
@@ -54,7 +54,7 @@ fn tokens(c: &mut Criterion) {
 fn credentials(c: &mut Criterion) {
     let (issuer, signed, verifier) = (issuer(), signed(), Verifier::new(keys()));
     let text = signed.to_text();
-    let presented = Presented { day: Day(DAY + 1), at_seconds: SECOND };
+    let presented = PresentationTime { day: Day(DAY + 1), at_seconds: SECOND };
     let credential = verifier.verify(&signed, presented).expect("valid credential").credential;
     println!("a credential has {} bytes, {} characters", signed.as_bytes().len(), text.len());
     let mut group = c.benchmark_group("credential");

@@ -28,7 +28,7 @@ mod token;
 
 pub use credential::revocation::RevocationList;
 pub use credential::{
-    Credential, Issuer, Midnight, Presented, PublishedKey, PublishedKeys, RevocationStatus,
+    Credential, Issuer, Midnight, PresentationTime, PublishedKey, PublishedKeys, RevocationStatus,
     SignedCredential, Verified, Verifier,
 };
 pub use curp::Curp;
@@ -37,8 +37,8 @@ pub use envelope::{
     Destination, Envelope, FacilityKey, FacilityPublicKey, Fingerprint, open, seal,
 };
 pub use error::{
-    CredentialError, CurpError, FacilityKeyError, IssueError, KeysError, ListError, NssError,
-    OpenError, PublishedKeysError, SealError, SigningKeyError, Spanish, TemporaryError,
+    Bilingual, CredentialError, CurpError, FacilityKeyError, IssueError, KeysError, ListError,
+    NssError, OpenError, PublishedKeysError, SealError, SigningKeyError, TemporaryError,
     VerifyError,
 };
 pub use identifier::Identifier;

@@ -77,7 +77,9 @@ pub fn read(
     let (mut days, mut errors, mut order) =
         (Vec::new(), LineErrors::default(), DateOrder::default());
     warnings.prepend(table::read(bytes, |_, row| {
-        row.iter().for_each(|row| date_list::learn(&mut order, &dates(row), year(row.title())));
+        row.iter().for_each(|row| {
+            date_list::infer_date_order(&mut order, &dates(row), year(row.title()))
+        });
     })?);
     let _repeated = table::read(bytes, |line, row| {
         let added = row.map_err(|broken: RowError| broken.texts()).and_then(|row| {

@@ -7,7 +7,7 @@ use i18n::t;
 use ledger::model::ServiceCode;
 
 /// Connecting words that are ignored when a service name is compared with a service code.
-const CONNECTORS: [&str; 7] = ["de", "del", "la", "el", "y", "e", "and"];
+const STOP_WORDS: [&str; 7] = ["de", "del", "la", "el", "y", "e", "and"];
 
 /// Converts a service name to a code: `Medicina Interna` becomes `medicina-interna`. Returns `None`
 /// if the name has no Latin letter or digit, or is too long for a code.
@@ -33,10 +33,11 @@ pub fn resolve<'a>(
     if let Some((name, _)) = codes.iter().find(|(_, code)| *code == wanted) {
         return Some(name);
     }
-    let wanted_meanings = meanings(wanted);
+    let wanted_meanings = specialty_and_area(wanted);
     let is_same = |code: &str| {
         let shared = |(one, other): (&Option<i32>, Option<i32>)| one.is_some() && *one == other;
-        words(code) == words(wanted) || wanted_meanings.iter().zip(meanings(code)).any(shared)
+        words(code) == words(wanted)
+            || wanted_meanings.iter().zip(specialty_and_area(code)).any(shared)
     };
     let matches: Vec<_> = codes.into_iter().filter(|(_, code)| is_same(code)).collect();
     let [(name, code)] = matches[..] else { return None };
@@ -45,11 +46,11 @@ pub fn resolve<'a>(
 }
 
 fn words(code: &str) -> Vec<&str> {
-    code.split('-').filter(|word| !CONNECTORS.contains(word)).collect()
+    code.split('-').filter(|word| !STOP_WORDS.contains(word)).collect()
 }
 
 /// The specialty and the bed area that a code names.
-fn meanings(code: &str) -> [Option<i32>; 2] {
+fn specialty_and_area(code: &str) -> [Option<i32>; 2] {
     // A bare number is a room or floor here, not the number of a specialty.
     if code.parse::<u32>().is_ok() {
         return [None; 2];

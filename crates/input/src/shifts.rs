@@ -4,7 +4,7 @@ use crate::counts::service;
 use crate::normalize::normalize;
 use crate::table::error::column_error;
 use crate::table::{self, LineErrors, RowError, TableError, Warnings};
-use crate::values::date::{DateOrder, is_no_end, readings};
+use crate::values::date::{DateOrder, interpretations, is_open_ended};
 use crate::values::error::{ValueError, invalid};
 use crate::values::{shift_hours, units};
 use i18n::Texts;
@@ -176,7 +176,7 @@ pub fn read_shifts(
     let mut order = DateOrder::default();
     warnings.prepend(table::read(bytes, |_, row| {
         let days = row.iter().flat_map(|row| [row.get(Column::First), row.get(Column::Last)]);
-        days.for_each(|text| order.learn(readings(text)));
+        days.for_each(|text| order.learn(interpretations(text)));
     })?);
     let _repeated = table::read(bytes, |line, row| {
         let row = row.map_err(|error: RowError| error.texts());
@@ -233,7 +233,7 @@ impl<'a> Cells<'a> {
             every_weeks: self.read(Column::EveryWeeks, number::<1>)?,
             month_weeks: self.read(Column::MonthWeeks, weeks)?,
             first_date: self.date(Column::First)?,
-            last_date: match is_no_end((self.get)(Column::Last)) {
+            last_date: match is_open_ended((self.get)(Column::Last)) {
                 true => String::new(),
                 false => self.date(Column::Last)?,
             },
@@ -421,13 +421,13 @@ mod tests {
         let text = "Horarios;;;\r\nServicio;Días;Entrada;Salida;Duración;Cupo;Festivos\r\n\
                     dental;L-V;8:00;14:00;20.0;;\r\ndental;sáb;20:00;8:00;30;2;Sí\r\n";
         let shifts = read(text).expect("a valid table of shifts");
-        let message = |parse_row: &Shift| {
+        let message = |parsed_shift: &Shift| {
             (
-                parse_row.from_minute,
-                parse_row.until_minute,
-                parse_row.slot_minutes,
-                parse_row.capacity,
-                parse_row.on_holidays,
+                parsed_shift.from_minute,
+                parsed_shift.until_minute,
+                parsed_shift.slot_minutes,
+                parsed_shift.capacity,
+                parsed_shift.on_holidays,
             )
         };
         let expected = [(480, 840, 20, 0, false), (1_200, 480, 30, 2, true)];

@@ -39,7 +39,7 @@ impl SyntheticCountry {
             request: 0,
         };
         let code = InstitutionCode::parse("IMB").expect("the institution code is valid");
-        let institution = Institution::named(Text::new("IMSS-Bienestar").expect("short"));
+        let institution = Institution::with_name(Text::new("IMSS-Bienestar").expect("short"));
         country.apply(vec![Operation::PutInstitution(PutInstitution { code, institution })]);
         country.apply((0..facilities).map(facility).collect());
         let before = resident_bytes();
@@ -109,7 +109,7 @@ impl SyntheticCountry {
             person: NonZeroU128::new(u128::from(self.random(u64::MAX)) << 64 | 1).map(PersonId),
             triage: None,
             request_consent: false,
-            allow_conflict: Since(None),
+            allow_conflict: AddedField(None),
             overcapacity: None,
         })
     }

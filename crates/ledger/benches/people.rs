@@ -35,7 +35,7 @@ impl Register {
             let name = Text::new(code).expect("short");
             Operation::PutInstitution(PutInstitution {
                 code: institution(code),
-                institution: Institution::named(name),
+                institution: Institution::with_name(name),
             })
         });
         register.apply(institutions.into());
@@ -110,9 +110,9 @@ impl Register {
             order_roles: Roles(16),
             credential_days: 3_652,
             journal_days: JournalDays(0),
-            overdue_seconds: Since(None),
-            evidence: Since(None),
-            feeders: Since(None),
+            overdue_seconds: AddedField(None),
+            evidence: AddedField(None),
+            feeders: AddedField(None),
             cohorts: Vec::new(),
             routing: Routing::standard(),
             referral: ReferralTimes::standard().into(),
@@ -133,7 +133,7 @@ impl Register {
                 scope,
                 channel,
                 witness,
-                evidence: Since(None),
+                evidence: AddedField(None),
             })
         };
         self.apply((0..consents).map(grant).collect());
@@ -183,7 +183,7 @@ impl Register {
                 person: number.map(person),
                 triage: None,
                 request_consent: false,
-                allow_conflict: Since(None),
+                allow_conflict: AddedField(None),
                 overcapacity: None,
             }))
         };

@@ -12,7 +12,7 @@ use crate::operations::command::Command;
 use crate::outcome::Outcome;
 use crate::rejection::Rejection;
 use crate::state::{
-    ApplyContext, CachedOutcome, Journal, Meta, RestoreError, Restorer, Seen, State, Stream,
+    ApplyContext, CacheLookup, CachedOutcome, Journal, Meta, RestoreError, Restorer, State, Stream,
 };
 use alloc::vec::Vec;
 
@@ -85,7 +85,7 @@ impl Ledger {
                 policy: None,
             };
             // Every decision cites the policy in force or, if there is none, the sender's version.
-            context.policy = context.state.permissions.version().or(command.policy);
+            context.policy = context.state.legal_bases.version().or(command.policy);
             if index == 0 {
                 context.fire_timers(commands.len());
             }
@@ -367,10 +367,10 @@ impl Ledger {
             next_ended: self.state.next_ended,
             request_floor_millis,
             stream_floor_millis,
-            next_consent: self.state.permissions.next_consent,
-            next_order: self.state.permissions.next_order,
-            next_consent_request: self.state.permissions.next_request,
-            next_justification: self.state.permissions.next_justification,
+            next_consent: self.state.legal_bases.next_consent,
+            next_order: self.state.legal_bases.next_order,
+            next_consent_request: self.state.legal_bases.next_request,
+            next_justification: self.state.legal_bases.next_justification,
             next_referral: self.state.referrals.next,
             restorations: self.state.restorations.clone(),
             digest: self.digest(),
@@ -381,7 +381,7 @@ impl Ledger {
     ///
     /// # Errors
     /// Fails if the records' digest differs from the checkpoint's.
-    pub fn restored(records: Restorer) -> Result<Self, RestoreError> {
+    pub fn from_restorer(records: Restorer) -> Result<Self, RestoreError> {
         records.finish().map(|state| Self { state })
     }
 }
@@ -398,7 +398,7 @@ impl ApplyContext<'_> {
     fn fire_timers(&mut self, commands: usize) {
         let (author, policy) = (self.author.take(), self.policy);
         let caller = core::mem::take(&mut self.caller);
-        self.policy = self.state.permissions.version();
+        self.policy = self.state.legal_bases.version();
         self.expire(commands);
         (self.author, self.caller, self.policy) = (author, caller, policy);
     }
@@ -412,10 +412,10 @@ impl ApplyContext<'_> {
             _ => record_hash(0, &(&command.operation, command.author)),
         };
         match self.state.requests.lookup(&command.request, fingerprint, self.moment) {
-            Ok(Seen::Before(CachedOutcome { revision, outcome, .. })) => {
+            Ok(CacheLookup::Hit(CachedOutcome { revision, outcome, .. })) => {
                 return Applied { revision, outcome };
             }
-            Ok(Seen::Never) => {}
+            Ok(CacheLookup::Miss) => {}
             Err(rejection) => {
                 return Applied { revision, outcome: rejection.into() };
             }

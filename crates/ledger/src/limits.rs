@@ -112,7 +112,7 @@ pub const WAITING_OFFERS_MAX: usize = 5;
 pub const WAITING_HOLD_SECONDS: u32 = 3_600;
 
 /// Minimum lead time of an offered slot, in seconds: enough to answer and to travel.
-pub const WAITING_NOTICE_SECONDS: u64 = 2 * WAITING_HOLD_SECONDS as u64;
+pub const WAITING_LEAD_TIME_SECONDS: u64 = 2 * WAITING_HOLD_SECONDS as u64;
 
 /// Maximum separate visits that a patient can book at one service on one day, unless the request
 /// sets `Hold::allow_conflict`.
@@ -191,14 +191,14 @@ pub const EXPIRIES_PER_ENTRY_MAX: usize = 1_024;
 
 /// Retention of an ended commitment in seconds, so that a late confirmation gets *expired* rather
 /// than *unknown*. Its history stays in the journal.
-pub const ENDED_SECONDS: u64 = 600;
+pub const ENDED_RETENTION_SECONDS: u64 = 600;
 
 /// Retention of an ended commitment in seconds once [corrections](crate::operations::Correct) are
 /// enabled. It is also the window for correcting a mistake.
-pub const CORRECTION_SECONDS: u64 = 2 * 3_600;
+pub const CORRECTION_WINDOW_SECONDS: u64 = 2 * 3_600;
 
 /// Maximum ended commitments retained. Beyond it the oldest are evicted early.
-pub const ENDED_MAX: u64 = 262_144;
+pub const ENDED_COMMITMENTS_MAX: u64 = 262_144;
 
 /// Maximum live commitments in the ledger: several times the country's open bookings.
 pub const COMMITMENTS_MAX: u64 = 50_000_000;
@@ -210,12 +210,12 @@ pub const COMMITMENTS_MAX: u64 = 50_000_000;
 pub const REQUESTS_MAX: usize = 4_194_304;
 
 /// Retention of a request ID in seconds, unless it is evicted early.
-pub const REQUEST_SECONDS: u64 = 86_400;
+pub const REQUEST_RETENTION_SECONDS: u64 = 86_400;
 
 /// Maximum seconds by which a request ID's timestamp may be ahead of the log's time.
 pub const REQUEST_AHEAD_SECONDS: u64 = 300;
 
-/// Maximum bulk streams retained. A stream idle for [`REQUEST_SECONDS`] is evicted. At the limit,
+/// Maximum bulk streams retained. A stream idle for [`REQUEST_RETENTION_SECONDS`] is evicted. At the limit,
 /// the least recently used one is evicted if it has been idle for longer than
 /// [`REQUEST_AHEAD_SECONDS`]. The oldest stream ID timestamp still accepted then rises past the
 /// evicted stream, so its commands are never applied twice.
@@ -302,7 +302,7 @@ pub const ORDERS_PER_PERSON_MAX: usize = 16;
 
 /// Maximum orders retained per person, including ended ones. All are scanned on every decision
 /// about that person.
-pub const ORDERS_KEPT_PER_PERSON_MAX: usize = 256;
+pub const ORDERS_RETAINED_PER_PERSON_MAX: usize = 256;
 
 /// Maximum consent requests that wait for an answer.
 pub const CONSENT_REQUESTS_MAX: u64 = 1_000_000;
@@ -330,7 +330,7 @@ pub const ENVELOPES_BYTES_MAX: u64 = 1 << 30;
 
 /// Retention of a token revocation, in seconds. A token lives for at most a day, and the issuers'
 /// clock skew is under an hour.
-pub const REVOCATION_SECONDS: u64 = 25 * 3_600;
+pub const REVOCATION_RETENTION_SECONDS: u64 = 25 * 3_600;
 
 /// Maximum callers with a retained token revocation.
 pub const REVOCATIONS_MAX: usize = 1 << 20;
@@ -398,7 +398,7 @@ pub const SEARCH_SECONDS_MIN: u64 = 10;
 
 /// Maximum seconds from arrival to admission. NOM-027-SSA3-2013, 5.6 allows 12 hours in the
 /// emergency department for causes attributable to the service.
-pub const ARRIVED_SECONDS: u64 = 12 * 3_600;
+pub const ADMISSION_TIMEOUT_SECONDS: u64 = 12 * 3_600;
 
 /// Maximum seconds by which a patient may check in early. A patient who comes a day early can still
 /// be seen, but a mistyped ID cannot end a visit in another week.
@@ -409,7 +409,7 @@ pub const ARRIVAL_MARGIN_SECONDS: u64 = 30 * 60;
 
 /// Retention of a closed referral in seconds: a day, so that a late answer can be given the
 /// outcome.
-pub const CLOSED_SECONDS: u64 = 86_400;
+pub const CLOSED_REFERRAL_RETENTION_SECONDS: u64 = 86_400;
 
 /// Maximum conflicting commitments listed in a rejection.
 pub const LISTED_CONFLICTS_MAX: usize = 32;
@@ -424,7 +424,7 @@ const _: () = {
     assert!(CANDIDATES_MAX <= u8::MAX as usize);
     // The count of a slot filled over capacity must still fit in a u8.
     assert!(SLOT_CAPACITY_MAX < u8::MAX);
-    assert!(ORDERS_PER_PERSON_MAX < ORDERS_KEPT_PER_PERSON_MAX);
+    assert!(ORDERS_PER_PERSON_MAX < ORDERS_RETAINED_PER_PERSON_MAX);
     assert!(LIVE_PER_WARD_MAX >= 2 * BEDS_PER_SERVICE_MAX as usize);
     // A `PersistentArray` grows by factors of sixteen until an index fits, which fails for the
     // largest indexes, so sequence numbers must stay below them.

@@ -33,22 +33,22 @@ impl State {
     }
 
     fn touch_place(&self, place: Place) -> u32 {
-        let touch_place = match place {
+        let touched = match place {
             Place::Slot(slot) => {
                 let agenda = self.agendas.get(u64::from(slot.agenda.0));
                 agenda.map(|agenda| agenda.taken.count_at(slot.index).into())
             }
             Place::Bed(id) => self.services.get(u64::from(id.0)).map(|service| service.facility.0),
         };
-        touch_place.unwrap_or_default()
+        touched.unwrap_or_default()
     }
 
     fn touch_person(&self, person: PersonId) -> u32 {
         let status = self.people.record(person).map_or(0, |person| person.status as u32);
-        let Some(BasisRecord::Consent(id)) = self.permissions.by_person.of(person).next() else {
+        let Some(BasisRecord::Consent(id)) = self.legal_bases.by_person.of(person).next() else {
             return status;
         };
-        self.permissions.consents.get(id.0).map_or(status, |consent| consent.channel as u32)
+        self.legal_bases.consents.get(id.0).map_or(status, |consent| consent.channel as u32)
     }
 }
 

@@ -105,7 +105,7 @@ impl Explain for StartError {
                 Exit::Usage,
                 "SIGNING_KEY",
                 t!("node-cannot-use-signing-key", file),
-                Texts::same(reason),
+                Texts::untranslated(reason),
                 t!("node-set-signing-key-node"),
             ),
             Self::Identity(error) => explain_identity(error),
@@ -190,9 +190,9 @@ fn explain_identity(error: &IdentityError) -> Explanation {
             t!("node-data-belongs-another").into(),
             t!("node-use-another-directory-data"),
         ),
-        IdentityError::OtherNode { found, given } => conflict(
+        IdentityError::OtherNode { found, configured } => conflict(
             "OTHER_NODE",
-            t!("node-data-belongs-node-not", found, given),
+            t!("node-data-belongs-node-not", found, given = configured),
             t!("node-each-node-own-id"),
         ),
         IdentityError::OtherFingerprint { .. } => conflict(
@@ -246,7 +246,7 @@ fn explain_newer_data(detail: &dyn std::fmt::Display) -> Explanation {
         Exit::Other,
         "DATA_NEWER",
         t!("node-data-written-newer-version"),
-        Texts::same(detail),
+        Texts::untranslated(detail),
         t!("node-start-newer-version-node"),
     )
 }

@@ -10,7 +10,7 @@ use crate::key_mismatch::KeyMismatch;
 use i18n::{Texts, t};
 use identity::{Curp, Keys, Token};
 use replica::Replica;
-use replica::checkpoint::identity_keys::{Fingerprints, KeyFit, compare, is_registered};
+use replica::checkpoint::identity_keys::{Fingerprints, KeyCheck, compare, is_registered};
 use replica::restore::Recovery;
 use std::path::Path;
 use std::sync::Arc;
@@ -92,9 +92,9 @@ impl KeyRecord {
     }
 }
 
-fn mismatch(fit: KeyFit) -> Option<KeyMismatch> {
+fn mismatch(fit: KeyCheck) -> Option<KeyMismatch> {
     let missing = fit.missing.map(|(version, people)| KeyMismatch::Missing { version, people });
-    fit.different.map(|version| KeyMismatch::Different { version }).or(missing)
+    fit.mismatched_version.map(|version| KeyMismatch::Different { version }).or(missing)
 }
 
 /// Checks the keys of the node that a cluster is restored to.

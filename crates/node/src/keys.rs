@@ -4,7 +4,7 @@ use super::error::StartError;
 use auth::{Authenticator, secret_text};
 use configuration::Configuration;
 use i18n::Texts;
-use identity::{Keys, Spanish};
+use identity::{Bilingual, Keys};
 use std::path::Path;
 use std::sync::Arc;
 

@@ -267,7 +267,7 @@ impl Explain for RestoreError {
     fn explain(&self) -> Explanation {
         let detail = self.to_string();
         let explanation = |exit, reason, summary: Message, hint: Texts<String>| {
-            Explanation::new(exit, reason, summary, Texts::same(&detail), hint)
+            Explanation::new(exit, reason, summary, Texts::untranslated(&detail), hint)
         };
         match self {
             Self::NotEmpty { directory } => explanation(
@@ -301,7 +301,7 @@ fn other_cluster(detail: &str) -> Explanation {
         Exit::Conflict,
         "OTHER_CLUSTER",
         t!("node-data-belongs-another-cluster"),
-        Texts::same(detail),
+        Texts::untranslated(detail),
         t!("node-leave-out-use-cluster"),
     )
 }
@@ -324,5 +324,5 @@ fn recovery(error: &RecoveryError) -> Explanation {
         ),
     };
     let detail = error.to_string();
-    Explanation::new(Exit::Other, reason, summary, Texts::same(detail), hint)
+    Explanation::new(Exit::Other, reason, summary, Texts::untranslated(detail), hint)
 }

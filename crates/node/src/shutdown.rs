@@ -57,7 +57,7 @@ const RESTART_AND_REPORT: Message = t!("node-restart-node-report");
 
 fn explain(reason: &Fatal) -> Explanation {
     let (code, summary, hint) = fatal_texts(reason);
-    Explanation::new(Exit::Other, code, summary, Texts::same(reason), hint)
+    Explanation::new(Exit::Other, code, summary, Texts::untranslated(reason), hint)
 }
 
 /// Returns the error code, summary and hint of a fatal error; the texts are in Spanish and English.
@@ -96,7 +96,11 @@ mod tests {
             Fatal::Corrupt { reason: "injected failure".into() },
             Fatal::Diverged { revision: 7 },
             Fatal::DiskLost { node: replica::NodeId(7) },
-            Fatal::DiskRolledBack { node: replica::NodeId(7), had: 9, holds: 8 },
+            Fatal::DiskRolledBack {
+                node: replica::NodeId(7),
+                expected_last_entry: 9,
+                actual_last_entry: 8,
+            },
             Fatal::OtherIdentityKeys { version: 1, other: replica::NodeId(7) },
             Fatal::Apply { index: 7, reason: "injected failure".into() },
             Fatal::Raft { reason: "injected failure".into() },

@@ -2,7 +2,7 @@
 //! decides which messages to send. The decision does not depend on how a visit reached its state.
 
 use crate::outbox::Outbox;
-use crate::outbox::appointment::{Appointment, Attempt, Facts, State};
+use crate::outbox::appointment::{Appointment, Attempt, State, VisitDetails};
 use crate::text::{MessageInputs, Reminder, Template};
 use crate::timing::{QuietHours, zone};
 use crate::visit::{FetchedBooking, Visit};
@@ -17,11 +17,11 @@ const JOURNAL_LAG_SECONDS: u64 = 300;
 #[derive(Clone, Copy, Debug)]
 pub struct Options<'a> {
     /// The lead times of the reminders, in hours before the start.
-    pub before: &'a [u16],
+    pub hours_before: &'a [u16],
     /// The quiet hours.
     pub quiet: QuietHours,
     /// The cost of a missed appointment, in pesos.
-    pub cost: Option<u32>,
+    pub no_show_cost: Option<u32>,
 }
 
 /// A message to send, with what to record about it.
@@ -34,7 +34,7 @@ pub struct Message {
     /// The time zone of the patient's facility.
     pub zone: String,
     /// The facts that it states.
-    pub facts: Facts,
+    pub facts: VisitDetails,
     /// The lead time, in hours before the start, of the reminder that this message delivers or
     /// makes unnecessary.
     hours: Option<u16>,
@@ -106,7 +106,8 @@ impl Outbox {
         let known = self.sync_with_visit(visit);
         let all: Vec<_> = ids.iter().map(|id| &self.stored.appointments[id]).collect();
         let sent = all.iter().filter_map(|entry| entry.sent).min();
-        let hours = options.quiet.due(options.before, zone(&facility.time_zone), visit.start, now);
+        let hours =
+            options.quiet.due(options.hours_before, zone(&facility.time_zone), visit.start, now);
         let hours = hours.filter(|hours| {
             matches!(facts.state, State::Booked | State::Closed)
                 && sent.is_none_or(|item| *hours < item)
@@ -145,8 +146,11 @@ impl Outbox {
                 return None;
             }
         };
-        let wording =
-            MessageInputs { visit, known: known.as_ref().unwrap_or(facts), cost: options.cost };
+        let wording = MessageInputs {
+            visit,
+            known: known.as_ref().unwrap_or(facts),
+            no_show_cost: options.no_show_cost,
+        };
         let reminder = wording.reminder(text, id)?;
         Some(Message {
             reminder,
@@ -160,7 +164,7 @@ impl Outbox {
 
     /// Updates the stored bookings from the current state of their visit. If the patient needs a
     /// change notice, returns the outdated details that the patient knows.
-    fn sync_with_visit(&mut self, visit: &Visit) -> Option<Facts> {
+    fn sync_with_visit(&mut self, visit: &Visit) -> Option<VisitDetails> {
         let (facts, mut outdated) = (&visit.facts, Vec::new());
         for reading in &visit.bookings {
             let own = &self.stored.facility;
@@ -169,12 +173,12 @@ impl Outbox {
             let is_shared = !own.is_empty() && reading.has_participant_outside(own);
             let entry = self.stored.appointments.get_mut(&reading.id)?;
             entry.news |= entry.has_other_time();
-            complete_known_facts(entry, reading, facts);
+            complete_known_details(entry, reading, facts);
             entry.unsure |= entry.attempt.as_ref().is_some_and(|attempt| attempt.facts != *facts)
                 || (is_shared && entry.news && entry.booked);
             let was_misinformed = entry.is_announced() && (entry.dirty || !is_shared);
             if entry.unsure
-                || (entry.known.are_outdated_by(facts) && (entry.news || was_misinformed))
+                || (entry.known.is_outdated_by(facts) && (entry.news || was_misinformed))
             {
                 entry.dirty = true;
                 outdated
@@ -241,7 +245,7 @@ impl Outbox {
 
 /// Completes `entry.known` if it came only from the journal. A journal event describes a single
 /// booking, whereas the patient knows the number, start and place of the whole visit.
-fn complete_known_facts(entry: &mut Appointment, reading: &FetchedBooking, facts: &Facts) {
+fn complete_known_details(entry: &mut Appointment, reading: &FetchedBooking, facts: &VisitDetails) {
     if !entry.known.mode.is_unread() {
         return;
     }
@@ -259,7 +263,7 @@ fn complete_known_facts(entry: &mut Appointment, reading: &FetchedBooking, facts
 }
 
 /// Records that the patient knows these facts.
-fn record_known(entry: &mut Appointment, facts: &Facts) {
+fn record_known(entry: &mut Appointment, facts: &VisitDetails) {
     let known = std::mem::replace(&mut entry.known, facts.clone());
     // Messages about an ended or closed visit state neither place nor modality, so the patient
     // still knows the previous ones.

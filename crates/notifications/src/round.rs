@@ -75,7 +75,7 @@ pub async fn run(
     catch_up(environment, outbox).await?;
     let now = environment.now();
     outbox.remove_past(now);
-    let due = outbox.due(options.before, options.quiet, now);
+    let due = outbox.due(options.hours_before, options.quiet, now);
     let paused = outbox.stored.backoff.until(now);
     if let Some(until) = paused.filter(|_| !due.is_empty()) {
         let until = calendar::rfc3339::format(until);
@@ -85,7 +85,7 @@ pub async fn run(
     let mut round = Round { environment, options, outbox, counts, deferrals: 0, stopped };
     let (mut batch, mut size) = (Vec::new(), 0);
     for patient in due {
-        if round.stopped || patient.backs_off {
+        if round.stopped || patient.is_backing_off {
             round.counts.unsent += patient.groups.len();
             continue;
         }
@@ -121,7 +121,7 @@ async fn catch_up(environment: &impl Environment, outbox: &mut Outbox) -> Result
         // After a restore the journal starts at a later revision.
         Err(Error::Client(error)) if error.reason() == Some(ErrorReason::RevisionCompacted) => {
             // The events in between are lost, so every booking is read again.
-            outbox.stored.appointments.values_mut().for_each(|entry| entry.touch(next));
+            outbox.stored.appointments.values_mut().for_each(|entry| entry.mark_changed(next));
             environment
                 .journal(facility, 0, |batch| outbox.apply(batch, environment.now()))
                 .await?;

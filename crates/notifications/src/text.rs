@@ -1,7 +1,7 @@
 //! The text and fields of a message. Anyone may read a lock screen, so the text names neither the
 //! service nor the facility, whose name may reveal an illness.
 
-use crate::outbox::appointment::{Facts, Mode, State};
+use crate::outbox::appointment::{Mode, State, VisitDetails};
 use crate::timing::zone;
 use crate::visit::Visit;
 use calendar::rfc3339;
@@ -58,7 +58,11 @@ impl From<Template> for Message {
 impl Template {
     /// Selects the message that updates a patient from the known facts to the current ones.
     /// `is_released` marks a released hold, which the patient knows only as an offer.
-    pub fn for_change(known: &Facts, current: &Facts, is_released: bool) -> Option<Self> {
+    pub fn for_change(
+        known: &VisitDetails,
+        current: &VisitDetails,
+        is_released: bool,
+    ) -> Option<Self> {
         let other_start = !known.start.is_empty() && known.start != current.start;
         let other_number = known.number != current.number;
         let other_place = known.facility != current.facility && !current.mode.is_from_home();
@@ -128,9 +132,9 @@ pub struct MessageInputs<'a> {
     /// The visit.
     pub visit: &'a Visit,
     /// The facts that the patient already knows.
-    pub known: &'a Facts,
+    pub known: &'a VisitDetails,
     /// The cost of a missed appointment, in pesos.
-    pub cost: Option<u32>,
+    pub no_show_cost: Option<u32>,
 }
 
 impl MessageInputs<'_> {
@@ -180,13 +184,14 @@ impl MessageInputs<'_> {
             "" => t!(language, "reminder-call-clinic").to_owned(),
             number => t!(language, "reminder-call-telephone", telephone = number),
         };
-        let cost =
-            self.cost.map(|pesos| t!(language, "reminder-costs-health-service-pesos", pesos));
+        let cost = self
+            .no_show_cost
+            .map(|pesos| t!(language, "reminder-costs-health-service-pesos", pesos));
         let until = first.booking.deadline_time.and_then(|time| wire::time::moment("", &time).ok());
         let until =
             until.map(|until| rfc3339::format_local(until, zone(&first.facility.time_zone)));
-        let when = self.when(facts, language)?;
-        let was = self.when(self.known, language);
+        let when = self.format_time_and_number(facts, language)?;
+        let was = self.format_time_and_number(self.known, language);
         let arguments: &Arguments<'_> = &[
             ("when", &when.as_str()),
             ("was", &was.as_deref().unwrap_or(&when)),
@@ -201,7 +206,7 @@ impl MessageInputs<'_> {
     }
 
     /// Formats the day, time and visit number in `facts`.
-    fn when(&self, facts: &Facts, language: Language) -> Option<String> {
+    fn format_time_and_number(&self, facts: &VisitDetails, language: Language) -> Option<String> {
         let (day, time) = (facts.start.get(..10)?, facts.start.get(11..16)?);
         let day = match language {
             Language::Es => day.rsplit('-').collect::<Vec<_>>().join("/"),

@@ -1,7 +1,7 @@
 //! Groups a patient's bookings into visits. The participants' bookings of a teleconsultation are
 //! one visit, and so are adjacent slots of one service.
 
-use crate::outbox::appointment::{Appointment, Facts, Mode, State};
+use crate::outbox::appointment::{Appointment, Mode, State, VisitDetails};
 use crate::timing::zone;
 use calendar::rfc3339;
 use ledger::model::Moment;
@@ -116,7 +116,7 @@ pub struct Visit {
     /// The start time.
     pub start: Moment,
     /// The current facts.
-    pub facts: Facts,
+    pub facts: VisitDetails,
     /// The visit number that each booking had before the bookings were merged into this visit.
     numbers: Vec<u64>,
 }
@@ -140,7 +140,7 @@ impl Visit {
                 schedules::first_booking_id(&fetched.teleconsultation).unwrap_or(fetched.id);
             (wire::time::moment("", &start).ok()?, number)
         };
-        let facts = Facts {
+        let facts = VisitDetails {
             state,
             number,
             start: rfc3339::format_local(start, zone(&fetched.facility.time_zone)),

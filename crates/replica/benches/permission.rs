@@ -6,9 +6,9 @@
 //! `cargo bench -p replica --bench permission`; set `CUPO_BENCH_DIR` to choose the directory.
 
 use ledger::model::{
-    Actions, AgendaId, AgendaShape, Author, BasisKind, Channel, Coverage, Day, Disposition,
-    Institution, InstitutionCode, JournalDays, Link, Moment, PersonId, Place, Policy, Purposes,
-    ReferralTimes, RequestId, Role, Roles, Routing, Rule, Scope, ServiceId, ServiceKind, Since,
+    Actions, AddedField, AgendaId, AgendaShape, Author, BasisKind, Channel, Coverage, Day,
+    Disposition, Institution, InstitutionCode, JournalDays, Link, Moment, PersonId, Place, Policy,
+    Purposes, ReferralTimes, RequestId, Role, Roles, Routing, Rule, Scope, ServiceId, ServiceKind,
     SlotId, Specialty, Text, Triage,
 };
 use ledger::operations::{
@@ -174,7 +174,7 @@ fn booking(provider: Provider) -> Operation {
         person: Some(person(random() % PEOPLE)),
         triage: None,
         request_consent: false,
-        allow_conflict: Since(None),
+        allow_conflict: AddedField(None),
         overcapacity: None,
     })
 }
@@ -186,7 +186,7 @@ fn person(number: u64) -> PersonId {
 
 async fn bootstrap(node: &Replica) {
     let put = |code: &str| {
-        let institution = Institution::named(text(code));
+        let institution = Institution::with_name(text(code));
         Operation::PutInstitution(PutInstitution { code: code_of(code), institution })
     };
     apply_all(node, vec![put("IMS"), put("IMB")]).await;
@@ -231,7 +231,7 @@ async fn bootstrap(node: &Replica) {
             scope,
             channel,
             witness,
-            evidence: Since(None),
+            evidence: AddedField(None),
         })
     };
     apply_all(node, (0..PEOPLE).map(grant).collect()).await;
@@ -258,9 +258,9 @@ fn policy() -> Policy {
         order_roles: Roles(16),
         credential_days: 3_652,
         journal_days: JournalDays(0),
-        overdue_seconds: Since(None),
-        evidence: Since(None),
-        feeders: Since(None),
+        overdue_seconds: AddedField(None),
+        evidence: AddedField(None),
+        feeders: AddedField(None),
         cohorts: Vec::new(),
         routing: Routing::standard(),
         referral: ReferralTimes::standard().into(),

@@ -76,7 +76,9 @@ fn command() -> Command {
     let uuid = since.as_millis() << 80 | 0x7 << 76 | 0b10 << 62 | u128::from(number);
     let code = InstitutionCode::parse("IMS").expect("three letters");
     let name = Text::new("Instituto Mexicano del Seguro Social").expect("the text fits the limit");
-    let operation =
-        Operation::PutInstitution(PutInstitution { code, institution: Institution::named(name) });
+    let operation = Operation::PutInstitution(PutInstitution {
+        code,
+        institution: Institution::with_name(name),
+    });
     Command { request: RequestId::Unique(uuid), ..Command::unkeyed(operation) }
 }

@@ -29,7 +29,7 @@ pub(crate) struct Core {
     /// The highest feature level that this binary supports.
     pub level: FeatureLevel,
     /// This node's jurisdiction, and those allowed for members.
-    pub residence: Residency,
+    pub residency: Residency,
     /// The fingerprints of this node's identity keys, by version.
     pub identity_keys: Arc<BTreeMap<u32, u64>>,
     /// The raft instance.

@@ -97,14 +97,14 @@ pub enum ProposeError {
     Full,
     /// The call has no commands, or exceeds the limits.
     #[error(
-        "{given} commands of {bytes} bytes in one call; the limits are 1 to {bound} commands \
+        "{count} commands of {bytes} bytes in one call; the limits are 1 to {count_max} commands \
          and {bytes_bound} bytes: split the call"
     )]
     Size {
         /// The number of commands in the call.
-        given: usize,
+        count: usize,
         /// The maximum number of commands.
-        bound: usize,
+        count_max: usize,
         /// The total size of the commands, in bytes.
         bytes: usize,
         /// The maximum total size, in bytes.
@@ -129,21 +129,21 @@ pub enum ReadError {
         retry_after: Duration,
     },
     /// This node did not reach the revision in time.
-    #[error("this node did not reach revision {wanted} in time; it is at {newest}")]
-    NotYet {
+    #[error("this node did not reach revision {requested} in time; it is at {newest}")]
+    RevisionNotReached {
         /// The requested revision.
-        wanted: Revision,
+        requested: Revision,
         /// This node's latest revision.
         newest: Revision,
     },
     /// The revision was lost when the cluster was restored as a new incarnation.
     #[error(
-        "revision {wanted} was lost when the cluster was restored; it continues at revision \
+        "revision {requested} was lost when the cluster was restored; it continues at revision \
          {first}"
     )]
     Lost {
         /// The requested revision.
-        wanted: Revision,
+        requested: Revision,
         /// The first revision of the current incarnation.
         first: Revision,
     },

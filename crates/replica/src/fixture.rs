@@ -2,8 +2,8 @@
 //! each, and bookings.
 
 use ledger::model::{
-    AgendaId, AgendaShape, Author, BedArea, BedCount, BedType, CommitmentId, Institution,
-    InstitutionCode, Moment, PersonId, Place, RequestId, Role, ServiceId, ServiceKind, Since,
+    AddedField, AgendaId, AgendaShape, Author, BedArea, BedCount, BedType, CommitmentId,
+    Institution, InstitutionCode, Moment, PersonId, Place, RequestId, Role, ServiceId, ServiceKind,
     SlotId, Specialty, Text,
 };
 use ledger::operations::{
@@ -42,7 +42,7 @@ impl SyntheticCountry {
             requests: 0,
         };
         let code = InstitutionCode::parse("IMB").expect("valid institution code");
-        let institution = Institution::named(text("IMSS-Bienestar"));
+        let institution = Institution::with_name(text("IMSS-Bienestar"));
         country.apply_operations([Operation::PutInstitution(PutInstitution { code, institution })]);
         country.apply_operations((0..facilities).map(facility));
         country.apply_operations((0..facilities).map(|number| report(2 * number)));
@@ -104,7 +104,7 @@ impl SyntheticCountry {
                 person: NonZeroU128::new(person).map(PersonId),
                 triage: None,
                 request_consent: false,
-                allow_conflict: Since(None),
+                allow_conflict: AddedField(None),
                 overcapacity: None,
             }))
         }
@@ -157,7 +157,7 @@ fn report(service: u32) -> Operation {
         available: 100,
         accounted_through: 0,
         exceptions: Vec::new(),
-        counted: Since(None),
+        counted: AddedField(None),
     })
 }
 

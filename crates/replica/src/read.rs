@@ -104,16 +104,23 @@ impl Reader {
         if applied { Ok(self.core.published.view()) } else { Err(no_quorum) }
     }
 
-    async fn at_least(&self, wanted: Revision, deadline: Instant) -> Result<Arc<View>, ReadError> {
+    async fn at_least(
+        &self,
+        requested: Revision,
+        deadline: Instant,
+    ) -> Result<Arc<View>, ReadError> {
         let mut positions = self.core.published.subscribe();
-        let reached = positions.wait_for(|position| position.revision >= wanted);
+        let reached = positions.wait_for(|position| position.revision >= requested);
         if tokio::time::timeout_at(deadline, reached).await.is_ok_and(|reached| reached.is_ok()) {
             let view = self.core.published.view();
             // Fail if the revision that the caller saw was lost in a restore.
-            let lost = view.restoration_that_lost(wanted).map(|lost| Revision(lost.first));
-            return lost.map_or(Ok(view), |first| Err(ReadError::Lost { wanted, first }));
+            let lost = view.restoration_that_lost(requested).map(|lost| Revision(lost.first));
+            return lost.map_or(Ok(view), |first| Err(ReadError::Lost { requested, first }));
         }
-        Err(ReadError::NotYet { wanted, newest: self.core.published.position().revision })
+        Err(ReadError::RevisionNotReached {
+            requested,
+            newest: self.core.published.position().revision,
+        })
     }
 }
 

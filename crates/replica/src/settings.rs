@@ -69,7 +69,7 @@ pub struct CheckpointPolicy {
     pub interval_min: Duration,
     /// The number of entries retained in the log after a checkpoint, for slightly lagging
     /// followers.
-    pub entries_kept: u64,
+    pub retained_entries: u64,
 }
 
 /// The limits of the in-memory buffer of recent events.
@@ -131,7 +131,7 @@ impl Default for CheckpointPolicy {
             log_bytes: 128 << 20,
             log_entries: 200_000,
             interval_min: Duration::from_secs(10),
-            entries_kept: 2_000,
+            retained_entries: 2_000,
         }
     }
 }

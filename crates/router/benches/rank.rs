@@ -7,9 +7,9 @@
 //! second (`cargo bench -p replica --bench permission`).
 
 use ledger::model::{
-    AgeGroup, AgendaId, AgendaShape, Author, BedArea, BedCount, BedType, FeatureLevel, Horizon,
-    Institution, InstitutionCode, Level, Moment, Need, NeedKind, Place, Position, Role, ServiceId,
-    ServiceKind, Sex, Since, SlotId, Specialty, Text, Timetable,
+    AddedField, AgeGroup, AgendaId, AgendaShape, Author, BedArea, BedCount, BedType, FeatureLevel,
+    Horizon, Institution, InstitutionCode, Level, Moment, Need, NeedKind, Place, Position, Role,
+    ServiceId, ServiceKind, Sex, SlotId, Specialty, Text, Timetable,
 };
 use ledger::operations::{
     Cancel, Hold, HoldItem, PutFacility, PutInstitution, PutSchedule, PutService, RaiseLevel,
@@ -163,7 +163,7 @@ impl SyntheticCountry {
         country.apply(vec![Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST })]);
         for code in ["IMS", "IST", "IMB"] {
             let code = InstitutionCode::parse(code).expect("valid institution code");
-            let institution = Institution::named(Text::new(code.as_str()).expect("short"));
+            let institution = Institution::with_name(Text::new(code.as_str()).expect("short"));
             country.apply(vec![Operation::PutInstitution(PutInstitution { code, institution })]);
         }
         for number in 0..facilities {
@@ -204,7 +204,7 @@ impl SyntheticCountry {
             service,
             timetable,
             shapes,
-            sessions: Since(None),
+            sessions: AddedField(None),
             allow_stranding: false,
         };
         self.apply(vec![Operation::PutFacility(put), Operation::PutSchedule(schedule)]);
@@ -254,7 +254,7 @@ impl SyntheticCountry {
             available,
             accounted_through: 0,
             exceptions: Vec::new(),
-            counted: Since(None),
+            counted: AddedField(None),
         })
     }
 
@@ -313,7 +313,7 @@ fn book(place: Place) -> Hold {
         person: None,
         triage: None,
         request_consent: false,
-        allow_conflict: Since(None),
+        allow_conflict: AddedField(None),
         overcapacity: None,
     }
 }

@@ -28,5 +28,5 @@ pub use ranking::query::{Query, TimePreference};
 pub use ranking::remedy::{Remedies, remedies};
 pub use ranking::{Ranking, rank};
 pub use referrals::dispatch_queue::{DispatchQueue, PlannedOffers};
-pub use referrals::nearer::nearer;
-pub use referrals::plan::{Recomputed, advise, is_ordered, plan, recompute};
+pub use referrals::nearer::plan_nearer_bed;
+pub use referrals::plan::{RecomputedRow, is_ordered, plan, plan_initial_offers, recompute};

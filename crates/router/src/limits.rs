@@ -21,7 +21,7 @@ pub const FREE_COUNTED_MAX: u32 = 1_000;
 pub const SLOTS_SCANNED_MAX: u32 = 16_384;
 
 /// Maximum services scanned only to count their exclusion reasons.
-pub const SURVEYED_MAX: usize = 4_096;
+pub const EXCLUSION_SCAN_MAX: usize = 4_096;
 
 /// The number of places that a search for a referral ranks: the place that gets the offer, and the
 /// runners-up. More are ranked if the policy invites more facilities at once. The decision record
@@ -44,7 +44,7 @@ pub const PLANNED_MAX: usize = 256;
 /// Maximum referrals whose last planning attempt is remembered: room for all the searching
 /// referrals that a pass scans, plus as many that searched recently. Evicting an entry only causes
 /// that referral to be planned once more.
-pub const REMEMBERED_MAX: usize = 2 * REFERRALS_SCANNED_MAX;
+pub const SCANNED_REFERRALS_CACHED_MAX: usize = 2 * REFERRALS_SCANNED_MAX;
 
 const _: () = assert!(PLANNED_MAX <= REFERRALS_SCANNED_MAX);
 const _: () = assert!(FREE_COUNTED_MAX <= SLOTS_SCANNED_MAX);

@@ -63,24 +63,24 @@ pub enum StoreError {
         first: u64,
     },
     /// An index or revision does not continue the stored sequence.
-    #[error("{what} must be {expected} here, not {given}")]
+    #[error("{what} must be {expected} here, not {actual}")]
     OutOfOrder {
         /// Which index or revision is out of order, as a phrase for the error message.
         what: &'static str,
         /// The value that would continue the stored sequence.
         expected: u64,
         /// The value that the caller passed.
-        given: u64,
+        actual: u64,
     },
     /// A size or count exceeds its limit in `limits`.
-    #[error("{what} is {given}, above the limit of {bound}: split it")]
+    #[error("{what} is {actual}, above the limit of {limit}: split it")]
     TooLarge {
         /// A description of the limited item.
         what: &'static str,
         /// The actual size or count.
-        given: u64,
+        actual: u64,
         /// The limit.
-        bound: u64,
+        limit: u64,
     },
     /// Any other failure reported by the operating system.
     #[error("{operation} of {file} failed: {source}")]
@@ -118,10 +118,10 @@ impl StoreError {
         }
     }
 
-    /// Fails if `given` exceeds `bound`.
-    pub(crate) fn check_limit(what: &'static str, given: u64, bound: u64) -> Result<(), Self> {
-        if given > bound {
-            return Err(Self::TooLarge { what, given, bound });
+    /// Fails if `actual` exceeds `limit`.
+    pub(crate) fn check_limit(what: &'static str, actual: u64, limit: u64) -> Result<(), Self> {
+        if actual > limit {
+            return Err(Self::TooLarge { what, actual, limit });
         }
         Ok(())
     }

@@ -57,7 +57,7 @@ pub const MANIFEST_BYTES_MAX: u64 = 512 << 20;
 
 /// The number of retained checkpoints: the newest, and the previous one, which a peer may still be
 /// reading.
-pub const CHECKPOINTS_KEPT: usize = 2;
+pub const CHECKPOINTS_RETAINED: usize = 2;
 
 /// The maximum length of an index key. sled stores keys inline in its tree nodes.
 pub const INDEX_KEY_BYTES_MAX: u64 = 1 << 10;
@@ -89,4 +89,4 @@ const _: () = assert!(RECORD_BYTES_MAX <= APPEND_BYTES_MAX);
 const _: () = assert!(BLOCK_BYTES < RECORD_BYTES_MAX as usize);
 const _: () = assert!(CHUNK_BYTES_MAX <= RECORD_BYTES_MAX);
 const _: () = assert!(META_BYTES_MAX + CHUNKS_MAX * 40 < MANIFEST_BYTES_MAX);
-const _: () = assert!(CHECKPOINTS_KEPT >= 2);
+const _: () = assert!(CHECKPOINTS_RETAINED >= 2);

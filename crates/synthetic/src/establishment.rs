@@ -6,7 +6,7 @@ use super::services;
 use super::site::{Site, site, town_count};
 use calendar::{WeeklyPattern, Zone, zone_of_municipality};
 use ledger::model::{
-    Alias, Clues, FacilityProfile, InstitutionCode, Level, Moment, ServiceCode, Since, Text,
+    AddedField, Alias, Clues, FacilityProfile, InstitutionCode, Level, Moment, ServiceCode, Text,
 };
 use ledger::operations::PutFacility;
 
@@ -75,8 +75,8 @@ impl SyntheticCountry {
             position: site.position,
             municipality: site.municipality,
             zone: Text::new(zone.name()).expect("time zone names are short"),
-            telephone: Since(None),
-            address: Since(None),
+            telephone: AddedField(None),
+            address: AddedField(None),
         };
         Establishment {
             record: PutFacility { clues, aliases, profile, services: offered.services },
@@ -101,7 +101,7 @@ fn former_code(site: &Site, institution: &str, serial: u32, rng: &mut SeededRng)
 /// Builds a CLUES with its check digit.
 fn code(site: &Site, institution: &str, serial: u32) -> Clues {
     let with_digit = |digit: u8| {
-        let text = format!("{}{institution}{serial:05}{digit}", site.state.letters);
+        let text = format!("{}{institution}{serial:05}{digit}", site.state.clues_prefix);
         Clues::parse(&text).expect("two letters, three letters, five digits, one digit")
     };
     with_digit(with_digit(0).check_digit())

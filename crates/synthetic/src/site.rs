@@ -92,11 +92,12 @@ mod tests {
     fn state_table_is_well_formed() {
         assert_eq!(STATES.iter().map(|state| state.population_thousands).sum::<u32>(), 126_014);
         for (index, state) in STATES.iter().enumerate() {
-            assert!(state.letters.len() == 2 && state.towns.len() >= 3, "{}", state.name);
+            assert!(state.clues_prefix.len() == 2 && state.towns.len() >= 3, "{}", state.name);
             let people: u32 = state.towns.iter().map(|town| town.population_thousands).sum();
             assert!(people <= state.population_thousands, "{}", state.name);
-            let repeated = STATES[..index].iter().any(|other| other.letters == state.letters);
-            assert!(!repeated, "{}", state.letters);
+            let repeated =
+                STATES[..index].iter().any(|other| other.clues_prefix == state.clues_prefix);
+            assert!(!repeated, "{}", state.clues_prefix);
             for town in state.towns {
                 assert!((1_450..3_272).contains(&town.north_e2), "{}", town.name);
                 assert!((8_671..11_713).contains(&town.west_e2), "{}", town.name);

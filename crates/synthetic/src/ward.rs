@@ -106,7 +106,7 @@ pub enum WardEvent {
 #[derive(Clone, Copy, Debug)]
 pub struct WardRates {
     /// Probability that a bed is set aside for a received commitment.
-    pub notice: u32,
+    pub set_bed_aside_rate: u32,
     /// Probability that an expected patient arrives.
     pub arrive: u32,
     /// Probability that a patient is discharged.
@@ -185,7 +185,8 @@ impl SimulatedWard {
     pub fn round(&mut self, rates: WardRates, rng: &mut SeededRng) -> Vec<WardEvent> {
         let mut events = Vec::new();
         let pending: Vec<u64> = self.pending.keys().copied().collect();
-        let noticed: Vec<u64> = pending.into_iter().filter(|_| rng.percent(rates.notice)).collect();
+        let noticed: Vec<u64> =
+            pending.into_iter().filter(|_| rng.percent(rates.set_bed_aside_rate)).collect();
         let mut count_changed = !noticed.is_empty();
         noticed.into_iter().for_each(|number| self.set_bed_aside(number));
         self.clean_beds(rates, rng, &mut events, &mut count_changed);
@@ -306,7 +307,8 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
-    const BUSY: WardRates = WardRates { notice: 40, arrive: 30, leave: 20, clean: 50, walk_in: 0 };
+    const BUSY: WardRates =
+        WardRates { set_bed_aside_rate: 40, arrive: 30, leave: 20, clean: 50, walk_in: 0 };
 
     /// An independent model of the ledger's arithmetic for ward reports.
     #[derive(Default)]
@@ -465,7 +467,8 @@ mod tests {
 
     #[test]
     fn patient_does_not_arrive_on_a_hold() {
-        let eager = WardRates { notice: 100, arrive: 100, leave: 0, clean: 0, walk_in: 0 };
+        let eager =
+            WardRates { set_bed_aside_rate: 100, arrive: 100, leave: 0, clean: 0, walk_in: 0 };
         let mut rng = SeededRng::new(1, 1);
         let mut ward = SimulatedWard::new(10, &mut rng);
         let free = ward.available();

@@ -327,7 +327,7 @@ fn row(context: &RequestContext<'_>, item: &v1::Event, directory: &FacilityDirec
     let person = uuid::Uuid::from_slice(person).ok().filter(|_| context.page != "person");
     html! { tr {
         td {
-            (datetime::exact(item.time, &item.time_zone))
+            (datetime::exact_time(item.time, &item.time_zone))
             br; small { (context.zone_label(&item.time_zone)) }
         }
         td { (author_link(context, item.author)) (place(&item.author_facility)) }

@@ -5,7 +5,7 @@ use crate::translation::Translation;
 use errors::Exit;
 use errors::{Explain, Explanation};
 use i18n::{Texts, t};
-use identity::{Issuer, PublishedKeys, Spanish, Verifier};
+use identity::{Bilingual, Issuer, PublishedKeys, Verifier};
 use serde::Deserialize;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -112,9 +112,8 @@ impl Settings {
                 .map_err(|e| invalid(&file, e.texts()))
         });
         let signer = resolve(&config.credential_signing_key).map(|file| {
-            let read_text =
-                auth::secret_text(&file).map_err(|e| invalid(&file, e.problem.texts()))?;
-            Issuer::parse(&read_text).map_err(|e| invalid(&file, e.texts()))
+            let secret = auth::secret_text(&file).map_err(|e| invalid(&file, e.problem.texts()))?;
+            Issuer::parse(&secret).map_err(|e| invalid(&file, e.texts()))
         });
         let logo = resolve(&config.logo).map(|file| logo(&file)).transpose()?;
         let translations = config.translations.iter().map(|entry| file.with_file_name(entry));
@@ -189,18 +188,18 @@ mod tests {
         for (name, tag, translated) in
             [("good", "qaa", "N {}"), ("tag", "a;b", "N {}"), ("gap", "qaa", "N")]
         {
-            let read_text =
+            let contents =
                 format!("tag = '{tag}'\nname = 'Q'\n[texts]\n'Folio {{}}' = '{translated}'");
-            std::fs::write(folder.path().join(name), read_text).unwrap();
+            std::fs::write(folder.path().join(name), contents).unwrap();
         }
-        let read = |read_text: &str| {
-            std::fs::write(&file, read_text).unwrap();
+        let read = |contents: &str| {
+            std::fs::write(&file, contents).unwrap();
             Settings::read(&file)
         };
         assert_eq!(read("colour = '#611232'\nlogo = 'small.svg'").unwrap().logo.unwrap(), "<svg/>");
         let translated = &read("translations = ['good']").unwrap().translations[0];
         assert_eq!([translated.get("Folio {}"), translated.get("Salir")], [Some("N {}"), None]);
-        for (read_text, expected) in [
+        for (contents, expected) in [
             ("translations = ['tag']", "BCP 47"),
             ("translations = ['gap']", "Folio {}"),
             ("colour = '#ffcc00'", "contrast"),
@@ -210,8 +209,8 @@ mod tests {
             ("credential_keys = 'none.toml'", "none.toml"),
             ("[[provider]]\nname = 'IMSS'", "issuer"),
         ] {
-            let config = read(read_text).expect_err(read_text).to_string();
-            assert!(config.contains(expected), "{read_text}: {config}");
+            let config = read(contents).expect_err(contents).to_string();
+            assert!(config.contains(expected), "{contents}: {config}");
         }
     }
 }

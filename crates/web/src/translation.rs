@@ -59,9 +59,9 @@ impl Translation {
     pub fn parse_fluent(text: &str) -> Result<Self, Texts<String>> {
         let bundle = bundle(text.to_owned())?;
         for message in bundle.ids().filter_map(Message::find) {
-            let (id, find_language) = (message.id(), message.variables(Language::Es));
+            let (id, known_variables) = (message.id(), message.variables(Language::Es));
             if let Some(name) =
-                bundle.variables(id).iter().find(|name| !find_language.contains(name))
+                bundle.variables(id).iter().find(|name| !known_variables.contains(name))
             {
                 return Err(t!("config-message-no-variable", id, name));
             }
@@ -77,7 +77,7 @@ impl Translation {
         };
         if !self.tag.split('-').all(is_part)
             || self.name.trim().is_empty()
-            || Language::of_tag(&self.tag).is_some()
+            || Language::from_tag(&self.tag).is_some()
         {
             return Err(t!("config-tag-must-bcp-47").into());
         }

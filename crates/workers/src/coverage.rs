@@ -5,7 +5,7 @@
 //! their bookings for this purpose. It is stateless and decides nothing: it proposes its findings,
 //! and the ledger validates them.
 
-use crate::limits::{REVIEW_INTERVAL, REVIEWED_AT_ONCE, REVIEWS_AT_ONCE};
+use crate::limits::{REVIEW_INTERVAL, REVIEW_PROPOSALS_MAX, REVIEW_SCAN_BATCH};
 use crate::quarantine::Quarantine;
 use crate::scanner::ScanWorker;
 use ledger::model::{CommitmentId, Moment};
@@ -16,11 +16,11 @@ use wire::names;
 /// How long before an appointment its booking is reviewed and the patient is asked to decide, as a
 /// multiple of the policy's `decide_seconds`. Not asking earlier leaves an institution time to
 /// renew the affiliation.
-const NOTICE_FACTOR: u64 = 2;
+const LEAD_TIME_FACTOR: u64 = 2;
 
 /// The review worker's definition.
 pub(crate) const REVIEW: ScanWorker<CommitmentId> = ScanWorker {
-    first: CommitmentId(0),
+    initial_cursor: CommitmentId(0),
     scan_fn: scan,
     idle: REVIEW_INTERVAL,
     busy: REVIEW_INTERVAL,
@@ -35,10 +35,10 @@ fn scan(
     quarantine: &mut Quarantine,
 ) -> (Vec<Operation>, CommitmentId) {
     let Some((_, policy)) = view.policy() else { return (Vec::new(), CommitmentId(0)) };
-    let until = now.plus_seconds(NOTICE_FACTOR * u64::from(policy.decide_seconds));
+    let until = now.plus_seconds(LEAD_TIME_FACTOR * u64::from(policy.decide_seconds));
     let mut operations = Vec::new();
     for (scanned, (id, _)) in view.commitments_from(from).enumerate() {
-        if scanned == REVIEWED_AT_ONCE || operations.len() == REVIEWS_AT_ONCE {
+        if scanned == REVIEW_SCAN_BATCH || operations.len() == REVIEW_PROPOSALS_MAX {
             return (operations, id);
         }
         let review = Operation::ReviewBooking(ReviewBooking { commitment: id });

@@ -14,31 +14,31 @@ pub(crate) const DISPATCH_INTERVAL: Duration = Duration::from_millis(20);
 /// referrals for which no place is free then uses at most a tenth of a core.
 pub(crate) const DISPATCH_IDLE_FACTOR: u32 = 9;
 
-/// The interval between two batches of the leader's review of bookings. With [`REVIEWED_AT_ONCE`]
+/// The interval between two batches of the leader's review of bookings. With [`REVIEW_SCAN_BATCH`]
 /// bookings per batch, it scans a million per minute, using under 1% of a core.
 pub(crate) const REVIEW_INTERVAL: Duration = Duration::from_millis(250);
 
 /// The number of bookings that the review scans per batch. See [`REVIEW_INTERVAL`].
-pub(crate) const REVIEWED_AT_ONCE: usize = 4_096;
+pub(crate) const REVIEW_SCAN_BATCH: usize = 4_096;
 
 /// The maximum number of reviews proposed at once. A whole institution's patients may be affected
 /// together, and new bookings would have to wait behind their reviews.
-pub(crate) const REVIEWS_AT_ONCE: usize = 256;
+pub(crate) const REVIEW_PROPOSALS_MAX: usize = 256;
 
 /// The delay after a clinic scan that found nothing to do.
 pub(crate) const CLINICS_INTERVAL: Duration = Duration::from_millis(250);
 
 /// The number of services that the clinic worker scans per step. The country's 310,000 services
 /// take ten steps.
-pub(crate) const CLINICS_AT_ONCE: usize = 32_768;
+pub(crate) const CLINICS_PER_STEP: usize = 32_768;
 
 /// The maximum number of operations that the clinic worker dry-runs per step. The limit is needed
 /// because an offer that lacks a legal basis is tried again in every scan.
-pub(crate) const CLINIC_ATTEMPTS_AT_ONCE: usize = 4_096;
+pub(crate) const CLINIC_ATTEMPTS_PER_STEP: usize = 4_096;
 
 /// The maximum number of operations that the clinic worker proposes at once. New bookings wait
 /// behind them, and all must fit in one call even if each opens a year of slots.
-pub(crate) const CLINIC_OPERATIONS_AT_ONCE: usize = 64;
+pub(crate) const CLINIC_PROPOSALS_MAX: usize = 64;
 
 /// The number of free slots tried for a waiting patient. More than one is tried, because the
 /// patient may have another appointment at the time of the first.

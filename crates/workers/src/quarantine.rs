@@ -62,8 +62,8 @@ mod tests {
     use crate::schedules::CLINICS;
     use crate::supervisor::fake_failures;
     use ledger::model::{
-        AgendaShape, Author, FeatureLevel, Institution, Moment, Opening, PersonId, Role, ServiceId,
-        ServiceKind, Specialty, Text,
+        AgendaShape, Author, FeatureLevel, Institution, Moment, PersonId, PlannedSlot, Role,
+        ServiceId, ServiceKind, Specialty, Text,
     };
     use ledger::operations::{
         JoinWaiting, PublishAgenda, PutFacility, PutInstitution, PutService, RaiseLevel,
@@ -124,12 +124,13 @@ mod tests {
             Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }),
             Operation::PutInstitution(PutInstitution {
                 code,
-                institution: Institution::named(name),
+                institution: Institution::with_name(name),
             }),
             Operation::PutFacility(clinic),
         ];
         let shape =
-            AgendaShape::from_openings([Opening { start: at(80), end: at(81), capacity: 1 }])[0];
+            AgendaShape::from_openings([PlannedSlot { start: at(80), end: at(81), capacity: 1 }])
+                [0];
         for number in 0..2 {
             let (service, person) = (ServiceId(number), patient(number));
             let (earliest, latest) = (at(0), at(99));
@@ -153,10 +154,10 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn later_clinics_are_served_after_a_panic_in_an_earlier_one() {
         let (view, mut quarantine) = (two_clinics(), Quarantine::fake());
-        let (all, _) = (CLINICS.scan_fn)(&view, CLINICS.first, at(18), &mut quarantine);
+        let (all, _) = (CLINICS.scan_fn)(&view, CLINICS.initial_cursor, at(18), &mut quarantine);
         assert_eq!(all.len(), 2);
         panic_on(&mut quarantine, 0);
-        let (rest, _) = (CLINICS.scan_fn)(&view, CLINICS.first, at(18), &mut quarantine);
+        let (rest, _) = (CLINICS.scan_fn)(&view, CLINICS.initial_cursor, at(18), &mut quarantine);
         assert_eq!(rest, all[1..]);
     }
 }

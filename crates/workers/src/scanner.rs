@@ -14,7 +14,7 @@ pub(crate) type ScanFn<N> = fn(&View, N, Moment, &mut Quarantine) -> (Vec<Operat
 /// A worker that scans records with cursors of type `N`.
 pub(crate) struct ScanWorker<N> {
     /// The initial cursor.
-    pub first: N,
+    pub initial_cursor: N,
     /// Finds the due work and the next cursor.
     pub scan_fn: ScanFn<N>,
     /// The delay after a scan that changed nothing.
@@ -26,7 +26,7 @@ pub(crate) struct ScanWorker<N> {
 impl<N: Copy + Send + 'static> ScanWorker<N> {
     /// Runs the worker until the node stops.
     pub async fn run(self, task: &'static str, node: &Node) {
-        let Self { first: mut next, scan_fn, idle, busy } = self;
+        let Self { initial_cursor: mut next, scan_fn, idle, busy } = self;
         let (mut closing, mut pause) = (node.closing.clone(), idle);
         let mut quarantine = Quarantine::new(task, node.replica.failures().clone());
         loop {

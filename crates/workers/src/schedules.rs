@@ -5,7 +5,7 @@
 //! change is harmless, and missed days are opened together.
 
 use crate::limits::{
-    CLINIC_ATTEMPTS_AT_ONCE, CLINIC_OPERATIONS_AT_ONCE, CLINICS_AT_ONCE, CLINICS_INTERVAL,
+    CLINIC_ATTEMPTS_PER_STEP, CLINIC_PROPOSALS_MAX, CLINICS_INTERVAL, CLINICS_PER_STEP,
     OFFER_SPACING_SECONDS, WAITING_SLOTS_TRIED, WAKING_HOURS,
 };
 use crate::quarantine::Quarantine;
@@ -13,7 +13,7 @@ use crate::scanner::ScanWorker;
 use calendar::Zone;
 use calendar::schedule::{Calendar, Layout};
 use ledger::model::{
-    Booker, Feature, Moment, Place, Service, ServiceId, Since, SlotId, WaitingEntry,
+    AddedField, Booker, Feature, Moment, Place, Service, ServiceId, SlotId, WaitingEntry,
 };
 use ledger::operations::{LeaveWaiting, OfferPlace, RollSchedule};
 use ledger::{Operation, View};
@@ -22,8 +22,12 @@ use std::time::Duration;
 use wire::names;
 
 /// The clinic worker's definition.
-pub(crate) const CLINICS: ScanWorker<ServiceId> =
-    ScanWorker { first: ServiceId(0), scan_fn: scan, idle: CLINICS_INTERVAL, busy: Duration::ZERO };
+pub(crate) const CLINICS: ScanWorker<ServiceId> = ScanWorker {
+    initial_cursor: ServiceId(0),
+    scan_fn: scan,
+    idle: CLINICS_INTERVAL,
+    busy: Duration::ZERO,
+};
 
 /// Scans a batch of services starting at `from`. Returns the operations that are due, and the
 /// position to resume from. Operations that would be rejected are omitted, because they would be
@@ -36,9 +40,9 @@ fn scan(
 ) -> (Vec<Operation>, ServiceId) {
     let (mut operations, mut tried) = (Vec::new(), 0);
     for (scanned, (id, service)) in view.services_from(from).enumerate() {
-        if scanned == CLINICS_AT_ONCE
-            || operations.len() == CLINIC_OPERATIONS_AT_ONCE
-            || tried >= CLINIC_ATTEMPTS_AT_ONCE
+        if scanned == CLINICS_PER_STEP
+            || operations.len() == CLINIC_PROPOSALS_MAX
+            || tried >= CLINIC_ATTEMPTS_PER_STEP
         {
             return (operations, id);
         }
@@ -79,8 +83,8 @@ fn roll_schedule(
         version: timetable.version,
         horizon: layout.horizon,
         shapes: layout.shapes,
-        sessions: Since(sessions),
-        practitioners: Since(layout.practitioners),
+        sessions: AddedField(sessions),
+        practitioners: AddedField(layout.practitioners),
     })))
 }
 
@@ -94,17 +98,17 @@ fn waiting_list_operations(
     // Cached free slots, for staff and for the public.
     let (mut operations, mut free_by_booker) = (Vec::new(), [None, None]);
     for entry in service.waiting_entries() {
-        let (person, until) = (entry.person, view.wanted_until(id, entry));
+        let (person, until) = (entry.person, view.latest_useful_start(id, entry));
         if view.is_entry_exhausted(id, entry, now) {
             operations.push(Operation::LeaveWaiting(LeaveWaiting { service: id, person }));
-        } else if view.earliest_opening(id) < until && view.held_for(entry, now).is_none() {
+        } else if view.earliest_opening(id) < until && view.offered_hold(entry, now).is_none() {
             // Make no offer at night to a patient who left the last one unanswered. Otherwise all
             // of their offers would expire while they sleep.
             if !(view.ignored_last_offer(entry) && is_night(view, service, now)) {
                 let booker = view.booker(Some(entry.author), None);
-                let free = free_by_booker[usize::from(booker.is_public)]
-                    .get_or_insert_with(|| free(view, service, booker, now));
-                let sooner = &free[..free.partition_point(|(start, _)| *start < until)];
+                let free_slots = free_by_booker[usize::from(booker.is_public)]
+                    .get_or_insert_with(|| free_slots(view, service, booker, now));
+                let sooner = &free_slots[..free_slots.partition_point(|(start, _)| *start < until)];
                 let places = candidate_slots(view, entry, sooner, now).into_iter();
                 operations.extend(
                     places.map(|place| Operation::OfferPlace(OfferPlace { place, person })),
@@ -130,7 +134,7 @@ fn is_night(view: &View, service: &Service, now: Moment) -> bool {
 fn candidate_slots(
     view: &View,
     entry: &WaitingEntry,
-    free: &[(Moment, Place)],
+    free_slots: &[(Moment, Place)],
     now: Moment,
 ) -> Vec<Place> {
     let own = view.owned_by(entry.person).filter_map(|id| Some(view.commitment(id)?.place));
@@ -139,32 +143,33 @@ fn candidate_slots(
     let is_apart = |start: &Moment| {
         taken.iter().all(|other| start.seconds().abs_diff(other.seconds()) >= OFFER_SPACING_SECONDS)
     };
-    let first = free.partition_point(|(start, _)| *start < entry.earliest_offer(now));
-    let new = free[first..].iter().filter(|(_, place)| !entry.offered.contains(place));
+    let first = free_slots.partition_point(|(start, _)| *start < entry.earliest_offer(now));
+    let new = free_slots[first..].iter().filter(|(_, place)| !entry.offered.contains(place));
     let [apart, close] =
         [true, false].map(|apart| new.clone().filter(move |(start, _)| is_apart(start) == apart));
     apart.chain(close).take(WAITING_SLOTS_TRIED).map(|(_, place)| *place).collect()
 }
 
 /// Returns a service's slots with capacity for `booker`, sorted by time.
-fn free(view: &View, service: &Service, booker: Booker, now: Moment) -> Vec<(Moment, Place)> {
-    let mut free = Vec::new();
+fn free_slots(view: &View, service: &Service, booker: Booker, now: Moment) -> Vec<(Moment, Place)> {
+    let mut free_slots = Vec::new();
     for &agenda in service.agendas.iter() {
         let Some(record) = view.agenda(agenda) else { continue };
         let open = record
             .available_slots(now, Moment::MAX)
             .filter(|slot| record.quota_admits(slot.0, booker, now));
-        free.extend(open.map(|(index, start, _)| (start, Place::Slot(SlotId { agenda, index }))));
+        free_slots
+            .extend(open.map(|(index, start, _)| (start, Place::Slot(SlotId { agenda, index }))));
     }
-    free.sort_unstable();
-    free
+    free_slots.sort_unstable();
+    free_slots
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use ledger::model::{
-        AgendaShape, Author, CommitmentId, FeatureLevel, Institution, Opening, PersonId, Role,
+        AgendaShape, Author, CommitmentId, FeatureLevel, Institution, PersonId, PlannedSlot, Role,
         ServiceKind, Specialty, Text,
     };
     use ledger::operations::{
@@ -194,12 +199,12 @@ mod tests {
             (clinic.profile.institution, Text::new("IMB").expect("the text fits the limit"));
         let (service, person) = (ServiceId(0), PersonId(std::num::NonZeroU128::MIN));
         let slots =
-            [80, 81].map(|hour| Opening { start: at(hour), end: at(hour + 1), capacity: 1 });
+            [80, 81].map(|hour| PlannedSlot { start: at(hour), end: at(hour + 1), capacity: 1 });
         let bootstrap = vec![
             Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }),
             Operation::PutInstitution(PutInstitution {
                 code,
-                institution: Institution::named(name),
+                institution: Institution::with_name(name),
             }),
             Operation::PutFacility(clinic),
             Operation::PublishAgenda(PublishAgenda {

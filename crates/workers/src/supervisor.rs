@@ -8,10 +8,10 @@ use replica::{ProposeError, Replica, TaskFailures};
 use std::pin::pin;
 use std::time::Duration;
 
-/// The pause before a restart, multiplied by the consecutive panics up to [`STALLED_AFTER`].
+/// The pause before a restart, multiplied by the consecutive panics up to [`STALLED_AFTER_PANICS`].
 const RESTART_PAUSE: Duration = Duration::from_millis(500);
 /// Panics in a row after which a worker is stalled.
-const STALLED_AFTER: u32 = 3;
+const STALLED_AFTER_PANICS: u32 = 3;
 /// How long a restarted worker must run without a panic to count as recovered.
 const RECOVERED_AFTER: Duration = Duration::from_secs(60);
 
@@ -35,8 +35,8 @@ pub async fn restart_on_panic<F: Future<Output = ()>>(
         if returned.is_some() {
             return;
         }
-        panics = STALLED_AFTER.min(panics + 1);
-        failures.set_stalled(task, panics == STALLED_AFTER);
+        panics = STALLED_AFTER_PANICS.min(panics + 1);
+        failures.set_stalled(task, panics == STALLED_AFTER_PANICS);
         tokio::time::sleep(RESTART_PAUSE * panics).await;
     }
 }
@@ -79,14 +79,14 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn occasional_panic_restarts_the_worker_without_stalling() {
-        let failures = flaky(STALLED_AFTER - 1);
+        let failures = flaky(STALLED_AFTER_PANICS - 1);
         sleep(RECOVERED_AFTER / 2).await;
         assert_eq!((failures.total(), failures.is_stalled()), (2, false));
     }
 
     #[tokio::test(start_paused = true)]
     async fn repeated_panics_stall_the_worker_until_it_recovers() {
-        let failures = flaky(STALLED_AFTER + 2);
+        let failures = flaky(STALLED_AFTER_PANICS + 2);
         sleep(RECOVERED_AFTER / 2).await;
         assert_eq!((failures.total(), failures.is_stalled()), (5, true));
         sleep(RECOVERED_AFTER).await;

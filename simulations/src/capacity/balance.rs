@@ -153,8 +153,8 @@ impl PublishedTables {
         crosses: impl Fn(&CellIndex) -> bool,
     ) -> Option<CellIndex> {
         let lines = lines.iter().filter(|line| line.iter().any(&crosses)).flatten();
-        let left = lines.filter(|at| matches!(self.cells[*at], Cell::Count(_)));
-        left.min_by_key(|at| (cube.counts[*at] == 0, cube.counts[*at], **at)).copied()
+        let published = lines.filter(|at| matches!(self.cells[*at], Cell::Count(_)));
+        published.min_by_key(|at| (cube.counts[*at] == 0, cube.counts[*at], **at)).copied()
     }
 
     /// Returns the index of a small count that the published values reveal or nearly reveal,

@@ -1,8 +1,8 @@
 //! The exchange modes that are compared.
 
 use ledger::model::{
-    Action, Actions, BasisKind, Disposition, JournalDays, Moment, Policy, Purposes, ReferralTimes,
-    Role, Roles, Routing, Rule, Since, Text, Triage,
+    Action, Actions, AddedField, BasisKind, Disposition, JournalDays, Moment, Policy, Purposes,
+    ReferralTimes, Role, Roles, Routing, Rule, Text, Triage,
 };
 use std::fmt;
 
@@ -79,9 +79,9 @@ impl ExchangeMode {
             routing: Routing::standard(),
             referral: ReferralTimes::standard().into(),
             journal_days: JournalDays(0),
-            overdue_seconds: Since(None),
-            evidence: Since(None),
-            feeders: Since(None),
+            overdue_seconds: AddedField(None),
+            evidence: AddedField(None),
+            feeders: AddedField(None),
         }
     }
 }

@@ -25,7 +25,7 @@ pub const REMOTE: ServiceId = ServiceId(2 * FACILITIES);
 pub fn bootstrap_commands() -> Vec<Command> {
     let mut operations = Vec::new();
     for (number, name) in (0..).zip(["IMSS-Bienestar", "IMSS"]) {
-        let (code, institution) = (institution(number), Institution::named(text(name)));
+        let (code, institution) = (institution(number), Institution::with_name(text(name)));
         operations.push(Operation::PutInstitution(PutInstitution { code, institution }));
     }
     operations.extend((0..FACILITIES).map(|number| facility(number, institution(number))));

@@ -161,7 +161,7 @@ async fn run_desk(number: u32, mesh: Arc<Mesh>, tracker: GapTracker, mut rng: Ch
                 person: None,
                 triage: None,
                 request_consent: false,
-                allow_conflict: ledger::model::Since(None),
+                allow_conflict: ledger::model::AddedField(None),
                 overcapacity: None,
             }),
         };

@@ -75,7 +75,7 @@ const CHECKPOINTS: CheckpointPolicy = CheckpointPolicy {
     log_bytes: u64::MAX,
     log_entries: 100,
     interval_min: Duration::from_millis(500),
-    entries_kept: 20,
+    retained_entries: 20,
 };
 /// Sync duration range of a healthy disk, in microseconds.
 pub const HEALTHY_SYNC: (u64, u64) = (300, 2_000);
@@ -207,7 +207,7 @@ impl Machine {
         self.checkpoint = CheckpointPolicy {
             log_entries: rng.random_range(40..=160),
             interval_min: millis(rng.random_range(200..=1_000)),
-            entries_kept: rng.random_range(5..=40),
+            retained_entries: rng.random_range(5..=40),
             ..CHECKPOINTS
         };
         self.election = ElectionTiming {

@@ -49,7 +49,7 @@ struct State {
     /// it.
     cut: BTreeMap<(u64, u64), u64>,
     /// Number of cuts and install traps so far, used as the next ID.
-    cuts: u64,
+    next_cut_id: u64,
     /// IDs of the cuts that blocked a message and of the traps that fired.
     triggered: BTreeSet<u64>,
     trap: Option<InstallTrap>,
@@ -95,7 +95,7 @@ impl Mesh {
             conditions: HEALTHY_NETWORK,
             nodes: BTreeMap::new(),
             cut: BTreeMap::new(),
-            cuts: 0,
+            next_cut_id: 0,
             triggered: BTreeSet::new(),
             trap: None,
             trapped: Vec::new(),
@@ -124,8 +124,8 @@ impl Mesh {
     /// Blocks these directions and returns the cut's ID.
     pub fn cut(&self, directions: impl IntoIterator<Item = (u64, u64)>) -> u64 {
         let mut state = self.state();
-        state.cuts += 1;
-        let number = state.cuts;
+        state.next_cut_id += 1;
+        let number = state.next_cut_id;
         state.cut.extend(directions.into_iter().map(|direction| (direction, number)));
         number
     }
@@ -144,8 +144,8 @@ impl Mesh {
     /// starts. Returns the trap's ID for `was_triggered`.
     pub fn set_install_trap(&self, delay: Duration, disks: BTreeMap<u64, MemoryDisk>) -> u64 {
         let mut state = self.state();
-        state.cuts += 1;
-        let number = state.cuts;
+        state.next_cut_id += 1;
+        let number = state.next_cut_id;
         state.trap = Some(InstallTrap { number, delay, disks });
         number
     }

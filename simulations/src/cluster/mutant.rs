@@ -19,7 +19,7 @@ pub enum Mutant {
     /// A desk retries with a new request ID.
     RetriesUnderAnotherId,
     /// A desk treats a lost response as a rejection.
-    LostAnswersAreRefusals,
+    TimeoutsAreRejections,
     /// A machine that lost its disk rejoins with its old identity.
     DiskLossHidden,
     /// A ward reports all its beds as free, ignoring live commitments.
@@ -46,7 +46,7 @@ impl Mutant {
         (Self::AppendsAcknowledgedUnread, 40, &[Checker::Acknowledged, Checker::Order]),
         (Self::ReadsUnconfirmed, 20, &[Checker::Order]),
         (Self::RetriesUnderAnotherId, 20, &[Checker::Acknowledged]),
-        (Self::LostAnswersAreRefusals, 20, &[Checker::Acknowledged]),
+        (Self::TimeoutsAreRejections, 20, &[Checker::Acknowledged]),
         (Self::DiskLossHidden, 40, &[Checker::Soundness]),
         (Self::WardsOverlookCommitments, 20, &[Checker::Capacity]),
         (Self::WatchersSkip, 20, &[Checker::Watchers]),

@@ -7,7 +7,7 @@ use ledger::limits::{
     ARRIVAL_SECONDS_MAX, CANDIDATES_MAX, HOLD_SECONDS_MAX, HOLD_SECONDS_MIN, ITEMS_MAX,
 };
 use ledger::model::{
-    CommitmentId, Ending, Feature, PersonId, Place, Revision, Since, Status, Triage,
+    AddedField, CommitmentId, Ending, Feature, PersonId, Place, Revision, Status, Triage,
 };
 use ledger::operations::{
     Arrive, Cancel, Confirm, Correct, Discharge, Dispute, Exchange, Extend, Fulfil, Hold, HoldItem,
@@ -37,7 +37,9 @@ impl Draft<'_> {
             overcapacity: over_capacity.then(|| self.reason()),
             triage: self.triage(),
             request_consent: self.rng.once_in(4),
-            allow_conflict: Since((self.model.level.0 > 3 && self.rng.once_in(2)).then_some(true)),
+            allow_conflict: AddedField(
+                (self.model.level.0 > 3 && self.rng.once_in(2)).then_some(true),
+            ),
         })
     }
 

@@ -169,7 +169,7 @@ impl Draft<'_> {
 
 /// Builds the operation that registers an institution named after its code.
 pub(super) fn put_institution(code: &str) -> Operation {
-    let institution = Institution::named(Text::new(code).unwrap_or_default());
+    let institution = Institution::with_name(Text::new(code).unwrap_or_default());
     Operation::PutInstitution(PutInstitution { code: institution_code(code), institution })
 }
 

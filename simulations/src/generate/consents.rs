@@ -4,8 +4,8 @@ use super::draft::{Draft, is_booked};
 use ledger::Operation;
 use ledger::limits::SCOPE_INSTITUTIONS_MAX;
 use ledger::model::{
-    BasisKind, Channel, Consent, ConsentId, ConsentRequestId, Disposition, Evidence, Feature,
-    JustificationId, JustificationReason, Moment, OrderId, Purpose, Purposes, Scope, Since, Text,
+    AddedField, BasisKind, Channel, Consent, ConsentId, ConsentRequestId, Disposition, Evidence,
+    Feature, JustificationId, JustificationReason, Moment, OrderId, Purpose, Purposes, Scope, Text,
 };
 use ledger::operations::{
     AnswerConsentRequest, CloseConsentDispute, ConsentAnswer, CountersignConsent, CountersignOrder,
@@ -57,10 +57,10 @@ impl Draft<'_> {
     }
 
     /// Generates consent evidence, usually a staff statement, if the feature level supports it.
-    fn evidence(&mut self) -> Since<Evidence> {
+    fn evidence(&mut self) -> AddedField<Evidence> {
         let one_in = if self.model.level.supports(Feature::ConsentEvidence) { 1 } else { 40 };
         let evidence = Evidence::from_number(self.rng.one_of([0, 1, 2, 3, 3, 3]));
-        Since(evidence.filter(|_| self.rng.once_in(one_in)))
+        AddedField(evidence.filter(|_| self.rng.once_in(one_in)))
     }
 
     /// Picks a consent: usually one that matches `filter`, sometimes any consent, and an unused ID

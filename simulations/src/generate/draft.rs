@@ -4,8 +4,8 @@ use super::{INCARNATION, SeededRng};
 use crate::model::{Commitment, Model};
 use ledger::Operation;
 use ledger::model::{
-    Author, CallerContext, CommitmentId, Ending, FacilityId, Feature, Moment, Place, Role,
-    ServiceId, Since, SlotId, Status, Text,
+    AddedField, Author, CallerContext, CommitmentId, Ending, FacilityId, Feature, Moment, Place,
+    Role, ServiceId, SlotId, Status, Text,
 };
 
 /// The context for generating one command.
@@ -149,8 +149,8 @@ impl Draft<'_> {
         let mut acting = self.model.representations.iter();
         let acting =
             acting.rfind(|item| Some(item.person) == person).map(|item| item.representative);
-        let representative = Since(acting.filter(|_| self.rng.once_in(3)));
-        CallerContext { facility: Since(existing), person: Since(person), representative }
+        let representative = AddedField(acting.filter(|_| self.rng.once_in(3)));
+        CallerContext { facility: AddedField(existing), person: AddedField(person), representative }
     }
 
     /// Generates a command deadline: usually none, otherwise just before, at or just after now.

@@ -6,10 +6,10 @@ use ledger::limits::{
     COHORTS_MAX, POLICY_SECONDS_MAX, POLICY_SECONDS_MIN, RADIUS_SECONDS_MAX, RULES_MAX,
 };
 use ledger::model::{
-    Action, Actions, Author, BasisKind, ByTriage, CalendarOwner, Cohort, Disposition,
+    Action, Actions, AddedField, Author, BasisKind, ByTriage, CalendarOwner, Cohort, Disposition,
     EvidenceRules, Feature, FeatureLevel, InstitutionTimes, JournalDays, Moment, Overcapacity,
     Policy, PolicyVersion, Purpose, Purposes, ReferralTimes, Role, Roles, Routing, Rule,
-    SearchRadius, Since, Text, Triage,
+    SearchRadius, Text, Triage,
 };
 use ledger::operations::{EndLogins, PutCalendar, PutPolicy, RaiseLevel};
 
@@ -46,7 +46,7 @@ impl Draft<'_> {
             10 => policy.decide_seconds = POLICY_SECONDS_MAX + 1,
             11 => policy.justify_seconds = 0,
             12 | 13 => policy.credential_days = 0,
-            17 => policy.overdue_seconds = Since(Some(POLICY_SECONDS_MAX + 1)),
+            17 => policy.overdue_seconds = AddedField(Some(POLICY_SECONDS_MAX + 1)),
             14..17 => policy.referral = self.invalid_referral_times().into(),
             _ => {}
         }
@@ -101,9 +101,9 @@ impl Draft<'_> {
         });
         Policy {
             journal_days: JournalDays(0),
-            overdue_seconds: Since(self.rng.once_in(2).then_some(60)),
-            evidence: Since(evidence),
-            feeders: Since(None),
+            overdue_seconds: AddedField(self.rng.once_in(2).then_some(60)),
+            evidence: AddedField(evidence),
+            feeders: AddedField(None),
             routing: Routing::standard(),
             referral: self.referral_times().into(),
             source: Text::new("Decreto").unwrap_or_default(),
@@ -136,8 +136,8 @@ impl Draft<'_> {
             triage_seconds: self.rng.one_of([60, 300]),
             return_seconds: self.rng.one_of([60, 900]),
             expire_seconds: self.rng.one_of([60, 120, 600]),
-            search_radius: Since(self.rng.once_in(2).then_some(REACH)),
-            overcapacity: Since(
+            search_radius: AddedField(self.rng.once_in(2).then_some(REACH)),
+            overcapacity: AddedField(
                 self.rng.once_in(2).then(|| overcapacity_rule(RADIUS_SECONDS_MAX, "lleno")),
             ),
             ..usual
@@ -156,24 +156,26 @@ impl Draft<'_> {
             4 => ReferralTimes { expire_seconds: POLICY_SECONDS_MIN - 1, ..usual },
             5 => ReferralTimes { return_seconds: POLICY_SECONDS_MAX + 1, ..usual },
             6 => ReferralTimes {
-                search_radius: Since(Some(SearchRadius { growth: 1, ..REACH })),
+                search_radius: AddedField(Some(SearchRadius { growth: 1, ..REACH })),
                 ..usual
             },
             7 => {
                 let radius = ByTriage([RADIUS_SECONDS_MAX + 1; 5]);
                 ReferralTimes {
-                    search_radius: Since(Some(SearchRadius { radius, ..REACH })),
+                    search_radius: AddedField(Some(SearchRadius { radius, ..REACH })),
                     ..usual
                 }
             }
-            8 => ReferralTimes { overcapacity: Since(Some(overcapacity_rule(60, ""))), ..usual },
+            8 => {
+                ReferralTimes { overcapacity: AddedField(Some(overcapacity_rule(60, ""))), ..usual }
+            }
             9 => {
                 let far = overcapacity_rule(RADIUS_SECONDS_MAX + 1, "lleno");
-                ReferralTimes { overcapacity: Since(Some(far)), ..usual }
+                ReferralTimes { overcapacity: AddedField(Some(far)), ..usual }
             }
             10 => {
                 let zero_beds = Overcapacity { beds: 0, ..overcapacity_rule(60, "lleno") };
-                ReferralTimes { overcapacity: Since(Some(zero_beds)), ..usual }
+                ReferralTimes { overcapacity: AddedField(Some(zero_beds)), ..usual }
             }
             _ => ReferralTimes { institutions: vec![own; 2], ..usual },
         }

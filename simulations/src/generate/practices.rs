@@ -4,8 +4,9 @@
 use super::Entry;
 use super::draft::Draft;
 use ledger::model::{
-    AgendaShape, Author, CommitmentId, Ending, Feature, Horizon, Moment, Offset, PersonId, Place,
-    Practitioners, Revision, Role, ServiceId, Session, Sessions, Since, SlotId, Status, Timetable,
+    AddedField, AgendaShape, Author, CommitmentId, Ending, Feature, Horizon, Moment, Offset,
+    PersonId, Place, Practitioners, Revision, Role, ServiceId, Session, Sessions, SlotId, Status,
+    Timetable,
 };
 use ledger::operations::{
     BookSeries, Cancel, CancelSeries, Confirm, Correct, Hold, HoldItem, JoinWaiting, PutSchedule,
@@ -80,11 +81,11 @@ impl Draft<'_> {
     pub(super) fn assign_practitioners(
         &mut self,
         shapes: &mut Vec<AgendaShape>,
-        sessions: &mut Since<Sessions>,
-    ) -> Since<Practitioners> {
+        sessions: &mut AddedField<Sessions>,
+    ) -> AddedField<Practitioners> {
         let is_enabled = self.model.level.supports(Feature::PractitionerResources);
         if self.rng.once_in(4) || !(is_enabled || self.rng.once_in(30)) {
-            return Since(None);
+            return AddedField(None);
         }
         let assignments = self.rng.one_of([&[1_u32][..], &[1], &[2], &[0, 2], &[1, 2]]);
         let numbers =
@@ -92,12 +93,12 @@ impl Draft<'_> {
         *shapes = shapes.repeat(assignments.len());
         if let Some(Sessions { list, .. }) = &mut sessions.0 {
             let of = |number: &u32| {
-                let practitioner = Since(Some(*number).filter(|number| *number > 0));
+                let practitioner = AddedField(Some(*number).filter(|number| *number > 0));
                 list.iter().map(move |session| Session { practitioner, ..*session })
             };
             *list = assignments.iter().flat_map(of).collect();
         }
-        Since(Some(Practitioners { numbers }))
+        AddedField(Some(Practitioners { numbers }))
     }
 
     /// Generates a schedule with three slots on each of the next three days, at the same times in
@@ -128,7 +129,7 @@ impl Draft<'_> {
         let offsets = offsets.map(|(from, seconds)| Offset { from, seconds }).into();
         let horizon = Horizon { until: Moment::MAX, next: self.now, offsets };
         let timetable = Arc::new(Timetable { horizon, version, ..Timetable::default() });
-        let mut sessions = Since(None);
+        let mut sessions = AddedField(None);
         let practitioners = self.assign_practitioners(&mut shapes, &mut sessions);
         let allow_stranding = !self.rng.once_in(3);
         Operation::PutSchedule(PutSchedule {
@@ -212,7 +213,7 @@ impl Draft<'_> {
             person: self.rng.once_in(2).then(|| self.regular_patient(service)),
             starts: vec![first, first.plus_seconds(86_400)],
             best_effort: true,
-            practitioner: Since(None),
+            practitioner: AddedField(None),
         })
     }
 

@@ -8,9 +8,9 @@ use ledger::limits::{
     OFFER_CANDIDATES_MAX,
 };
 use ledger::model::{
-    Acceptance, AgeGroup, Author, Decision, DeclineReason, FacilityId, Intake, Level, Moment, Need,
-    NeedKind, Place, Position, RankedCandidate, Referral, ReferralId, ReturnReason, Revision, Role,
-    ServiceId, ServiceKind, Sex, Since, Stage, Suggestion, Triage,
+    Acceptance, AddedField, AgeGroup, Author, Decision, DeclineReason, FacilityId, Intake, Level,
+    Moment, Need, NeedKind, Place, Position, RankedCandidate, Referral, ReferralId, ReturnReason,
+    Revision, Role, ServiceId, ServiceKind, Sex, Stage, Suggestion, Triage,
 };
 use ledger::operations::{
     AdvanceReferral, AnswerOffer, Arrive, CloseReferral, Discharge, EarlyCloseReason, Fulfil,
@@ -89,7 +89,7 @@ impl Draft<'_> {
             need: self.need(),
             triage,
             suggested: self.suggestion(),
-            known_at: Since(self.rng.once_in(4).then(|| self.facility())),
+            known_at: AddedField(self.rng.once_in(4).then(|| self.facility())),
             initial_offering: InitialOffering(
                 self.rng.once_in(2).then(|| self.offering(urgent, &[])),
             ),
@@ -361,6 +361,6 @@ pub(super) fn decision(rows: usize) -> Decision {
         emergency: false,
         rows: vec![row; rows],
         excluded: Vec::new(),
-        radius_seconds: Since(None),
+        radius_seconds: AddedField(None),
     }
 }

@@ -2,7 +2,8 @@
 
 use super::draft::Draft;
 use ledger::limits::{
-    REQUEST_AHEAD_SECONDS, REQUEST_SECONDS, STREAM_SEQUENCE_MAX, STREAM_WINDOW, STREAMS_MAX,
+    REQUEST_AHEAD_SECONDS, REQUEST_RETENTION_SECONDS, STREAM_SEQUENCE_MAX, STREAM_WINDOW,
+    STREAMS_MAX,
 };
 use ledger::model::RequestId;
 use ledger::{Command, Operation};
@@ -97,7 +98,7 @@ impl Sender {
 /// ahead, or exactly at one of these limits, or the UUID is not version 7.
 fn uuid(draft: &mut Draft<'_>) -> u128 {
     let now = draft.now.micros() / 1_000;
-    let day = REQUEST_SECONDS * 1_000;
+    let day = REQUEST_RETENTION_SECONDS * 1_000;
     let ahead = REQUEST_AHEAD_SECONDS * 1_000;
     let millis = match draft.rng.below(60) {
         0 => now - day,

@@ -6,9 +6,9 @@ use super::people::person_number;
 use super::policies::{consent_request_rule, rule};
 use super::{Entry, draft::Draft};
 use ledger::model::{
-    Author, BasisKind, Channel, CommitmentId, ConsentId, ConsentRequestId, Disposition, Moment,
-    OrderId, PersonId, PersonStatus, Place, PolicyVersion, Purpose, Purposes, Revision, Role, Rule,
-    Scope, Sealed, Since, Text, Triage,
+    AddedField, Author, BasisKind, Channel, CommitmentId, ConsentId, ConsentRequestId, Disposition,
+    Moment, OrderId, PersonId, PersonStatus, Place, PolicyVersion, Purpose, Purposes, Revision,
+    Role, Rule, Scope, Sealed, Text, Triage,
 };
 use ledger::operations::{
     AnswerConsentRequest, Arrive, AttachEnvelope, Confirm, ConsentAnswer, CountersignOrder,
@@ -129,7 +129,7 @@ impl Draft<'_> {
             person: (!self.rng.once_in(10)).then_some(scene.person),
             triage: self.rng.once_in(4).then_some(Triage::Red),
             request_consent: self.rng.once_in(2),
-            allow_conflict: Since(None),
+            allow_conflict: AddedField(None),
             overcapacity: None,
         };
         scene.push_as(Some(Role::Desk), Operation::Hold(hold));
@@ -181,7 +181,7 @@ impl Draft<'_> {
                     answer,
                     channel,
                     witness,
-                    evidence: Since(None),
+                    evidence: AddedField(None),
                 };
                 scene.push_as(Some(Role::Citizen), Operation::AnswerConsentRequest(answer));
             }
@@ -252,7 +252,7 @@ impl Scene {
 
     fn grant_consent(&mut self, scope: Scope) {
         let (person, channel, witness) = (self.person, Channel::App, None);
-        let grant = GrantConsent { person, scope, channel, witness, evidence: Since(None) };
+        let grant = GrantConsent { person, scope, channel, witness, evidence: AddedField(None) };
         self.push_as(Some(Role::Citizen), Operation::GrantConsent(grant));
     }
 
@@ -264,8 +264,12 @@ impl Scene {
 
     fn attach_envelope(&mut self) {
         let sealed = Sealed::new(b"sealed").expect("the envelope's size is within limits");
-        let attach =
-            AttachEnvelope { commitment: self.hold, hash: [7; 32], sealed, sealed_to: Since(None) };
+        let attach = AttachEnvelope {
+            commitment: self.hold,
+            hash: [7; 32],
+            sealed,
+            sealed_to: AddedField(None),
+        };
         self.push_as(Some(Role::Desk), Operation::AttachEnvelope(attach));
         self.enveloped = true;
     }

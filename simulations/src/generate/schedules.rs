@@ -4,8 +4,8 @@ use super::draft::Draft;
 use ledger::Operation;
 use ledger::limits::WEEK_SECONDS;
 use ledger::model::{
-    AgendaShape, FacilityId, Feature, FeatureLevel, Horizon, Modality, Moment, PersonId, Place,
-    Quotas, Revision, Schedule, ServiceId, ServiceKind, Session, Sessions, Since, Status,
+    AddedField, AgendaShape, FacilityId, Feature, FeatureLevel, Horizon, Modality, Moment,
+    PersonId, Place, Quotas, Revision, Schedule, ServiceId, ServiceKind, Session, Sessions, Status,
     Timetable,
 };
 use ledger::operations::{
@@ -107,7 +107,7 @@ impl Draft<'_> {
         let person = (!self.rng.once_in(4)).then(|| self.random_person());
         let best_effort = self.rng.once_in(2);
         let prefers = self.model.level.supports(Feature::PractitionerResources) && best_effort;
-        let practitioner = Since(prefers.then(|| self.rng.between(1, 2)));
+        let practitioner = AddedField(prefers.then(|| self.rng.between(1, 2)));
         Operation::BookSeries(BookSeries { service, person, starts, best_effort, practitioner })
     }
 
@@ -176,10 +176,10 @@ impl Draft<'_> {
     /// Often generates a session for each agenda shape. Sometimes the first session starts 99 slots
     /// early, so that the shape begins at the session's hundredth slot, where a single no-show is
     /// enough to allow overbooking.
-    fn sessions(&mut self, shapes: &[AgendaShape]) -> Since<Sessions> {
+    fn sessions(&mut self, shapes: &[AgendaShape]) -> AddedField<Sessions> {
         let one_in = if !self.model.level.supports(Feature::Quotas) { 20 } else { 2 };
         if !self.rng.once_in(one_in) {
-            return Since(None);
+            return AddedField(None);
         }
         let mut counts = [0; 5];
         let session = |shape: &AgendaShape| {
@@ -194,8 +194,8 @@ impl Draft<'_> {
                 until: shape.end(),
                 step_seconds,
                 quotas,
-                weekly: Since(None),
-                practitioner: Since(None),
+                weekly: AddedField(None),
+                practitioner: AddedField(None),
             }
         };
         let mut list: Vec<_> = shapes.iter().map(session).collect();
@@ -203,7 +203,7 @@ impl Draft<'_> {
             let before = 99_000_000 * u64::from(first.step_seconds);
             first.from = Moment::from_micros(first.from.micros().saturating_sub(before));
         }
-        Since(Some(Sessions { list, overbooking: self.rng.one_of([0, 1, 20, 255]) }))
+        AddedField(Some(Sessions { list, overbooking: self.rng.one_of([0, 1, 20, 255]) }))
     }
 
     /// Picks a service, usually one with upcoming slots.

@@ -6,13 +6,13 @@ use super::catalogue::{clues, facility_profile, put_institution};
 use super::people::person_number;
 use super::{Entry, draft::Draft};
 use ledger::limits::{
-    AGENDAS_PER_SERVICE_MAX, ENDED_SECONDS, EXPIRIES_PER_ENTRY_MAX, HOLD_SECONDS_MAX,
+    AGENDAS_PER_SERVICE_MAX, ENDED_RETENTION_SECONDS, EXPIRIES_PER_ENTRY_MAX, HOLD_SECONDS_MAX,
     INSTITUTIONS_MAX, ITEMS_MAX, SERVICES_PER_FACILITY_MAX, STREAMS_MAX,
 };
 use ledger::model::{
-    AgendaId, AgendaShape, Author, BedArea, BedCount, BedType, CommitmentId, Coverage, Day,
-    InstitutionCode, Moment, PersonStatus, Place, RequestId, Revision, Role, Sealed, ServiceId,
-    ServiceKind, Since, SlotId, Specialty, Text,
+    AddedField, AgendaId, AgendaShape, Author, BedArea, BedCount, BedType, CommitmentId, Coverage,
+    Day, InstitutionCode, Moment, PersonStatus, Place, RequestId, Revision, Role, Sealed,
+    ServiceId, ServiceKind, SlotId, Specialty, Text,
 };
 use ledger::operations::{
     AffiliationLine, AttachEnvelope, Cancel, Confirm, Extend, FeedAffiliations, Hold, HoldItem,
@@ -115,7 +115,7 @@ impl Draft<'_> {
             available,
             accounted_through: 0,
             exceptions: Vec::new(),
-            counted: Since(None),
+            counted: AddedField(None),
         };
         let mut commands = vec![
             Command::unkeyed(Operation::PutFacility(self.big_ward(available))),
@@ -218,7 +218,7 @@ impl Draft<'_> {
                 commitment,
                 hash: [1; 32],
                 sealed,
-                sealed_to: Since(None),
+                sealed_to: AddedField(None),
             }),
             Operation::Cancel(Cancel { commitment }),
             Operation::WithdrawAgenda(WithdrawAgenda { agenda }),
@@ -226,7 +226,7 @@ impl Draft<'_> {
         let author = Some(Author { principal: 1, role: Role::Desk });
         let commands =
             operations.map(|operation| Command { author, ..Command::unkeyed(operation) }).into();
-        let later = self.now.plus_seconds(ENDED_SECONDS + 1);
+        let later = self.now.plus_seconds(ENDED_RETENTION_SECONDS + 1);
         vec![
             self.single_entry(commands),
             Entry { moment: later, commands: vec![Command::unkeyed(Operation::Tick)] },
@@ -259,7 +259,7 @@ pub(super) fn hold_of(places: &[Place], terms: Terms) -> Hold {
         person: None,
         triage: None,
         request_consent: false,
-        allow_conflict: Since(None),
+        allow_conflict: AddedField(None),
         overcapacity: None,
     }
 }

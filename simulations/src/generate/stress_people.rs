@@ -10,10 +10,10 @@ use ledger::limits::{
     LINKS_PER_PERSON_MAX, MERGED_PER_PERSON_MAX, ORDERS_PER_PERSON_MAX,
 };
 use ledger::model::{
-    Author, BasisKind, BedArea, BedCount, BedType, Channel, ConsentId, ConsentRequestId, Coverage,
-    Day, Disposition, InstitutionCode, JournalDays, Moment, PersonId, PersonStatus, Place, Policy,
-    PolicyVersion, Purpose, Purposes, ReferralTimes, Role, Roles, Routing, Scope, ServiceId,
-    ServiceKind, Since, Text, Triage,
+    AddedField, Author, BasisKind, BedArea, BedCount, BedType, Channel, ConsentId,
+    ConsentRequestId, Coverage, Day, Disposition, InstitutionCode, JournalDays, Moment, PersonId,
+    PersonStatus, Place, Policy, PolicyVersion, Purpose, Purposes, ReferralTimes, Role, Roles,
+    Routing, Scope, ServiceId, ServiceKind, Text, Triage,
 };
 use ledger::operations::{
     AffiliationLine, AnswerConsentRequest, ConsentAnswer, EnterOrder, FeedAffiliations,
@@ -56,9 +56,9 @@ impl Draft<'_> {
         let current = u32::try_from(self.model.policies.len()).unwrap_or(u32::MAX);
         let policy = Policy {
             journal_days: JournalDays(0),
-            overdue_seconds: Since(None),
-            evidence: Since(None),
-            feeders: Since(None),
+            overdue_seconds: AddedField(None),
+            evidence: AddedField(None),
+            feeders: AddedField(None),
             routing: Routing::standard(),
             referral: ReferralTimes::standard().into(),
             source: Text::new("Acuerdo").unwrap_or_default(),
@@ -93,7 +93,7 @@ impl Draft<'_> {
             available: BEDS,
             accounted_through: 0,
             exceptions: Vec::new(),
-            counted: Since(None),
+            counted: AddedField(None),
         };
         [Operation::PutFacility(put), Operation::Report(report)]
     }
@@ -112,7 +112,7 @@ impl Draft<'_> {
                 scope,
                 channel,
                 witness,
-                evidence: Since(None),
+                evidence: AddedField(None),
             }),
         )
     }
@@ -131,7 +131,7 @@ impl Draft<'_> {
                 answer: ConsentAnswer::Yes { until: self.now.plus_seconds(86_400) },
                 channel: Channel::App,
                 witness: None,
-                evidence: Since(None),
+                evidence: AddedField(None),
             }),
         ));
         commands
@@ -266,7 +266,7 @@ fn request_bed(person: PersonId, bed: ServiceId, terms: Terms) -> Command {
         person: Some(person),
         triage: None,
         request_consent: true,
-        allow_conflict: Since(None),
+        allow_conflict: AddedField(None),
         overcapacity: None,
     };
     command_as(Role::Desk, Operation::Hold(hold))

@@ -5,8 +5,8 @@ use super::referrals::decision;
 use super::{Entry, draft::Draft};
 use ledger::limits::URGENT_REFERRALS_PER_PERSON_MAX;
 use ledger::model::{
-    AgeGroup, Author, BedArea, CommitmentId, FacilityId, Level, Need, NeedKind, PersonId,
-    PersonStatus, Place, ReferralId, Role, Sealed, ServiceId, Sex, Since, Triage,
+    AddedField, AgeGroup, Author, BedArea, CommitmentId, FacilityId, Level, Need, NeedKind,
+    PersonId, PersonStatus, Place, ReferralId, Role, Sealed, ServiceId, Sex, Triage,
 };
 use ledger::operations::{
     AnswerOffer, Arrive, AttachEnvelope, CloseFacility, CloseService, Discharge, ErasePerson,
@@ -48,8 +48,12 @@ impl Draft<'_> {
         commands.extend(stay(visit));
         commands.push(offer(booked, OfferMode::Notified, place));
         let sealed = Sealed::new(b"sealed").expect("the envelope's size is within limits");
-        let attach =
-            AttachEnvelope { commitment: enveloped, hash: [7; 32], sealed, sealed_to: Since(None) };
+        let attach = AttachEnvelope {
+            commitment: enveloped,
+            hash: [7; 32],
+            sealed,
+            sealed_to: AddedField(None),
+        };
         commands.push(command_as(Role::Desk, Operation::AttachEnvelope(attach)));
         commands.push(offer(closed, OfferMode::Notified, place));
         commands.extend(stay(last));
@@ -92,7 +96,7 @@ impl Draft<'_> {
             },
             triage: Some(Triage::Red),
             suggested: None,
-            known_at: Since(None),
+            known_at: AddedField(None),
             initial_offering: InitialOffering::default(),
         };
         command_as(Role::Desk, Operation::RequestReferral(request))

@@ -4,7 +4,7 @@ use super::{INCARNATION, draft::Draft};
 use crate::model::Ward;
 use ledger::Operation;
 use ledger::limits::{BEDS_PER_SERVICE_MAX, COUNTED_SKEW_SECONDS, EXCEPTIONS_MAX};
-use ledger::model::{BedCount, Moment, Registered, ServiceId, Since};
+use ledger::model::{AddedField, BedCount, Moment, Registered, ServiceId};
 use ledger::operations::{Acknowledge, CountBeds, Heartbeat, Report};
 
 impl Draft<'_> {
@@ -34,7 +34,7 @@ impl Draft<'_> {
         let mut report = self.truthful_report(service);
         report.incarnation = self.incarnation();
         let ward = self.model.services.get(&service).and_then(|s| s.ward.clone());
-        let previous = ward.and_then(|ward| ward.statement);
+        let previous = ward.and_then(|ward| ward.last_report);
         if let (Some(previous), true) = (previous, self.rng.once_in(3)) {
             match self.rng.below(6) {
                 // Repeat the same counts with a new sequence number.
@@ -56,7 +56,7 @@ impl Draft<'_> {
             self.invalidate_report(&mut report);
         }
         if self.rng.once_in(3) {
-            report.counted = Since(Some(self.census_time(service)));
+            report.counted = AddedField(Some(self.census_time(service)));
         }
         Operation::Report(report)
     }
@@ -122,10 +122,10 @@ impl Draft<'_> {
         };
         let most = free.min(beds.open);
         let available = if self.rng.once_in(3) { self.rng.between(0, most) } else { most };
-        let before = ward.statement.as_ref().map_or(0, |previous| previous.accounted_through);
+        let before = ward.last_report.as_ref().map_or(0, |previous| previous.accounted_through);
         let behind = if self.rng.once_in(3) { self.rng.below(4) } else { 0 };
         let accounted_through = ward.last_number.saturating_sub(behind.into()).max(before);
-        let sequence = ward.statement.as_ref().map_or(0, |previous| previous.sequence) + 1;
+        let sequence = ward.last_report.as_ref().map_or(0, |previous| previous.sequence) + 1;
         let exceptions = self.exceptions(accounted_through);
         Report {
             service,
@@ -135,7 +135,7 @@ impl Draft<'_> {
             available,
             accounted_through,
             exceptions,
-            counted: Since(None),
+            counted: AddedField(None),
         }
     }
 

@@ -24,7 +24,7 @@ pub use places::FreePlaces;
 pub use records::{Agenda, Commitment, Facility, Service, Ward, WardReport};
 pub use requests::{CachedRequest, Requests, Stream};
 
-use ledger::limits::REVOCATION_SECONDS;
+use ledger::limits::REVOCATION_RETENTION_SECONDS;
 use ledger::model::Institution;
 use ledger::model::{
     AgendaId, Author, Calendar, CalendarOwner, CallerContext, Clues, CommitmentId, Consent,
@@ -226,12 +226,12 @@ impl Model {
             Operation::RecordRead(operation) => {
                 self.resolve_person(operation.person).map(|_| Done::Plain)
             }
-            Operation::RecordExport(operation) => self.hand_out(operation.kind),
+            Operation::RecordExport(operation) => self.record_export(operation.kind),
             Operation::ReadList(_) => Ok(Done::Plain),
         )
     }
 
-    fn hand_out(&self, extract: ExportKind) -> Result<Done, Rejection> {
+    fn record_export(&self, extract: ExportKind) -> Result<Done, Rejection> {
         match self.author.map(|author| author.role) {
             Some(Role::Operator | Role::Auditor) => Ok(Done::Plain),
             None if matches!(extract, ExportKind::Backup | ExportKind::Watch) => Ok(Done::Plain),
@@ -269,7 +269,7 @@ impl Model {
         for _ in 0..2 {
             let oldest = self.logins.iter().map(|(author, at)| (*at, *author)).min();
             let Some((at, author)) = oldest else { break };
-            if at.plus_seconds(REVOCATION_SECONDS) <= self.moment {
+            if at.plus_seconds(REVOCATION_RETENTION_SECONDS) <= self.moment {
                 self.logins.remove(&author);
             }
         }

@@ -55,7 +55,7 @@ impl Model {
         };
         let offered = match (ward.current_report(), ward.registered) {
             (Some(reported), Registered::Confirmed(beds)) => {
-                let mut returned = ward.given_back.len();
+                let mut returned = ward.acknowledged_free.len();
                 if self.has_mutant(ModelMutant::AccountedBedFreedEarly) {
                     returned = ward.ended_since.len();
                 }
@@ -76,7 +76,7 @@ impl Model {
     }
 
     fn accounted(&self, ward: &Ward, number: u64) -> bool {
-        match &ward.statement {
+        match &ward.last_report {
             Some(reported) if self.has_mutant(ModelMutant::WatermarkOffByOne) => {
                 number < reported.accounted_through && !reported.exceptions.contains(&number)
             }

@@ -56,7 +56,7 @@ pub struct Ward {
     /// The number of beds, and whether it is proposed or confirmed.
     pub registered: Registered,
     /// The last report.
-    pub statement: Option<WardReport>,
+    pub last_report: Option<WardReport>,
     /// The ward's claim to have more beds than the confirmed number, if it has reported more.
     pub claim: Option<ExcessClaim>,
     /// The time of the last fresh report or heartbeat. Zero from the service's closure until it
@@ -73,7 +73,7 @@ pub struct Ward {
     /// Commitments that the last report accounts for and that have ended since.
     pub ended_since: BTreeSet<u64>,
     /// The commitments in `ended_since` whose bed the ward has acknowledged as free.
-    pub given_back: BTreeSet<u64>,
+    pub acknowledged_free: BTreeSet<u64>,
 }
 
 /// A ward's report.
@@ -150,7 +150,7 @@ impl Ward {
     /// Returns whether the ward's last report accounts for the commitment with this number.
     #[must_use]
     pub fn accounts_for(&self, number: u64) -> bool {
-        self.statement.as_ref().is_some_and(|report| {
+        self.last_report.as_ref().is_some_and(|report| {
             number <= report.accounted_through && !report.exceptions.contains(&number)
         })
     }
@@ -159,15 +159,15 @@ impl Ward {
     /// since, and whose beds the ward has not acknowledged as free.
     #[must_use]
     pub fn awaiting_return(&self) -> BTreeSet<u64> {
-        self.ended_since.difference(&self.given_back).copied().collect()
+        self.ended_since.difference(&self.acknowledged_free).copied().collect()
     }
 
     /// Clears the last report, and the records of commitments that ended and beds that were
     /// acknowledged since that report.
     pub fn clear_report(&mut self) {
-        self.statement = None;
+        self.last_report = None;
         self.ended_since.clear();
-        self.given_back.clear();
+        self.acknowledged_free.clear();
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::{Applied, Model, ModelMutant};
 use ledger::limits::{
-    REQUEST_AHEAD_SECONDS, REQUEST_SECONDS, STREAM_OUTCOMES_MAX, STREAM_SEQUENCE_MAX,
+    REQUEST_AHEAD_SECONDS, REQUEST_RETENTION_SECONDS, STREAM_OUTCOMES_MAX, STREAM_SEQUENCE_MAX,
     STREAM_WINDOW, STREAMS_MAX,
 };
 use ledger::model::{Author, Moment, RequestId, is_uuid_v7, uuid_millis};
@@ -116,7 +116,7 @@ impl Model {
 
     /// Returns the start of the deduplication window, in milliseconds since 1970.
     fn window_millis(&self) -> u64 {
-        (self.moment.micros() / 1_000).saturating_sub(REQUEST_SECONDS * 1_000)
+        (self.moment.micros() / 1_000).saturating_sub(REQUEST_RETENTION_SECONDS * 1_000)
     }
 
     pub(super) fn cache_response(&mut self, command: &Command, response: Applied) {
@@ -172,7 +172,7 @@ impl Model {
             self.requests.unique.remove(&uuid);
             self.requests.floor_millis = self.requests.floor_millis.max(uuid_millis(uuid) + 1);
         }
-        if self.has_idle_stream(REQUEST_SECONDS) {
+        if self.has_idle_stream(REQUEST_RETENTION_SECONDS) {
             self.requests.evict_stream();
         }
     }

@@ -2,7 +2,8 @@
 
 use super::{Model, ModelMutant};
 use ledger::limits::{
-    CORRECTION_SECONDS, ENDED_MAX, ENDED_SECONDS, EXPIRIES_PER_ENTRY_MAX, ITEMS_MAX,
+    CORRECTION_WINDOW_SECONDS, ENDED_COMMITMENTS_MAX, ENDED_RETENTION_SECONDS,
+    EXPIRIES_PER_ENTRY_MAX, ITEMS_MAX,
 };
 use ledger::model::{
     AgendaId, CommitmentId, ConsentRequestId, Ending, JustificationId, Moment, Place, ReferralId,
@@ -29,7 +30,7 @@ impl Model {
             match self.first_due().filter(|(moment, _)| self.is_due(*moment)) {
                 Some((_, Timer::Commitment(id))) => self.commitment_due(id),
                 Some((_, Timer::Agenda(id))) => self.agenda_due(id),
-                Some((_, Timer::Undecided(id))) => self.undecided_due(id),
+                Some((_, Timer::Undecided(id))) => self.on_decision_timer(id),
                 Some((_, Timer::ConsentRequest(id))) => {
                     self.consent_requests.remove(&id);
                 }
@@ -38,7 +39,7 @@ impl Model {
                         pending.overdue = true;
                     }
                 }
-                Some((_, Timer::Referral(id))) => self.referral_due(id),
+                Some((_, Timer::Referral(id))) => self.on_referral_timer(id),
                 None if self.limit_overdue() => {}
                 None => break,
             }
@@ -49,7 +50,7 @@ impl Model {
                 self.retention_seconds() + u64::from(self.has_mutant(ModelMutant::EvictedTooLate));
             let ended_at = self.commitments[&oldest].deadline;
             let old = ended_at.plus_seconds(seconds) <= self.moment;
-            if !old && self.ended.len() as u64 <= ENDED_MAX {
+            if !old && self.ended.len() as u64 <= ENDED_COMMITMENTS_MAX {
                 break;
             }
             self.ended.remove(0);
@@ -61,7 +62,7 @@ impl Model {
     /// Returns how long ended commitments are retained. This is longer at feature levels with
     /// corrections.
     fn retention_seconds(&self) -> u64 {
-        if self.level.0 < 3 { ENDED_SECONDS } else { CORRECTION_SECONDS }
+        if self.level.0 < 3 { ENDED_RETENTION_SECONDS } else { CORRECTION_WINDOW_SECONDS }
     }
 
     fn is_due(&self, moment: Moment) -> bool {

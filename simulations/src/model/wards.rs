@@ -2,14 +2,14 @@
 
 use super::{Commitment, Model, ModelMutant, Ward, WardReport};
 use ledger::limits::{BEDS_PER_SERVICE_MAX, EXCEPTIONS_MAX};
-use ledger::model::{ExcessClaim, Moment, Place, Registered, ServiceId, Since, Status};
+use ledger::model::{AddedField, ExcessClaim, Moment, Place, Registered, ServiceId, Status};
 use ledger::operations::{Acknowledge, ConfirmCapacity, CountBeds, Heartbeat, Report};
 use ledger::{Done, Limit, Rejection};
 
 impl Ward {
     /// Returns the last report, if there has been one since the service was last closed.
     pub(super) fn current_report(&self) -> Option<&WardReport> {
-        if self.reported_at == Moment::ZERO { None } else { self.statement.as_ref() }
+        if self.reported_at == Moment::ZERO { None } else { self.last_report.as_ref() }
     }
 
     /// Sets the number of beds that an operator has confirmed.
@@ -45,7 +45,7 @@ impl Model {
         if operation.sequence >= 1 << 62 {
             return Err(Rejection::OutOfBounds { bound: Limit::ReportSequence });
         }
-        if let Some(last_report) = &ward.statement {
+        if let Some(last_report) = &ward.last_report {
             let repeated = last_report.sequence == operation.sequence
                 && !self.has_mutant(ModelMutant::ReportRepeated);
             if last_report.sequence > operation.sequence || repeated {
@@ -55,7 +55,7 @@ impl Model {
         if let Some(limit) = inconsistency(operation) {
             return Err(Rejection::Inconsistent { bound: limit });
         }
-        let before = ward.statement.as_ref();
+        let before = ward.last_report.as_ref();
         let before = before.map_or(0, |last_report| {
             last_report.reported_through.unwrap_or(last_report.accounted_through)
         });
@@ -109,7 +109,7 @@ impl Model {
             live().filter(has_arrived).map(|commitment| commitment.number).max().unwrap_or(0);
         let absent =
             live().filter(|commitment| commitment.number < last && !has_arrived(commitment));
-        let last_report = ward.statement.as_ref();
+        let last_report = ward.last_report.as_ref();
         let report = Report {
             service: operation.service,
             sequence: last_report.map_or(0, |last_report| last_report.sequence),
@@ -118,7 +118,7 @@ impl Model {
             available: operation.available,
             accounted_through: last,
             exceptions: absent.map(|commitment| commitment.number).collect(),
-            counted: Since(Some(counted)),
+            counted: AddedField(Some(counted)),
         };
         if let Some(limit) = inconsistency(&report) {
             return Err(Rejection::Inconsistent { bound: limit });
@@ -178,12 +178,12 @@ impl Model {
             }
             let default_time = if repeats { before } else { now };
             ward.counted = records_census_time.then(|| counted_again.unwrap_or(default_time));
-            let given_back = ward.given_back.clone();
+            let given_back = ward.acknowledged_free.clone();
             ward.clear_report();
-            ward.statement = Some(statement);
+            ward.last_report = Some(statement);
             ward.claim = None;
             if keeps_returns {
-                ward.given_back = given_back;
+                ward.acknowledged_free = given_back;
             }
         });
         let after = self.beds_at(operation.service);
@@ -251,7 +251,7 @@ impl Model {
             return Err(Rejection::NothingToReturn);
         }
         self.change_ward(operation.service, |ward| {
-            ward.given_back.insert(operation.number);
+            ward.acknowledged_free.insert(operation.number);
         });
         Ok(Done::Plain)
     }

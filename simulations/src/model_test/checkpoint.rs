@@ -41,7 +41,7 @@ pub fn restored(ledger: &Ledger) -> Result<Ledger, RestoreError> {
             restorer.stream_outcome(id, sequence, receipt.clone())?;
         }
     }
-    Ledger::restored(restorer)
+    Ledger::from_restorer(restorer)
 }
 
 fn restore_people(ledger: &Ledger, restorer: &mut Restorer) -> Result<(), RestoreError> {
@@ -51,8 +51,8 @@ fn restore_people(ledger: &Ledger, restorer: &mut Restorer) -> Result<(), Restor
     for (code, feed) in ledger.feeds() {
         restorer.feed(code, feed);
     }
-    for (until, person, generation) in ledger.voided_credentials() {
-        restorer.voided(until, person, generation);
+    for (until, person, generation) in ledger.revoked_credentials() {
+        restorer.revoked_credential(until, person, generation);
     }
     for (author, at) in ledger.token_revocations() {
         restorer.revocation(author, at);

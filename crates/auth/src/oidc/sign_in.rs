@@ -248,7 +248,7 @@ impl Provider {
 impl DeviceAuthorization {
     /// Returns the URL that the user must open.
     #[must_use]
-    pub fn address(&self) -> String {
+    pub fn verification_url(&self) -> String {
         printable(self.verification_uri_complete.as_ref().unwrap_or(&self.verification_uri))
     }
 

@@ -351,5 +351,5 @@ fn key(file: &Path) -> Result<KeyPair, FileError> {
 }
 
 fn generation_error(file: &Path, error: &rcgen::Error) -> FileError {
-    FileProblem::InvalidRequest(Texts::same(error)).in_file(file)
+    FileProblem::InvalidRequest(Texts::untranslated(error)).in_file(file)
 }

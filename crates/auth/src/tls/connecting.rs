@@ -161,7 +161,7 @@ impl ClientTls {
         };
         let config = ClientConfig::builder_with_provider(provider())
             .with_safe_default_protocol_versions()
-            .map_err(|error| FileProblem::InvalidRequest(Texts::same(error)))
+            .map_err(|error| FileProblem::InvalidRequest(Texts::untranslated(error)))
             .map_err(|problem| problem.in_file(Path::new("TLS")))?
             .with_root_certificates(roots);
         let mut config = match identity {

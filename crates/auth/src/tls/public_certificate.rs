@@ -54,7 +54,7 @@ impl PublicCertificate {
     pub(crate) fn added_to(&self, config: &ServerConfig) -> Arc<ServerConfig> {
         let mut config = config.clone();
         let public = Arc::clone(&self.0.borrow().key);
-        config.cert_resolver = Arc::new(ByName { public, node: config.cert_resolver });
+        config.cert_resolver = Arc::new(SniResolver { public, node: config.cert_resolver });
         Arc::new(config)
     }
 }
@@ -105,12 +105,12 @@ impl Loaded {
 
 /// Chooses the certificate by the host name that the client requests.
 #[derive(Debug)]
-struct ByName {
+struct SniResolver {
     public: Arc<CertifiedKey>,
     node: Arc<dyn ResolvesServerCert>,
 }
 
-impl ResolvesServerCert for ByName {
+impl ResolvesServerCert for SniResolver {
     fn resolve(&self, hello: ClientHello<'_>) -> Option<Arc<CertifiedKey>> {
         let name = hello.server_name().and_then(|name| ServerName::try_from(name).ok());
         let leaf = EndEntityCert::try_from(&self.public.cert[0]).ok();

@@ -6,7 +6,7 @@ use crate::http_client::HttpClient;
 use crate::limits::SIGN_INS_MAX;
 use crate::oidc::llave_mx::{Account, CitizenSignInError, LlaveMx};
 use crate::tls::files::secret_text;
-use crate::tokens::issuer::{IssuerError, TokenClaims, TrustedIssuer};
+use crate::tokens::issuer::{BuiltInIssuer, IssuerError, TokenClaims};
 use i18n::{Texts, t};
 use ledger::model::{Author, PersonId, Role};
 use serde::Deserialize;
@@ -44,7 +44,7 @@ const fn hours() -> u64 {
 /// Signs citizens in.
 #[derive(Debug)]
 pub struct CitizenSignIn {
-    issuer: TrustedIssuer,
+    issuer: BuiltInIssuer,
     lifetime: Duration,
     llave_mx: Option<Arc<(LlaveMx, HttpClient)>>,
     /// Limits concurrent requests to Llave MX.
@@ -54,7 +54,7 @@ pub struct CitizenSignIn {
 impl CitizenSignIn {
     pub(crate) fn open(settings: Settings) -> Result<Self, Texts<String>> {
         let issuer =
-            TrustedIssuer::parse(&secret_text(&settings.keys).map_err(|error| error.texts())?);
+            BuiltInIssuer::parse(&secret_text(&settings.keys).map_err(|error| error.texts())?);
         let issuer = issuer.map_err(|error| error.texts())?.for_citizens();
         if !(1..=24).contains(&settings.hours) {
             return Err(t!("auth-hours-must-1-24").into());
@@ -86,7 +86,7 @@ impl CitizenSignIn {
     }
 
     /// The issuer that signs citizens' tokens.
-    pub(crate) const fn issuer(&self) -> &TrustedIssuer {
+    pub(crate) const fn issuer(&self) -> &BuiltInIssuer {
         &self.issuer
     }
 

@@ -24,7 +24,7 @@ const KEY_BYTES: usize = 32;
 
 /// Signs tokens for one cluster. The newest key signs; older keys stay published while their tokens
 /// may be valid.
-pub struct TrustedIssuer {
+pub struct BuiltInIssuer {
     cluster: String,
     /// Whether it signs only citizens' tokens.
     for_citizens: bool,
@@ -119,13 +119,13 @@ impl Drop for KeyText {
     }
 }
 
-impl TrustedIssuer {
+impl BuiltInIssuer {
     /// Generates an issuer for the named cluster.
     ///
     /// # Errors
     /// If the name is invalid or the random number generator fails.
     pub fn generate(cluster: &str) -> Result<Self, IssuerError> {
-        Self::checked(cluster.to_owned(), vec![Key::generate(1)?])
+        Self::from_keys(cluster.to_owned(), vec![Key::generate(1)?])
     }
 
     /// Parses a key file written by [`to_text`](Self::to_text).
@@ -143,10 +143,10 @@ impl TrustedIssuer {
         }
         let file: File = toml::from_str(text).map_err(line)?;
         let keys: Option<Vec<Key>> = file.key.iter().map(Key::read).collect();
-        Self::checked(file.cluster, keys.ok_or(IssuerError::Keys)?)
+        Self::from_keys(file.cluster, keys.ok_or(IssuerError::Keys)?)
     }
 
-    fn checked(cluster: String, mut keys: Vec<Key>) -> Result<Self, IssuerError> {
+    fn from_keys(cluster: String, mut keys: Vec<Key>) -> Result<Self, IssuerError> {
         let is_name = |letter: char| letter.is_ascii_alphanumeric() || "-_.".contains(letter);
         if !(1..=64).contains(&cluster.len()) || !cluster.chars().all(is_name) {
             return Err(IssuerError::Cluster);
@@ -304,7 +304,7 @@ impl Key {
     }
 }
 
-impl fmt::Debug for TrustedIssuer {
+impl fmt::Debug for BuiltInIssuer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let versions: Vec<u8> = self.keys.iter().map(|key| key.version).collect();
         write!(f, "Issuer({}, {versions:?}, …)", self.name())

@@ -78,14 +78,14 @@ fn citizen_issuer(callers: &CallersConfig, citizens: &CitizenSignIn) -> Result<(
 #[cfg(test)]
 mod tests {
     use crate::tls::files;
-    use crate::{Authenticator, TrustedIssuer};
+    use crate::{Authenticator, BuiltInIssuer};
 
     /// Checks a `callers` file in which `PUBLIC` and `SECRET` are the key files of one issuer, and
     /// `OTHER` is the public key file of another.
     fn check(text: &str) -> Result<(), String> {
         let folder = tempfile::tempdir().expect("a temporary directory");
         let [issuer, other] =
-            ["three"; 2].map(|name| TrustedIssuer::generate(name).expect("an issuer"));
+            ["three"; 2].map(|name| BuiltInIssuer::generate(name).expect("an issuer"));
         let mut text = text.to_owned();
         for (name, content) in [
             ("PUBLIC", issuer.public_keys()),

@@ -138,7 +138,7 @@ impl WeeklyPattern {
         let ends = begins + self.length_seconds;
         let Some(start) = at(zone, date, begins)? else { return Ok(None) };
         let end = match moment(zone, date, ends)? {
-            Ok(end) | Err(LocalTimeError::Gap { resumes: end }) => end,
+            Ok(end) | Err(LocalTimeError::Gap { gap_end: end }) => end,
             Err(LocalTimeError::Fold { later, .. }) => later,
             Err(LocalTimeError::OutOfRange) => return Err(PatternError::OutOfRange),
         };

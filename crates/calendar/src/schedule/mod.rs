@@ -8,8 +8,8 @@ use crate::{
     DAY_MINUTES, LocalDate, LocalTime, PatternError, Weekdays, WeeklyPattern, Zone, holiday,
 };
 use ledger::model::{
-    AgendaShape, Closure, Day, Holiday, Horizon, Moment, Offset, Practitioners, Schedule, Session,
-    Sessions, Shift, Since,
+    AddedField, AgendaShape, Closure, Day, Holiday, Horizon, Moment, Offset, Practitioners,
+    Schedule, Session, Sessions, Shift,
 };
 use std::collections::BTreeSet;
 
@@ -200,8 +200,8 @@ fn lane_sessions(
                 step_seconds: 60
                     * (u32::from(shift.slot_minutes) + u32::from(shift.buffer_minutes)),
                 quotas: shift.quotas.0.unwrap_or_default(),
-                weekly: Since(None),
-                practitioner: Since(shift.practitioner.0.filter(|_| lane != Lane::All)),
+                weekly: AddedField(None),
+                practitioner: AddedField(shift.practitioner.0.filter(|_| lane != Lane::All)),
             });
         }
     }
@@ -250,7 +250,7 @@ fn rows(
         let span = |from, until| {
             Ok::<_, PatternError>((at(zone, day, from)?, at(zone, day, end(from, until))?))
         };
-        let midnight = steady_midnight(offsets, until, day);
+        let midnight = midnight_if_offset_constant(offsets, until, day);
         let slots_of = |shift| {
             without_absences(schedule, shift, zone, day, session(shift, zone, day, midnight)?)
         };
@@ -351,7 +351,7 @@ fn subtract_spans(
 /// Returns the start of a day, if `offsets` has no clock change from the day before until two days
 /// after. Times on that day can then be computed by addition, which is much faster than a zone
 /// lookup.
-fn steady_midnight(offsets: &[Offset], until: Moment, day: Day) -> Option<Moment> {
+fn midnight_if_offset_constant(offsets: &[Offset], until: Moment, day: Day) -> Option<Moment> {
     let day_seconds = u64::from(DAY_SECONDS);
     let utc_midnight = LocalDate::seconds_at_utc(day);
     let (before, after) = (utc_midnight - 2 * day_seconds, utc_midnight + 4 * day_seconds);
@@ -367,7 +367,7 @@ fn session(
     shift: &Shift,
     zone: Zone,
     day: Day,
-    steady_midnight: Option<Moment>,
+    midnight_if_offset_constant: Option<Moment>,
 ) -> Result<Vec<AgendaShape>, PatternError> {
     let length_seconds = 60 * u32::from(shift.slot_minutes);
     let pattern = WeeklyPattern {
@@ -378,7 +378,7 @@ fn session(
         length_seconds,
         capacity: shift.capacity,
     };
-    match steady_midnight {
+    match midnight_if_offset_constant {
         Some(midnight) => Ok(vec![pattern.row(midnight)?]),
         None => pattern.agendas(zone, LocalDate::from_day(day), 1),
     }

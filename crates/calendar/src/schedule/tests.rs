@@ -2,7 +2,9 @@
 
 use crate::schedule::{Calendar, Layout, has_slots, lay_out, overlap, practitioner_overlap, roll};
 use crate::{LocalDate, LocalTime, MEXICAN_ZONES, Zone, holiday};
-use ledger::model::{AgendaShape, Closure, Day, Holiday, Moment, Schedule, Shift, Since, Text};
+use ledger::model::{
+    AddedField, AgendaShape, Closure, Day, Holiday, Moment, Schedule, Shift, Text,
+};
 
 /// One slot at 8:00 on every day.
 const DAILY: Shift = Shift {
@@ -17,8 +19,8 @@ const DAILY: Shift = Shift {
     first: Day(0),
     last: Day::MAX,
     on_holidays: true,
-    quotas: Since(None),
-    practitioner: Since(None),
+    quotas: AddedField(None),
+    practitioner: AddedField(None),
 };
 const NIGHT: Shift = Shift { from_minute: 1_380, until_minute: 240, ..DAILY };
 
@@ -78,7 +80,7 @@ fn closures_remove_slots_and_extra_sessions_replace_them() {
             last,
             from_minute,
             until_minute,
-            practitioner: Since(None),
+            practitioner: AddedField(None),
         }],
         ..hours(DAILY, 3)
     };
@@ -151,12 +153,12 @@ fn holidays_match_the_federal_labour_law() {
 #[test]
 fn absences_and_holidays_remove_only_affected_shifts() {
     let [first, second] = ["2027-02-09", "2027-02-10"].map(day);
-    let of = |number, shift| Shift { practitioner: Since(Some(number)), first, ..shift };
+    let of = |number, shift| Shift { practitioner: AddedField(Some(number)), first, ..shift };
     let night = Shift { slot_minutes: 150, ..NIGHT };
     let shifts = vec![of(1, Shift { on_holidays: false, ..DAILY }), of(2, night)];
     let hours = |absent: Option<(u32, Day, [u16; 2])>, holidays| {
         let absence = |(number, first, [from_minute, until_minute]): (u32, Day, [u16; 2])| {
-            let practitioner = Since(Some(number));
+            let practitioner = AddedField(Some(number));
             Closure { first, last: first, from_minute, until_minute, practitioner }
         };
         let closures = absent.map(absence).into_iter().collect();
@@ -180,7 +182,7 @@ fn absences_and_holidays_remove_only_affected_shifts() {
 
 #[test]
 fn extra_session_substitutes_unless_shifts_run_in_parallel() {
-    let of = |number| Shift { practitioner: Since(Some(number)), ..DAILY };
+    let of = |number| Shift { practitioner: AddedField(Some(number)), ..DAILY };
     let practitioners = |shifts: &[Shift], extra| {
         let schedule = Schedule { shifts: shifts.to_vec(), extras: vec![extra], ..hours(DAILY, 0) };
         let now = moment(tijuana(), "2027-03-13", "06:00");
@@ -195,7 +197,7 @@ fn extra_session_substitutes_unless_shifts_run_in_parallel() {
 
 #[test]
 fn only_different_practitioners_may_overlap() {
-    let of = |number| Shift { practitioner: Since(Some(number)), ..DAILY };
+    let of = |number| Shift { practitioner: AddedField(Some(number)), ..DAILY };
     let pair = |shifts: &[Shift]| {
         practitioner_overlap(shifts, day("2027-03-13")).map(|conflict| conflict.0)
     };
@@ -210,7 +212,7 @@ fn extra_session_inside_a_part_day_closure_has_no_slots() {
     let extra = Shift { first, last, until_minute: 600, ..DAILY };
     let opens = |until_minute| {
         let closure =
-            Closure { first, last, from_minute: 420, until_minute, practitioner: Since(None) };
+            Closure { first, last, from_minute: 420, until_minute, practitioner: AddedField(None) };
         has_slots(extra, &[closure], tijuana()).unwrap()
     };
     assert_eq!([540, 541, 720].map(opens), [true, false, false]);

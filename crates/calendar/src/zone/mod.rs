@@ -63,7 +63,7 @@ impl Zone {
         time: LocalTime,
     ) -> Result<Moment, LocalTimeError> {
         match self.moment(date, time) {
-            Err(LocalTimeError::Gap { resumes }) => Ok(resumes),
+            Err(LocalTimeError::Gap { gap_end }) => Ok(gap_end),
             Err(LocalTimeError::Fold { earlier, .. }) => Ok(earlier),
             other => other,
         }
@@ -102,7 +102,7 @@ impl Zone {
                 let (one, other) = (in_range(&one)?, in_range(&other)?);
                 Err(LocalTimeError::Fold { earlier: one.min(other), later: one.max(other) })
             }
-            chrono::LocalResult::None => Err(LocalTimeError::Gap { resumes: self.gap_end(naive)? }),
+            chrono::LocalResult::None => Err(LocalTimeError::Gap { gap_end: self.gap_end(naive)? }),
         }
     }
 

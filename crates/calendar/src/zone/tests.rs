@@ -68,7 +68,7 @@ fn skipped_and_repeated_times_are_errors() {
     fn check(zone: &str, date: &str, time: &str, expected: Result<&str, LocalTimeError>) {
         assert_eq!(moment(zone, date, time), expected.map(utc), "{zone} {date} {time}");
     }
-    let gap = |resumes| Err(LocalTimeError::Gap { resumes: utc(resumes) });
+    let gap = |resumes| Err(LocalTimeError::Gap { gap_end: utc(resumes) });
     let fold =
         |earlier, later| Err(LocalTimeError::Fold { earlier: utc(earlier), later: utc(later) });
     // The border in 2026: 8 March and 1 November, as in the United States.
@@ -168,10 +168,10 @@ proptest! {
                 let local = zone.local(moment);
                 prop_assert_eq!((local.date, local.time), (date, time));
             }
-            Err(LocalTimeError::Gap { resumes }) => {
-                let after = zone.local(resumes);
+            Err(LocalTimeError::Gap { gap_end }) => {
+                let after = zone.local(gap_end);
                 prop_assert!((after.date, after.time) > (date, time));
-                let before = zone.local(Moment::from_seconds(resumes.seconds() - 1));
+                let before = zone.local(Moment::from_seconds(gap_end.seconds() - 1));
                 prop_assert!((before.date, before.time) < (date, time));
             }
             Err(LocalTimeError::Fold { earlier, later }) => {

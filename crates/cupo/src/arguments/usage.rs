@@ -118,7 +118,7 @@ fn cause(message: &str) -> Texts<String> {
         }
         "number too large to fit in target type" => t!("usage-too-large").into(),
         "invalid socket address syntax" => t!("usage-expected-ip-address-port").into(),
-        message => Texts::same(message),
+        message => Texts::untranslated(message),
     }
 }
 

@@ -54,7 +54,7 @@ pub fn run(common: &GlobalOptions, options: &CheckArgs) -> Result<Exit, CommandE
     let rows: Vec<_> = config.values.iter().map(config_value).collect();
     let language = process::current();
     Printer::new(io::stdout(), common.output, language).records(&CONFIG_VALUE, &rows)?;
-    let fingerprint = audit::hexadecimal(&config.cluster.fingerprint());
+    let fingerprint = audit::to_hex(&config.cluster.fingerprint());
     Notice::ConfigurationValid { fingerprint }.print(language);
     Ok(Exit::Success)
 }
@@ -65,7 +65,7 @@ pub fn run(common: &GlobalOptions, options: &CheckArgs) -> Result<Exit, CommandE
 /// Fails if the configuration or the data directory is invalid.
 pub fn adopt(files: &NodeFiles) -> Result<Exit, CommandError> {
     let config = read(files)?;
-    let fingerprint = audit::hexadecimal(&config.cluster.fingerprint());
+    let fingerprint = audit::to_hex(&config.cluster.fingerprint());
     let adopted = node::adopt(&config)?;
     Notice::Adopted { node: config.node.node, fingerprint, adopted }.print(process::current());
     Ok(Exit::Success)

@@ -11,7 +11,7 @@ use i18n::t;
 use identity::limits::{
     ENVELOPE_BYTES_MAX, ENVELOPE_PLAINTEXT_BYTES_MAX, KEY_BYTES, KEY_FILE_BYTES_MAX,
 };
-use identity::{Destination, FacilityKey, FacilityPublicKey, OpenError, Spanish};
+use identity::{Bilingual, Destination, FacilityKey, FacilityPublicKey, OpenError};
 use input::files;
 use input::values;
 use ledger::model::{Clues, CommitmentId, PersonId};
@@ -124,7 +124,7 @@ sheet! {
     /// a file and not sent to the cluster.
     SEALED sealed_row(name: &str, sha256: &[u8], revision: Option<u64>) {
         "name" t!("column-sealed-name") => Cell::text(name);
-        "sha256" t!("column-sealed-sha256") => Cell::Text(audit::hexadecimal(sha256));
+        "sha256" t!("column-sealed-sha256") => Cell::Text(audit::to_hex(sha256));
         "revision" t!("column-sealed-revision") => revision.map_or(Cell::Empty, Cell::Number);
     }
 }

@@ -25,7 +25,7 @@ pub enum CommandError {
     Client(#[from] ClientError),
     /// The place was just taken, but alternatives are available.
     #[error("{error}")]
-    Taken {
+    PlaceTaken {
         /// The cluster's rejection.
         #[source]
         error: Box<ClientError>,
@@ -101,7 +101,7 @@ impl Explain for CommandError {
     fn explain(&self) -> Explanation {
         match self {
             Self::Client(error) => error.explain(),
-            Self::Taken { error, alternatives } => {
+            Self::PlaceTaken { error, alternatives } => {
                 let places = alternatives.join(", ");
                 let mut explanation = error.explain();
                 explanation.hint = t!("cli-availability-search-more", places);

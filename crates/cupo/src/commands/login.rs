@@ -171,7 +171,7 @@ fn device_flow(settings: &ProviderSession) -> Result<Tokens, LocalError> {
     let (resource, pkce) = (settings.resource.as_deref(), Pkce::new(rand::random()));
     let authorization =
         provider.start_device_flow(&settings.scope, resource, &pkce).map_err(sign_in_error)?;
-    let (address, code) = (authorization.address(), authorization.code());
+    let (address, code) = (authorization.verification_url(), authorization.code());
     Notice::Confirm { address, code }.print(process::current());
     provider.await_tokens(&authorization, &pkce).map_err(sign_in_error)
 }

@@ -5,7 +5,7 @@ use super::context::GlobalOptions;
 use super::login::{self, time_cell};
 use crate::contexts::Contexts;
 use auth::limits::{RESPONSE_BYTES_MAX, TOKEN_BYTES_MAX, TOKEN_SECONDS_MAX};
-use auth::{IssuerError, TokenClaims, TrustedIssuer, UnverifiedClaims, binding};
+use auth::{BuiltInIssuer, IssuerError, TokenClaims, UnverifiedClaims, binding};
 use clap::{Args, Subcommand};
 use errors::Exit;
 use errors::LocalError;
@@ -104,21 +104,22 @@ sheet! {
 pub fn run(common: &GlobalOptions, command: &TokenCommand) -> Result<Exit, CommandError> {
     match command {
         TokenCommand::Keys(TokenKeys::New { cluster, to }) => {
-            let issuer = TrustedIssuer::generate(cluster).map_err(issuer_error)?;
-            files::write_secret(to, issuer.to_text().as_bytes())?;
-            writeln!(io::stdout(), "{}", issuer.name())?;
+            let read_issuer = BuiltInIssuer::generate(cluster).map_err(issuer_error)?;
+            files::write_secret(to, read_issuer.to_text().as_bytes())?;
+            writeln!(io::stdout(), "{}", read_issuer.name())?;
         }
         TokenCommand::Keys(TokenKeys::Rotate { keys }) => {
-            let issuer = issuer(keys)?.rotated().map_err(issuer_error)?;
-            let replaced = files::replace(keys, issuer.to_text().as_bytes());
+            let read_issuer = read_issuer(keys)?.rotated().map_err(issuer_error)?;
+            let replaced = files::replace(keys, read_issuer.to_text().as_bytes());
             let file = keys.display().to_string();
             replaced.map_err(|error| LocalError::Unwritable { file, error })?;
         }
         TokenCommand::Keys(TokenKeys::Publish { keys }) => {
-            io::stdout().write_all(issuer(keys)?.public_keys().as_bytes())?;
+            io::stdout().write_all(read_issuer(keys)?.public_keys().as_bytes())?;
         }
         TokenCommand::Issue(args) => {
-            let token = issuer(&args.keys)?.issue(&token_subject(args)?).map_err(issuer_error)?;
+            let token =
+                read_issuer(&args.keys)?.issue(&token_subject(args)?).map_err(issuer_error)?;
             writeln!(io::stdout(), "{token}")?;
         }
         TokenCommand::Show { token } => show(common, token.as_deref())?,
@@ -130,9 +131,9 @@ fn issuer_error(error: IssuerError) -> LocalError {
     LocalError::impossible(error.texts())
 }
 
-fn issuer(file: &Path) -> Result<TrustedIssuer, LocalError> {
+fn read_issuer(file: &Path) -> Result<BuiltInIssuer, LocalError> {
     let text = files::text(file, RESPONSE_BYTES_MAX)?;
-    TrustedIssuer::parse(&text).map_err(|error| files::invalid(file, error.texts()))
+    BuiltInIssuer::parse(&text).map_err(|error| files::invalid(file, error.texts()))
 }
 
 fn token_subject(args: &TokenIssue) -> Result<TokenClaims, CommandError> {

@@ -55,7 +55,7 @@ pub(super) async fn run(context: &Context, args: &PersonVerify) -> Result<Exit, 
     };
     let response = request!(context, read, PeopleServiceClient::verify, request)?;
     if context.format == Format::Table {
-        let text = sentence(&response, &args.institution, args.generation > 0);
+        let text = describe_response(&response, &args.institution, args.generation > 0);
         let staleness_note = staleness_note(&response, args.max_staleness.is_some());
         let (text, staleness_note) =
             (text.into_language(context.language), staleness_note.into_language(context.language));
@@ -71,7 +71,11 @@ pub(super) async fn run(context: &Context, args: &PersonVerify) -> Result<Exit, 
 }
 
 /// Formats the response as a sentence.
-fn sentence(response: &VerifyResponse, institution: &str, card_shown: bool) -> Texts<String> {
+fn describe_response(
+    response: &VerifyResponse,
+    institution: &str,
+    card_shown: bool,
+) -> Texts<String> {
     if !response.permitted {
         let reason = wire::reason::catalogue_entry(response.reason());
         let remedy = reason.cli_hint(&response.metadata);
@@ -109,13 +113,13 @@ fn basis_text(response: &VerifyResponse) -> Texts<String> {
     let Some(basis) = &response.basis else {
         return t!("cli-own-institution", since);
     };
-    let name = |language: Language| tables::basis_kind(basis.kind).human(language);
+    let name = |language: Language| tables::basis_kind(basis.kind).to_display_text(language);
     let policy = basis.policy_version.unwrap_or_default();
     match basis.kind() {
         BasisKind::Emergency => t!("cli-emergency-must-justified", policy),
         _ => t!(
             "cli-under-policy",
-            name = Texts::each(name),
+            name = Texts::from_fn(name),
             reference = basis.reference,
             since,
             policy
@@ -132,7 +136,7 @@ mod tests {
     fn response_is_formatted_as_a_sentence() {
         #[track_caller]
         fn check(response: &VerifyResponse, card_shown: bool, en: &str, es: &str) {
-            let text = sentence(response, "IMS", card_shown);
+            let text = describe_response(response, "IMS", card_shown);
             assert_eq!((text.en.as_str(), text.es.as_str()), (en, es));
         }
         let own = VerifyResponse {
@@ -170,7 +174,7 @@ mod tests {
         let old = VerifyResponse { staleness_milliseconds: 1_001, ..denied.clone() };
         assert_eq!(staleness_note(&old, true).en, " (as of 2 s ago)");
         assert_eq!(staleness_note(&old, false).en, "");
-        let text = sentence(&denied, "IMS", false);
+        let text = describe_response(&denied, "IMS", false);
         assert!(
             text.en.contains("(NEEDS_PERMISSION, purpose booking): in an emergency"),
             "{text:?}"

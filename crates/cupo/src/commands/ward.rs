@@ -12,7 +12,7 @@ use errors::LocalError;
 use i18n::Texts;
 use i18n::localize;
 use i18n::t;
-use input::counts::Numbers;
+use input::counts::RawCounts;
 use input::counts::{self, Count, is_as_before};
 use input::values;
 use input::values::time::{self, TimeInput};
@@ -55,7 +55,7 @@ pub struct WardReport {
         conflicts_with = "table",
         help = localize(t!("help-ward-report-service")))]
     pub service: Option<String>,
-    #[arg(value_name = "as-before", value_parser = as_before, conflicts_with = "Beds",
+    #[arg(value_name = "as-before", value_parser = parse_as_before, conflicts_with = "Beds",
         help = localize(t!("help-ward-report-unchanged")))]
     pub unchanged: Option<AsBefore>,
     #[arg(long, value_name = "FILE", conflicts_with = "Beds",
@@ -64,7 +64,7 @@ pub struct WardReport {
     /// The counts.
     #[command(flatten)]
     pub beds: Beds,
-    #[arg(long, value_name = "TIME", value_parser = time::past, conflicts_with = "table",
+    #[arg(long, value_name = "TIME", value_parser = time::past_time, conflicts_with = "table",
         help = localize(t!("help-ward-report-counted")))]
     pub counted: Option<TimeInput>,
 }
@@ -101,7 +101,7 @@ pub struct Beds {
 #[derive(Clone, Copy, Debug)]
 pub struct AsBefore;
 
-fn as_before(text: &str) -> Result<AsBefore, ValueError> {
+fn parse_as_before(text: &str) -> Result<AsBefore, ValueError> {
     match is_as_before(text) {
         true => Ok(AsBefore),
         false => Err(invalid(t!("cli-only-before-allowed"))),
@@ -122,8 +122,8 @@ pub async fn run(context: &Context, command: WardCommand) -> Result<Exit, Comman
 /// Returns the rarely used columns that are zero in this row.
 fn zero_columns(row: &[Cell]) -> Vec<&'static str> {
     let rare = ["dirty", "cleaning", "out_of_order", "blocked", "surge", "closed"];
-    let none = tables::WARD.columns().iter().zip(row).filter(|(_, cell)| **cell == Cell::Count(0));
-    none.map(|(column, _)| column.key).filter(|key| rare.contains(key)).collect()
+    let zeros = tables::WARD.columns().iter().zip(row).filter(|(_, cell)| **cell == Cell::Count(0));
+    zeros.map(|(column, _)| column.key).filter(|key| rare.contains(key)).collect()
 }
 
 /// Returns the columns that can be derived from the others, so that users who edit the table need
@@ -133,13 +133,13 @@ fn derived_columns(beds: &Capacity) -> Vec<&'static str> {
         let count = WardCount { beds: counted, available, ..Default::default() };
         capacity::parse_ward_count(&count).ok().flatten()
     };
-    let whole = normalize(beds.beds, beds.reported_available);
+    let full_count = normalize(beds.beds, beds.reported_available);
     let without_open = beds.beds.map(|counted| BedCount { open: 0, ..counted });
     let mut derived_columns = Vec::new();
-    if normalize(without_open, beds.reported_available) == whole {
+    if normalize(without_open, beds.reported_available) == full_count {
         derived_columns.push("open");
     }
-    if normalize(beds.beds, None) == whole {
+    if normalize(beds.beds, None) == full_count {
         derived_columns.push("available");
     }
     derived_columns
@@ -237,20 +237,20 @@ fn count_from_args(args: &WardReport) -> Result<Count, Texts<String>> {
     let counted = args.counted;
     let Beds { free, occupied, dirty, cleaning, out_of_order, .. } = args.beds;
     let Beds { open, blocked, surge, closed, available, .. } = args.beds;
-    let numbers: Numbers =
+    let numbers: RawCounts =
         [free, occupied, dirty, cleaning, out_of_order, open, blocked, surge, closed, available];
-    let whole = is_as_before(service);
-    if whole && numbers.iter().any(Option::is_some) {
+    let is_whole_facility = is_as_before(service);
+    if is_whole_facility && numbers.iter().any(Option::is_some) {
         let problem = invalid(t!("cli-before-applies-whole"));
         return Err(problem.texts());
     }
     let code = input::service::code(service);
     let service = code.as_ref().map_or(service.as_str(), ServiceCode::as_str);
-    let name = match whole {
+    let name = match is_whole_facility {
         true => format!("facilities/{clues}"),
         false => format!("facilities/{clues}/services/{service}"),
     };
-    let message = match whole || args.unchanged.is_some() {
+    let message = match is_whole_facility || args.unchanged.is_some() {
         true => WardCount { name, as_before: true, ..Default::default() },
         false => counts::count(name, numbers)?,
     };
@@ -281,7 +281,7 @@ sheet! {
             false => Cell::Empty,
         };
         "explanation" t!("column-ward-report-explanation") =>
-            Cell::text(remark(ward, &outcome).into_language(context.language));
+            Cell::text(explain_outcome(ward, &outcome).into_language(context.language));
     }
 }
 
@@ -302,7 +302,7 @@ fn localize_time(value: &mut String, zone: Zone) {
 }
 
 /// Explains why a count was rejected, or why fewer beds are bookable than it reports as available.
-fn remark(ward: &CountedWard, outcome: &Outcome) -> Texts<String> {
+fn explain_outcome(ward: &CountedWard, outcome: &Outcome) -> Texts<String> {
     if let Some(rejection) = tables::rejection_text(outcome) {
         return rejection;
     }

@@ -48,7 +48,10 @@ pub async fn run(context: &Context, args: &Watch) -> Result<Exit, CommandError> 
         let facility = facility.clone();
         async move {
             let request = WatchRequest { resume_after_revision: after, facility };
-            context.session.read(call!(ClusterServiceClient::watch, request, endless)).await
+            context
+                .session
+                .read(call!(ClusterServiceClient::watch, request, streaming_request))
+                .await
         }
     };
     let update = |message: WatchResponse| match message.message {
@@ -81,7 +84,7 @@ pub async fn capacity(
             let request = WatchCapacityRequest { resume_after_revision: after, facility };
             context
                 .session
-                .read(call!(CapacityServiceClient::watch_capacity, request, endless))
+                .read(call!(CapacityServiceClient::watch_capacity, request, streaming_request))
                 .await
         }
     };

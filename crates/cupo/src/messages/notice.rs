@@ -14,7 +14,7 @@ pub enum Notice {
     NoPlace {
         /// Whether no facility offers this kind of place at all, as opposed to all such places
         /// being taken.
-        nowhere: bool,
+        not_offered_anywhere: bool,
     },
     /// No triage rule matched.
     NothingSuggested,
@@ -121,7 +121,7 @@ pub enum Notice {
         bytes: u64,
     },
     /// A source of a restore could not be read.
-    NotRead {
+    SourceUnreadable {
         /// The source and its error.
         problem: String,
     },
@@ -153,7 +153,7 @@ pub enum Notice {
         version: u32,
     },
     /// The active feature level.
-    Level {
+    FeatureLevel {
         /// The level.
         level: u32,
     },
@@ -179,7 +179,7 @@ impl Notice {
     pub fn texts(&self) -> Texts<String> {
         match self {
             Self::NothingFound => t!("notice-no-results").into(),
-            Self::NoPlace { nowhere } => no_place(*nowhere),
+            Self::NoPlace { not_offered_anywhere } => no_place(*not_offered_anywhere),
             Self::ExportVerified { signer_known } => export_verified(*signer_known),
             Self::Conflict { name, place, starts } => conflict(name, place, starts),
             Self::ReferredTwice { others } => referred_twice(others),
@@ -204,7 +204,7 @@ impl Notice {
             Self::BackedUp { address, directory, revision, bytes } => {
                 backed_up(address, directory, *revision, *bytes)
             }
-            Self::NotRead { problem } => not_read(problem),
+            Self::SourceUnreadable { problem } => source_unreadable(problem),
             Self::Restored { config, first } => restored(config, *first),
             Self::Compared { listed, differing } => {
                 t!("notice-bookings-list-missing", listed, differing)
@@ -214,7 +214,7 @@ impl Notice {
             Self::NoRevocations => no_revocations(),
             Self::RevocationsOverdue => revocations_overdue(),
             Self::PolicyInstalled { version } => policy_installed(*version),
-            Self::Level { level } => {
+            Self::FeatureLevel { level } => {
                 t!("notice-active-feature-level", level)
             }
             Self::Confirm { address, code } => confirm(address, code),
@@ -248,7 +248,7 @@ fn referred_twice(others: &str) -> Texts<String> {
     t!("notice-person-another-open", others)
 }
 
-fn not_read(problem: &str) -> Texts<String> {
+fn source_unreadable(problem: &str) -> Texts<String> {
     t!("notice-could-not-read", problem)
 }
 

@@ -1,7 +1,7 @@
 //! Tests of sign-in and contexts, against a local mock provider and mock cluster.
 
 use super::{cupo, text};
-use auth::{TokenClaims, TrustedIssuer, UnverifiedClaims};
+use auth::{BuiltInIssuer, TokenClaims, UnverifiedClaims};
 use axum::Router;
 use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode, Uri};
@@ -34,7 +34,7 @@ struct Fixture {
 }
 
 fn token(seconds: u64) -> String {
-    let issuer = TrustedIssuer::generate("three").expect("the system RNG works");
+    let issuer = BuiltInIssuer::generate("three").expect("the system RNG works");
     let login = TokenClaims {
         author: Author { principal: 17, role: Role::Desk },
         facility: None,

@@ -58,13 +58,13 @@ impl Reason {
     /// Returns the full user-facing message: the description, followed by the hint.
     #[must_use]
     pub fn message(&self, metadata: &Metadata, language: Language) -> String {
-        let message = sentence(&self.description(metadata, language));
+        let message = to_sentence(&self.description(metadata, language));
         // If the description embeds a `problem` message, that message already includes a hint, so
         // do not add another.
         if self.description.variables(language).contains(&"problem") {
             return message;
         }
-        format!("{message} {}", sentence(&self.hint(metadata, language)))
+        format!("{message} {}", to_sentence(&self.hint(metadata, language)))
     }
 
     /// Returns the description of the error.
@@ -82,9 +82,9 @@ impl Reason {
     /// Returns the hint for the command line, including the command to run.
     #[must_use]
     pub fn cli_hint(&self, metadata: &Metadata) -> Texts<String> {
-        Texts::each(|language| match (self.hint(metadata, language), self.command) {
+        Texts::from_fn(|language| match (self.hint(metadata, language), self.command) {
             (hint, "") => hint,
-            (hint, command) => format!("{hint}: {}", fill(command, metadata, language)),
+            (hint, command) => format!("{hint}: {}", fill_template(command, metadata, language)),
         })
     }
 
@@ -93,7 +93,9 @@ impl Reason {
     pub fn strip_hint<'a>(&self, message: &'a str, metadata: &Metadata) -> &'a str {
         [Language::Es, Language::En]
             .iter()
-            .find_map(|language| message.strip_suffix(&*sentence(&self.hint(metadata, *language))))
+            .find_map(|language| {
+                message.strip_suffix(&*to_sentence(&self.hint(metadata, *language)))
+            })
             .map_or(message, str::trim_end)
     }
 }
@@ -105,7 +107,7 @@ pub fn problem(name: &str, metadata: &[(&str, &str)]) -> Texts<String> {
     let metadata: Metadata =
         metadata.iter().map(|(key, value)| ((*key).into(), (*value).into())).collect();
     let text = table::phrase("problem", name);
-    Texts::each(|language| {
+    Texts::from_fn(|language| {
         text.map_or_else(|| name.to_owned(), |text| localize(text, &metadata, language))
     })
 }
@@ -130,7 +132,7 @@ fn value<'a>(key: &str, metadata: &'a Metadata, language: Language) -> &'a str {
 }
 
 /// Replaces the `{keys}` in a template with their values.
-fn fill(text: &str, metadata: &Metadata, language: Language) -> String {
+fn fill_template(text: &str, metadata: &Metadata, language: Language) -> String {
     let (mut filled, mut rest) = (String::new(), text);
     while let Some((before, (key, after))) =
         rest.split_once('{').and_then(|(before, rest)| Some((before, rest.split_once('}')?)))
@@ -143,7 +145,7 @@ fn fill(text: &str, metadata: &Metadata, language: Language) -> String {
 }
 
 /// Capitalises a phrase and appends a full stop.
-fn sentence(phrase: &str) -> String {
+fn to_sentence(phrase: &str) -> String {
     let mut characters = phrase.chars();
     let first = characters.next().into_iter().flat_map(char::to_uppercase);
     first.chain(characters).chain(['.']).collect()

@@ -69,17 +69,17 @@ const OPERATORS: AccessRule = row([N, N, N, N, A, N]);
 /// Exports of data about all people.
 const ALL_PEOPLE: AccessRule = row([N, N, N, N, A, A]);
 /// Reads of a person's records.
-const RECORDS: AccessRule = row([N, O, O, O, A, A]);
+const READ_RECORDS: AccessRule = row([N, O, O, O, A, A]);
 /// Reads of a person's identity.
-const PERSONAL: AccessRule = AccessRule { needs_verified: true, ..RECORDS };
+const READ_IDENTITY: AccessRule = AccessRule { needs_verified: true, ..READ_RECORDS };
 /// Reads of a person's history.
-const HISTORY: AccessRule = AccessRule { allows_helpers: false, ..PERSONAL };
+const HISTORY: AccessRule = AccessRule { allows_helpers: false, ..READ_IDENTITY };
 /// Reports by a facility about itself.
 const FACILITY: AccessRule = row([N, N, O, N, A, N]);
 /// Actions by patients and by the staff who attend them.
 const PATIENTS: AccessRule = row([N, O, O, O, A, N]);
 /// Actions that legally bind a patient, and so need a verified account.
-const CONSENTING: AccessRule = AccessRule { needs_verified: true, ..PATIENTS };
+const VERIFIED_PATIENTS: AccessRule = AccessRule { needs_verified: true, ..PATIENTS };
 /// Actions taken for patients, but not by them.
 const STAFF: AccessRule = row([N, O, O, N, A, N]);
 /// Reads of the work assigned to staff.
@@ -91,11 +91,11 @@ const TABLE: &[(&str, &[Row])] = &[
     ("AccessService", &[
         (PUBLIC, &["GetCaller", "GetSignInPage", "SignIn"]),
         (row([N, O, O, O, A, O]), &["EndLogins"]),
-        (CONSENTING, &["ShareCalendar", "EndCalendar"]),
+        (VERIFIED_PATIENTS, &["ShareCalendar", "EndCalendar"]),
         // No authentication is needed, because the request carries the calendar's secret, which
         // grants access.
         (PUBLIC, &["GetCalendar"]),
-        (RECORDS, &["GetCalendarEntry"]),
+        (READ_RECORDS, &["GetCalendarEntry"]),
     ]),
     ("AuditService", &[
         (PUBLIC, &["GetHead", "Prove"]),
@@ -104,17 +104,17 @@ const TABLE: &[(&str, &[Row])] = &[
     ]),
     ("BookingService", &[
         (row([O, A, A, O, A, A]), &["SearchPlaces"]),
-        (RECORDS, &["LookUpRequest"]),
+        (READ_RECORDS, &["LookUpRequest"]),
         (PATIENTS, &["CreateHold", "Book", "ConfirmHold", "ReleaseHold", "ExtendHold"]),
         (PATIENTS, &["CancelBooking", "TransferBooking", "AttachEnvelope", "ShredEnvelope"]),
         (PATIENTS, &["BookSeries", "ConfirmAttendance", "JoinWaitingList", "LeaveWaitingList"]),
         (PATIENTS, &["CancelSeries", "TransferSeries"]),
-        (RECORDS, &["GetWaitingList"]),
+        (READ_RECORDS, &["GetWaitingList"]),
         (FACILITY, &["RecordArrival", "RecordDischarge", "RecordFulfilment", "RecordNoShow"]),
         (FACILITY, &["DisputeBooking"]),
         (row([N, N, O, N, N, N]), &["ReleaseEnvelope"]),
         (STAFF, &["CorrectBooking", "ExchangeBookings", "SetModality", "StreamBookings"]),
-        (RECORDS, &["GetBooking", "GetStrandedBookings"]),
+        (READ_RECORDS, &["GetBooking", "GetStrandedBookings"]),
         (HISTORY, &["ListBookingHistory"]),
         (STAFF_READS, &["ListBookings", "GetPractitionerDay"]),
     ]),
@@ -145,11 +145,11 @@ const TABLE: &[(&str, &[Row])] = &[
         (row([N, N, O, N, A, A]), &["Watch"]),
     ]),
     ("ConsentService", &[
-        (CONSENTING, &["GrantConsent", "RevokeConsent", "AnswerConsentRequest", "DecideBooking"]),
-        (RECORDS, &["GetPermissions"]),
-        (PERSONAL, &["GetConsent"]),
+        (VERIFIED_PATIENTS, &["GrantConsent", "RevokeConsent", "AnswerConsentRequest", "DecideBooking"]),
+        (READ_RECORDS, &["GetPermissions"]),
+        (READ_IDENTITY, &["GetConsent"]),
         (STAFF, &["CountersignConsent"]),
-        (CONSENTING, &["DisputeConsent"]),
+        (VERIFIED_PATIENTS, &["DisputeConsent"]),
         (ALL_PEOPLE, &["ListConsentDisputes"]),
         (row([N, N, N, N, N, A]), &["CloseConsentDispute"]),
     ]),
@@ -158,11 +158,11 @@ const TABLE: &[(&str, &[Row])] = &[
         (row([N, A, A, N, A, A]), &["ListVoidCredentials"]),
         (STAFF, &["RegisterPerson", "LinkPerson", "UnlinkPerson", "MergePersons"]),
         (STAFF, &["ChangeCredential", "RecordDeath", "AddRepresentative"]),
-        (CONSENTING, &["RemoveRepresentative"]),
+        (VERIFIED_PATIENTS, &["RemoveRepresentative"]),
         // Even an operator may supply the affiliation feed of their own institution only.
         (row([N, O, O, N, O, N]), &["FeedAffiliations"]),
         (AccessRule { needs_verified: true, ..row([N, N, N, O, A, N]) }, &["ErasePerson"]),
-        (PERSONAL, &["GetPerson"]),
+        (READ_IDENTITY, &["GetPerson"]),
         (STAFF_READS, &["Verify", "VerifyMany"]),
     ]),
     ("PolicyService", &[
@@ -183,7 +183,7 @@ const TABLE: &[(&str, &[Row])] = &[
         (PATIENTS, &["CreateReferral", "AdvanceReferral", "CloseReferral"]),
         (STAFF, &["TriageReferral", "ReturnReferral"]),
         (FACILITY, &["AnswerOffer", "SetIntake"]),
-        (RECORDS, &["GetReferral", "ListReferrals"]),
+        (READ_RECORDS, &["GetReferral", "ListReferrals"]),
         (HISTORY, &["ListReferralHistory"]),
         (STAFF_READS, &["ListOffers", "ListReturns"]),
     ]),

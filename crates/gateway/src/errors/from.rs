@@ -42,9 +42,9 @@ impl From<ProposeError> for ApiError {
             ProposeError::Overloaded { retry_after } => {
                 Self::retry_in(ErrorReason::Overloaded, retry_after)
             }
-            ProposeError::Size { given, bound, bytes, bytes_bound } => {
-                if given > bound || bytes <= bytes_bound {
-                    Self::batch_too_large(given, bound)
+            ProposeError::Size { count, count_max, bytes, bytes_bound } => {
+                if count > count_max || bytes <= bytes_bound {
+                    Self::batch_too_large(count, count_max)
                 } else {
                     Self::message_too_large(bytes_bound)
                 }
@@ -65,7 +65,7 @@ impl From<ReadError> for ApiError {
             ReadError::NoQuorum { retry_after } => {
                 Self::retry_in(ErrorReason::NoQuorum, retry_after)
             }
-            ReadError::NotYet { newest, .. } => Self::ahead(newest),
+            ReadError::RevisionNotReached { newest, .. } => Self::ahead(newest),
             ReadError::TooOld { .. } => ErrorReason::TooStale.into(),
             ReadError::Lost { first, .. } => Self::compacted(first),
         }

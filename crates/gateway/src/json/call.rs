@@ -73,7 +73,7 @@ impl Decoder for RawCodec {
 struct JsonRequest {
     rpc: MethodDescriptor,
     /// The path variables, by field.
-    values: Vec<(String, String)>,
+    path_variables: Vec<(String, String)>,
     /// The query string, applied on top of any body.
     query: String,
     body: Option<Body>,
@@ -103,7 +103,11 @@ pub(super) async fn handle(
     let binding = route.binding;
     let json_request = JsonRequest {
         rpc: binding.rpc.clone(),
-        values: route.values.into_iter().map(|(field, value)| (field.to_owned(), value)).collect(),
+        path_variables: route
+            .values
+            .into_iter()
+            .map(|(field, value)| (field.to_owned(), value))
+            .collect(),
         query: parts.uri.query().unwrap_or_default().to_owned(),
         body: binding.has_body.then_some(body),
         length: text("content-length").and_then(|length| length.parse().ok()).unwrap_or(0),
@@ -164,7 +168,7 @@ fn json_response(
 
 impl JsonRequest {
     async fn read(self, gateway: &GatewayState) -> Result<Bytes, ApiError> {
-        let Self { rpc, values, query, body, length, key, caller, last_event_id } = self;
+        let Self { rpc, path_variables, query, body, length, key, caller, last_event_id } = self;
         let descriptor = rpc.input();
         let mut message = match body {
             Some(_) if length > JSON_BYTES_MAX as u64 => {
@@ -179,14 +183,14 @@ impl JsonRequest {
         for (name, value) in pairs(&query) {
             read::set_from_text(&mut message, &name, &value)?;
         }
-        for (field, value) in &values {
+        for (field, value) in &path_variables {
             read::set_from_path(&mut message, field, value)?;
         }
         if let Some(last_event_id) = &last_event_id {
             events::resume(&mut message, last_event_id)?;
         }
         let is_change = descriptor.get_field_by_name("request_id").is_some();
-        if is_change && !values.iter().any(|(field, _)| field == "request_id") {
+        if is_change && !path_variables.iter().any(|(field, _)| field == "request_id") {
             let caller = caller.get().copied().unwrap_or(Authentication::Anonymous);
             assign_request_id(gateway, &mut message, caller, key).await?;
         }

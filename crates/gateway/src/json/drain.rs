@@ -16,14 +16,14 @@ pub(super) fn on_drop(body: Body) -> Body {
     if body.is_end_stream() {
         return body;
     }
-    Body::new(StreamBody::new(stream::unfold(Unread(body), |mut unread| async move {
+    Body::new(StreamBody::new(stream::unfold(UnreadBody(body), |mut unread| async move {
         Some((unread.0.frame().await?, unread))
     })))
 }
 
-struct Unread(Body);
+struct UnreadBody(Body);
 
-impl Drop for Unread {
+impl Drop for UnreadBody {
     fn drop(&mut self) {
         let mut body = std::mem::take(&mut self.0);
         if let Some(runtime) = Handle::try_current().ok().filter(|_| !body.is_end_stream()) {

@@ -19,7 +19,7 @@ use crate::errors::ApiError;
 use crate::limits::IDEMPOTENCY_KEY_BYTES_MAX;
 use crate::state::GatewayState;
 use i18n::t;
-use ledger::limits::{REQUEST_AHEAD_SECONDS, REQUEST_SECONDS};
+use ledger::limits::{REQUEST_AHEAD_SECONDS, REQUEST_RETENTION_SECONDS};
 use ledger::model::{Author, Moment, RequestId, Role, is_uuid_v7};
 use ledger::{Command, Operation, Outcome, Rejection, View};
 use replica::{Consistency, Instant};
@@ -106,7 +106,7 @@ impl Key {
     /// Returns the request id derived from the first retained claim.
     fn resolve(&self, view: &View) -> Option<Uuid> {
         let now = view.moment().seconds();
-        let oldest = now.saturating_sub(REQUEST_SECONDS) / SLOT_SECONDS + 1;
+        let oldest = now.saturating_sub(REQUEST_RETENTION_SECONDS) / SLOT_SECONDS + 1;
         let slots = oldest..=(now + REQUEST_AHEAD_SECONDS) / SLOT_SECONDS + 1;
         let claims =
             slots.filter_map(|slot| Some((slot, view.cached_outcome(&self.claim_id(slot))?)));
@@ -145,10 +145,10 @@ mod tests {
         let (mut ledger, key) = (Ledger::default(), Key::new(None, b"order-17"));
         let first = attempt(&mut ledger, &key, START, START);
         assert!(is_uuid_v7(first.as_u128()));
-        for later in [0, 1, 60, 3_600, REQUEST_SECONDS].map(|seconds| START + seconds) {
+        for later in [0, 1, 60, 3_600, REQUEST_RETENTION_SECONDS].map(|seconds| START + seconds) {
             assert_eq!(attempt(&mut ledger, &key, later, later), first, "{later}");
         }
-        let expired = START + REQUEST_SECONDS + SLOT_SECONDS;
+        let expired = START + REQUEST_RETENTION_SECONDS + SLOT_SECONDS;
         assert_ne!(attempt(&mut ledger, &key, expired, expired), first);
     }
 

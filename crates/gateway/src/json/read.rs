@@ -31,8 +31,8 @@ const OFFSET: Expected = t!("api-time-offset-utc-2026");
 const DURATION: Expected = t!("api-duration-seconds-1-5s");
 const ONEOF: Expected = t!("api-only-set-group-mutually");
 const KNOWN_FIELD: Expected = t!("api-field-request-see-openapi");
-const SIMPLE: Expected = t!("api-simple-field");
-const SAME: Expected = t!("api-same-path-header-omitted");
+const SIMPLE_FIELD: Expected = t!("api-simple-field");
+const SAME_AS_PATH_OR_HEADER: Expected = t!("api-same-path-header-omitted");
 
 /// Returns the error for an invalid value. Callers prepend the field name.
 fn invalid(form: Expected) -> FieldError {
@@ -70,7 +70,7 @@ pub(super) fn set_from_path(
     let before = has(message, path).then(|| message.clone());
     set_from_text(message, path, text)?;
     if before.is_some_and(|before| before != *message) {
-        return Err(FieldError { field: path.to_owned(), ..invalid(SAME) });
+        return Err(FieldError { field: path.to_owned(), ..invalid(SAME_AS_PATH_OR_HEADER) });
     }
     Ok(())
 }
@@ -93,7 +93,7 @@ pub(super) fn set_from_text(
     let set = |message: &mut DynamicMessage| {
         if let Some(rest) = rest {
             if field.is_list() || field.is_map() || !matches!(field.kind(), Kind::Message(_)) {
-                return Err(invalid(SIMPLE));
+                return Err(invalid(SIMPLE_FIELD));
             }
             check_oneof(message, &field)?;
             let inner =
@@ -109,7 +109,11 @@ pub(super) fn set_from_text(
             return set(message, &field, &value);
         }
         let value = single_value(&field, &value)?;
-        message.get_field_mut(&field).as_list_mut().ok_or_else(|| invalid(SIMPLE))?.push(value);
+        message
+            .get_field_mut(&field)
+            .as_list_mut()
+            .ok_or_else(|| invalid(SIMPLE_FIELD))?
+            .push(value);
         Ok(())
     };
     set(message).map_err(|error| prefix_field(field.name(), error))

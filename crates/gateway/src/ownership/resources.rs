@@ -29,7 +29,7 @@ macro_rules! touched {
 ///
 /// # Errors
 /// If a referenced record does not exist.
-pub(crate) fn of_operation(view: &View, act: &Operation) -> Result<Vec<Resource>, Rejection> {
+pub(crate) fn accessed_resources(view: &View, act: &Operation) -> Result<Vec<Resource>, Rejection> {
     let read = Resolver(view);
     Ok(touched!(read, act, {
         service service: SetIntake ConfirmCapacity Report CountBeds Acknowledge PublishAgenda;
@@ -53,7 +53,7 @@ pub(crate) fn of_operation(view: &View, act: &Operation) -> Result<Vec<Resource>
         Operation::BookSeries(act) => read.any_place(act.service, act.person)?,
         Operation::JoinWaiting(act) => read.any_place(act.service, Some(act.person))?,
         Operation::DecideBooking(act) => read.decision(act)?,
-        Operation::CloseReferral(act) => read.closing(act)?,
+        Operation::CloseReferral(act) => read.close_referral(act)?,
         Operation::LeaveWaiting(act) => vec![waiting_entry(view, act.service, act.person)?],
         Operation::RequestReferral(act) => referral_request(act.origin, act.person),
 
@@ -109,11 +109,12 @@ fn referral_request(origin: Option<FacilityId>, person: Option<PersonId>) -> Vec
 
 /// Returns the time zone of the first facility that an operation accesses.
 pub(crate) fn zone(view: &View, act: &Operation) -> Option<Zone> {
-    let facility = of_operation(view, act).ok()?.into_iter().find_map(|touched| match touched {
-        Resource::Facility(facility) | Resource::Place(facility) => Some(facility),
-        Resource::CareParties(care) => care.facilities.first().copied(),
-        _ => None,
-    })?;
+    let facility =
+        accessed_resources(view, act).ok()?.into_iter().find_map(|touched| match touched {
+            Resource::Facility(facility) | Resource::Place(facility) => Some(facility),
+            Resource::CareParties(care) => care.facilities.first().copied(),
+            _ => None,
+        })?;
     Zone::parse(&view.facility(facility)?.profile.zone).ok()
 }
 
@@ -233,7 +234,7 @@ impl Resolver<'_> {
 
     /// Returns the resources for closing a referral. Closing it because the patient died also
     /// records the death, so it then requires access to the death record.
-    fn closing(&self, act: &CloseReferral) -> Result<Vec<Resource>, Rejection> {
+    fn close_referral(&self, act: &CloseReferral) -> Result<Vec<Resource>, Rejection> {
         let patient = self.0.referral(act.referral).and_then(|referral| referral.person);
         let death = patient.filter(|_| act.exit == EarlyCloseReason::Died).map(Resource::Death);
         Ok([self.referral(act.referral)?].into_iter().chain(death).collect())

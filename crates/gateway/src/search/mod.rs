@@ -58,15 +58,15 @@ impl GatewayState {
         booker: Booker,
     ) -> Result<v1::SearchPlacesResponse, ApiError> {
         let now = self.now(view);
-        let query = Query { booker, browsing: true, ..query(view, input, now)? };
-        let detail = detail(input.view)?;
+        let query = Query { booker, availability_only: true, ..query(view, input, now)? };
+        let parse_candidate_view = parse_candidate_view(input.view)?;
         check_person_exists(view, &query.requester, now)?;
         let index = self.service_index.get(view).await;
         // Only the basic view needs the router to count free slots. The full view counts them per
         // day below.
-        let count_free_slots = detail == CandidateView::Basic;
+        let count_free_slots = parse_candidate_view == CandidateView::Basic;
         let ranking = router::rank(&index, view, &Query { count_free_slots, ..query.clone() }, now);
-        if detail == CandidateView::Basic {
+        if parse_candidate_view == CandidateView::Basic {
             return Ok(response(view, &ranking, |matched| basic_candidate(view, matched)));
         }
         let remedies = router::remedies(&index, view, &query, now, &ranking);
@@ -124,8 +124,8 @@ fn check_person_exists(view: &View, requester: &Requester, now: Moment) -> Resul
     else {
         return Ok(());
     };
-    let (purpose, begins, through) = (Purpose::Booking, now, now);
-    let at = HoldTarget { institution, purpose, begins, through, now };
+    let (purpose, starts_at, valid_beyond) = (Purpose::Booking, now, now);
+    let at = HoldTarget { institution, purpose, starts_at, valid_beyond, now };
     match view.may_hold(requester, &at) {
         Err(rejection) if rejection.denial().is_none() => Err(rejection.into()),
         _ => Ok(()),
@@ -201,7 +201,7 @@ fn same_day(
 }
 
 /// Parses the requested level of detail.
-fn detail(actual: i32) -> Result<CandidateView, FieldError> {
+fn parse_candidate_view(actual: i32) -> Result<CandidateView, FieldError> {
     CandidateView::try_from(actual)
         .map_err(|_| FieldError::new("view", Problem::UndefinedEnumValue { actual }))
 }

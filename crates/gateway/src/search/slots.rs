@@ -54,16 +54,16 @@ pub(crate) fn hours(input: Option<&v1::Hours>) -> Result<Option<Hours>, FieldErr
             days = days.with(*day.ok_or_else(invalid)?);
         }
         let last = u32::from(DAY_MINUTES);
-        let from = within("from_minute", input.from_minute, 0, last - 1)?;
+        let from = check_range("from_minute", input.from_minute, 0, last - 1)?;
         let until = if input.until_minute == 0 { last } else { input.until_minute };
-        let until = within("until_minute", until, u32::from(from) + 1, last)?;
+        let until = check_range("until_minute", until, u32::from(from) + 1, last)?;
         let days = if days.is_empty() { Weekdays::ALL } else { days };
         Ok(Some(Hours { days, from_minute: from, until_minute: until }))
     };
     read().map_err(|error: FieldError| error.within("hours"))
 }
 
-fn within(field: &str, input: u32, min: u32, max: u32) -> Result<u16, FieldError> {
+fn check_range(field: &str, input: u32, min: u32, max: u32) -> Result<u16, FieldError> {
     let problem = Problem::Range { actual: input.into(), min: min.into(), max: max.into() };
     let fits = (min..=max).contains(&input).then_some(input);
     let minute = fits.and_then(|minute| u16::try_from(minute).ok());
@@ -104,7 +104,7 @@ impl TimePreference for HoursFilter {
 }
 
 /// Returns an agenda's slots that start in `from..until`, in order.
-pub(crate) fn between(
+pub(crate) fn listed_slots_between(
     id: AgendaId,
     agenda: &Agenda,
     from: Moment,

@@ -121,9 +121,9 @@ pub(super) async fn waiting_list(
         join_time: time::timestamp(entry.since),
         first_date: date(entry.earliest.max(entry.since)),
         last_date: date(Moment::from_micros(
-            view.wanted_until(id, entry).micros().saturating_sub(1),
+            view.latest_useful_start(id, entry).micros().saturating_sub(1),
         )),
-        offer: view.held_for(entry, now).and_then(offer),
+        offer: view.offered_hold(entry, now).and_then(offer),
         offers_left: WAITING_OFFERS_MAX.saturating_sub(entry.offered.len()) as u32,
         time_zone: zone.name().to_owned(),
     };

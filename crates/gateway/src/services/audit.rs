@@ -100,7 +100,7 @@ async fn search(
     let read = move || replica.trail(trail, last, after.as_ref(), limit);
     let page = tokio::task::spawn_blocking(read).await.map_err(|_| ErrorReason::Stopping)??;
     let view = gateway.replica.view();
-    let next = page.next.map(|token| audit::hexadecimal(&token.to_bytes()));
+    let next = page.next.map(|token| audit::to_hex(&token.to_bytes()));
     Ok(v1::SearchEventsResponse {
         events: page.events.iter().map(|record| event::message(&view, record)).collect(),
         next_page_token: next.unwrap_or_default(),
@@ -127,7 +127,7 @@ async fn who_saw(
         move || replica.person_events(person_ids[0], &person_ids[1..], after.as_ref(), limit);
     let page = tokio::task::spawn_blocking(read).await.map_err(|_| ErrorReason::Stopping)??;
     let view = gateway.replica.view();
-    let next = page.next.map(|token| audit::hexadecimal(&token.to_bytes()));
+    let next = page.next.map(|token| audit::to_hex(&token.to_bytes()));
     Ok(v1::WhoSawResponse {
         events: page.events.iter().map(|record| event::message(&view, record)).collect(),
         next_page_token: next.unwrap_or_default(),
@@ -141,7 +141,7 @@ struct UnsignedProof {
     leaf: replica::history::Leaf,
     inclusion: Vec<::audit::Hash>,
     head: TreeHead,
-    since: Option<(TreeHead, Vec<::audit::Hash>)>,
+    consistency_proof: Option<(TreeHead, Vec<::audit::Hash>)>,
 }
 
 fn prove(
@@ -153,7 +153,7 @@ fn prove(
         return ahead(tree).map(Err);
     };
     let inclusion = tree.inclusion(leaf.number, head.batches)?.map(|proof| proof.path);
-    let since = match input.since_revision {
+    let consistency_proof = match input.since_revision {
         None => None,
         Some(revision) => match head_at(tree, Some(revision))? {
             Err(error) => return Ok(Err(error)),
@@ -163,14 +163,19 @@ fn prove(
             }
         },
     };
-    Ok(Ok(UnsignedProof { leaf, inclusion: inclusion.unwrap_or_default(), head, since }))
+    Ok(Ok(UnsignedProof {
+        leaf,
+        inclusion: inclusion.unwrap_or_default(),
+        head,
+        consistency_proof,
+    }))
 }
 
 impl UnsignedProof {
     fn message(self, gateway: &GatewayState) -> Result<v1::ProveResponse, ApiError> {
         let bytes =
             |hashes: Vec<::audit::Hash>| hashes.iter().map(|hash| hash.to_vec().into()).collect();
-        let (since, consistency) = match self.since {
+        let (since, consistency) = match self.consistency_proof {
             None => (None, Vec::new()),
             Some((tree_head, path)) => (Some(message(&gateway.sign(tree_head)?)), bytes(path)),
         };

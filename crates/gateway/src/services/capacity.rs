@@ -36,9 +36,9 @@ impl CapacityService for Capacity {
         report_capacity(&ReportCapacityRequest) -> ReportCapacityResponse = counts::report;
         list_capacities(ListCapacitiesRequest) -> ListCapacitiesResponse = list_capacities;
         publish_schedule(&PublishScheduleRequest) -> ScheduleResponse = schedules::publish;
-        except_schedule(&ExceptScheduleRequest) -> ScheduleResponse = schedules::except;
+        except_schedule(&ExceptScheduleRequest) -> ScheduleResponse = schedules::change_exception;
         recompute_schedule(&RecomputeScheduleRequest) -> ScheduleResponse = schedules::recompute;
-        get_schedules(&GetSchedulesRequest) -> GetSchedulesResponse = schedules::of_facility;
+        get_schedules(&GetSchedulesRequest) -> GetSchedulesResponse = schedules::facility_schedules;
         block_slots(&BlockSlotsRequest) -> ChangeResponse = stranded::block;
         list_slots(ListSlotsRequest) -> ListSlotsResponse = list_slots;
     }
@@ -195,7 +195,8 @@ async fn list_slots(
         let next_page_token = next_page(&view, next.map(|from| [from.micros(), 0]), filter);
         return Ok(v1::ListSlotsResponse { days, next_page_token, revision, ..Default::default() });
     }
-    let window = Window { hours, earliest, latest, from, show_full: input.show_full, booker, now };
+    let window =
+        SlotFilter { hours, earliest, latest, from, show_full: input.show_full, booker, now };
     let mut listed_slots = window.slots(&view, service, size + 1);
     let next = listed_slots.get(size).map(|(start, slot)| key(*start, *slot));
     listed_slots.truncate(size);
@@ -215,7 +216,7 @@ fn key(start: Moment, slot: SlotId) -> [u64; 2] {
 }
 
 /// The filter for listing a service's slots.
-pub(super) struct Window {
+pub(super) struct SlotFilter {
     pub hours: Option<Hours>,
     pub earliest: Moment,
     pub latest: Moment,
@@ -225,7 +226,7 @@ pub(super) struct Window {
     pub now: Moment,
 }
 
-impl Window {
+impl SlotFilter {
     /// Returns the first matching slots, by time and then by number.
     pub fn slots(&self, view: &View, service: ServiceId, limit: usize) -> Vec<(Moment, SlotId)> {
         let Some(service) = view.service(service) else { return Vec::new() };
@@ -242,7 +243,7 @@ impl Window {
             let Some(agenda) = view.agenda(*id) else { continue };
             let slots = stretches
                 .iter()
-                .flat_map(|(from, until)| slots::between(*id, agenda, *from, *until));
+                .flat_map(|(from, until)| slots::listed_slots_between(*id, agenda, *from, *until));
             let listed = slots.filter(|(start, slot)| key(*start, *slot) >= self.from).filter(
                 |(_, slot)| {
                     self.show_full || agenda.remaining_for(slot.index, self.booker, self.now) > 0

@@ -154,7 +154,7 @@ async fn import(
         return Err(ApiError::batch_too_large(count, IMPORT_ROWS_MAX));
     }
     let batch = request::uuid("request_id", input.request_id())?;
-    let (author, caller) = (call.caller.author(input.author())?, gateway.presence(call)?);
+    let (author, caller) = (call.caller.author(input.author())?, gateway.caller_context(call)?);
     let policy = request::policy(MutatingRequest::policy_version(input));
     let level = gateway.replica.view().level();
     let (mut outcomes, mut commands, mut proposed_rows) = (Vec::new(), Vec::new(), Vec::new());

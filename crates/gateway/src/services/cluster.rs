@@ -283,7 +283,7 @@ fn status(gateway: &GatewayState) -> v1::GetStatusResponse {
     let mut metrics: BTreeMap<String, String> =
         metrics.map(|(name, value)| (name.to_owned(), value)).into();
     if let Some(attestation) = &gateway.settings.attestation {
-        let key = audit::hexadecimal(&attestation.signer.key());
+        let key = audit::to_hex(&attestation.signer.key());
         metrics.insert("signing.key".to_owned(), key);
         metrics.insert("jurisdiction".to_owned(), attestation.jurisdiction.to_string());
     }

@@ -22,7 +22,7 @@ pub(super) async fn report(
         id => Some(request::uuid("request_id", id)?),
     };
     let author = call.caller.author(input.author.as_ref())?;
-    let caller = gateway.presence(call)?;
+    let caller = gateway.caller_context(call)?;
     let policy = request::policy(input.policy_version);
     if input.counts.len() > COUNTS_MAX {
         return Err(ApiError::batch_too_large(input.counts.len(), COUNTS_MAX));

@@ -8,7 +8,7 @@ use i18n::t;
 use identity::limits::KEY_BYTES;
 use identity::{Envelope, FacilityPublicKey};
 use ledger::limits::ENVELOPE_BYTES_MAX;
-use ledger::model::{Revision, Sealed, Since};
+use ledger::model::{AddedField, Revision, Sealed};
 use ledger::operations::{AttachEnvelope, PublishEnvelopeKey, ReleaseEnvelope};
 use ledger::{EventKind, Operation, Rejection, View};
 use wire::convert::request;
@@ -38,7 +38,7 @@ pub(super) async fn attach(
     input: &v1::AttachEnvelopeRequest,
 ) -> Result<v1::ChangeResponse, ApiError> {
     let (sealed, envelope) = read(&input.sealed)?;
-    let (hash, sealed_to) = (envelope.hash(), Since(Some(envelope.sealed_to())));
+    let (hash, sealed_to) = (envelope.hash(), AddedField(Some(envelope.sealed_to())));
     let operation = |_: &View, input: &v1::AttachEnvelopeRequest| {
         let (commitment, sealed) = (names::commitment("name", &input.name)?, sealed.clone());
         Ok(Operation::AttachEnvelope(AttachEnvelope { commitment, hash, sealed, sealed_to }))

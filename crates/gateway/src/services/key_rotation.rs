@@ -55,7 +55,7 @@ impl GatewayState {
         operations: impl Iterator<Item = Operation>,
     ) -> Result<Vec<Applied>, ApiError> {
         let (request, not_after, author) = (RequestId::Natural, call.not_after, Some(author));
-        let caller = self.presence(call)?;
+        let caller = self.caller_context(call)?;
         let command =
             |operation| Command { request, not_after, author, caller, policy: None, operation };
         let commands = operations.map(command);

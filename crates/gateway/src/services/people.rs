@@ -44,7 +44,7 @@ impl PeopleService for People {
     ) -> Result<Response<v1::PersonResponse>, Status> {
         let (call, input) = self.0.begin(request)?;
         let registered = async {
-            let identity = self.0.identified("person", input.person.as_ref())?;
+            let identity = self.0.parse_identifier_reference("person", input.person.as_ref())?;
             self.0.migrate_tokens(&call, input.author.as_ref(), [&identity]).await?;
             let operation = |view: &View, input: &v1::RegisterPersonRequest| {
                 let request = request::uuid("request_id", &input.request_id)?;
@@ -70,7 +70,8 @@ impl PeopleService for People {
         let (call, input) = self.0.begin(request)?;
         let linked = async {
             let subject = self.0.person_ref("person", input.person.as_ref())?;
-            let identity = self.0.identified("identifier", input.identifier.as_ref())?;
+            let identity =
+                self.0.parse_identifier_reference("identifier", input.identifier.as_ref())?;
             self.0.migrate_tokens(&call, input.author.as_ref(), [&identity]).await?;
             let operation = |view: &View, _: &v1::LinkPersonRequest| {
                 let person = subject.find("person", view)?;
@@ -91,7 +92,8 @@ impl PeopleService for People {
         let (call, input) = self.0.begin(request)?;
         let unlinked = async {
             let subject = self.0.person_ref("person", input.person.as_ref())?;
-            let identity = self.0.identified("identifier", input.identifier.as_ref())?;
+            let identity =
+                self.0.parse_identifier_reference("identifier", input.identifier.as_ref())?;
             let operation = |view: &View, _: &v1::UnlinkPersonRequest| {
                 let person = subject.find("person", view)?;
                 Ok(Operation::UnlinkPerson(UnlinkPerson { person, links: identity.links.clone() }))
@@ -247,7 +249,7 @@ impl GatewayState {
 
     /// Parses a reference that must be an identifier such as a CURP. A person ID is rejected,
     /// because it cannot be registered or linked.
-    fn identified(
+    fn parse_identifier_reference(
         &self,
         field: &str,
         value: Option<&v1::PersonReference>,
@@ -415,7 +417,7 @@ async fn revoked_credentials(
         let number = person.0.get();
         [until.0.into(), (number >> 64) as u64, number as u64, (*generation).into()]
     };
-    let mut voided = view.voided_credentials().skip_while(|voided| key(voided) < from);
+    let mut voided = view.revoked_credentials().skip_while(|voided| key(voided) < from);
     let page: Vec<v1::VoidCredential> = voided
         .by_ref()
         .take(size)

@@ -29,11 +29,14 @@ pub(super) async fn add(
         FieldError::new("kind", Problem::UndefinedEnumValue { actual: input.kind })
     })?;
     let today = Day::of(gateway.clock.now());
-    if agent.birth_month().and_then(adult).is_some_and(|day| today < day) && kind != Kind::Parent {
+    if agent.birth_month().and_then(adulthood_start).is_some_and(|day| today < day)
+        && kind != Kind::Parent
+    {
         let texts = t!("api-minor-specify-adult");
         return Err(field_error("representative", texts).into());
     }
-    let until = until(kind, subject.birth_month().and_then(adult), &input.until_date, today)?;
+    let until =
+        until(kind, subject.birth_month().and_then(adulthood_start), &input.until_date, today)?;
     let operation = |view: &View, _: &_| {
         let (person, representative) =
             (subject.find("person", view)?, agent.find("representative", view)?);
@@ -64,16 +67,23 @@ pub(super) async fn remove(
 
 /// Returns the first day of the month in which a person comes of age. The exact day is not used,
 /// because it would reveal their birthday in the log.
-fn adult((year, month): (u16, u8)) -> Option<Day> {
+fn adulthood_start((year, month): (u16, u8)) -> Option<Day> {
     let year = (i32::from(year) + ADULT_YEARS).max(2_000);
     LocalDate::new(year, month.into(), 1).ok().map(LocalDate::day)
 }
 
-fn until(kind: Kind, adult: Option<Day>, requested: &str, today: Day) -> Result<Day, FieldError> {
+fn until(
+    kind: Kind,
+    adulthood_start: Option<Day>,
+    requested: &str,
+    today: Day,
+) -> Result<Day, FieldError> {
     let requested_day = time::day("until_date", requested)?;
-    match adult.filter(|_| kind == Kind::Parent) {
-        Some(adult) if adult <= today => Err(field_error("person", t!("api-18-month"))),
-        Some(adult) => Ok(requested_day.min(adult)),
+    match adulthood_start.filter(|_| kind == Kind::Parent) {
+        Some(adulthood_start) if adulthood_start <= today => {
+            Err(field_error("person", t!("api-18-month")))
+        }
+        Some(adulthood_start) => Ok(requested_day.min(adulthood_start)),
         None if requested.is_empty() => Ok(Day(today.0.saturating_add(DEFAULT_DAYS))),
         None => Ok(requested_day),
     }
@@ -100,7 +110,8 @@ mod tests {
             (Kind::Helper, Some((1940, 1)), "", Ok("2028-03-09")),
             (Kind::Guardian, None, "soon", Err("until_date")),
         ] {
-            let result = until(kind, born.and_then(adult), requested, today).map(time::day_text);
+            let result =
+                until(kind, born.and_then(adulthood_start), requested, today).map(time::day_text);
             assert_eq!(result.as_deref().map_err(|error| &*error.field), expected);
         }
     }

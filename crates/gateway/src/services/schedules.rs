@@ -11,8 +11,8 @@ use calendar::schedule::{Calendar, Layout, has_slots, overlap, practitioner_over
 use calendar::{LocalDate, TZ_DATA_VERSION, Zone, holiday};
 use i18n::t;
 use ledger::model::{
-    Closure, CommitmentId, Day, Feature, Moment, RequestId, Revision, Schedule, ServiceId,
-    ServiceKind, Shift, Since, SlotId, Text, Timetable,
+    AddedField, Closure, CommitmentId, Day, Feature, Moment, RequestId, Revision, Schedule,
+    ServiceId, ServiceKind, Shift, SlotId, Text, Timetable,
 };
 use ledger::operations::PutSchedule;
 use ledger::{Operation, Rejection, View};
@@ -38,7 +38,7 @@ struct EditContext {
     /// Whether the shifts of different practitioners may overlap.
     is_staffed: bool,
     /// Whether this request was already applied.
-    repeated: bool,
+    is_retry: bool,
 }
 
 /// Replaces a service's regular schedule.
@@ -64,7 +64,7 @@ pub(super) async fn publish(
 }
 
 /// Adds a closure or an extra session, or removes one.
-pub(super) async fn except(
+pub(super) async fn change_exception(
     gateway: &GatewayState,
     call: &CallContext,
     input: &v1::ExceptScheduleRequest,
@@ -97,7 +97,7 @@ pub(super) async fn except(
                 return Err(invalid(Problem::Inconsistent(texts)).into());
             }
             (false, None) => hours.closures.push(when),
-            (true, _) if hours == current && !before.repeated => {
+            (true, _) if hours == current && !before.is_retry => {
                 let texts = t!("api-not-exist").into();
                 return Err(invalid(Problem::Inconsistent(texts)).into());
             }
@@ -129,7 +129,7 @@ pub(super) async fn recompute(
 }
 
 /// Returns the schedules of a facility's services.
-pub(super) async fn of_facility(
+pub(super) async fn facility_schedules(
     gateway: &GatewayState,
     call: &CallContext,
     input: &v1::GetSchedulesRequest,
@@ -178,11 +178,11 @@ async fn change(
     let (zone, now) = (zone_of(&view, service)?, gateway.now(&view));
     let today = zone.local(now).date.day();
     let request = request::uuid("request_id", input.request_id()).map(RequestId::Unique);
-    let repeated = request.is_ok_and(|request| view.cached_outcome(&request).is_some());
+    let is_retry = request.is_ok_and(|request| view.cached_outcome(&request).is_some());
     let existing = service.timetable.0.as_ref();
     let is_staffed = view.level().supports(Feature::PractitionerResources);
     let schedule = existing.map(|existing| existing.schedule.clone());
-    let mut schedule = edit(EditContext { schedule, today, zone, is_staffed, repeated })?;
+    let mut schedule = edit(EditContext { schedule, today, zone, is_staffed, is_retry })?;
     check_contact(&schedule, service.profile.kind)?;
     // Drop past closures and extra sessions, but keep yesterday's, which may extend past midnight.
     let yesterday = Day(today.0.saturating_sub(1));
@@ -210,7 +210,8 @@ async fn change(
             .revision;
         after = gateway.view_at_least(call, revision).await.unwrap_or(after);
     }
-    let [slots_before, slots_after] = [&view, &after].map(|view| in_use(view, id, now));
+    let [slots_before, slots_after] =
+        [&view, &after].map(|view| unblocked_future_slots(view, id, now));
     let (affected, total) =
         affected(gateway, call, &after, id, &shifted_appointments(&view, &after, id, zone, now));
     let counted = |count: usize| u32::try_from(count).unwrap_or(u32::MAX);
@@ -239,10 +240,10 @@ fn put_schedule(
     let version = existing.map_or(Revision::ZERO, |existing| existing.version);
     let is_staffed = view.level().supports(Feature::PractitionerResources);
     let layout = Layout::new(&schedule, calendar, now, open, is_staffed).ok()?;
-    let sessions = Since(layout.sessions(&schedule, calendar, now).ok()?);
+    let sessions = AddedField(layout.sessions(&schedule, calendar, now).ok()?);
     let Layout { horizon, shapes, practitioners } = layout;
     let (staffed, practitioners) =
-        (Since(practitioners.as_ref().map(|_| true)), Since(practitioners));
+        (AddedField(practitioners.as_ref().map(|_| true)), AddedField(practitioners));
     let (zone, zone_data) = (Text::new(zone.name()).ok()?, Text::new(TZ_DATA_VERSION).ok()?);
     let timetable = Arc::new(Timetable { schedule, zone, zone_data, horizon, version, staffed });
     Some(PutSchedule {
@@ -256,12 +257,12 @@ fn put_schedule(
 }
 
 /// Returns a service's future slots that are not blocked.
-fn in_use(view: &View, id: ServiceId, now: Moment) -> BTreeSet<SlotId> {
+fn unblocked_future_slots(view: &View, id: ServiceId, now: Moment) -> BTreeSet<SlotId> {
     let mut items = BTreeSet::new();
     for id in view.service(id).into_iter().flat_map(|service| service.agendas.iter()) {
         let Some(agenda) = view.agenda(*id) else { continue };
-        let ahead =
-            crate::search::slots::between(*id, agenda, now, Moment::MAX).map(|(_, slot)| slot);
+        let ahead = crate::search::slots::listed_slots_between(*id, agenda, now, Moment::MAX)
+            .map(|(_, slot)| slot);
         items.extend(ahead.filter(|slot| !agenda.blocked.contains(&slot.index)));
     }
     items

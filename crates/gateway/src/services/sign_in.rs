@@ -8,7 +8,7 @@ use crate::identify::{Identified, PersonRef, parse_reference};
 use crate::state::GatewayState;
 use auth::{Binding, Caller, CitizenSignIn, CitizenSignInError, IssuerError};
 use i18n::t;
-use identity::{Presented, SignedCredential};
+use identity::{PresentationTime, SignedCredential};
 use ledger::model::{Day, Moment, PersonId, Purpose, Role};
 use ledger::operations::RegisterPerson;
 use ledger::{Done, Operation, Rejection, View};
@@ -55,12 +55,12 @@ pub(super) async fn sign_in(
             let account = citizens.account(code.clone()).await?;
             let (curp, verified) = (account.curp.as_str(), account.verified);
             let person = find_or_register(gateway, call, input, curp, verified).await?;
-            Ok(signed_in(gateway, citizens.token(person, &account, key)?, person, verified))
+            Ok(sign_in_response(gateway, citizens.token(person, &account, key)?, person, verified))
         }
         Some(Shown::Credential(credential_input)) => {
-            let person = at_counter(gateway, call, input, credential_input).await?;
+            let person = sign_in_at_counter(gateway, call, input, credential_input).await?;
             let token = citizens.token_at_counter(person, key)?;
-            Ok(signed_in(gateway, token, person, true))
+            Ok(sign_in_response(gateway, token, person, true))
         }
     }
 }
@@ -72,7 +72,7 @@ fn citizens(gateway: &GatewayState) -> Result<Arc<CitizenSignIn>, ApiError> {
         .ok_or(ErrorReason::SignInNotOffered)?)
 }
 
-fn signed_in(
+fn sign_in_response(
     gateway: &GatewayState,
     (token, lifetime): (String, Duration),
     person: PersonId,
@@ -130,7 +130,7 @@ fn citizen_context(person: PersonId, verified: bool, until: Moment) -> CallerIde
 }
 
 /// Returns the holder of the credential presented to staff, and journals the sign-in.
-async fn at_counter(
+async fn sign_in_at_counter(
     gateway: &GatewayState,
     call: &CallContext,
     input: &v1::SignInRequest,
@@ -148,7 +148,7 @@ async fn at_counter(
         if call.caller.authenticated().is_some() && staff.role != Role::Operator {
             call.caller.covers(&view, staff, person)?;
         }
-        holder(
+        credential_holder(
             &view,
             person,
             u16::try_from(credential_input.generation).unwrap_or_default(),
@@ -162,7 +162,12 @@ async fn at_counter(
 }
 
 /// Returns the person, if this generation of their credential is valid.
-fn holder(view: &View, id: PersonId, generation: u16, now: Moment) -> Result<PersonId, ApiError> {
+fn credential_holder(
+    view: &View,
+    id: PersonId,
+    generation: u16,
+    now: Moment,
+) -> Result<PersonId, ApiError> {
     let (id, person) = view.person(id)?;
     person
         .is_credential_valid(generation, Day::of(now))
@@ -179,11 +184,11 @@ pub(super) fn scanned_holder(
 ) -> Result<PersonId, ApiError> {
     let now = gateway.now(view);
     let verifier = gateway.settings.credentials.as_ref().ok_or(ErrorReason::SignInNotOffered)?;
-    let presented = Presented { day: Day::of(now).into(), at_seconds: now.seconds() };
+    let presented = PresentationTime { day: Day::of(now).into(), at_seconds: now.seconds() };
     let card = SignedCredential::from_text(code).map_err(|_| unauthenticated("credential"))?;
     let claims =
         verifier.verify(&card, presented).map_err(|_| unauthenticated("credential"))?.credential;
-    holder(view, claims.person, claims.generation, now)
+    credential_holder(view, claims.person, claims.generation, now)
 }
 
 impl From<CitizenSignInError> for ApiError {

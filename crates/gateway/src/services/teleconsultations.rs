@@ -79,5 +79,5 @@ pub(super) fn message(
 /// or any other booking.
 fn link(contact: &Contact, booking: CommitmentId) -> String {
     let room = Sha256::digest([contact.salt, booking.0].map(u64::to_be_bytes).concat());
-    contact.link.replace(schedule::ROOM_PLACEHOLDER, &audit::hexadecimal(&room[..12]))
+    contact.link.replace(schedule::ROOM_PLACEHOLDER, &audit::to_hex(&room[..12]))
 }

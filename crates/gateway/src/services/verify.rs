@@ -127,7 +127,7 @@ impl EligibilityCheck {
                     request: RequestId::Natural,
                     not_after: call.not_after,
                     author: call.caller.author(author)?,
-                    caller: gateway.presence(call)?,
+                    caller: gateway.caller_context(call)?,
                     policy: None,
                     operation: Operation::Disclose(Disclose { person, institution, purpose }),
                 });
@@ -198,7 +198,7 @@ impl EligibilityCheck {
                     .unwrap_or_default();
                 let own_cover = covering.iter().find(|(code, _)| *code == self.institution);
                 let affiliation = own_cover.and_then(|(_, affiliation)| *affiliation);
-                let since = since(view, affiliation, basis.as_ref());
+                let basis_start_day = basis_start_day(view, affiliation, basis.as_ref());
                 let status = person.credential.filter(|_| !hidden).map(|held| held.status);
                 let generation = u16::try_from(self.generation).unwrap_or_default();
                 v1::VerifyResponse {
@@ -207,7 +207,7 @@ impl EligibilityCheck {
                     credential_good: person.is_credential_valid(generation, Day::of(now)),
                     permitted: true,
                     basis: basis.as_ref().map(request::basis_message),
-                    since_date: since.map_or_else(String::new, time::day_text),
+                    since_date: basis_start_day.map_or_else(String::new, time::day_text),
                     credential: status.map_or(0, |status| status as i32),
                     institution_codes: covering.iter().map(|(code, _)| code.to_string()).collect(),
                     ..response
@@ -231,7 +231,7 @@ fn institution(call: &CallContext, view: &View, code: &str) -> Result<Institutio
 
 /// Returns the start date of the applicable basis: the affiliation, the consent, or an order that
 /// specifies one.
-fn since(view: &View, own: Option<&Affiliation>, basis: Option<&Basis>) -> Option<Day> {
+fn basis_start_day(view: &View, own: Option<&Affiliation>, basis: Option<&Basis>) -> Option<Day> {
     let Some(basis) = basis else { return own.map(|own| own.from) };
     let began = match basis.kind {
         BasisKind::Consent => view.consent(ConsentId(basis.reference)).map(Consent::effective_from),

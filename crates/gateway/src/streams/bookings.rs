@@ -64,7 +64,7 @@ struct BulkStream {
 struct StreamParams {
     stream: u128,
     author: Option<Author>,
-    presence: CallerContext,
+    caller_context: CallerContext,
     policy: Option<PolicyVersion>,
 }
 
@@ -95,7 +95,7 @@ impl BulkStream {
         let micros = u64::try_from(timeout.as_micros()).unwrap_or(u64::MAX);
         let not_after =
             Moment::from_micros(self.gateway.clock.now().micros().saturating_add(micros));
-        let StreamParams { stream, author, presence: caller, policy } = params;
+        let StreamParams { stream, author, caller_context: caller, policy } = params;
         let mut batch = Batch::with_capacity(self.call.caller, count);
         for (operation, index) in message.operations.iter().zip(0_u64..) {
             let sequence = first_sequence.saturating_add(index);
@@ -115,7 +115,7 @@ impl BulkStream {
         let params = StreamParams {
             stream: request::uuid("stream_id", &message.stream_id)?,
             author: self.call.caller.author(message.author.as_ref())?,
-            presence: self.gateway.presence(&self.call)?,
+            caller_context: self.gateway.caller_context(&self.call)?,
             policy: request::policy(message.policy_version),
         };
         Ok(*self.params.insert(params))

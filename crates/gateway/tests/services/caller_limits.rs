@@ -3,10 +3,10 @@
 use crate::callers::{AuthenticatedNode, Connection, HOSPITAL};
 use crate::tokens::{accepting, token_claims};
 use crate::world::{World, book, leg, reason, report, request_id, ward};
-use auth::TrustedIssuer;
+use auth::BuiltInIssuer;
 use futures::future::join_all;
 use gateway::{RateLimits, Settings};
-use ledger::model::{AgendaShape, Clues, Opening, Role};
+use ledger::model::{AgendaShape, Clues, PlannedSlot, Role};
 use std::num::NonZeroU32;
 use tonic::Request;
 use wire::v1;
@@ -120,7 +120,7 @@ async fn only_the_clinic_itself_may_overbook_a_slot() {
     let node = with_beds(1).await;
     let now = node.world.nodes[0].replica.view().moment();
     let (start, end) = (now.plus_seconds(3_600), now.plus_seconds(4_200));
-    let shape = AgendaShape::from_openings([Opening { start, end, capacity: 1 }])[0];
+    let shape = AgendaShape::from_openings([PlannedSlot { start, end, capacity: 1 }])[0];
     let room = format!("facilities/{LARGE}/services/room");
     let publish = v1::PublishAgendaRequest {
         service: room,
@@ -139,7 +139,7 @@ async fn only_the_clinic_itself_may_overbook_a_slot() {
 }
 
 /// Starts a node that allows each kind of caller one command a second, with a burst of 20.
-async fn with_low_rates(issuer: &TrustedIssuer) -> World {
+async fn with_low_rates(issuer: &BuiltInIssuer) -> World {
     let [anonymous, desk, facility] = [NonZeroU32::MIN; 3];
     let rate_limits = RateLimits { anonymous, desk, facility, ..RateLimits::default() };
     let world = World::with_settings(1, Settings { rate_limits, ..accepting(issuer) }).await;
@@ -156,7 +156,7 @@ fn with_header<T>(name: &'static str, value: &str, message: T) -> Request<T> {
 
 #[tokio::test]
 async fn rate_limit_slows_logins_and_rejects_anonymous_callers() {
-    let issuer = TrustedIssuer::generate("three").expect("an issuer");
+    let issuer = BuiltInIssuer::generate("three").expect("an issuer");
     let world = with_low_rates(&issuer).await;
     let bearer = format!("Bearer {}", issuer.issue(&token_claims(1, Role::Desk)).expect("a token"));
     let client = world.catalogue().await;
@@ -180,7 +180,7 @@ async fn rate_limit_slows_logins_and_rejects_anonymous_callers() {
 #[tokio::test]
 async fn stream_messages_larger_than_the_burst_are_slowed_and_finish() {
     const ITEMS: usize = 28;
-    let issuer = TrustedIssuer::generate("three").expect("an issuer");
+    let issuer = BuiltInIssuer::generate("three").expect("an issuer");
     let world = with_low_rates(&issuer).await;
     let bearer = |role| {
         let login =

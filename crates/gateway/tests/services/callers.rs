@@ -2,7 +2,7 @@
 
 use crate::tokens::token_claims;
 use crate::world::{World, book, reason, report, request_id, ward};
-use auth::{Authenticator, Certificate, Subject, TokenClaims, TrustedIssuer};
+use auth::{Authenticator, BuiltInIssuer, Certificate, Subject, TokenClaims};
 use futures::StreamExt;
 use gateway::{ConnectionInfo, Gateway, Settings};
 use ledger::model::{Author, Clues, Role};
@@ -40,7 +40,7 @@ pub type Connection = BoxCloneService<http::Request<Body>, http::Response<Body>,
 pub struct AuthenticatedNode {
     pub world: World,
     routes: Routes,
-    issuer: TrustedIssuer,
+    issuer: BuiltInIssuer,
     /// The gateway is kept alive because dropping it would signal to its services that the node is
     /// stopping.
     _gateway: Gateway,
@@ -59,7 +59,7 @@ impl AuthenticatedNode {
             world.hospital(clues, 4).await;
             world.report(clues, 1, 4).await;
         }
-        let issuer = TrustedIssuer::generate("three").expect("a valid cluster name");
+        let issuer = BuiltInIssuer::generate("three").expect("a valid cluster name");
         let folder = tempfile::tempdir().expect("create a temporary directory");
         let [keys, callers] = ["keys.json", "callers.toml"].map(|name| folder.path().join(name));
         std::fs::write(&keys, issuer.public_keys()).expect("write the key file");
@@ -130,7 +130,7 @@ impl AuthenticatedNode {
 fn citizens(folder: &Path, llave_mx: &str) -> String {
     let [own, published, llave_mx_file] =
         ["own.toml", "own.json", "llave-mx.toml"].map(|name| folder.join(name));
-    let issuer = TrustedIssuer::generate("three").expect("a valid cluster name");
+    let issuer = BuiltInIssuer::generate("three").expect("a valid cluster name");
     for (file, text) in [
         (&own, &**issuer.to_text()),
         (&published, &*issuer.public_keys()),
@@ -305,12 +305,12 @@ async fn invalid_credentials_are_rejected_on_public_methods() {
         })
     };
     let unauthenticated = |code: &str| Err((Code::Unauthenticated, code.to_owned()));
-    let another = TrustedIssuer::generate("another").expect("a valid cluster name");
+    let another = BuiltInIssuer::generate("another").expect("a valid cluster name");
     let desk = Subject::Author {
         cluster: "three".into(),
         author: Author { principal: 17, role: Role::Desk },
     };
-    let token = |issuer: &TrustedIssuer, principal| {
+    let token = |issuer: &BuiltInIssuer, principal| {
         let claims = token_claims(principal, Role::Desk);
         format!("Bearer {}", issuer.issue(&claims).expect("issue a token"))
     };

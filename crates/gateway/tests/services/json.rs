@@ -2,7 +2,7 @@
 
 use crate::tokens::{accepting, token_claims};
 use crate::world::{World, reason, request_id, ward};
-use auth::TrustedIssuer;
+use auth::BuiltInIssuer;
 use gateway::{RateLimit, Settings};
 use ledger::model::Role;
 use serde_json::{Value, json};
@@ -312,7 +312,7 @@ async fn any_idempotency_key_books_once_across_nodes() {
 
 #[tokio::test]
 async fn idempotency_keys_are_scoped_to_their_caller() {
-    let issuer = TrustedIssuer::generate("three").expect("an issuer");
+    let issuer = BuiltInIssuer::generate("three").expect("an issuer");
     let world = with_beds(accepting(&issuer)).await;
     let node = world.nodes[0].address;
     let mut names = Vec::new();

@@ -22,11 +22,11 @@ fn at_counter<T>(service: &str, message: T) -> Request<T> {
 
 /// Returns the slots of `service` that a desk at the service's own facility sees.
 async fn listed(world: &World, service: &str) -> Vec<v1::Slot> {
-    let asked = v1::ListSlotsRequest { parent: service.into(), ..Default::default() };
+    let request = v1::ListSlotsRequest { parent: service.into(), ..Default::default() };
     world
         .capacity()
         .await
-        .list_slots(at_counter(service, asked))
+        .list_slots(at_counter(service, request))
         .await
         .expect("a list")
         .into_inner()
@@ -47,10 +47,10 @@ async fn reserved_slots_are_hidden_from_other_callers() {
     let slot = v1::SlotNeed { specialty: 8, ..Default::default() };
     let need = v1::Need { kind: Some(v1::need::Kind::Outpatient(slot)), ..Default::default() };
     for (author, expected) in [(None, (10, 1)), (DESK, (9, 2))] {
-        let asked =
+        let request =
             v1::SearchPlacesRequest { need: Some(need.clone()), author, ..Default::default() };
         let response =
-            booking.search_places(asked).await.expect("a search").into_inner().candidates;
+            booking.search_places(request).await.expect("a search").into_inner().candidates;
         assert_eq!((hour(ZONE, response[0].start_time), response[0].free), expected);
     }
     let reserved = listed(&world, ROOM).await.remove(0);
@@ -70,8 +70,15 @@ async fn reserved_slots_are_hidden_from_other_callers() {
     });
     booking.join_waiting_list(join).await.expect("join the waiting list");
     let offer = eventually(async || {
-        let asked = v1::GetWaitingListRequest { service: ROOM.into(), ..Default::default() };
-        booking.get_waiting_list(asked).await.expect("a list").into_inner().waiters.remove(0).offer
+        let request = v1::GetWaitingListRequest { service: ROOM.into(), ..Default::default() };
+        booking
+            .get_waiting_list(request)
+            .await
+            .expect("a list")
+            .into_inner()
+            .waiters
+            .remove(0)
+            .offer
     });
     assert_eq!(offer.await.place, public[0].name);
 }
@@ -136,12 +143,12 @@ async fn video_link_is_unique_and_revealed_only_on_time() {
     let then =
         slots.iter().rfind(|slot| start(slot) <= start(&room)).expect("every day has a slot");
     let both = change_request!(BookRequest { legs: vec![leg(&room.name), leg(&then.name)] });
-    for asked in [book(&slots[0].name), book(&slots[0].name), both] {
-        desk.book(asked).await.expect("book the slots");
+    for request in [book(&slots[0].name), book(&slots[0].name), both] {
+        desk.book(request).await.expect("book the slots");
     }
     let teleconsultation = async |id: u64| {
-        let asked = v1::GetBookingRequest { name: format!("bookings/{id}"), consistency: None };
-        let response = world.booking().await.get_booking(asked).await.expect("get the booking");
+        let request = v1::GetBookingRequest { name: format!("bookings/{id}"), consistency: None };
+        let response = world.booking().await.get_booking(request).await.expect("get the booking");
         response.into_inner().teleconsultation.expect("the booking is a teleconsultation")
     };
     let (one, other, later) =
@@ -178,9 +185,9 @@ async fn invalid_contact_or_overbooking_is_rejected_by_field() {
         ("overbooking_max_percent", |schedule| schedule.overbooking_max_percent = Some(21)),
     ];
     for (field, edit) in invalid {
-        let mut asked = v1::PublishScheduleRequest { request_id: request_id(), ..hours.clone() };
-        edit(&mut asked);
-        let error = world.capacity().await.publish_schedule(asked).await.expect_err(field);
+        let mut request = v1::PublishScheduleRequest { request_id: request_id(), ..hours.clone() };
+        edit(&mut request);
+        let error = world.capacity().await.publish_schedule(request).await.expect_err(field);
         assert!(error.message().contains(field), "{error}");
     }
 }

@@ -2,8 +2,8 @@
 
 use crate::world::{World, book, reason, request_id, ward};
 use ledger::model::{
-    Clues, Decision, Excluded, Moment, Place, RankedCandidate, ReferralId, RequestId, ServiceCode,
-    ServiceId, Since,
+    AddedField, Clues, Decision, Excluded, Moment, Place, RankedCandidate, ReferralId, RequestId,
+    ServiceCode, ServiceId,
 };
 use ledger::operations::{MakeOffers, OfferMode, Offering};
 use ledger::{Applied, Command, Operation, Outcome};
@@ -154,7 +154,7 @@ async fn offer(world: &World, id: u64, round: u32, mode: OfferMode, clues: &str)
         policy: None,
         rows: vec![row],
         excluded: vec![Excluded { reason: 7, count: 37 }],
-        radius_seconds: Since(None),
+        radius_seconds: AddedField(None),
     };
     let operation = Operation::MakeOffers(MakeOffers {
         referral: ReferralId(id),
@@ -562,8 +562,8 @@ async fn position_defaults_to_origin_and_homes_are_rounded() {
 
 /// Returns the field that an error names.
 #[track_caller]
-pub(crate) fn field<T>(answered: Result<T, Status>) -> String {
-    let status = answered.err().expect("the request is invalid");
+pub(crate) fn field<T>(result: Result<T, Status>) -> String {
+    let status = result.err().expect("the request is invalid");
     assert_eq!(status.code(), Code::InvalidArgument, "{status}");
     let details = status.get_error_details();
     let violation = details.bad_request().expect("the error has BadRequest details");

@@ -4,8 +4,8 @@ use crate::world::{World, member, reason, serve, settings};
 use audit::{Jurisdiction, Signer, verify};
 use gateway::{Attestation, Settings};
 use ledger::model::{
-    Author, Disposition, Institution, InstitutionCode, JournalDays, Moment, Policy, ReferralTimes,
-    Role, Roles, Routing, Since, Text, Triage,
+    AddedField, Author, Disposition, Institution, InstitutionCode, JournalDays, Moment, Policy,
+    ReferralTimes, Role, Roles, Routing, Text, Triage,
 };
 use ledger::operations::{PutInstitution, PutPolicy};
 use ledger::{Command, Operation, Outcome};
@@ -62,7 +62,7 @@ async fn put(replica: &Replica, from: u32, count: u32) {
     let code = InstitutionCode::parse("IMS").expect("three letters");
     for number in from..from + count {
         let name = Text::new(&format!("number {number}")).expect("the text fits the limit");
-        let institution = Institution::named(name);
+        let institution = Institution::with_name(name);
         apply(replica, None, Operation::PutInstitution(PutInstitution { code, institution })).await;
     }
 }
@@ -82,9 +82,9 @@ async fn keep_five_years(replica: &Replica) {
         credential_days: 1,
         cohorts: Vec::new(),
         journal_days: JournalDays(1_827),
-        overdue_seconds: Since(None),
-        evidence: Since(None),
-        feeders: Since(None),
+        overdue_seconds: AddedField(None),
+        evidence: AddedField(None),
+        feeders: AddedField(None),
         routing: Routing::standard(),
         referral: ReferralTimes::standard().into(),
     };

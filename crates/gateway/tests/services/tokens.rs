@@ -3,7 +3,7 @@
 use crate::callers::{AuthenticatedNode, Connection, HOSPITAL};
 use crate::people::registry::{curp, register};
 use crate::world::{book, reason, request_id, ward};
-use auth::{Authenticator, TokenClaims, TrustedIssuer};
+use auth::{Authenticator, BuiltInIssuer, TokenClaims};
 use gateway::Settings;
 use ledger::model::{Author, InstitutionCode, PersonId, Role};
 use std::num::NonZeroU128;
@@ -32,7 +32,7 @@ pub const fn token_claims(principal: u64, role: Role) -> TokenClaims {
 
 /// Returns settings that accept tokens signed by `issuer`, and that trust loopback callers who
 /// present no token.
-pub fn accepting(issuer: &TrustedIssuer) -> Settings {
+pub fn accepting(issuer: &BuiltInIssuer) -> Settings {
     let folder = tempfile::tempdir().expect("a temporary directory");
     let [keys, callers] = ["keys.json", "callers.toml"].map(|name| folder.path().join(name));
     std::fs::write(&keys, issuer.public_keys()).expect("a writable directory");

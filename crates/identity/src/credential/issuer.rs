@@ -76,7 +76,7 @@ impl Issuer {
     ) -> Result<SignedCredential, IssueError> {
         if !credential.has_valid_dates() {
             let Credential { issued, expires, .. } = credential;
-            return Err(IssueError::Days { issued, expires });
+            return Err(IssueError::InvalidDates { issued, expires });
         }
         let payload = credential.to_claims(expiry);
         Ok(SignedCredential::new(self.sign(ContentKind::Credential, payload)))

@@ -9,7 +9,7 @@ mod verifier;
 
 pub use issuer::Issuer;
 pub use published::{PublishedKey, PublishedKeys};
-pub use verifier::{Presented, RevocationStatus, Verified, Verifier};
+pub use verifier::{PresentationTime, RevocationStatus, Verified, Verifier};
 
 pub(crate) use signed::{ContentKind, SignedMessage, claims, integer};
 

@@ -162,12 +162,12 @@ impl PublishedKeys {
 }
 
 impl KeyEntry {
-    fn key(&self, place: usize) -> Result<PublishedKey, PublishedKeysError> {
-        let day = |text: &str| Day::parse(text).ok_or(PublishedKeysError::Day { place });
+    fn key(&self, position: usize) -> Result<PublishedKey, PublishedKeysError> {
+        let day = |text: &str| Day::parse(text).ok_or(PublishedKeysError::Day { position });
         let key = decode_key(&self.public)
             .and_then(|bytes| VerifyingKey::from_bytes(&bytes).ok())
             .filter(|key| !key.is_weak())
-            .ok_or(PublishedKeysError::Key { place })?;
+            .ok_or(PublishedKeysError::Key { position })?;
         PublishedKey::new(key, day(&self.from)?, day(&self.until)?, day(&self.honoured_until)?)
     }
 }

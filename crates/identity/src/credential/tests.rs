@@ -52,9 +52,9 @@ fn verifier() -> Verifier {
     Verifier::new(PublishedKeys::new(keys).expect("the keys differ"))
 }
 
-fn on(text: &str) -> Presented {
+fn on(text: &str) -> PresentationTime {
     let day = day(text);
-    Presented { day, at_seconds: u64::try_from(day.0).expect("after 1970") * 86_400 }
+    PresentationTime { day, at_seconds: u64::try_from(day.0).expect("after 1970") * 86_400 }
 }
 
 fn signed() -> SignedCredential {
@@ -213,7 +213,8 @@ fn issuing_rejects_invalid_dates() {
     fn check(issued: &str, expires: &str, is_accepted: bool) {
         let (issued, expires) = (day(issued), day(expires));
         let result = issuer(1).issue(Credential { issued, expires, ..credential() });
-        let expected = if is_accepted { Ok(()) } else { Err(IssueError::Days { issued, expires }) };
+        let expected =
+            if is_accepted { Ok(()) } else { Err(IssueError::InvalidDates { issued, expires }) };
         assert_eq!(result.map(drop), expected);
     }
     check("2026-04-13", "2026-04-13", true);
@@ -250,8 +251,11 @@ fn published_keys_are_parsed_and_validated() {
         assert_eq!(PublishedKeys::parse(text), Err(expected), "{text}");
     }
     let id = verifier().keys().iter().map(PublishedKey::id).next().expect("there are two keys");
-    check(&text.replacen("public = \"", "public = \"0", 1), PublishedKeysError::Key { place: 1 });
-    check(&text.replace("2027-12-31", "2027-12-32"), PublishedKeysError::Day { place: 1 });
+    check(
+        &text.replacen("public = \"", "public = \"0", 1),
+        PublishedKeysError::Key { position: 1 },
+    );
+    check(&text.replace("2027-12-31", "2027-12-32"), PublishedKeysError::Day { position: 1 });
     check(&text.replace("2027-12-31", "2025-12-31"), PublishedKeysError::DateOrder { id });
     check(&text.replace("2027-12-31", "2035-12-31"), PublishedKeysError::DateOrder { id });
     check(&(text.clone() + &text), PublishedKeysError::Duplicate { id });
@@ -263,7 +267,7 @@ fn published_keys_are_parsed_and_validated() {
         .find(|line| line.starts_with("public"))
         .expect("the file has a public key line");
     let weak = text.replace(line, &format!("public = \"{weak}\""));
-    check(&weak, PublishedKeysError::Key { place: 1 });
+    check(&weak, PublishedKeysError::Key { position: 1 });
 }
 
 #[track_caller]

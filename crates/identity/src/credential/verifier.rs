@@ -9,7 +9,7 @@ use crate::limits::CREDENTIAL_BYTES_MAX;
 
 /// The time at which a credential is presented.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Presented {
+pub struct PresentationTime {
     /// The local date. A card is valid through its last day at the place where it is used.
     pub day: Day,
     /// The Unix time in seconds, used to compute the revocation list's age.
@@ -73,9 +73,9 @@ impl Verifier {
         if let Some(current) = &self.list
             && list.issued_at_seconds() < current.issued_at_seconds()
         {
-            return Err(ListError::Older {
+            return Err(ListError::OlderThanCurrent {
                 issued_at_seconds: list.issued_at_seconds(),
-                held_seconds: current.issued_at_seconds(),
+                current_issued_seconds: current.issued_at_seconds(),
             });
         }
         Ok(self.list.insert(list))
@@ -95,7 +95,7 @@ impl Verifier {
     pub fn verify(
         &self,
         signed: &SignedCredential,
-        presented: Presented,
+        presented: PresentationTime,
     ) -> Result<Verified, VerifyError> {
         let bytes = signed.as_bytes();
         if bytes.len() > CREDENTIAL_BYTES_MAX {

@@ -55,7 +55,7 @@ impl FacilityKey {
     pub fn parse(text: &str) -> Result<Self, FacilityKeyError> {
         let file: SecretFile = read(text)?;
         let secret = file.secret.key().ok_or(FacilityKeyError::Key)?;
-        let key = suite::public_of(&secret).ok_or(FacilityKeyError::Key)?;
+        let key = suite::derive_public_key(&secret).ok_or(FacilityKeyError::Key)?;
         Ok(Self { secret, public: FacilityPublicKey { facility: clues(&file.facility)?, key } })
     }
 
@@ -94,7 +94,7 @@ impl FacilityPublicKey {
         let key = *decode_key(&file.public).ok_or(FacilityKeyError::Key)?;
         let parsed = Self { facility: clues(&file.facility)?, key };
         if file.fingerprint != parsed.fingerprint().to_string() {
-            return Err(FacilityKeyError::Fingerprint { of_the_key: parsed.fingerprint() });
+            return Err(FacilityKeyError::Fingerprint { computed: parsed.fingerprint() });
         }
         Ok(parsed)
     }

@@ -93,15 +93,15 @@ pub fn open(
     destination: &Destination,
 ) -> Result<Zeroizing<Vec<u8>>, OpenError> {
     let WrappedKey { facility_key, encapsulated, wrapped } = &envelope.key;
-    let held = key.public().fingerprint();
-    if *facility_key != held {
-        return Err(OpenError::Key { sealed_to: *facility_key, held });
+    let tried = key.public().fingerprint();
+    if *facility_key != tried {
+        return Err(OpenError::Key { sealed_to: *facility_key, tried });
     }
     let context = destination.context();
     let content_key = suite::unwrap(key.as_bytes(), encapsulated, &context, &context, wrapped)
-        .ok_or(OpenError::Sealed)?;
-    let content_key = content_key.as_slice().try_into().map_err(|_| OpenError::Sealed)?;
-    suite::decrypt(content_key, &context, &envelope.content).ok_or(OpenError::Sealed)
+        .ok_or(OpenError::DecryptionFailed)?;
+    let content_key = content_key.as_slice().try_into().map_err(|_| OpenError::DecryptionFailed)?;
+    suite::decrypt(content_key, &context, &envelope.content).ok_or(OpenError::DecryptionFailed)
 }
 
 impl Destination {

@@ -26,7 +26,7 @@ pub(super) fn derive_key_pair(
 }
 
 /// Returns the public key of a private key.
-pub(super) fn public_of(private: &[u8; KEY_BYTES]) -> Option<[u8; KEY_BYTES]> {
+pub(super) fn derive_public_key(private: &[u8; KEY_BYTES]) -> Option<[u8; KEY_BYTES]> {
     let private = PrivateKey::from_bytes(private).ok()?;
     Some(X25519HkdfSha256::sk_to_pk(&private).to_bytes().into())
 }

@@ -67,14 +67,14 @@ fn envelope_does_not_open_for_another_destination_or_key() {
     }
     let correct = destination();
     let commitment = CommitmentId(43);
-    check(&Destination { commitment, ..correct }, &key(1), OpenError::Sealed);
+    check(&Destination { commitment, ..correct }, &key(1), OpenError::DecryptionFailed);
     let facility = clues("OCIMB001235");
-    check(&Destination { facility, ..correct }, &key(1), OpenError::Sealed);
+    check(&Destination { facility, ..correct }, &key(1), OpenError::DecryptionFailed);
     let person = PersonId(NonZeroU128::new(8).expect("the person id is not zero"));
-    check(&Destination { person, ..correct }, &key(1), OpenError::Sealed);
+    check(&Destination { person, ..correct }, &key(1), OpenError::DecryptionFailed);
     let sealed_to = key(1).public().fingerprint();
-    let held = key(2).public().fingerprint();
-    check(&correct, &key(2), OpenError::Key { sealed_to, held });
+    let tried = key(2).public().fingerprint();
+    check(&correct, &key(2), OpenError::Key { sealed_to, tried });
 }
 
 #[test]
@@ -102,7 +102,7 @@ fn content_is_unreadable_without_its_wrapped_key() {
     let other = std::array::from_fn(|at| at as u8 + 1);
     let other = seal(b"a name", &key(1).public(), &destination(), RandomBytes::new(other));
     let mixed = Envelope { key: other.expect("a valid key").key, ..sealed() };
-    assert_eq!(open(&mixed, &key(1), &destination()).map(drop), Err(OpenError::Sealed));
+    assert_eq!(open(&mixed, &key(1), &destination()).map(drop), Err(OpenError::DecryptionFailed));
 }
 
 #[test]
@@ -132,7 +132,7 @@ fn facility_keys_are_parsed_and_validated() {
     let moved = FacilityKey::generate(facility, &RandomBytes::new(seed)).public();
     check(
         &public.replace("001234", "001235"),
-        FacilityKeyError::Fingerprint { of_the_key: moved.fingerprint() },
+        FacilityKeyError::Fingerprint { computed: moved.fingerprint() },
     );
     check(&public.replace("public = \"", "public = \"0"), FacilityKeyError::Key);
     let error = ledger::model::CluesError::Length { bytes: 10 };

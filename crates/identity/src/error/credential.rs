@@ -1,6 +1,6 @@
 //! Errors in issuing, parsing, rendering and verifying credentials and revocation lists.
 
-use super::Spanish;
+use super::Bilingual;
 use crate::day::Day;
 use crate::key_id::KeyId;
 use thiserror::Error;
@@ -25,7 +25,7 @@ pub enum CredentialError {
 #[error("{}", self.texts().en)]
 pub enum IssueError {
     /// The validity dates are invalid.
-    Days {
+    InvalidDates {
         /// The first day of validity.
         issued: Day,
         /// The last day of validity.
@@ -92,7 +92,7 @@ pub enum VerifyError {
 #[error("{}", self.texts().en)]
 pub enum ListError {
     /// The issue and next-update times are not in order.
-    Moments {
+    TimesOutOfOrder {
         /// The issue time in Unix seconds.
         issued_at_seconds: u64,
         /// The next update's due time in Unix seconds.
@@ -126,10 +126,10 @@ pub enum ListError {
         issued: Day,
     },
     /// The list is older than the current one.
-    Older {
+    OlderThanCurrent {
         /// The list's issue time in Unix seconds.
         issued_at_seconds: u64,
         /// The current list's issue time in Unix seconds.
-        held_seconds: u64,
+        current_issued_seconds: u64,
     },
 }

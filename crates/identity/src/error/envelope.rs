@@ -1,6 +1,6 @@
 //! Errors in sealing and opening envelopes.
 
-use super::Spanish;
+use super::Bilingual;
 use ledger::model::Clues;
 use ledger::model::Fingerprint;
 use thiserror::Error;
@@ -39,8 +39,8 @@ pub enum OpenError {
         /// The fingerprint of the recipient key.
         sealed_to: Fingerprint,
         /// The fingerprint of the key that was tried.
-        held: Fingerprint,
+        tried: Fingerprint,
     },
     /// Decryption failed.
-    Sealed,
+    DecryptionFailed,
 }

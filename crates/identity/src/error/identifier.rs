@@ -1,6 +1,6 @@
 //! Identifier validation errors.
 
-use super::Spanish;
+use super::Bilingual;
 use crate::limits::TEMPORARY_CHARACTERS_MAX;
 use i18n::{Texts, t};
 use thiserror::Error;
@@ -30,7 +30,7 @@ pub enum CurpError {
     CheckDigit,
 }
 
-impl Spanish for CurpError {
+impl Bilingual for CurpError {
     fn texts(&self) -> Texts<String> {
         match self {
             Self::Length { characters } => t!("identity-curp-18-characters-not", characters),
@@ -89,7 +89,7 @@ pub enum TemporaryError {
     Permanent,
 }
 
-impl Spanish for TemporaryError {
+impl Bilingual for TemporaryError {
     fn texts(&self) -> Texts<String> {
         match self {
             Self::Length { characters } => t!(

@@ -1,6 +1,6 @@
 //! Key file parsing errors.
 
-use super::Spanish;
+use super::Bilingual;
 use crate::key_id::KeyId;
 use ledger::model::CluesError;
 use ledger::model::Fingerprint;
@@ -91,12 +91,12 @@ pub enum PublishedKeysError {
     /// A public key is invalid.
     Key {
         /// One-based position of the key in the file.
-        place: usize,
+        position: usize,
     },
     /// A date is invalid.
     Day {
         /// One-based position of the key in the file.
-        place: usize,
+        position: usize,
     },
     /// The dates of a key are out of order.
     DateOrder {
@@ -131,6 +131,6 @@ pub enum FacilityKeyError {
     /// The fingerprint in the file does not match the key.
     Fingerprint {
         /// The fingerprint computed from the key.
-        of_the_key: Fingerprint,
+        computed: Fingerprint,
     },
 }

@@ -10,4 +10,4 @@ pub use credential::{CredentialError, IssueError, ListError, VerifyError};
 pub use envelope::{OpenError, SealError};
 pub use identifier::{CurpError, NssError, TemporaryError};
 pub use keys::{FacilityKeyError, KeysError, PublishedKeysError, SigningKeyError};
-pub use spanish::Spanish;
+pub use spanish::Bilingual;

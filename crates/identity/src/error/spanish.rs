@@ -14,12 +14,12 @@ use i18n::{Texts, t};
 use std::fmt::Display;
 
 /// An error that displays in English and also has a Spanish message.
-pub trait Spanish: Display {
+pub trait Bilingual: Display {
     /// The text in every language. It repeats no identifier or secret.
     fn texts(&self) -> Texts<String>;
 }
 
-impl Spanish for CredentialError {
+impl Bilingual for CredentialError {
     fn texts(&self) -> Texts<String> {
         match self {
             Self::Prefix => t!("identity-credential-text-must-start").into(),
@@ -33,10 +33,10 @@ impl Spanish for CredentialError {
     }
 }
 
-impl Spanish for IssueError {
+impl Bilingual for IssueError {
     fn texts(&self) -> Texts<String> {
         match self {
-            Self::Days { issued, expires } => t!(
+            Self::InvalidDates { issued, expires } => t!(
                 "identity-credential-cannot-valid",
                 issued,
                 expires,
@@ -46,7 +46,7 @@ impl Spanish for IssueError {
     }
 }
 
-impl Spanish for VerifyError {
+impl Bilingual for VerifyError {
     fn texts(&self) -> Texts<String> {
         match self {
             Self::Malformed { bytes } => t!(
@@ -69,10 +69,10 @@ impl Spanish for VerifyError {
     }
 }
 
-impl Spanish for ListError {
+impl Bilingual for ListError {
     fn texts(&self) -> Texts<String> {
         match self {
-            Self::Moments { issued_at_seconds, next_update_seconds } => t!(
+            Self::TimesOutOfOrder { issued_at_seconds, next_update_seconds } => t!(
                 "identity-list-issued-cannot-next",
                 issued = date_and_time(*issued_at_seconds),
                 next_update = date_and_time(*next_update_seconds)
@@ -88,16 +88,16 @@ impl Spanish for ListError {
             Self::UnknownKey { id } => t!("identity-key-not-among-published-keys", id),
             Self::Signature { id } => t!("identity-signature-not-match-key-list", id),
             Self::KeyNotInUse { id, issued } => t!("identity-issued-when-key-not-use", issued, id),
-            Self::Older { issued_at_seconds, held_seconds } => t!(
+            Self::OlderThanCurrent { issued_at_seconds, current_issued_seconds } => t!(
                 "identity-list-issued-before-current",
                 issued = date_and_time(*issued_at_seconds),
-                current = date_and_time(*held_seconds)
+                current = date_and_time(*current_issued_seconds)
             ),
         }
     }
 }
 
-impl Spanish for SealError {
+impl Bilingual for SealError {
     fn texts(&self) -> Texts<String> {
         match self {
             Self::Bytes { bytes } => t!(
@@ -113,21 +113,21 @@ impl Spanish for SealError {
     }
 }
 
-impl Spanish for OpenError {
+impl Bilingual for OpenError {
     fn texts(&self) -> Texts<String> {
         match self {
             Self::Malformed { bytes } => {
                 t!("identity-bytes-not-version-1", bytes, envelope_bytes_max = ENVELOPE_BYTES_MAX)
             }
-            Self::Key { sealed_to, held } => {
-                t!("identity-envelope-sealed-key-not", sealed_to, held)
+            Self::Key { sealed_to, tried } => {
+                t!("identity-envelope-sealed-key-not", sealed_to, held = tried)
             }
-            Self::Sealed => t!("identity-envelope-sealed-another").into(),
+            Self::DecryptionFailed => t!("identity-envelope-sealed-another").into(),
         }
     }
 }
 
-impl Spanish for KeysError {
+impl Bilingual for KeysError {
     fn texts(&self) -> Texts<String> {
         match self {
             Self::TooLarge { bytes } => {
@@ -146,7 +146,7 @@ impl Spanish for KeysError {
     }
 }
 
-impl Spanish for SigningKeyError {
+impl Bilingual for SigningKeyError {
     fn texts(&self) -> Texts<String> {
         match self {
             Self::TooLarge { bytes } => {
@@ -158,7 +158,7 @@ impl Spanish for SigningKeyError {
     }
 }
 
-impl Spanish for PublishedKeysError {
+impl Bilingual for PublishedKeysError {
     fn texts(&self) -> Texts<String> {
         match self {
             Self::TooLarge { bytes } => {
@@ -170,15 +170,15 @@ impl Spanish for PublishedKeysError {
                 published_keys_max = PUBLISHED_KEYS_MAX,
                 count
             ),
-            Self::Key { place } => t!("identity-public-key-not-32", place),
-            Self::Day { place } => t!("identity-date-key-not-format", place),
+            Self::Key { position } => t!("identity-public-key-not-32", place = position),
+            Self::Day { position } => t!("identity-date-key-not-format", place = position),
             Self::DateOrder { id } => t!("identity-until-honoured-key-must", id),
             Self::Duplicate { id } => t!("identity-key-published-twice", id),
         }
     }
 }
 
-impl Spanish for FacilityKeyError {
+impl Bilingual for FacilityKeyError {
     fn texts(&self) -> Texts<String> {
         match self {
             Self::TooLarge { bytes } => {
@@ -187,7 +187,9 @@ impl Spanish for FacilityKeyError {
             Self::Malformed { line } => t!("identity-cannot-parse-line-facility", line),
             Self::Facility(error) => t!("identity-facility-key-file-not", error),
             Self::Key => t!("identity-key-not-32-random").into(),
-            Self::Fingerprint { of_the_key } => t!("identity-key-fingerprint-differs", of_the_key),
+            Self::Fingerprint { computed } => {
+                t!("identity-key-fingerprint-differs", of_the_key = computed)
+            }
         }
     }
 }

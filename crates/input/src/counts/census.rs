@@ -12,7 +12,7 @@ use i18n::t;
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Census {
     /// The values of the standard columns, which cupo's own ward list also prints.
-    pub numbers: Numbers,
+    pub numbers: RawCounts,
     /// The number of out-of-service beds. The census may also count them as free.
     pub out_of_service: u32,
     /// All beds of the ward.
@@ -22,7 +22,7 @@ pub(crate) struct Census {
 impl Census {
     /// Returns the counts to report, and a warning if they required an assumption or contradict the
     /// total.
-    pub fn reconcile(self) -> (Numbers, Option<Texts<String>>) {
+    pub fn reconcile(self) -> (RawCounts, Option<Texts<String>>) {
         let [Some(vacant), Some(occupied), ..] = self.numbers else { return (self.numbers, None) };
         let sum = |numbers: &[Option<u32>]| {
             numbers.iter().flatten().fold(0, |sum: u32, n| sum.saturating_add(*n))
@@ -57,7 +57,9 @@ impl Census {
         });
         let warning = match contradicts_total {
             true => Some(mismatch()),
-            false => (usable < vacant).then(|| reduced(vacant, usable, self.total.is_some())),
+            false => {
+                (usable < vacant).then(|| reduced_warning(vacant, usable, self.total.is_some()))
+            }
         };
         let out_of_order = Some(sum(&[out_of_order, out_of_service]));
         let (free, available) = (Some(free), available.or(Some(usable)));
@@ -81,7 +83,7 @@ fn mismatch() -> Texts<String> {
     t!("input-counts-not-add-up").into()
 }
 
-fn reduced(vacant: u32, usable: u32, has_total: bool) -> Texts<String> {
+fn reduced_warning(vacant: u32, usable: u32, has_total: bool) -> Texts<String> {
     let texts = match has_total {
         true => t!("input-total-shows-others"),
         false => t!("input-unusable-beds-subtracted"),
@@ -91,7 +93,7 @@ fn reduced(vacant: u32, usable: u32, has_total: bool) -> Texts<String> {
 
 /// A ward's counts, each optional: free, occupied, dirty, cleaning and out-of-order beds; open,
 /// blocked, surge and closed beds; and available beds.
-pub type Numbers = [Option<u32>; 10];
+pub type RawCounts = [Option<u32>; 10];
 
 #[cfg(test)]
 mod tests {
@@ -112,7 +114,7 @@ mod tests {
                 + u32::from(includes_blocked) * blocked
                 + u32::from(includes_out_of_service) * out_of_service;
             let total = usable + occupied + blocked + out_of_service;
-            let mut numbers = Numbers::default();
+            let mut numbers = RawCounts::default();
             (numbers[0], numbers[1], numbers[6]) = (Some(vacant), Some(occupied), Some(blocked));
             let census = Census { numbers, out_of_service, total: has_total.then_some(total) };
             let ward = count(String::new(), census.reconcile().0).expect("consistent counts");

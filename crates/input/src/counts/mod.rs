@@ -12,7 +12,7 @@ use crate::values::error::{ValueError, invalid};
 use crate::values::time::{self, TimeInput};
 use crate::values::units;
 use calendar::{LocalDate, Zone};
-pub use census::Numbers;
+pub use census::RawCounts;
 use i18n::Texts;
 use i18n::t;
 use ledger::Rejection;
@@ -92,7 +92,7 @@ impl table::Column for Column {
     }
 }
 
-/// The numeric columns, in the order of [`Numbers`].
+/// The numeric columns, in the order of [`RawCounts`].
 const NUMBERS: [Column; 10] = [
     Column::Free,
     Column::Occupied,
@@ -136,7 +136,7 @@ pub fn is_as_before(text: &str) -> bool {
 ///
 /// # Errors
 /// Fails if a number is missing or the numbers are inconsistent.
-pub fn count(name: String, numbers: Numbers) -> Result<WardCount, Texts<String>> {
+pub fn count(name: String, numbers: RawCounts) -> Result<WardCount, Texts<String>> {
     let [free, occupied, ..] = numbers;
     if let Some((column, _)) = NUMBERS.iter().zip([free, occupied]).find(|(_, n)| n.is_none()) {
         let problem = invalid(t!("input-missing-enter-0"));
@@ -155,14 +155,14 @@ pub fn count(name: String, numbers: Numbers) -> Result<WardCount, Texts<String>>
             problem => t!("input-field-problem", field, problem = problem.texts()),
         },
     )?;
-    let limit = counted.and_then(|(beds, available)| beds.contradiction(available));
+    let limit = counted.and_then(|(beds, available)| beds.failed_check(available));
     limit.map_or(Ok(message), |limit| {
         let rejection = Rejection::Inconsistent { bound: limit };
         let (row, metadata) = (
             reason::catalogue_entry(reason::from_rejection(&rejection)),
             reason::metadata(&rejection),
         );
-        Err(Texts::each(|language| row.description(&metadata, language)))
+        Err(Texts::from_fn(|language| row.description(&metadata, language)))
     })
 }
 
@@ -246,7 +246,7 @@ fn number(row: &Row<'_>, column: Column) -> Result<Option<u32>, Texts<String>> {
 /// Parses the numbers of a row. If the table has no column for free or occupied beds, it is derived
 /// from the others.
 fn census(row: &Row<'_>) -> Result<Census, Texts<String>> {
-    let mut numbers = Numbers::default();
+    let mut numbers = RawCounts::default();
     for (slot, column) in numbers.iter_mut().zip(NUMBERS) {
         *slot = number(row, column)?;
     }
@@ -282,9 +282,9 @@ fn counted(row: &Row<'_>, warnings: &mut Warnings) -> Result<Option<TimeInput>, 
     // A time without minutes, such as `7 hrs`.
     let clock = |error| {
         let minute = values::shift_hours::minute(text).map_err(|_| error)?;
-        time::past(&format!("{}:{:02}", minute / 60, minute % 60))
+        time::past_time(&format!("{}:{:02}", minute / 60, minute % 60))
     };
-    match time::past(text).or_else(clock).map_err(|error| column_error(column, &error))? {
+    match time::past_time(text).or_else(clock).map_err(|error| column_error(column, &error))? {
         TimeInput::Last(time) if !date.is_empty() => {
             let day = recent_day(date, Zone::CAPITAL.local(tables::now()).date);
             Ok(Some(TimeInput::Local(
@@ -300,7 +300,7 @@ fn counted(row: &Row<'_>, warnings: &mut Warnings) -> Result<Option<TimeInput>, 
 /// interpretation within a week of today is used.
 fn recent_day(text: &str, today: LocalDate) -> Result<LocalDate, ValueError> {
     let is_recent = |day: &LocalDate| day.day().0.abs_diff(today.day().0) <= 7;
-    let recent = date::readings(text).into_iter().flatten().find(is_recent);
+    let recent = date::interpretations(text).into_iter().flatten().find(is_recent);
     recent.map_or_else(|| DateOrder::default().day(text), Ok)
 }
 
@@ -465,7 +465,7 @@ mod tests {
             let text = format!("servicio,libres,ocupadas,{columns}\nicu,1,2,{cells}");
             read_counts(text.as_bytes(), Clues::parse(WARD).ok()).expect(cells)[0].counted
         };
-        assert_eq!(counted("Hora de corte", "07:00 hrs."), time::past("7:00").ok());
+        assert_eq!(counted("Hora de corte", "07:00 hrs."), time::past_time("7:00").ok());
         assert_eq!(counted("Fecha,Hora", "13/01/2027,7:00"), time::time("2027-01-13 7:00").ok());
         let (_, warnings) = census("servicio,libres,ocupadas,fecha\nicu,1,2,2027-01-13");
         assert!(warnings.contains("has a date but no time"), "{warnings}");
@@ -550,7 +550,7 @@ mod tests {
             .expect("the local time is unambiguous");
         let seconds = messages
             .iter()
-            .map(|parse_row| parse_row.counted_time.as_ref().map(|time| time.seconds));
+            .map(|parsed_row| parsed_row.counted_time.as_ref().map(|time| time.seconds));
         assert_eq!(seconds.collect::<Vec<_>>(), [Some(1_799_848_800), None]);
         // The facility can be given once for all rows.
         let clues = Some(clues);

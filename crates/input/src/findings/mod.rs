@@ -20,14 +20,14 @@ const SHOWN_MAX: usize = 80;
 #[derive(Debug, thiserror::Error)]
 pub enum FindingsError {
     /// The file is not valid TOML with the expected keys.
-    #[error("line {line}, {text:?}: {said}; cupo referral findings-sample prints an example")]
+    #[error("line {line}, {text:?}: {message}; cupo referral findings-sample prints an example")]
     Malformed {
         /// One-based line number.
         line: usize,
         /// The text of the line.
         text: String,
         /// The TOML parser's message.
-        said: String,
+        message: String,
     },
     /// A value is not one of those allowed.
     #[error("{key} = {given:?} is not an allowed value; cupo referral findings-sample lists them")]
@@ -44,9 +44,9 @@ impl FindingsError {
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match self {
-            Self::Malformed { line, text, said } => {
+            Self::Malformed { line, text, message } => {
                 let line = line.to_string();
-                problem("findings.line", &[("line", &line), ("text", text), ("said", said)])
+                problem("findings.line", &[("line", &line), ("text", text), ("said", message)])
             }
             Self::UnknownValue { key, given } => {
                 problem("findings.word", &[("key", key), ("given", given)])
@@ -85,8 +85,8 @@ pub fn read(text: &str) -> Result<v1::Findings, FindingsError> {
         let before = text.bytes().take(from).filter(|byte| *byte == b'\n').count();
         let line_text = text.lines().nth(before).unwrap_or_default().trim();
         let line_text = line_text.chars().take(SHOWN_MAX).collect();
-        let said = error.message().to_owned();
-        FindingsError::Malformed { line: before + 1, text: line_text, said }
+        let message = error.message().to_owned();
+        FindingsError::Malformed { line: before + 1, text: line_text, message }
     })?;
     let consciousness = file.consciousness.map(|given| {
         let value = v1::Consciousness::from_str_name(&proto_name("CONSCIOUSNESS", &given));
@@ -118,8 +118,8 @@ pub fn read(text: &str) -> Result<v1::Findings, FindingsError> {
 }
 
 /// Returns a value's protobuf name: `chest-pain` becomes `SIGN_CHEST_PAIN`.
-fn proto_name(list: &str, enum_number: &str) -> String {
-    format!("{list}_{}", enum_number.to_uppercase().replace('-', "_"))
+fn proto_name(list: &str, value_name: &str) -> String {
+    format!("{list}_{}", value_name.to_uppercase().replace('-', "_"))
 }
 
 /// Returns the enum number in `value`. Fails if there is none, or if it is the unspecified value

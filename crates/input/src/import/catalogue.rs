@@ -133,7 +133,8 @@ impl Catalogue {
                 let owner = *lines.entry(alias.clues).or_insert(*line);
                 if owner != *line {
                     let code = alias.clues.to_string();
-                    let kind = DiagnosticKind::Warned(Warning::FormerTaken { code, line: owner });
+                    let kind =
+                        DiagnosticKind::Warned(Warning::FormerCodeInUse { code, line: owner });
                     diagnostics.push(Diagnostic { line: *line, clues: clues.clone(), kind });
                 }
                 owner == *line

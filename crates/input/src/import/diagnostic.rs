@@ -27,7 +27,7 @@ pub enum Warning {
         text: String,
     },
     /// A former code is another row's code and was ignored.
-    FormerTaken {
+    FormerCodeInUse {
         /// The former code.
         code: String,
         /// That row's line number.
@@ -160,7 +160,7 @@ impl Warning {
             Self::CheckDigit { .. } => "check-digit",
             Self::FormerCheckDigit { .. } => "former-check-digit",
             Self::FormerMalformed { .. } => "former-malformed",
-            Self::FormerTaken { .. } => "former-taken",
+            Self::FormerCodeInUse { .. } => "former-taken",
             Self::StateDiffers => "state-differs",
             Self::MunicipalityMissing => "municipality-missing",
             Self::PositionMissing { .. } => "position-missing",
@@ -183,7 +183,9 @@ impl Warning {
             Self::CheckDigit { expected } => t!("import-check-digit-clues-should", expected),
             Self::FormerCheckDigit { code } => t!("import-check-digit-former-code", code),
             Self::FormerMalformed { text } => t!("import-former-code-not-valid", text),
-            Self::FormerTaken { code, line } => t!("import-former-code-belongs-line", code, line),
+            Self::FormerCodeInUse { code, line } => {
+                t!("import-former-code-belongs-line", code, line)
+            }
             Self::StateDiffers => t!("import-clues-column-name").into(),
             Self::MunicipalityMissing => t!("import-municipality-missing").into(),
             Self::PositionMissing { town } => t!("import-coordinates-missing", town),
@@ -294,7 +296,7 @@ fn cluster_rejection(reason: ErrorReason, details: &[(String, String)]) -> Texts
         (wire::reason::catalogue_entry(reason), details.iter().cloned().collect());
     let texts = row.cli_hint(&metadata);
     let what = |language| row.description(&metadata, language);
-    t!("import-cluster-rejected", name = row.name, what = Texts::each(what), detail = texts)
+    t!("import-cluster-rejected", name = row.name, what = Texts::from_fn(what), detail = texts)
 }
 
 fn bad_clues(error: CluesError) -> Texts<String> {

@@ -3,7 +3,7 @@
 
 use crate::table::error::column_error;
 use crate::table::{self, LineErrors, RowError, TableError, Warnings};
-use crate::values::date::{self, readings};
+use crate::values::date::{self, interpretations};
 use crate::values::error::invalid;
 use crate::values::{self, choices};
 use calendar::LocalDate;
@@ -107,7 +107,7 @@ impl Feed {
         let coverage = choices::coverage(row.get(Column::Coverage));
         let coverage = coverage.map_err(|error| column_error(Column::Coverage, &error))?;
         let from = self.day(row, Column::From)?;
-        let until = match date::is_no_end(row.get(Column::Until)) {
+        let until = match date::is_open_ended(row.get(Column::Until)) {
             true => None,
             false => Some(self.day(row, Column::Until)?),
         };
@@ -127,7 +127,7 @@ impl Feed {
     /// is unambiguous.
     fn day(&mut self, row: &Row<'_>, column: Column) -> Result<[LocalDate; 2], Texts<String>> {
         let text = row.get(column);
-        let readings = readings(text);
+        let readings = interpretations(text);
         let [day_first, month_first] = readings;
         self.order.learn(readings);
         let day = day_first

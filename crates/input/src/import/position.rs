@@ -169,7 +169,7 @@ mod tests {
 
     #[test]
     fn states_are_found_by_number() {
-        assert_eq!(state_by_number(32).map(|state| state.letters), Some("ZS"));
+        assert_eq!(state_by_number(32).map(|state| state.clues_prefix), Some("ZS"));
         assert!(state_by_number(0).is_none() && state_by_number(33).is_none());
     }
 }

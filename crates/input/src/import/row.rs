@@ -10,7 +10,9 @@ use crate::table;
 use crate::values::state;
 use calendar::zone_of_municipality;
 use ledger::limits::{ADDRESS_BYTES_MAX, NAME_BYTES_MAX};
-use ledger::model::{Alias, Clues, FacilityProfile, InstitutionCode, Level, Moment, Since, Text};
+use ledger::model::{
+    AddedField, Alias, Clues, FacilityProfile, InstitutionCode, Level, Moment, Text,
+};
 use ledger::operations::PutFacility;
 
 /// INEGI's number for an unknown municipality ("no especificado").
@@ -41,7 +43,7 @@ pub fn lacks_types(row: &Row<'_>) -> bool {
 /// when a code changed.
 #[must_use]
 pub fn read(row: &Row<'_>, since: Moment) -> ParsedRow {
-    let row = Unit(row);
+    let row = FacilityRow(row);
     if let Some(skip) = row.skip() {
         return ParsedRow::Skipped(skip);
     }
@@ -53,9 +55,9 @@ pub fn read(row: &Row<'_>, since: Moment) -> ParsedRow {
 }
 
 /// A facility as described by a row.
-struct Unit<'a>(&'a Row<'a>);
+struct FacilityRow<'a>(&'a Row<'a>);
 
-impl Unit<'_> {
+impl FacilityRow<'_> {
     fn of(&self, column: Column) -> &str {
         self.0.get(column)
     }
@@ -86,12 +88,12 @@ impl Unit<'_> {
             position,
             municipality,
             zone: Text::new(zone.name()).expect("Mexican time zone names fit the limit"),
-            telephone: Since(telephone(
+            telephone: AddedField(telephone(
                 self.of(Column::Telephone),
                 self.of(Column::Extension),
                 warnings,
             )),
-            address: Since(self.address(warnings)),
+            address: AddedField(self.address(warnings)),
         };
         let services = services(self.0, level, warnings);
         Ok(PutFacility { clues, aliases, profile, services })

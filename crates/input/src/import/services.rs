@@ -35,7 +35,7 @@ pub fn services(row: &Row<'_>, level: Level, warnings: &mut Vec<Warning>) -> Vec
     let has_no_type = typology.is_empty() && establishment.is_empty() && lacks_types(row);
     let hospital = typology.contains("HOSPITAL")
         || establishment.contains("HOSPITALIZACION")
-        || (has_no_type && names_a_hospital(&name));
+        || (has_no_type && is_hospital_name(&name));
     if hospital {
         let kind = ServiceKind::Bed(BedType::standard(BedArea::General));
         let beds = beds(row, warnings);
@@ -70,7 +70,7 @@ fn beds(row: &Row<'_>, warnings: &mut Vec<Warning>) -> Option<u32> {
 
 /// Returns whether a name indicates a hospital. Hospital lists use abbreviations: `Hgz 2
 /// Aguascalientes`.
-fn names_a_hospital(name: &str) -> bool {
+fn is_hospital_name(name: &str) -> bool {
     const ABBREVIATIONS: [&str; 13] = [
         "HG", "HGZ", "HGR", "HGSZ", "HGO", "HGP", "HGC", "HR", "HE", "HRAE", "HGZMF", "UMAE",
         "HOSP",

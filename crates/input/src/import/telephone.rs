@@ -8,7 +8,7 @@ use ledger::model::Text;
 const DIGITS: usize = 10;
 
 /// The two-digit area codes: Mexico City, Guadalajara and Monterrey. All others have three digits.
-const SHORT_AREAS: [&str; 4] = ["55", "56", "33", "81"];
+const TWO_DIGIT_AREA_CODES: [&str; 4] = ["55", "56", "33", "81"];
 
 /// Formats a number as it is dialled, such as `951 515 3181 ext. 104`, or returns `None` if there
 /// is no valid number. Obsolete prefixes and the country code are dropped.
@@ -32,7 +32,8 @@ pub fn telephone(
         warnings.push(Warning::TelephoneUnreadable { text });
         return None;
     };
-    let area = if SHORT_AREAS.iter().any(|area| national.starts_with(area)) { 2 } else { 3 };
+    let area =
+        if TWO_DIGIT_AREA_CODES.iter().any(|area| national.starts_with(area)) { 2 } else { 3 };
     let (area, (middle, last)) = (&national[..area], national[area..].split_at(DIGITS - area - 4));
     let extension = extension.trim();
     let is_valid_extension = (1..=6).contains(&extension.len())

@@ -204,7 +204,7 @@ fn duplicate_codes_are_resolved() {
     assert_eq!(twice.kind, DiagnosticKind::Rejected(RowRejection { column: None, problem }));
     let taken = |line: u64| {
         catalogue.diagnostics.iter().find_map(|diagnostic| match &diagnostic.kind {
-            DiagnosticKind::Warned(Warning::FormerTaken { line: owner, .. })
+            DiagnosticKind::Warned(Warning::FormerCodeInUse { line: owner, .. })
                 if diagnostic.line == line =>
             {
                 Some(*owner)

@@ -39,7 +39,7 @@ impl Explain for PolicyFileError {
             t!("input-file-not-valid-policy"),
             match self {
                 Self::Malformed(problem) => problem.clone(),
-                Self::Value { .. } => Texts::same(self),
+                Self::Value { .. } => Texts::untranslated(self),
             },
             t!("input-compare-output"),
         )
@@ -354,8 +354,9 @@ fn format_timestamp(time: Option<&Timestamp>) -> String {
 pub(super) fn format_duration(duration: Option<&Duration>) -> String {
     let seconds = duration.map_or(0, |duration| duration.seconds);
     let units = [("d", 86_400), ("h", 3_600), ("m", 60)];
-    let whole = units.into_iter().find(|(_, factor)| seconds > 0 && seconds % factor == 0);
-    whole.map_or_else(
+    let largest_exact_unit =
+        units.into_iter().find(|(_, factor)| seconds > 0 && seconds % factor == 0);
+    largest_exact_unit.map_or_else(
         || format!("{seconds}s"),
         |(unit, factor)| format!("{}{unit}", seconds / factor),
     )

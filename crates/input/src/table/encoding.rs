@@ -21,7 +21,7 @@ pub fn decode(bytes: &[u8]) -> Cow<'_, str> {
         return encoding.decode_without_bom_handling(bare).0;
     }
     match std::str::from_utf8(bare) {
-        Ok(decode) => Cow::Borrowed(decode),
+        Ok(valid_text) => Cow::Borrowed(valid_text),
         Err(_) if has_utf8(bare) => String::from_utf8_lossy(bare),
         Err(_) => Cow::Owned(decode_code_page(bare)),
     }
@@ -117,7 +117,7 @@ mod tests {
             let order = |unit: u16| if big { unit.to_be_bytes() } else { unit.to_le_bytes() };
             SAMPLE.encode_utf16().flat_map(order).collect()
         };
-        let marked = |bom_len: &[u8], decode: &[u8]| [bom_len, decode].concat();
+        let marked = |bom: &[u8], encoded: &[u8]| [bom, encoded].concat();
         let page = |encoding: &'static Encoding| encoding.encode(SAMPLE).0.into_owned();
         for bytes in [
             SAMPLE.as_bytes().to_vec(),

@@ -220,7 +220,9 @@ impl LineErrors {
         if others > 0 {
             lines.push(t!("import-others-more", others));
         }
-        Texts::each(|language| lines.iter().flat_map(|line| ["\n  ", line.get(language)]).collect())
+        Texts::from_fn(|language| {
+            lines.iter().flat_map(|line| ["\n  ", line.get(language)]).collect()
+        })
     }
 }
 

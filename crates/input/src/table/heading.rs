@@ -93,7 +93,7 @@ impl<C: Column> Heading<C> {
     }
 
     /// The headings that are not read, except informational ones that cupo printed.
-    pub fn unread(&self) -> Vec<String> {
+    pub fn ignored_headings(&self) -> Vec<String> {
         let cells = self.cells.iter().map(clean).enumerate();
         let unread = cells.filter(|(index, name)| {
             !name.is_empty()
@@ -108,14 +108,14 @@ impl<C: Column> Heading<C> {
     }
 
     /// Whether a line has the right number of cells.
-    pub fn fits(&self, line: &Line<'_>) -> bool {
+    pub fn has_same_width(&self, line: &Line<'_>) -> bool {
         // Workbook cells have fixed positions, but in text an extra separator shifts all later
         // cells.
         line.raw.is_empty() || (self.width..=self.cells.len()).contains(&line.cells.len())
     }
 
     pub fn row<'a>(&'a self, line: &Line<'a>) -> Result<Row<'a, C>, RowError> {
-        if !self.fits(line) {
+        if !self.has_same_width(line) {
             return Err(RowError::FieldCount {
                 expected: self.cells.len(),
                 found: line.cells.len(),

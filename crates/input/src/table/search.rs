@@ -32,7 +32,7 @@ pub(super) struct HeadingSearch<C> {
     /// The text of the first title row.
     title: String,
     /// The previous row, kept as long as it could be the upper half of a two-row heading.
-    above: Option<StringRecord>,
+    previous_row: Option<StringRecord>,
     /// The best candidate heading among the rows that lack a required column, for the error
     /// message: its number of known columns, the missing column, and the text of its cells.
     closest_match: Option<(usize, &'static str, String)>,
@@ -43,7 +43,7 @@ pub(super) struct HeadingSearch<C> {
 impl<C> Default for HeadingSearch<C> {
     fn default() -> Self {
         let (title, unnamed) = Default::default();
-        Self { heading: None, titles: 0, title, above: None, closest_match: None, unnamed }
+        Self { heading: None, titles: 0, title, previous_row: None, closest_match: None, unnamed }
     }
 }
 
@@ -66,7 +66,7 @@ impl<C: Column> HeadingSearch<C> {
         let Some(heading) = &self.heading else { return self.take_title(line) };
         // Long tables repeat their heading on each printed page.
         let is_skipped =
-            is_total(line) || *line.cells == heading.cells || only_continues(heading, line);
+            is_total(line) || *line.cells == heading.cells || is_merged_continuation(heading, line);
         if is_skipped || report_open_quote(heading, line, on_row) {
             return ControlFlow::Continue(());
         }
@@ -88,7 +88,7 @@ impl<C: Column> HeadingSearch<C> {
     /// Records the line as the heading if it is one, either alone or combined with the line above.
     /// Returns whether it did.
     fn take_heading(&mut self, line: &Line<'_>) -> bool {
-        let above = self.above.take();
+        let above = self.previous_row.take();
         if self.heading.is_some() && above.is_none() {
             return false;
         }
@@ -106,7 +106,7 @@ impl<C: Column> HeadingSearch<C> {
         if heading.missing().is_some() {
             return false;
         }
-        self.above = self.heading.is_none().then(|| heading.cells.clone());
+        self.previous_row = self.heading.is_none().then(|| heading.cells.clone());
         heading.title.clone_from(&self.title);
         self.heading = Some(heading);
         true
@@ -127,7 +127,7 @@ impl<C: Column> HeadingSearch<C> {
             let cells = line.cells.iter().map(clean).filter(|cell| !cell.is_empty());
             self.title = cells.collect::<Vec<_>>().join(" ");
         }
-        (self.above, self.titles) = (Some(heading.cells), self.titles + 1);
+        (self.previous_row, self.titles) = (Some(heading.cells), self.titles + 1);
         if self.titles < TITLE_ROWS_MAX {
             ControlFlow::Continue(())
         } else {
@@ -149,7 +149,7 @@ impl<C: Column> HeadingSearch<C> {
     pub(super) fn finish(self) -> Result<Warnings, TableError> {
         match (self.heading, self.closest_match) {
             (Some(heading), _) => {
-                let mut unread = heading.unread();
+                let mut unread = heading.ignored_headings();
                 unread
                     .extend(self.unnamed.into_iter().map(|at| format!("({})", column_letters(at))));
                 let mut warnings = Warnings::default();
@@ -189,7 +189,7 @@ fn column_letters(index: usize) -> String {
 
 /// Returns whether a line adds no data: all its values in the columns being read come from merged
 /// cells that start in a row above.
-fn only_continues<C: Column>(heading: &Heading<C>, line: &Line<'_>) -> bool {
+fn is_merged_continuation<C: Column>(heading: &Heading<C>, line: &Line<'_>) -> bool {
     let is_new = |at| !line.merged.contains(&at) && !line.cells.get(at).is_none_or(is_empty);
     !line.merged.is_empty() && !heading.indexes().any(is_new)
 }
@@ -220,7 +220,7 @@ fn report_open_quote<C: Column>(
     // case they are outside the quotation marks, so the row has the right width and no cell
     // contains them.
     let has_open_quote = line.raw.lines().skip(1).any(is_whole_row)
-        && (!heading.fits(line)
+        && (!heading.has_same_width(line)
             || line.cells.iter().any(|cell| cell.contains('\n') && is_whole_row(cell)));
     if has_open_quote {
         for (number, raw) in (line.number..).zip(line.raw.lines()) {

@@ -81,7 +81,7 @@ fn quoted_list(names: &[String]) -> Option<Texts<String>> {
     let shown: Vec<_> = names.iter().take(NAMES_MAX).map(|name| excerpt(name)).collect();
     match names.len() - shown.len() {
         _ if names.is_empty() => None,
-        0 => Some(Texts::each(|_| format!("{shown:?}"))),
+        0 => Some(Texts::from_fn(|_| format!("{shown:?}"))),
         more => Some(t!("import-shown-more", shown = format!("{shown:?}"), more)),
     }
 }

@@ -93,7 +93,7 @@ pub(crate) fn match_label(
         [] => Err(no_match),
         [(number, _)] => Ok(*number),
         _ => {
-            let choices = Texts::each(|language| {
+            let choices = Texts::from_fn(|language| {
                 let names = matches
                     .iter()
                     .map(|(_, [_, es, en])| Texts { es: *es, en: *en }.into_language(language));

@@ -23,7 +23,7 @@ pub(crate) struct DateOrder([bool; 2]);
 
 impl DateOrder {
     /// Updates the evidence with one date's day-first and month-first interpretations, as returned
-    /// by [`readings`].
+    /// by [`interpretations`].
     pub fn learn(&mut self, [day_first, month_first]: [Option<LocalDate>; 2]) {
         self.0[0] |= month_first.is_none() && day_first.is_some();
         self.0[1] |= day_first.is_none() && month_first.is_some();
@@ -42,7 +42,7 @@ impl DateOrder {
     /// Parses a date. An ambiguous date is resolved with the order that [`Self::learn`] has
     /// inferred.
     pub fn day(self, text: &str) -> Result<LocalDate, ValueError> {
-        match readings(text) {
+        match interpretations(text) {
             [Some(day), Some(other)] if day != other => self.resolve([day, other]),
             [day, other] => day.or(other).ok_or_else(|| date_error(text)),
         }
@@ -92,17 +92,17 @@ const WRONG_WEEKDAY: ValueError = invalid(t!("input-date-not-fall-weekday"));
 /// has two interpretations, `31/01/2027` only the first, and invalid text neither. If the text
 /// names a weekday, an interpretation that falls on another weekday is dropped.
 #[must_use]
-pub fn readings(text: &str) -> [Option<LocalDate>; 2] {
-    let (readings, weekday) = readings_and_weekday(text).unwrap_or_default();
+pub fn interpretations(text: &str) -> [Option<LocalDate>; 2] {
+    let (interpretations, weekday) = interpretations_and_weekday(text).unwrap_or_default();
     let is_match =
         |day: &LocalDate| weekday.is_none_or(|weekday| day.weekday() as i32 + 1 == weekday);
-    readings.map(|day| day.filter(is_match))
+    interpretations.map(|day| day.filter(is_match))
 }
 
-/// Returns the most specific error for text in which [`readings`] found no valid date.
+/// Returns the most specific error for text in which [`interpretations`] found no valid date.
 pub(crate) fn date_error(text: &str) -> ValueError {
-    match readings_and_weekday(text) {
-        Some((readings, Some(_))) if readings != [None; 2] => WRONG_WEEKDAY,
+    match interpretations_and_weekday(text) {
+        Some((interpretations, Some(_))) if interpretations != [None; 2] => WRONG_WEEKDAY,
         _ if text.len() == 5 && text.parse::<u32>().is_ok() => SERIAL,
         _ => NOT_A_DATE,
     }
@@ -110,13 +110,13 @@ pub(crate) fn date_error(text: &str) -> ValueError {
 
 /// Returns whether the end of a period means "no end": it is empty, a word with that meaning, or a
 /// placeholder beyond the last date that cupo stores, such as `9999-12-31`.
-pub(crate) fn is_no_end(text: &str) -> bool {
+pub(crate) fn is_open_ended(text: &str) -> bool {
     const WORDS: [&str; 6] =
         ["INDEFINIDO", "INDEFINIDA", "PERMANENTE", "SIN FIN", "NO END", "VIGENTE"];
     let is_beyond = |day: LocalDate| day.day() == Day::MAX;
     ["", "-"].contains(&text)
         || WORDS.contains(&normalize(text).as_str())
-        || readings(split_time(text).0).into_iter().flatten().any(is_beyond)
+        || interpretations(split_time(text).0).into_iter().flatten().any(is_beyond)
 }
 
 /// Splits text into a date and a time of day, which may be empty.
@@ -125,7 +125,7 @@ fn split_time(text: &str) -> (&str, &str) {
     text.split_at(time_start.unwrap_or(text.len()))
 }
 
-fn readings_and_weekday(text: &str) -> Option<([Option<LocalDate>; 2], Option<i32>)> {
+fn interpretations_and_weekday(text: &str) -> Option<([Option<LocalDate>; 2], Option<i32>)> {
     let (date, time) = split_time(text);
     // Database exports append midnight to dates.
     if !["", "T", "Z", "TZ", "12AM"].contains(&normalize(time).replace(['0', ' '], "").as_str()) {
@@ -133,7 +133,8 @@ fn readings_and_weekday(text: &str) -> Option<([Option<LocalDate>; 2], Option<i3
     }
     let date = normalize(date);
     let is_filler = |word: &&str| ["DE", "DEL", "EL", "OF", "THE"].contains(word);
-    let words: Vec<&str> = date.split(' ').filter(|word| !is_filler(word)).map(cardinal).collect();
+    let words: Vec<&str> =
+        date.split(' ').filter(|word| !is_filler(word)).map(strip_ordinal_suffix).collect();
     Some(match words[..] {
         [all] if all.len() == 8 => (both_orders([&all[..4], &all[4..6], &all[6..]]), None),
         [first, second, third] => (both_orders([first, second, third]), None),
@@ -146,7 +147,7 @@ fn readings_and_weekday(text: &str) -> Option<([Option<LocalDate>; 2], Option<i3
 }
 
 /// Strips the suffix from an ordinal such as `1RO` or `5TH`. Other words are unchanged.
-fn cardinal(word: &str) -> &str {
+fn strip_ordinal_suffix(word: &str) -> &str {
     let number = word.trim_end_matches(|letter: char| letter.is_ascii_alphabetic());
     match &word[number.len()..] {
         "PRIMERO" if number.is_empty() => "1",
@@ -167,11 +168,11 @@ fn both_orders([first, second, third]: [&str; 3]) -> [Option<LocalDate>; 2] {
     if first.len() == 4 && is_number(first) {
         return [day([first, second, third]); 2];
     }
-    let readings = [day([third, second, first]), day([third, first, second])];
+    let interpretations = [day([third, second, first]), day([third, first, second])];
     match is_number(first) && is_number(second) {
-        true => readings,
+        true => interpretations,
         // A month name is unambiguous.
-        false => [readings[0].or(readings[1]); 2],
+        false => [interpretations[0].or(interpretations[1]); 2],
     }
 }
 
@@ -212,7 +213,8 @@ mod tests {
     fn date_formats_give_expected_readings() {
         #[track_caller]
         fn check(text: &str, expected: [&str; 2]) {
-            let actual = readings(text).map(|day| day.map_or(String::new(), |day| day.to_string()));
+            let actual =
+                interpretations(text).map(|day| day.map_or(String::new(), |day| day.to_string()));
             assert_eq!(actual, expected, "{text}");
         }
         for text in [

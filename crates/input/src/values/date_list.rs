@@ -1,6 +1,6 @@
 //! Parses several dates in one cell: `25 y 26 de marzo de 2027`, `25/03/2027 al 26/03/2027`.
 
-use crate::values::date::{DateOrder, MONTHS, readings};
+use crate::values::date::{DateOrder, MONTHS, interpretations};
 use crate::values::error::{ValueError, invalid};
 use calendar::LocalDate;
 use i18n::t;
@@ -35,9 +35,9 @@ fn items(text: &str) -> Vec<Vec<String>> {
 }
 
 /// Learns from a cell whether its table writes the day or the month first.
-pub(crate) fn learn(order: &mut DateOrder, text: &str, year: Option<&str>) {
+pub(crate) fn infer_date_order(order: &mut DateOrder, text: &str, year: Option<&str>) {
     for date in items(text).iter().flatten() {
-        order.learn(readings(&complete_date(date, None, year)));
+        order.learn(interpretations(&complete_date(date, None, year)));
     }
 }
 
@@ -74,7 +74,10 @@ fn complete_date(date: &str, next: Option<LocalDate>, year: Option<&str>) -> Str
     let month = next.as_deref().and_then(|next| MONTHS.get(next[5..7].parse::<usize>().ok()? - 1));
     let month = month.map_or("", |names| names[0]);
     let forms = [date.to_owned(), format!("{date} {month} {year}"), format!("{date} {year}")];
-    forms.into_iter().find(|form| readings(form) != [None; 2]).unwrap_or_else(|| date.to_owned())
+    forms
+        .into_iter()
+        .find(|form| interpretations(form) != [None; 2])
+        .unwrap_or_else(|| date.to_owned())
 }
 
 #[cfg(test)]
@@ -83,7 +86,7 @@ mod tests {
 
     fn read(text: &str, year: Option<&str>) -> Result<String, ValueError> {
         let mut order = DateOrder::default();
-        learn(&mut order, text, year);
+        infer_date_order(&mut order, text, year);
         let ranges = ranges(text, order, year)?.into_iter();
         Ok(ranges.map(|[first, last]| format!("{first}..{last}")).collect::<Vec<_>>().join(" "))
     }

@@ -18,7 +18,7 @@ use calendar::{LocalDate, Zone};
 pub use error::{ValueError, invalid};
 use geography::STATES;
 use i18n::t;
-use identity::{Curp, Spanish};
+use identity::{Bilingual, Curp};
 use ledger::model::Clues;
 use output::tables::{self, labels};
 use std::time::Duration;
@@ -78,7 +78,7 @@ pub fn clues(text: &str) -> Result<Clues, ValueError> {
 /// for an ambiguous input lists the candidates.
 pub fn state(text: &str) -> Result<String, ValueError> {
     let number = state::number(text)?;
-    Ok(STATES[usize::from(number) - 1].letters.to_owned())
+    Ok(STATES[usize::from(number) - 1].clues_prefix.to_owned())
 }
 
 /// Parses a cluster member: `1=127.0.0.1:7401`.
@@ -143,7 +143,7 @@ pub fn curp(text: &str) -> Result<String, ValueError> {
 
 /// Parses a public key of 64 hexadecimal digits.
 pub fn public_key(text: &str) -> Result<[u8; 32], ValueError> {
-    audit::from_hexadecimal(&text.to_ascii_lowercase())
+    audit::from_hex(&text.to_ascii_lowercase())
         .ok_or_else(|| invalid(t!("input-public-key-64-hexadecimal")))
 }
 

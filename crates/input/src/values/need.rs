@@ -200,8 +200,8 @@ mod tests {
             ("cirugía", "cirugía general o"),
             (&long, "120"),
         ] {
-            let said = read(text).expect_err(text).texts().es;
-            assert!(said.contains(expected), "{text}: {said}");
+            let message = read(text).expect_err(text).texts().es;
+            assert!(message.contains(expected), "{text}: {message}");
         }
     }
 }

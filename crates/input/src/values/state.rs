@@ -51,27 +51,27 @@ const ALIASES: [(&str, &str); 30] = [
 /// Fails if no state matches, or if several do, in which case the error lists them.
 pub(crate) fn number(text: &str) -> Result<u16, ValueError> {
     let words = normalize(text);
-    let short = words.replace(' ', "");
-    if let Ok(number @ 1..=32) = short.parse() {
+    let compact = words.replace(' ', "");
+    if let Ok(number @ 1..=32) = compact.parse() {
         return Ok(number);
     }
     let to_number = |index: usize| u16::try_from(index + 1).map_err(|_| UNKNOWN_STATE);
-    if let Some(index) = STATES.iter().position(|state| state.letters == short) {
+    if let Some(index) = STATES.iter().position(|state| state.clues_prefix == compact) {
         return to_number(index);
     }
-    let alias = ALIASES.iter().find(|(known, _)| *known == short).map(|(_, letters)| *letters);
+    let alias = ALIASES.iter().find(|(known, _)| *known == compact).map(|(_, letters)| *letters);
     // Some official names have a suffix: Michoacán de Ocampo.
     let is_official_name =
         |name: &str| words.strip_prefix(name).is_some_and(|suffix| suffix.starts_with(" DE "));
     let find = |matches: &dyn Fn(&str, &str) -> bool| -> Vec<usize> {
         (0..STATES.len())
-            .filter(|index| matches(STATES[*index].letters, &normalize(STATES[*index].name)))
+            .filter(|index| matches(STATES[*index].clues_prefix, &normalize(STATES[*index].name)))
             .collect()
     };
     let found = [
         find(&|letters, _| alias.is_some_and(|alias| alias.split(' ').any(|one| one == letters))),
         find(&|_, name| name == words || is_official_name(name)),
-        find(&|_, name| short.len() > 1 && name.starts_with(&words)),
+        find(&|_, name| compact.len() > 1 && name.starts_with(&words)),
     ];
     match found.iter().find(|found| !found.is_empty()).map(Vec::as_slice) {
         Some([one]) => to_number(*one),
@@ -84,12 +84,12 @@ pub(crate) fn number(text: &str) -> Result<u16, ValueError> {
 fn ambiguous_state_error(text: &str, states: &[usize]) -> ValueError {
     let names: Vec<String> = states
         .iter()
-        .map(|index| match STATES[*index].letters {
+        .map(|index| match STATES[*index].clues_prefix {
             "MC" => "Estado de México (MC)".to_owned(),
             letters => format!("{} ({letters})", STATES[*index].name),
         })
         .collect();
-    let names = Texts::each(|language| names.join(t!(language, "input-or-2")));
+    let names = Texts::from_fn(|language| names.join(t!(language, "input-or-2")));
     ValueError::Formatted(t!("input-use-two-letter", text, names))
 }
 
@@ -102,17 +102,17 @@ mod tests {
         #[track_caller]
         fn check(inputs: &[&str], letters: &str) {
             for text in inputs {
-                let found = number(text).map(|number| STATES[usize::from(number) - 1].letters);
+                let found = number(text).map(|number| STATES[usize::from(number) - 1].clues_prefix);
                 assert_eq!(found, Ok(letters), "{text}");
             }
         }
         for (index, state) in (1..).zip(&STATES) {
             check(
-                &[state.letters, &state.letters.to_lowercase(), &format!("{index:02}")],
-                state.letters,
+                &[state.clues_prefix, &state.clues_prefix.to_lowercase(), &format!("{index:02}")],
+                state.clues_prefix,
             );
-            let unique = if state.letters == "MC" { "Estado de México" } else { state.name };
-            check(&[unique, &normalize(unique)], state.letters);
+            let unique = if state.clues_prefix == "MC" { "Estado de México" } else { state.name };
+            check(&[unique, &normalize(unique)], state.clues_prefix);
         }
         check(&["oaxaca", "Oax.", "20", "OC"], "OC");
         check(&["CDMX", "D.F.", "Ciudad de Mexico", "9", "Distrito Federal"], "DF");

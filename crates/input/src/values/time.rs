@@ -75,8 +75,8 @@ impl TimeInput {
         let error = |texts| Err(ValueError::Formatted(texts));
         match zone.moment(day, time) {
             Ok(moment) => Ok(moment),
-            Err(LocalTimeError::Gap { resumes }) => {
-                error(t!("input-time-skipped-daylight", time = format_local(resumes)))
+            Err(LocalTimeError::Gap { gap_end }) => {
+                error(t!("input-time-skipped-daylight", time = format_local(gap_end)))
             }
             Err(LocalTimeError::Fold { earlier, later }) => error(t!(
                 "input-time-occurs-twice",
@@ -137,7 +137,7 @@ pub fn time_of_day(text: &str) -> Result<LocalTime, ValueError> {
 ///
 /// # Errors
 /// As [`time`].
-pub fn past(text: &str) -> Result<TimeInput, ValueError> {
+pub fn past_time(text: &str) -> Result<TimeInput, ValueError> {
     time(text).or_else(|error| time_of_day(text).map(TimeInput::Last).map_err(|_| error))
 }
 
@@ -259,9 +259,9 @@ mod tests {
             [day("12:19"), day("12:23"), day("12:40")],
             ["2027-01-13", "2027-01-13", "2027-01-12"]
         );
-        assert!(matches!(past("12:23"), Ok(TimeInput::Last(_))));
-        assert_eq!(past("2027-01-13 9:00"), time("2027-01-13 9:00"));
-        assert_eq!(past("soon"), Err(INVALID_DATE_TIME));
+        assert!(matches!(past_time("12:23"), Ok(TimeInput::Last(_))));
+        assert_eq!(past_time("2027-01-13 9:00"), time("2027-01-13 9:00"));
+        assert_eq!(past_time("soon"), Err(INVALID_DATE_TIME));
     }
 
     #[test]

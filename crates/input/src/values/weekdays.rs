@@ -68,7 +68,7 @@ fn list(words: &[&str]) -> Option<Days> {
         let first = days.len();
         for (at, word) in chain.iter().enumerate().step_by(2) {
             let next = rest[at + 1..].iter().find(|word| !is_range(word));
-            days.push(in_context(word, days.last().copied(), next.copied())?);
+            days.push(weekday_in_context(word, days.last().copied(), next.copied())?);
         }
         rest = &rest[chain.len()..];
         match chain.len() {
@@ -90,7 +90,7 @@ fn list(words: &[&str]) -> Option<Days> {
 
 /// Parses one day of a list, using its neighbours to resolve `M` (martes or miércoles): it is
 /// Tuesday before a Wednesday, Wednesday after a Tuesday, and otherwise ambiguous.
-fn in_context(word: &str, previous: Option<i32>, next: Option<&str>) -> Option<i32> {
+fn weekday_in_context(word: &str, previous: Option<i32>, next: Option<&str>) -> Option<i32> {
     match word {
         "m" if previous == Some(2) => Some(3),
         "m" if next.is_some_and(|next| next == "m" || day(next) == Some(3)) => Some(2),

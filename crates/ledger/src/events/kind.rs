@@ -78,7 +78,7 @@ pub enum EventKind {
         /// The time grid of its slots.
         shape: AgendaShape,
         /// Set for a weekly agenda.
-        weekly: Since<bool>,
+        weekly: AddedField<bool>,
     } = 20,
     /// Slots were blocked or unblocked.
     SlotsBlocked {
@@ -321,7 +321,7 @@ pub enum EventKind {
         /// The channel through which it was given.
         channel: Channel,
         /// The evidence that the person agreed.
-        evidence: Since<Evidence>,
+        evidence: AddedField<Evidence>,
     } = 60,
     /// A consent was countersigned or disputed, or its dispute was closed.
     #[allow(missing_docs, reason = "the field names are self-explanatory")]

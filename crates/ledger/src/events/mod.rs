@@ -7,7 +7,9 @@ pub(crate) mod schedule;
 pub(crate) mod subject;
 
 pub use crate::events::kind::EventKind;
-use crate::model::{Author, Basis, FacilityId, Moment, PersonId, PolicyVersion, Revision, Since};
+use crate::model::{
+    AddedField, Author, Basis, FacilityId, Moment, PersonId, PolicyVersion, Revision,
+};
 
 /// A journal event. A rejected command has an outcome but no event, except that an attempt without
 /// a legal basis is recorded.
@@ -23,7 +25,7 @@ pub struct Event {
     /// The caller; `None` for automatic events.
     pub author: Option<Author>,
     /// The facility where the caller works, as given in the command.
-    pub caller_facility: Since<FacilityId>,
+    pub caller_facility: AddedField<FacilityId>,
     /// The policy version in force or, if there is none, the one named by the command.
     pub policy: Option<PolicyVersion>,
     /// The kind of event and its data.

@@ -65,7 +65,7 @@ fn check_availability(state: &State) -> Option<Violation> {
         let indexed = state.availability.of(id) == service.availability() && listed == is_available;
         (!indexed).then_some(Violation::AvailabilityMismatch(id))
     });
-    let has_extra = state.availability.listed() != available_count;
+    let has_extra = state.availability.listed_count() != available_count;
     violation.or_else(|| has_extra.then_some(Violation::AvailabilityMismatch(ServiceId(u32::MAX))))
 }
 
@@ -81,7 +81,8 @@ fn agendas(state: &State, expected: &mut ExpectedOccupancy) -> Option<Violation>
             && counts.keys().all(|slot| agenda.slots().contains(slot))
             && agenda.taken.counts_from(0).iter().copied().eq(counts);
         let busy = agenda.staffing.0.as_ref().map(|staffing| &*staffing.busy);
-        let is_indexed = |number| state.staffed.contains(&(agenda.facility, number, id));
+        let is_indexed =
+            |number| state.agendas_by_practitioner.contains(&(agenda.facility, number, id));
         let consistent = consistent
             && busy.is_none_or(|busy| *busy == state.busy_slots(agenda))
             && agenda.practitioners().all(is_indexed);

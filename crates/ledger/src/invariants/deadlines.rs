@@ -3,7 +3,7 @@
 
 use super::Violation;
 use crate::model::{CommitmentId, ConsentRequestId, Moment, Status};
-use crate::state::{Due, State};
+use crate::state::{State, Timer};
 
 pub(super) fn check(state: &State) -> Option<Violation> {
     let (mut due, mut ended, mut owned) = (0, 0, 0);
@@ -19,35 +19,36 @@ pub(super) fn check(state: &State) -> Option<Violation> {
             return Some(Violation::DeadlineIndexMismatch(Some(id)));
         }
         if let Some(person) = commitment.person {
-            if !state.owned.contains(&(person, id)) {
+            if !state.commitments_by_person.contains(&(person, id)) {
                 return Some(Violation::OwnerIndexMismatch);
             }
             owned += 1;
         }
-        if needs_deadline && !state.deadlines.contains(&(commitment.deadline, Due::Commitment(id)))
+        if needs_deadline
+            && !state.deadlines.contains(&(commitment.deadline, Timer::Commitment(id)))
         {
             return Some(Violation::DeadlineIndexMismatch(Some(id)));
         }
         due += usize::from(needs_deadline);
         let undecided = commitment.extras.as_deref().and_then(|rare| rare.decision_deadline);
         if let Some(deadline) = undecided {
-            if !state.deadlines.contains(&(deadline, Due::Undecided(id))) {
+            if !state.deadlines.contains(&(deadline, Timer::Undecided(id))) {
                 return Some(Violation::DeadlineIndexMismatch(Some(id)));
             }
             due += 1;
         }
     }
-    if owned != state.owned.len() {
+    if owned != state.commitments_by_person.len() {
         return Some(Violation::OwnerIndexMismatch);
     }
-    let requests = state.permissions.requests.iter_from(0);
+    let requests = state.legal_bases.requests.iter_from(0);
     due += requests
         .filter(|(number, request)| {
             let id = ConsentRequestId(*number);
-            state.deadlines.contains(&(request.deadline, Due::ConsentRequest(id)))
+            state.deadlines.contains(&(request.deadline, Timer::ConsentRequest(id)))
         })
         .count();
-    let owed = state.permissions.justifications.iter_from(0);
+    let owed = state.legal_bases.justifications.iter_from(0);
     due += owed.filter(|(_, owed)| !owed.overdue).count();
     let agendas_and_referrals = state.agendas.len() + state.referrals.records.len();
     if due as u64 + agendas_and_referrals != state.deadlines.len() as u64 {

@@ -28,7 +28,7 @@ fn envelopes(state: &State) -> Option<Violation> {
 }
 
 fn basis_index(state: &State) -> Option<Violation> {
-    let permissions = &state.permissions;
+    let permissions = &state.legal_bases;
     let consents = permissions.consents.iter_from(0);
     let consents = consents.map(|(number, c)| (c.person, BasisRecord::Consent(ConsentId(number))));
     let orders = permissions.orders.iter_from(0);
@@ -50,7 +50,7 @@ fn basis_index(state: &State) -> Option<Violation> {
 /// is allowed only if the patient has arrived, or if the booking awaits the patient's decision and
 /// is listed among that patient's undecided bookings.
 fn bases(state: &State) -> Option<Violation> {
-    let permissions = &state.permissions;
+    let permissions = &state.legal_bases;
     let (mut dependent_count, mut undecided_count) = (0, 0);
     for (number, commitment) in state.commitments.iter_from(0) {
         let id = CommitmentId(number);

@@ -4,12 +4,12 @@
 use super::Violation;
 use crate::limits::OFFERS_MAX;
 use crate::model::{CommitmentId, Moment, OfferAnswer, OfferKind, Referral, ReferralId, Stage};
-use crate::state::{Due, State};
+use crate::state::{State, Timer};
 
 pub(super) fn check(state: &State) -> Option<Violation> {
     for (number, referral) in state.referrals.records.iter_from(0) {
         let id = ReferralId(number);
-        let has_timer = state.deadlines.contains(&(referral.deadline, Due::Referral(id)));
+        let has_timer = state.deadlines.contains(&(referral.deadline, Timer::Referral(id)));
         if !has_timer || referral.deadline == Moment::MAX || number >= state.referrals.next {
             return Some(Violation::ReferralWithoutTimer(id));
         }

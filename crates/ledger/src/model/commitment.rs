@@ -7,7 +7,7 @@ use super::ids::{CommitmentId, ReferralId, ServiceId, SlotId};
 use super::moment::{Moment, Revision};
 use super::numbered::numbered;
 use super::people::person::PersonId;
-use super::since::Since;
+use super::since::AddedField;
 use super::text::Text;
 use crate::limits::REASON_BYTES_MAX;
 use alloc::sync::Arc;
@@ -131,19 +131,19 @@ pub struct CommitmentExtras {
     pub referral: Option<ReferralId>,
     /// The time at which the patient arrived at the bed. A bed count made before this time does not
     /// include the patient.
-    pub arrived: Since<Moment>,
+    pub arrived: AddedField<Moment>,
     /// The time at which the patient's arrival closed referrals, so that a correction can reopen
     /// them.
-    pub referrals_closed_at: Since<Moment>,
+    pub referrals_closed_at: AddedField<Moment>,
     /// The time at which the patient confirmed attendance.
-    pub attendance_confirmed_at: Since<Moment>,
+    pub attendance_confirmed_at: AddedField<Moment>,
     /// The teleconsultation's modality, if it was changed.
-    pub modality: Since<Modality>,
+    pub modality: AddedField<Modality>,
     /// The series of visits that it belongs to, identified by the ID that the first visit had when
     /// the series was booked.
-    pub series: Since<CommitmentId>,
+    pub series: AddedField<CommitmentId>,
     /// The booking that replaced it when it was moved.
-    pub successor: Since<CommitmentId>,
+    pub successor: AddedField<CommitmentId>,
 }
 
 impl Commitment {

@@ -5,9 +5,9 @@ use crate::digest::{Digester, Digestible};
 /// An optional field added in a later version. When unset it contributes nothing to a digest, so
 /// existing records keep their hash and nodes of both versions agree on it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Since<T>(pub Option<T>);
+pub struct AddedField<T>(pub Option<T>);
 
-impl<T: Clone> Since<T> {
+impl<T: Clone> AddedField<T> {
     /// Returns this value if it is set, otherwise the fallback.
     #[must_use]
     pub fn or(self, fallback: &Self) -> Self {
@@ -15,13 +15,13 @@ impl<T: Clone> Since<T> {
     }
 }
 
-impl<T> Default for Since<T> {
+impl<T> Default for AddedField<T> {
     fn default() -> Self {
         Self(None)
     }
 }
 
-impl<T: Digestible> Digestible for Since<T> {
+impl<T: Digestible> Digestible for AddedField<T> {
     fn feed(&self, digester: &mut Digester) {
         if let Some(value) = &self.0 {
             value.feed(digester);

@@ -34,10 +34,10 @@ pub struct HoldTarget {
     /// The purpose of the hold.
     pub purpose: Purpose,
     /// The start of the visit; the current time for a bed.
-    pub begins: Moment,
+    pub starts_at: Moment,
     /// The legal basis must be valid beyond this time: the visit's start, or a bed's arrival
     /// deadline.
-    pub through: Moment,
+    pub valid_beyond: Moment,
     /// The current time.
     pub now: Moment,
 }
@@ -161,8 +161,8 @@ impl Ledger {
             institution: target.institution,
             purpose: target.purpose,
             action: Action::Hold,
-            begins: target.begins,
-            through: target.through,
+            starts_at: target.starts_at,
+            valid_beyond: target.valid_beyond,
             current: None,
             triage: requester.triage,
             request_consent: requester.request_consent,
@@ -209,12 +209,12 @@ impl Ledger {
     /// The policy in force.
     #[must_use]
     pub fn policy(&self) -> Option<(PolicyVersion, &Policy)> {
-        self.state().permissions.policy()
+        self.state().legal_bases.policy()
     }
 
     /// Every version of the policy, in order.
     pub fn policies(&self) -> impl Iterator<Item = (PolicyVersion, &Policy)> {
-        let policies = self.state().permissions.policies.iter_from(0);
+        let policies = self.state().legal_bases.policies.iter_from(0);
         policies.map(|(number, policy)| {
             (PolicyVersion(u32::try_from(number).unwrap_or(u32::MAX)), policy)
         })
@@ -223,39 +223,39 @@ impl Ledger {
     /// Returns the consent with this ID.
     #[must_use]
     pub fn consent(&self, id: ConsentId) -> Option<&Consent> {
-        self.state().permissions.consents.get(id.0)
+        self.state().legal_bases.consents.get(id.0)
     }
 
     /// The consents of a person, oldest first.
     pub fn consents_of(&self, person: PersonId) -> impl Iterator<Item = (ConsentId, &Consent)> {
-        self.state().permissions.consents_of(person)
+        self.state().legal_bases.consents_of(person)
     }
 
     /// Iterates over consents starting at `id`, for a checkpoint.
     pub fn consents_from(&self, id: ConsentId) -> impl Iterator<Item = (ConsentId, &Consent)> {
-        let consents = self.state().permissions.consents.iter_from(id.0);
+        let consents = self.state().legal_bases.consents.iter_from(id.0);
         consents.map(|(number, consent)| (ConsentId(number), consent))
     }
 
     /// Returns the consents with an open dispute, starting at `from`.
     pub fn disputed_consents(&self, from: ConsentId) -> impl Iterator<Item = ConsentId> {
-        self.state().permissions.disputed.range(from..).copied()
+        self.state().legal_bases.disputed.range(from..).copied()
     }
 
     /// Returns the judicial order with this ID.
     #[must_use]
     pub fn order(&self, id: OrderId) -> Option<&Order> {
-        self.state().permissions.orders.get(id.0)
+        self.state().legal_bases.orders.get(id.0)
     }
 
     /// The judicial orders about a person, oldest first.
     pub fn orders_of(&self, person: PersonId) -> impl Iterator<Item = (OrderId, &Order)> {
-        self.state().permissions.orders_of(person)
+        self.state().legal_bases.orders_of(person)
     }
 
     /// Iterates over judicial orders starting at `id`, including ended ones.
     pub fn orders_from(&self, id: OrderId) -> impl Iterator<Item = (OrderId, &Order)> {
-        let orders = self.state().permissions.orders.iter_from(id.0);
+        let orders = self.state().legal_bases.orders.iter_from(id.0);
         orders.map(|(number, order)| (OrderId(number), order))
     }
 
@@ -264,13 +264,13 @@ impl Ledger {
         &self,
         person: PersonId,
     ) -> impl Iterator<Item = (ConsentRequestId, &ConsentRequest)> {
-        self.state().permissions.requests_of(person)
+        self.state().legal_bases.requests_of(person)
     }
 
     /// Returns the pending consent request with this ID.
     #[must_use]
     pub fn consent_request(&self, id: ConsentRequestId) -> Option<&ConsentRequest> {
-        self.state().permissions.requests.get(id.0)
+        self.state().legal_bases.requests.get(id.0)
     }
 
     /// Iterates over consent requests starting at `id`.
@@ -278,7 +278,7 @@ impl Ledger {
         &self,
         id: ConsentRequestId,
     ) -> impl Iterator<Item = (ConsentRequestId, &ConsentRequest)> {
-        let requests = self.state().permissions.requests.iter_from(id.0);
+        let requests = self.state().legal_bases.requests.iter_from(id.0);
         requests.map(|(number, request)| (ConsentRequestId(number), request))
     }
 
@@ -287,7 +287,7 @@ impl Ledger {
         &self,
         id: JustificationId,
     ) -> impl Iterator<Item = (JustificationId, &Justification)> {
-        let pending = self.state().permissions.justifications.iter_from(id.0);
+        let pending = self.state().legal_bases.justifications.iter_from(id.0);
         pending.map(|(number, pending)| (JustificationId(number), pending))
     }
 
@@ -297,7 +297,7 @@ impl Ledger {
         kind: BasisKind,
         reference: u64,
     ) -> impl Iterator<Item = CommitmentId> + '_ {
-        self.state().permissions.dependents.of(kind, reference)
+        self.state().legal_bases.dependents.of(kind, reference)
     }
 
     /// Returns the bookings that await this person's decision.
@@ -326,7 +326,7 @@ impl Ledger {
     }
 
     /// Returns the credentials that were invalidated before their expiry date.
-    pub fn voided_credentials(&self) -> impl Iterator<Item = (Day, PersonId, u16)> + '_ {
-        self.state().people.voided()
+    pub fn revoked_credentials(&self) -> impl Iterator<Item = (Day, PersonId, u16)> + '_ {
+        self.state().people.revoked_credentials()
     }
 }

@@ -143,26 +143,26 @@ impl Ledger {
 
     /// Returns the hold that a waiting patient can accept now.
     #[must_use]
-    pub fn held_for(&self, entry: &WaitingEntry, now: Moment) -> Option<CommitmentId> {
-        self.state().held_for(entry, now)
+    pub fn offered_hold(&self, entry: &WaitingEntry, now: Moment) -> Option<CommitmentId> {
+        self.state().offered_hold(entry, now)
     }
 
     /// Returns the time before which a slot must start to be useful to a waiting patient: the end
     /// of their entry's time window, or the start of the visit that they have already booked.
     #[must_use]
-    pub fn wanted_until(&self, service: ServiceId, entry: &WaitingEntry) -> Moment {
-        self.state().wanted_until(service, entry)
+    pub fn latest_useful_start(&self, service: ServiceId, entry: &WaitingEntry) -> Moment {
+        self.state().latest_useful_start(service, entry)
     }
 
     /// The booking that a waiting patient gives up by accepting an offer that starts at `offered`.
     #[must_use]
-    pub fn replaceable(
+    pub fn booking_to_replace(
         &self,
         service: ServiceId,
         entry: &WaitingEntry,
         offered: Moment,
     ) -> Option<CommitmentId> {
-        self.state().replaceable(service, entry, offered)
+        self.state().booking_to_replace(service, entry, offered)
     }
 
     /// The practitioner of a slot; none for a bed.
@@ -189,7 +189,7 @@ impl Ledger {
     /// Whether a person has the legal basis needed to wait for a service.
     #[must_use]
     pub fn may_wait(&self, service: ServiceId, person: PersonId, now: Moment) -> bool {
-        self.state().may_wait(service, person, now).is_ok()
+        self.state().check_may_wait(service, person, now).is_ok()
     }
 
     /// Whether a waiting-list entry has no current hold and cannot get any further offer.

@@ -42,8 +42,8 @@ impl Ledger {
     /// kind. While one exists, this referral gets no offers, which prevents hoarding. An emergency
     /// referral is blocked only by a place of another emergency referral.
     #[must_use]
-    pub fn held_elsewhere(&self, id: ReferralId) -> Option<ReferralId> {
-        self.state().held_elsewhere(id, self.referral(id)?)
+    pub fn blocking_referral(&self, id: ReferralId) -> Option<ReferralId> {
+        self.state().blocking_referral(id, self.referral(id)?)
     }
 
     /// Whether a hold with this queue priority would be rejected, because the place's remaining
@@ -62,12 +62,12 @@ impl Ledger {
 
     /// Returns the patient's other referrals that have booked or hold a place of the same kind, and
     /// where the patient has not arrived yet.
-    pub fn placed_elsewhere<'a>(
+    pub fn other_placed_referrals<'a>(
         &'a self,
         id: ReferralId,
         referral: &Referral,
     ) -> impl Iterator<Item = (ReferralId, &'a Referral)> + use<'a> {
-        self.state().placed_elsewhere(id, referral)
+        self.state().other_placed_referrals(id, referral)
     }
 
     /// Returns the facility that `id` was merged into, or `id` itself.
@@ -98,7 +98,7 @@ impl Ledger {
 
     /// The referrals with open offers to a service, oldest first.
     pub fn offered_to(&self, service: ServiceId) -> impl Iterator<Item = (ReferralId, &Referral)> {
-        let from = self.state().referrals.offered.range((service, ReferralId(0))..);
+        let from = self.state().referrals.by_offered_service.range((service, ReferralId(0))..);
         let matching = from.take_while(move |(other, _)| *other == service);
         matching.filter_map(|(_, id)| Some((*id, self.referral(*id)?)))
     }

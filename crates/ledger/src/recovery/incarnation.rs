@@ -42,14 +42,14 @@ impl Ledger {
     /// Returns the highest ID or revision assigned so far, excluding agenda IDs.
     #[must_use]
     pub fn highest_id(&self) -> u64 {
-        let State { revision, next_commitment, permissions, referrals, .. } = self.state();
+        let State { revision, next_commitment, legal_bases, referrals, .. } = self.state();
         let numbers = [
             revision.0,
             *next_commitment,
-            permissions.next_consent,
-            permissions.next_order,
-            permissions.next_request,
-            permissions.next_justification,
+            legal_bases.next_consent,
+            legal_bases.next_order,
+            legal_bases.next_request,
+            legal_bases.next_justification,
             referrals.next,
         ];
         numbers.into_iter().max().unwrap_or_default()
@@ -75,14 +75,14 @@ impl Ledger {
         // Raise the feature level to exclude binaries of the first release, which would ignore the
         // restoration records.
         state.level = state.level.max(Feature::Restore.level());
-        state.referrals.lost.push(restoration.referral..first);
+        state.referrals.lost_id_ranges.push(restoration.referral..first);
         state.incarnation = incarnation;
         state.revision = Revision(first - 1);
         state.catalogue_revision = state.revision;
         state.next_commitment = first;
         state.next_agenda = state.next_agenda.saturating_add(RESTORED_AGENDAS_SKIPPED);
         state.referrals.next = first;
-        let permissions = &mut state.permissions;
+        let permissions = &mut state.legal_bases;
         (permissions.next_consent, permissions.next_order) = (first, first);
         (permissions.next_request, permissions.next_justification) = (first, first);
         state.requests.raise_floors(now);

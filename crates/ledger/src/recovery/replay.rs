@@ -9,8 +9,8 @@ use crate::events::{Event, EventKind};
 use crate::ledger::Ledger;
 use crate::limits::RESTORED_AGENDAS_SKIPPED;
 use crate::model::{
-    AgendaId, Basis, BasisKind, CallerContext, Commitment, CommitmentExtras, CommitmentId, Moment,
-    Place, Revision, Since, Status,
+    AddedField, AgendaId, Basis, BasisKind, CallerContext, Commitment, CommitmentExtras,
+    CommitmentId, Moment, Place, Revision, Status,
 };
 use crate::operations::command::Operation;
 use crate::operations::{
@@ -56,7 +56,7 @@ impl Ledger {
             // The caller was authorised when the event first happened.
             caller: CallerContext {
                 facility: event.caller_facility,
-                person: Since(event.kind.person()),
+                person: AddedField(event.kind.person()),
                 ..CallerContext::NONE
             },
             policy: event.policy,
@@ -166,7 +166,7 @@ impl ApplyContext<'_> {
                 self.review_consent(*consent, *review)
             }
             EventKind::ConsentRevoked { consent, .. } => {
-                let revoked = self.state.permissions.consents.update(consent.0, |consent| {
+                let revoked = self.state.legal_bases.consents.update(consent.0, |consent| {
                     consent.revoked = event.moment;
                 });
                 revoked.is_some()
@@ -266,7 +266,7 @@ impl ApplyContext<'_> {
 
     /// Returns `basis` if it exists in this state, otherwise a `Kept` basis.
     fn existing_or_kept(&self, basis: Basis) -> Basis {
-        let permissions = &self.state.permissions;
+        let permissions = &self.state.legal_bases;
         let exists = match basis.kind {
             BasisKind::Consent => permissions.consents.get(basis.reference).is_some(),
             BasisKind::JudicialOrder => {

@@ -61,15 +61,15 @@ impl AvailabilityIndex {
         if before.is_none() {
             self.earliest_opening.insert(id.0.into(), first);
         }
-        if before.map(hour) != Some(hour(first)) {
+        if before.map(floor_to_hour) != Some(floor_to_hour(first)) {
             let listed = self.by_opening.entry(class).or_default();
-            listed.remove(&(hour(before.unwrap_or(Moment::MAX)), id));
-            listed.extend((first < Moment::MAX).then_some((hour(first), id)));
+            listed.remove(&(floor_to_hour(before.unwrap_or(Moment::MAX)), id));
+            listed.extend((first < Moment::MAX).then_some((floor_to_hour(first), id)));
         }
     }
 
     /// Returns the number of services in the per-class lists, independently of the summary bits.
-    pub fn listed(&self) -> usize {
+    pub fn listed_count(&self) -> usize {
         self.available.values().map(OrdSet::len).sum()
     }
 
@@ -92,7 +92,7 @@ impl AvailabilityIndex {
 }
 
 /// Rounds a timestamp down to the hour.
-const fn hour(moment: Moment) -> Moment {
+const fn floor_to_hour(moment: Moment) -> Moment {
     Moment::from_seconds(moment.seconds() / 3_600 * 3_600)
 }
 
@@ -142,8 +142,9 @@ impl State {
             return;
         }
         let all = self.availability.by_opening.values();
-        let past =
-            all.flat_map(|class| class.iter().take_while(|(opening, _)| *opening < hour(now)));
+        let past = all.flat_map(|class| {
+            class.iter().take_while(|(opening, _)| *opening < floor_to_hour(now))
+        });
         for (_, id) in past.take(REFRESH_BATCH).copied().collect::<alloc::vec::Vec<_>>() {
             self.recompute_opening(id, now);
         }

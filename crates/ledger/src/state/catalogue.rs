@@ -74,7 +74,7 @@ impl State {
 
 impl ApplyContext<'_> {
     /// Closes a service and removes its schedule and agendas. It must have no live commitments.
-    pub fn close(&mut self, id: ServiceId) {
+    pub fn close_service(&mut self, id: ServiceId) {
         let agendas = self.state.services.update(u64::from(id.0), |service| {
             service.status = ServiceStatus::Closed;
             service.timetable.0 = None;
@@ -91,7 +91,7 @@ impl ApplyContext<'_> {
 
     /// Reopens a service. It has no availability until it reports or publishes slots. Its earlier
     /// report is invalid, even if heartbeats arrived since.
-    pub fn open(&mut self, id: ServiceId) {
+    pub fn reopen_service(&mut self, id: ServiceId) {
         self.state.services.update(u64::from(id.0), |service| {
             service.status = ServiceStatus::Open;
             if let Some(ward) = &mut service.ward {

@@ -3,7 +3,8 @@
 use super::{ApplyContext, State};
 use crate::events::EventKind;
 use crate::limits::{
-    CORRECTION_SECONDS, ENDED_MAX, ENDED_SECONDS, EXPIRIES_PER_ENTRY_MAX, ITEMS_MAX,
+    CORRECTION_WINDOW_SECONDS, ENDED_COMMITMENTS_MAX, ENDED_RETENTION_SECONDS,
+    EXPIRIES_PER_ENTRY_MAX, ITEMS_MAX,
 };
 use crate::model::{
     Action, AgendaId, CommitmentId, ConsentRequestId, Disposition, Ending, Feature,
@@ -12,7 +13,7 @@ use crate::model::{
 
 /// The subject of a timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
-pub(crate) enum Due {
+pub(crate) enum Timer {
     /// A commitment's deadline.
     Commitment(CommitmentId),
     /// The eviction of an agenda, or of one of its weeks, after the period for reporting outcomes.
@@ -43,16 +44,16 @@ impl State {
     /// Returns a booking that became overdue before the policy set a time limit, and that limit in
     /// seconds. Such bookings sort last in the deadline index.
     fn overdue_without_deadline(&self) -> Option<(CommitmentId, u32)> {
-        let Some((Moment::MAX, Due::Commitment(id))) = self.deadlines.get_max() else {
+        let Some((Moment::MAX, Timer::Commitment(id))) = self.deadlines.get_max() else {
             return None;
         };
-        Some((*id, self.permissions.policy()?.1.overdue_seconds.0?))
+        Some((*id, self.legal_bases.policy()?.1.overdue_seconds.0?))
     }
 
     /// Returns the retention of an ended commitment, in seconds.
     fn ended_seconds(&self) -> u64 {
         let corrections_enabled = self.level.supports(Feature::Corrections);
-        if corrections_enabled { CORRECTION_SECONDS } else { ENDED_SECONDS }
+        if corrections_enabled { CORRECTION_WINDOW_SECONDS } else { ENDED_RETENTION_SECONDS }
     }
 
     /// Returns the queue position and end time of the oldest retained ended commitment.
@@ -81,18 +82,18 @@ impl ApplyContext<'_> {
                 continue;
             };
             match due {
-                Due::Commitment(id) => self.commitment_due(id),
-                Due::Agenda(id) => self.agenda_due(id),
-                Due::Undecided(id) => self.undecided_due(id),
-                Due::ConsentRequest(id) => self.expire_request(id),
-                Due::Justification(id) => self.justification_due(id, due_at),
-                Due::Referral(id) => self.referral_due(id),
+                Timer::Commitment(id) => self.on_commitment_timer(id),
+                Timer::Agenda(id) => self.on_agenda_timer(id),
+                Timer::Undecided(id) => self.on_decision_timer(id),
+                Timer::ConsentRequest(id) => self.expire_request(id),
+                Timer::Justification(id) => self.on_justification_timer(id, due_at),
+                Timer::Referral(id) => self.on_referral_timer(id),
             }
         }
         self.evict_ended(EXPIRIES_PER_ENTRY_MAX + 2 * ITEMS_MAX * commands);
     }
 
-    fn commitment_due(&mut self, id: CommitmentId) {
+    fn on_commitment_timer(&mut self, id: CommitmentId) {
         let Some(commitment) = self.state.commitments.get(id.0) else {
             unreachable!("a commitment with a timer must exist")
         };
@@ -100,12 +101,12 @@ impl ApplyContext<'_> {
             (Status::Held, _) => self.expire_hold(id),
             (Status::Booked, Place::Bed(_)) if commitment.overdue => self.end(id, Ending::NoShow),
             (Status::Booked, Place::Bed(service)) => {
-                let policy = self.state.permissions.policy();
+                let policy = self.state.legal_bases.policy();
                 let grace = policy.and_then(|(_, policy)| policy.overdue_seconds.0);
                 let until = grace.map(|seconds| self.moment.plus_seconds(u64::from(seconds)));
                 self.state.set_deadline(id, until.unwrap_or(Moment::MAX));
                 if until.is_none() {
-                    self.state.deadlines.insert((Moment::MAX, Due::Commitment(id)));
+                    self.state.deadlines.insert((Moment::MAX, Timer::Commitment(id)));
                 }
                 self.state.commitments.update(id.0, |c| c.overdue = true);
                 let facility = self.state.services.get(u64::from(service.0)).map(|s| s.facility);
@@ -128,7 +129,7 @@ impl ApplyContext<'_> {
     /// had no basis, because the end of the patient's coverage was only predicted, is never
     /// released here: the patient may be asked again, and the basis is checked on the day of the
     /// visit.
-    fn undecided_due(&mut self, id: CommitmentId) {
+    fn on_decision_timer(&mut self, id: CommitmentId) {
         let Some(booking) = self.state.commitments.get(id.0) else {
             unreachable!("a booking with a decision timer must exist")
         };
@@ -148,9 +149,9 @@ impl ApplyContext<'_> {
         }
     }
 
-    fn justification_due(&mut self, id: JustificationId, due_at: Moment) {
-        self.state.deadlines.remove(&(due_at, Due::Justification(id)));
-        let person = self.state.permissions.justifications.update(id.0, |justification| {
+    fn on_justification_timer(&mut self, id: JustificationId, due_at: Moment) {
+        self.state.deadlines.remove(&(due_at, Timer::Justification(id)));
+        let person = self.state.legal_bases.justifications.update(id.0, |justification| {
             justification.overdue = true;
             justification.person
         });
@@ -166,7 +167,7 @@ impl ApplyContext<'_> {
                 break;
             };
             let old = self.moment.seconds_since(ended_at) >= self.state.ended_seconds();
-            if !old && self.state.ended.len() <= ENDED_MAX {
+            if !old && self.state.ended.len() <= ENDED_COMMITMENTS_MAX {
                 break;
             }
             if let Some(id) = self.state.ended.remove(number) {

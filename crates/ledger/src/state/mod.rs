@@ -17,15 +17,15 @@ pub(crate) use bookings::commitments::rejection_for_ending;
 pub(crate) use bookings::patient_conflicts::{BookedPlace, HeldClass};
 pub(crate) use consent::basis_index::BasisRecord;
 pub(crate) use consent::legal_check::{AccessRequest, Patient};
-pub(crate) use consent::permissions::Permissions;
-pub(crate) use expiry::Due;
+pub(crate) use consent::permissions::LegalBases;
+pub(crate) use expiry::Timer;
 pub use people::Feed;
 pub(crate) use people::People;
 pub(crate) use people::revocations::Revocations;
 pub(crate) use referrals::Referrals;
 pub(crate) use referrals::invitations::QueuedRequester;
+pub(crate) use requests::{CacheLookup, Requests};
 pub use requests::{CachedOutcome, Stream};
-pub(crate) use requests::{Requests, Seen};
 pub use restore::{Meta, RestoreError, Restorer};
 
 use crate::collections::persistent_array::PersistentArray;
@@ -61,7 +61,7 @@ pub(crate) struct State {
     pub next_agenda: u32,
     /// The agendas in which each practitioner of a facility has slots, as (facility, staff number,
     /// agenda). Derived from the agendas.
-    pub staffed: OrdSet<(FacilityId, u32, AgendaId)>,
+    pub agendas_by_practitioner: OrdSet<(FacilityId, u32, AgendaId)>,
     /// The availability summary of each service. Derived from the services.
     pub availability: AvailabilityIndex,
     /// The waiting lists that each person is on. Derived from the services.
@@ -70,14 +70,14 @@ pub(crate) struct State {
     pub next_commitment: u64,
     /// Each person's live commitments, under the person ID used at grant time. Derived from the
     /// commitments.
-    pub owned: OrdSet<(PersonId, CommitmentId)>,
+    pub commitments_by_person: OrdSet<(PersonId, CommitmentId)>,
     /// The retained visits of each series, as (series, visit). Derived from the commitments.
     pub series: OrdSet<(CommitmentId, CommitmentId)>,
     /// The eviction queue of ended commitments, oldest first, keyed by a running number.
     pub ended: PersistentArray<CommitmentId>,
     pub next_ended: u64,
     pub people: People,
-    pub permissions: Permissions,
+    pub legal_bases: LegalBases,
     /// Envelopes by commitment ID.
     pub envelopes: PersistentArray<Envelope, 1>,
     /// The total size of all envelopes in bytes. Derived from `envelopes`.
@@ -89,7 +89,7 @@ pub(crate) struct State {
     pub calendars: schedules::calendars::Calendars,
     /// All timers, by deadline. Overdue bookings without a time limit sort last. Derived from the
     /// records that have deadlines.
-    pub deadlines: OrdSet<(Moment, Due)>,
+    pub deadlines: OrdSet<(Moment, Timer)>,
     pub requests: Requests,
 }
 
@@ -130,7 +130,7 @@ impl ApplyContext<'_> {
 
 impl State {
     pub fn digest(&self) -> Digest {
-        self.sum([
+        self.combine_digests([
             self.facilities.digest(),
             self.services.digest(),
             self.agendas.digest(),
@@ -139,7 +139,7 @@ impl State {
             self.requests.digest(),
             self.envelopes.digest(),
             self.people.digest(),
-            self.permissions.digest(),
+            self.legal_bases.digest(),
             self.referrals.records.digest(),
         ])
         .plus_if_nonempty(self.revocations.digest())
@@ -148,7 +148,7 @@ impl State {
 
     /// Recomputes the digest from all records.
     pub fn recomputed_digest(&self) -> Digest {
-        self.sum([
+        self.combine_digests([
             self.facilities.recomputed_digest(),
             self.services.recomputed_digest(),
             self.agendas.recomputed_digest(),
@@ -157,14 +157,14 @@ impl State {
             self.requests.recomputed_digest(),
             self.envelopes.recomputed_digest(),
             self.people.recomputed_digest(),
-            self.permissions.recomputed_digest(),
+            self.legal_bases.recomputed_digest(),
             self.referrals.records.recomputed_digest(),
         ])
         .plus_if_nonempty(self.revocations.recomputed_digest())
         .plus_if_nonempty(self.calendars.recomputed_digest())
     }
 
-    fn sum(&self, tables: [Digest; 10]) -> Digest {
+    fn combine_digests(&self, tables: [Digest; 10]) -> Digest {
         let counters = (
             (self.moment, self.revision, self.incarnation, self.journal),
             (self.catalogue_revision, self.next_agenda, self.next_commitment, self.next_ended),

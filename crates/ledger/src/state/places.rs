@@ -1,6 +1,6 @@
 //! Checking, reserving and releasing the capacity of beds and slots.
 
-use super::{ApplyContext, Due, State};
+use super::{ApplyContext, State, Timer};
 use crate::events::EventKind;
 use crate::limits;
 use crate::limits::ARRIVAL_SECONDS_DEFAULT;
@@ -130,10 +130,10 @@ impl State {
         let before =
             self.commitments.update(id.0, |c| core::mem::replace(&mut c.deadline, deadline));
         if let Some(before) = before {
-            self.deadlines.remove(&(before, Due::Commitment(id)));
+            self.deadlines.remove(&(before, Timer::Commitment(id)));
         }
         if deadline < Moment::MAX {
-            self.deadlines.insert((deadline, Due::Commitment(id)));
+            self.deadlines.insert((deadline, Timer::Commitment(id)));
         }
     }
 }
@@ -182,7 +182,10 @@ fn check_slot_capacity(
         return Err(Rejection::Blocked);
     }
     let countable = usize::from(agenda.taken.count_at(slot.index)) + taken < usize::from(u8::MAX);
-    if !countable || (!overcapacity && usize::from(agenda.unused(slot.index, now)) <= taken) {
+    if !countable
+        || (!overcapacity
+            && usize::from(agenda.remaining_ignoring_practitioner(slot.index, now)) <= taken)
+    {
         return Err(Rejection::Taken);
     }
     if !overcapacity && !agenda.quota_admits(slot.index, booker, now) {
@@ -248,10 +251,10 @@ impl ApplyContext<'_> {
             },
         );
         if commitment.deadline < Moment::MAX {
-            self.state.deadlines.insert((commitment.deadline, Due::Commitment(id)));
+            self.state.deadlines.insert((commitment.deadline, Timer::Commitment(id)));
         }
         if let Some(basis) = commitment.basis() {
-            self.state.permissions.dependents.insert(id, basis);
+            self.state.legal_bases.dependents.insert(id, basis);
         }
         self.state.commitments.insert(id.0, commitment);
         self.state.index_by_person(id);
@@ -296,12 +299,12 @@ impl ApplyContext<'_> {
         };
         self.state.index_by_person(id);
         if let Some(basis) = &basis {
-            self.state.permissions.dependents.remove(id, basis);
-            self.state.use_up(basis, ending);
+            self.state.legal_bases.dependents.remove(id, basis);
+            self.state.mark_statement_used(basis, ending);
         }
         match place {
-            Place::Bed(service) => self.leave_bed(service, number),
-            Place::Slot(slot) => self.leave_slot(slot, id),
+            Place::Bed(service) => self.vacate_bed(service, number),
+            Place::Slot(slot) => self.vacate_slot(slot, id),
         }
         let (service, facility, start) = self.locate(place);
         if let Place::Slot(slot) = place {
@@ -317,7 +320,7 @@ impl ApplyContext<'_> {
         }
     }
 
-    fn leave_bed(&mut self, service: ServiceId, number: u64) {
+    fn vacate_bed(&mut self, service: ServiceId, number: u64) {
         self.state.services.update(u64::from(service.0), |service| {
             let Some(ward) = &mut service.ward else {
                 unreachable!("a bed commitment's service must have a ward")
@@ -333,7 +336,7 @@ impl ApplyContext<'_> {
         self.state.refresh_availability(service);
     }
 
-    fn leave_slot(&mut self, slot: SlotId, id: CommitmentId) {
+    fn vacate_slot(&mut self, slot: SlotId, id: CommitmentId) {
         let is_staffed = self.state.agendas.update_derived(u64::from(slot.agenda.0), |agenda| {
             let removed = agenda.taken.remove(id, slot.index);
             assert!(removed, "the commitment is missing from its agenda");

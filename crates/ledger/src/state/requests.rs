@@ -6,8 +6,8 @@
 use crate::collections::persistent_array::PersistentArray;
 use crate::digest::{Digest, record_hash};
 use crate::limits::{
-    REQUEST_AHEAD_SECONDS, REQUEST_SECONDS, REQUESTS_MAX, STREAM_OUTCOMES_MAX, STREAM_SEQUENCE_MAX,
-    STREAM_WINDOW, STREAMS_MAX,
+    REQUEST_AHEAD_SECONDS, REQUEST_RETENTION_SECONDS, REQUESTS_MAX, STREAM_OUTCOMES_MAX,
+    STREAM_SEQUENCE_MAX, STREAM_WINDOW, STREAMS_MAX,
 };
 use crate::model::{Moment, RequestId, Revision, is_uuid_v7, uuid_millis};
 use crate::outcome::Outcome;
@@ -50,18 +50,18 @@ pub struct Requests {
     /// Unique requests created before this time, in milliseconds since 1970, are rejected.
     floor_millis: u64,
     streams: OrdMap<u128, Stream>,
-    by_use: OrdMap<(Moment, Reverse<u128>), ()>,
+    streams_by_last_use: OrdMap<(Moment, Reverse<u128>), ()>,
     /// Unknown streams created before this time are rejected.
     stream_floor_millis: u64,
     digest: Digest,
 }
 
 /// Whether a request was seen before.
-pub(crate) enum Seen {
+pub(crate) enum CacheLookup {
     /// The request is a retry, with this cached outcome.
-    Before(CachedOutcome),
+    Hit(CachedOutcome),
     /// The request is new.
-    Never,
+    Miss,
 }
 
 impl Requests {
@@ -71,11 +71,13 @@ impl Requests {
         request: &RequestId,
         fingerprint: u64,
         now: Moment,
-    ) -> Result<Seen, Rejection> {
+    ) -> Result<CacheLookup, Rejection> {
         match self.cached_outcome(request) {
-            Some(cached) if cached.fingerprint == fingerprint => Ok(Seen::Before(cached.clone())),
+            Some(cached) if cached.fingerprint == fingerprint => {
+                Ok(CacheLookup::Hit(cached.clone()))
+            }
             Some(_) => Err(Rejection::RequestReused),
-            None => self.admit(request, now).map(|()| Seen::Never),
+            None => self.validate_new_id(request, now).map(|()| CacheLookup::Miss),
         }
     }
 
@@ -90,12 +92,13 @@ impl Requests {
         }
     }
 
-    fn admit(&self, request: &RequestId, now: Moment) -> Result<(), Rejection> {
+    fn validate_new_id(&self, request: &RequestId, now: Moment) -> Result<(), Rejection> {
         match request {
             RequestId::Natural => Ok(()),
             RequestId::Unique(uuid) => {
                 check_age(*uuid, now, self.floor_millis)?;
-                let oldest = (now.micros() / 1_000).saturating_sub(REQUEST_SECONDS * 1_000);
+                let oldest =
+                    (now.micros() / 1_000).saturating_sub(REQUEST_RETENTION_SECONDS * 1_000);
                 if uuid_millis(*uuid) < oldest { Err(Rejection::RequestTooOld) } else { Ok(()) }
             }
             RequestId::Stream { sequence, .. } if *sequence > STREAM_SEQUENCE_MAX => {
@@ -137,12 +140,12 @@ impl Requests {
 
     /// Returns the last-use time and ID of the least recently used stream.
     fn least_recently_used(&self) -> Option<(Moment, u128)> {
-        self.by_use.get_min().map(|((used, Reverse(id)), ())| (*used, *id))
+        self.streams_by_last_use.get_min().map(|((used, Reverse(id)), ())| (*used, *id))
     }
 
     fn evict_least_recently_used(&mut self) {
         let Some((used, id)) = self.least_recently_used() else { return };
-        self.by_use.remove(&(used, Reverse(id)));
+        self.streams_by_last_use.remove(&(used, Reverse(id)));
         if let Some(stream) = self.streams.remove(&id) {
             self.digest = self.digest.minus(stream.outcomes.digest().0);
             self.stream_floor_millis = self.stream_floor_millis.max(uuid_millis(id) + 1);
@@ -158,14 +161,14 @@ impl Requests {
             }
             self.streams
                 .insert(id, Stream { first: 0, used: now, outcomes: PersistentArray::default() });
-            self.by_use.insert((now, Reverse(id)), ());
+            self.streams_by_last_use.insert((now, Reverse(id)), ());
         }
         let Some(stream) = self.streams.get_mut(&id) else {
             return;
         };
         if now.seconds_since(stream.used) >= STREAM_USE_SECONDS {
-            self.by_use.remove(&(stream.used, Reverse(id)));
-            self.by_use.insert((now, Reverse(id)), ());
+            self.streams_by_last_use.remove(&(stream.used, Reverse(id)));
+            self.streams_by_last_use.insert((now, Reverse(id)), ());
             stream.used = now;
         }
         let before = stream.outcomes.digest();
@@ -202,7 +205,7 @@ impl Requests {
     /// Evicts entries that are too old or over the limit, at most `requests_max` unique requests
     /// per call.
     pub(crate) fn evict(&mut self, now: Moment, requests_max: usize) {
-        let oldest = (now.micros() / 1_000).saturating_sub(REQUEST_SECONDS * 1_000);
+        let oldest = (now.micros() / 1_000).saturating_sub(REQUEST_RETENTION_SECONDS * 1_000);
         for _ in 0..requests_max {
             let Some((uuid, cached)) = self.unique.get_min() else {
                 break;
@@ -217,7 +220,7 @@ impl Requests {
         }
         if self
             .least_recently_used()
-            .is_some_and(|(used, _)| now.seconds_since(used) > REQUEST_SECONDS)
+            .is_some_and(|(used, _)| now.seconds_since(used) > REQUEST_RETENTION_SECONDS)
         {
             self.evict_least_recently_used();
         }
@@ -257,7 +260,7 @@ impl Requests {
     }
 
     /// Creates an empty table with these floors, to be filled from a checkpoint.
-    pub(crate) fn restored(floor_millis: u64, stream_floor_millis: u64) -> Self {
+    pub(crate) fn with_floors(floor_millis: u64, stream_floor_millis: u64) -> Self {
         Self { floor_millis, stream_floor_millis, ..Self::default() }
     }
 
@@ -269,7 +272,7 @@ impl Requests {
 
     /// Restores a stream from a checkpoint. Returns `false` for a duplicate.
     pub(crate) fn restore_stream(&mut self, id: u128, first: u64, used: Moment) -> bool {
-        self.by_use.insert((used, Reverse(id)), ());
+        self.streams_by_last_use.insert((used, Reverse(id)), ());
         self.streams
             .insert(id, Stream { first, used, outcomes: PersistentArray::default() })
             .is_none()

@@ -1,7 +1,7 @@
 //! Building a ledger from the records of a checkpoint.
 
 use super::{
-    BasisRecord, CachedOutcome, Due, Feed, Journal, Permissions, Referrals, Requests, State,
+    BasisRecord, CachedOutcome, Feed, Journal, LegalBases, Referrals, Requests, State, Timer,
 };
 use crate::digest::Digest;
 use crate::model::{
@@ -61,14 +61,14 @@ pub struct Meta {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RestoreError {
     /// A record is a duplicate, or refers to one that was not loaded before it.
-    Misplaced {
+    InvalidRecord {
         /// The table it belongs to.
         table: &'static str,
         /// The record's key.
         number: u64,
     },
     /// The digest of the loaded records differs from the checkpoint's.
-    DigestDiffers {
+    DigestMismatch {
         /// The digest stored in the checkpoint.
         expected: Digest,
         /// The digest of the loaded records.
@@ -79,10 +79,10 @@ pub enum RestoreError {
 impl fmt::Display for RestoreError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Misplaced { table, number } => {
+            Self::InvalidRecord { table, number } => {
                 write!(f, "record {number} of {table} is a duplicate or refers to a missing record")
             }
-            Self::DigestDiffers { expected, found } => {
+            Self::DigestMismatch { expected, found } => {
                 write!(f, "the digest of the records is {:x}, expected {:x}", found.0, expected.0)
             }
         }
@@ -113,17 +113,17 @@ impl Restorer {
             next_agenda: meta.next_agenda,
             next_commitment: meta.next_commitment,
             next_ended: meta.next_ended,
-            requests: Requests::restored(meta.request_floor_millis, meta.stream_floor_millis),
-            permissions: Permissions {
+            requests: Requests::with_floors(meta.request_floor_millis, meta.stream_floor_millis),
+            legal_bases: LegalBases {
                 next_consent: meta.next_consent,
                 next_order: meta.next_order,
                 next_request: meta.next_consent_request,
                 next_justification: meta.next_justification,
-                ..Permissions::default()
+                ..LegalBases::default()
             },
             referrals: Referrals {
                 next: meta.next_referral,
-                lost: meta
+                lost_id_ranges: meta
                     .restorations
                     .iter()
                     .map(|restoration| restoration.referral..restoration.first)
@@ -189,7 +189,7 @@ impl Restorer {
             Arc::make_mut(&mut service.agendas).insert(id);
         });
         ensure_valid("agendas", number, service_found.is_some())?;
-        self.state.deadlines.insert((agenda.next_eviction().1, Due::Agenda(id)));
+        self.state.deadlines.insert((agenda.next_eviction().1, Timer::Agenda(id)));
         self.state.index_practitioners(id, &agenda);
         self.state.agendas.insert(number, agenda);
         Ok(())
@@ -209,17 +209,17 @@ impl Restorer {
         if commitment.status.is_live() {
             ensure_valid("commitments", id.0, self.occupy(id, &commitment).is_some())?;
             if let Some(basis) = commitment.basis() {
-                self.state.permissions.dependents.insert(id, basis);
+                self.state.legal_bases.dependents.insert(id, basis);
             }
             if let Some(deadline) =
                 commitment.extras.as_deref().and_then(|rare| rare.decision_deadline)
             {
-                self.state.deadlines.insert((deadline, Due::Undecided(id)));
+                self.state.deadlines.insert((deadline, Timer::Undecided(id)));
                 let person = commitment.person.map(|person| (person, id));
-                self.state.permissions.undecided.extend(person);
+                self.state.legal_bases.undecided.extend(person);
             }
             if commitment.deadline < Moment::MAX || commitment.overdue {
-                self.state.deadlines.insert((commitment.deadline, Due::Commitment(id)));
+                self.state.deadlines.insert((commitment.deadline, Timer::Commitment(id)));
             }
         }
         self.state.series.extend(commitment.series().map(|series| (series, id)));
@@ -305,8 +305,8 @@ impl Restorer {
     }
 
     /// Loads an entry of the credential revocation list.
-    pub fn voided(&mut self, until: Day, person: PersonId, generation: u16) {
-        self.state.people.void(person, generation, until);
+    pub fn revoked_credential(&mut self, until: Day, person: PersonId, generation: u16) {
+        self.state.people.add_revocation(person, generation, until);
     }
 
     /// Loads a policy version. Versions must be loaded in order.
@@ -315,7 +315,7 @@ impl Restorer {
     /// Fails if it is not the next version.
     pub fn policy(&mut self, version: PolicyVersion, policy: Policy) -> Result<(), RestoreError> {
         let number = u64::from(version.0);
-        let policies = &mut self.state.permissions.policies;
+        let policies = &mut self.state.legal_bases.policies;
         ensure_valid("policies", number, policies.len() + 1 == number)?;
         policies.insert(number, policy);
         Ok(())
@@ -336,7 +336,7 @@ impl Restorer {
     /// # Errors
     /// Fails on a duplicate ID.
     pub fn consent(&mut self, id: ConsentId, consent: Consent) -> Result<(), RestoreError> {
-        let permissions = &mut self.state.permissions;
+        let permissions = &mut self.state.legal_bases;
         ensure_valid("consents", id.0, permissions.consents.get(id.0).is_none())?;
         permissions.by_person.insert(consent.person, BasisRecord::Consent(id));
         permissions.disputed.extend(consent.has_open_dispute().then_some(id));
@@ -349,7 +349,7 @@ impl Restorer {
     /// # Errors
     /// Fails on a duplicate ID.
     pub fn order(&mut self, id: OrderId, order: Order) -> Result<(), RestoreError> {
-        let permissions = &mut self.state.permissions;
+        let permissions = &mut self.state.legal_bases;
         ensure_valid("orders", id.0, permissions.orders.get(id.0).is_none())?;
         permissions.by_person.insert(order.person, BasisRecord::Order(id));
         permissions.orders.insert(id.0, order);
@@ -365,10 +365,10 @@ impl Restorer {
         id: ConsentRequestId,
         request: ConsentRequest,
     ) -> Result<(), RestoreError> {
-        let permissions = &mut self.state.permissions;
+        let permissions = &mut self.state.legal_bases;
         ensure_valid("consent requests", id.0, permissions.requests.get(id.0).is_none())?;
         permissions.by_person.insert(request.person, BasisRecord::Request(id));
-        self.state.deadlines.insert((request.deadline, Due::ConsentRequest(id)));
+        self.state.deadlines.insert((request.deadline, Timer::ConsentRequest(id)));
         permissions.requests.insert(id.0, request);
         Ok(())
     }
@@ -382,10 +382,10 @@ impl Restorer {
         id: JustificationId,
         justification: Justification,
     ) -> Result<(), RestoreError> {
-        let permissions = &mut self.state.permissions;
+        let permissions = &mut self.state.legal_bases;
         ensure_valid("justifications", id.0, permissions.justifications.get(id.0).is_none())?;
         if !justification.overdue {
-            self.state.deadlines.insert((justification.due, Due::Justification(id)));
+            self.state.deadlines.insert((justification.due, Timer::Justification(id)));
         }
         permissions.justifications.insert(id.0, justification);
         Ok(())
@@ -422,7 +422,7 @@ impl Restorer {
     /// # Errors
     /// Fails if the records' digest differs from the checkpoint's.
     pub(crate) fn finish(mut self) -> Result<State, RestoreError> {
-        for (.., agenda) in self.state.staffed.clone() {
+        for (.., agenda) in self.state.agendas_by_practitioner.clone() {
             self.state.refresh_busy(agenda);
         }
         for number in 0..self.state.services.len() {
@@ -439,11 +439,11 @@ impl Restorer {
         if found == self.expected {
             Ok(self.state)
         } else {
-            Err(RestoreError::DigestDiffers { expected: self.expected, found })
+            Err(RestoreError::DigestMismatch { expected: self.expected, found })
         }
     }
 }
 
 const fn ensure_valid(table: &'static str, number: u64, valid: bool) -> Result<(), RestoreError> {
-    if valid { Ok(()) } else { Err(RestoreError::Misplaced { table, number }) }
+    if valid { Ok(()) } else { Err(RestoreError::InvalidRecord { table, number }) }
 }

@@ -21,7 +21,7 @@ use tokio_util::sync::CancellationToken;
 const FINGERPRINT: [u8; 32] = [7; 32];
 
 fn peer_identity(node: u64) -> PeerIdentity {
-    let fingerprint = audit::hexadecimal(&FINGERPRINT);
+    let fingerprint = audit::to_hex(&FINGERPRINT);
     PeerIdentity { cluster: format!("{:032x}", 5), fingerprint, node }
 }
 
@@ -60,7 +60,7 @@ async fn three_nodes_reach_consensus_over_sockets() {
     nodes[0].0.initialize(members).await.expect("bootstrap the cluster");
     let operation = Operation::PutInstitution(PutInstitution {
         code: InstitutionCode::parse("IMB").expect("three letters"),
-        institution: Institution::named(
+        institution: Institution::with_name(
             Text::new("IMSS-Bienestar").expect("the text fits the limit"),
         ),
     });

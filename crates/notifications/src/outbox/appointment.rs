@@ -73,7 +73,7 @@ impl Mode {
 
 /// The facts that a message states about a visit.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Facts {
+pub struct VisitDetails {
     /// The visit's state.
     pub state: State,
     /// The ID of the visit's first booking; 0 if unknown.
@@ -86,10 +86,10 @@ pub struct Facts {
     pub mode: Mode,
 }
 
-impl Facts {
+impl VisitDetails {
     /// Returns whether these details, which the patient knows, differ from `current` in a way that
     /// the patient must be told about.
-    pub fn are_outdated_by(&self, current: &Self) -> bool {
+    pub fn is_outdated_by(&self, current: &Self) -> bool {
         let moved = self.number != current.number || self.start != current.start;
         match (self.state, current.state) {
             (_, State::Held) => false,
@@ -122,7 +122,7 @@ pub struct Attempt {
     /// The message's id.
     pub id: String,
     /// The facts that it stated.
-    pub facts: Facts,
+    pub facts: VisitDetails,
 }
 
 /// The outbox entry for one booking. Bookings that were granted together for the same start, such
@@ -147,7 +147,7 @@ pub struct Appointment {
     /// The revision of the booking's last change. It is part of the message ID of a change notice.
     pub version: u64,
     /// What the patient knows, from the last message or else from making the booking.
-    pub known: Facts,
+    pub known: VisitDetails,
     /// Whether the patient is expected to attend. It is false while the slot is only held, and
     /// after the patient has arrived.
     pub booked: bool,
@@ -206,7 +206,7 @@ impl Appointment {
     }
 
     /// Records a change at a revision: the booking is read again in the next round.
-    pub fn touch(&mut self, revision: u64) {
+    pub fn mark_changed(&mut self, revision: u64) {
         self.version = self.version.max(revision);
         (self.dirty, self.rejected) = (true, false);
         self.backoff.allow_retry();

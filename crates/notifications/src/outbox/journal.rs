@@ -1,7 +1,7 @@
 //! Applies journal events to the outbox. An event only marks which bookings to read again; message
 //! content comes from their current state (`plan`).
 
-use super::appointment::{Appointment, Facts, Mode, State};
+use super::appointment::{Appointment, Mode, State, VisitDetails};
 use super::{Outbox, hash};
 use crate::limits::{CHANGE_NOTICE_SECONDS, OUTBOX_APPOINTMENTS_MAX};
 use errors::LocalError;
@@ -112,7 +112,7 @@ impl Outbox {
             if entry.offered && entry.version == revision {
                 entry.known.state = State::Rebooked;
             }
-            entry.touch(revision);
+            entry.mark_changed(revision);
             entry.unsure = true;
         });
     }
@@ -128,7 +128,7 @@ impl Outbox {
             let events = entry.slot.split(' ').filter_map(|slot| slots.get(slot));
             let last = events.max_by_key(|event| event.revision);
             if let Some(event) = last.filter(|event| event.revision >= entry.granted) {
-                entry.touch(event.revision);
+                entry.mark_changed(event.revision);
                 entry.news = true;
                 entry.unsure |= self.stored.rebuilding && entry.booked && is_recent(event, now);
             }
@@ -151,7 +151,7 @@ impl Outbox {
             (Kind::Granted, _) if !is_stored => self.grant(change, origins, now),
             (Kind::Granted | Kind::Attending | Kind::Extended | Kind::Disputed, _) => {}
             (Kind::ModalitySet, Some(id)) => self.update(&[id], |entry| {
-                entry.touch(event.revision);
+                entry.mark_changed(event.revision);
                 entry.news |= is_notifiable;
                 if entry.known.mode == Mode::Unread && is_notifiable {
                     entry.known.mode = Mode::UnreadChanged;
@@ -218,7 +218,7 @@ impl Outbox {
             return;
         }
         self.update(&[details.id], |entry| {
-            entry.touch(event.revision);
+            entry.mark_changed(event.revision);
             entry.unsure |= rebuilding && is_notifiable && entry.ended;
             (entry.booked, entry.ended) = (details.status() == Status::Booked, ended);
             entry.offered |= details.kind() == Kind::Offered;
@@ -256,7 +256,7 @@ impl Outbox {
             };
         } else if let Some(id) = from_id.filter(|_| is_notifiable) {
             let facility = origins.get(&id).copied().unwrap_or_default().to_owned();
-            (new.known, new.news) = (Facts { facility, ..Facts::default() }, true);
+            (new.known, new.news) = (VisitDetails { facility, ..VisitDetails::default() }, true);
         } else if new.booked && self.has_cancellation(new.patient) {
             (new.known.state, new.news) = (State::Rebooked, true);
         }
@@ -284,7 +284,7 @@ impl Outbox {
     fn touch_related(&mut self, id: u64, revision: u64) {
         self.update(&self.related(id), |entry| {
             if entry.is_announced() && !entry.ended {
-                entry.touch(revision);
+                entry.mark_changed(revision);
             }
         });
     }
@@ -315,7 +315,7 @@ fn appointment(&Change { details, event, .. }: &Change<'_>) -> Option<Appointmen
         booked,
         ..Appointment::default()
     };
-    new.known = Facts {
+    new.known = VisitDetails {
         state: if booked { State::Booked } else { State::Held },
         number: details.id,
         start: new.local_start(),

@@ -1,7 +1,7 @@
 //! Reads the legacy outbox format of releases 1e63d4c and 01c256d.
 
 use super::Stored;
-use super::appointment::{Appointment, Facts, Mode, State};
+use super::appointment::{Appointment, Mode, State, VisitDetails};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
@@ -67,7 +67,7 @@ fn convert(id: u64, entry: Entry) -> Appointment {
         ..Appointment::default()
     };
     let known = if entry.known.is_empty() { new.local_start() } else { entry.known };
-    new.known = Facts {
+    new.known = VisitDetails {
         state,
         number: if entry.moved_from.is_some() { 0 } else { id },
         start: entry.moved_from.unwrap_or(known),

@@ -70,7 +70,7 @@ pub struct Due {
     pub groups: Vec<Vec<u64>>,
     /// Whether an earlier message to this patient failed and is waiting for its retry. Later
     /// messages must wait too, so that they do not overtake it.
-    pub backs_off: bool,
+    pub is_backing_off: bool,
 }
 
 impl Outbox {
@@ -186,10 +186,10 @@ impl Outbox {
                 continue;
             }
             let groups: BTreeSet<_> = all.iter().map(|(id, _)| self.related(*id)).collect();
-            let backs_off = all.iter().any(|(_, entry)| entry.backoff.until(now).is_some());
+            let is_backing_off = all.iter().any(|(_, entry)| entry.backoff.until(now).is_some());
             let failures = all.iter().map(|(_, entry)| entry.backoff.failures).max();
             let first = all.iter().map(|(id, entry)| (entry.start, *id)).min();
-            due.insert((failures, first), Due { groups: Vec::from_iter(groups), backs_off });
+            due.insert((failures, first), Due { groups: Vec::from_iter(groups), is_backing_off });
         }
         due.into_values().collect()
     }

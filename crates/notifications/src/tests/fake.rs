@@ -265,7 +265,7 @@ impl Fake {
     pub fn remind(&self, file: &Path, facility: Option<&str>, quiet: QuietHours) -> Option<Counts> {
         let clues = facility.and_then(|name| Clues::parse(wire::names::code(name)).ok());
         let mut outbox = Outbox::open(file, clues).expect("a valid outbox");
-        let options = Options { before: &[48, 3], quiet, cost: Some(850) };
+        let options = Options { hours_before: &[48, 3], quiet, no_show_cost: Some(850) };
         let runtime = tokio::runtime::Builder::new_current_thread().build().expect("a runtime");
         let counts = runtime.block_on(round::run(self, options, &mut outbox)).ok()?;
         outbox.save().expect("a writable outbox");
@@ -313,7 +313,10 @@ impl Environment for Fake {
         };
         // Like the real cluster, return fewer fields once the ledger has evicted an ended booking
         // and only its history remains.
-        if booking.ended.is_some_and(|ended| ended + ledger::limits::ENDED_SECONDS < self.now) {
+        if booking
+            .ended
+            .is_some_and(|ended| ended + ledger::limits::ENDED_RETENTION_SECONDS < self.now)
+        {
             return Ok(v1::GetBookingResponse {
                 commitment: Some(commitment),
                 ..Default::default()
@@ -373,7 +376,7 @@ impl Environment for Fake {
         }
         match fault {
             None => Ok(Ok(())),
-            Some(Fault::Crashes) => Err(LocalError::impossible(Texts::same("crash"))),
+            Some(Fault::Crashes) => Err(LocalError::impossible(Texts::untranslated("crash"))),
             Some(_) => Ok(Err(unavailable(false, None))),
         }
     }

@@ -80,7 +80,7 @@ impl Document {
         let wrapped = |field: &Field<'_>| wrap(field.value, width(field) - 2 * PADDING);
         let texts: Vec<Vec<String>> = fields.iter().map(wrapped).collect();
         let lines = texts.iter().map(Vec::len).max().unwrap_or(0).max(1);
-        let height = LABEL.1 + times(lines, VALUE.1) + PADDING;
+        let height = LABEL.1 + total_length(lines, VALUE.1) + PADDING;
         self.ensure_space(height);
         let mut x = MARGIN;
         for (field, text) in fields.iter().zip(texts) {
@@ -106,11 +106,11 @@ impl Document {
         let mut label = label;
         while !rest.is_empty() {
             let min_lines = rest.len().min(ORPHAN_LINES_MIN);
-            self.ensure_space(LABEL.1 + times(min_lines, VALUE.1) + PADDING);
+            self.ensure_space(LABEL.1 + total_length(min_lines, VALUE.1) + PADDING);
             let free = BOTTOM - self.y - LABEL.1 - PADDING;
             let fit = rest.len().min((free / VALUE.1) as usize);
             let (here, remaining) = rest.split_at(fit);
-            let height = LABEL.1 + times(here.len(), VALUE.1) + PADDING;
+            let height = LABEL.1 + total_length(here.len(), VALUE.1) + PADDING;
             self.boxed(MARGIN, WIDTH, height, label, here);
             self.y += height;
             (rest, label) = (remaining, &continued_label);
@@ -130,7 +130,7 @@ impl Document {
         };
         let texts: Vec<_> = captions.iter().map(lines).collect();
         let max_lines = texts.iter().map(Vec::len).max().unwrap_or(0);
-        let height = times(max_lines, CAPTION.1) + 2 * PADDING;
+        let height = total_length(max_lines, CAPTION.1) + 2 * PADDING;
         self.ensure_space(SIGNATURE_SPACE + height);
         self.y += SIGNATURE_SPACE;
         for (index, text) in (0..).zip(texts) {
@@ -168,7 +168,7 @@ impl Document {
 
     fn boxed(&mut self, x: u32, width: u32, height: u32, label: &str, lines: &[String]) {
         let y = self.y;
-        self.page().push(Shape::Cut { x, y, width, height });
+        self.page().push(Shape::CutLine { x, y, width, height });
         let inner = x + PADDING;
         self.page().push(text_shape(inner, y + LABEL.0 + 600, LABEL.0, true, label.to_owned()));
         for (index, line) in (0..).zip(lines) {
@@ -195,7 +195,7 @@ fn text_shape(x: u32, y: u32, size: u32, is_bold: bool, text: String) -> Shape {
     Shape::Text { x, y, size, is_bold, text }
 }
 
-fn times(count: usize, length: u32) -> u32 {
+fn total_length(count: usize, length: u32) -> u32 {
     u32::try_from(count).unwrap_or(u32::MAX).saturating_mul(length)
 }
 

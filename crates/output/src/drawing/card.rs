@@ -89,7 +89,7 @@ pub fn sheet(credentials: &[SignedCredential]) -> Result<Drawing, PictureError> 
     for (index, signed) in (0..).zip(credentials) {
         let x = left + index % COLUMNS * (CARD_UM.0 + GAP_UM);
         let y = top + index / COLUMNS * (CARD_UM.1 + GAP_UM);
-        drawing.push(Shape::Cut { x, y, width: CARD_UM.0, height: CARD_UM.1 });
+        drawing.push(Shape::CutLine { x, y, width: CARD_UM.0, height: CARD_UM.1 });
         drawing.overlay(card(signed)?, x, y);
     }
     Ok(drawing)

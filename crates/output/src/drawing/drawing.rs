@@ -24,7 +24,7 @@ pub enum Shape {
         height: u32,
     },
     /// A thin rectangular outline to cut along.
-    Cut {
+    CutLine {
         /// Distance from the left edge.
         x: u32,
         /// Distance from the top edge.
@@ -83,7 +83,9 @@ impl Drawing {
     pub(super) fn overlay(&mut self, other: Self, left: u32, top: u32) {
         for mut shape in other.shapes {
             match &mut shape {
-                Shape::Fill { x, y, .. } | Shape::Cut { x, y, .. } | Shape::Text { x, y, .. } => {
+                Shape::Fill { x, y, .. }
+                | Shape::CutLine { x, y, .. }
+                | Shape::Text { x, y, .. } => {
                     *x += left;
                     *y += top;
                 }

@@ -1,7 +1,7 @@
 //! Errors of drawing a credential.
 
 use i18n::{Texts, t};
-use identity::Spanish;
+use identity::Bilingual;
 use thiserror::Error;
 
 /// An error in rendering a credential.
@@ -25,7 +25,7 @@ pub enum PictureError {
     },
 }
 
-impl Spanish for PictureError {
+impl Bilingual for PictureError {
     fn texts(&self) -> Texts<String> {
         match self {
             Self::Malformed { bytes } => t!("identity-bytes-not-credential", bytes),

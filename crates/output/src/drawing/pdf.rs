@@ -49,14 +49,14 @@ fn content(drawing: &Drawing) -> pdf_writer::Buf {
             Shape::Fill { x, y, width, height } => {
                 content.rect(points(*x), flip_y(y + height), points(*width), points(*height));
             }
-            Shape::Cut { .. } | Shape::Text { .. } => {}
+            Shape::CutLine { .. } | Shape::Text { .. } => {}
         }
     }
     content.fill_nonzero();
     for shape in drawing.shapes() {
         match shape {
             Shape::Fill { .. } => {}
-            Shape::Cut { x, y, width, height } => {
+            Shape::CutLine { x, y, width, height } => {
                 content.rect(points(*x), flip_y(y + height), points(*width), points(*height));
                 content.stroke();
             }

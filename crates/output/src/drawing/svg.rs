@@ -49,7 +49,7 @@ impl Drawing {
 fn write_line(out: &mut String, shape: &Shape) -> fmt::Result {
     match shape {
         Shape::Fill { .. } => Ok(()),
-        Shape::Cut { x, y, width, height } => {
+        Shape::CutLine { x, y, width, height } => {
             let [x, y, width, height] = [x, y, width, height].map(|um| Millimetres(*um));
             writeln!(
                 out,

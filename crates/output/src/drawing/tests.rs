@@ -70,7 +70,7 @@ fn card_text_does_not_overlap_qr_code() {
     let drawing = card(&signed(u16::MAX)).expect("valid credential");
     let fills = drawing.shapes().iter().filter_map(|shape| match shape {
         Shape::Fill { x, .. } => Some(*x),
-        Shape::Cut { .. } | Shape::Text { .. } => None,
+        Shape::CutLine { .. } | Shape::Text { .. } => None,
     });
     let code = fills.min().expect("a code has dark modules");
     for shape in drawing.shapes() {
@@ -85,7 +85,7 @@ fn card_text_does_not_overlap_qr_code() {
 fn sheet_is_letter_sized() {
     let cards: Vec<_> = (1..=8).map(signed).collect();
     let drawing = sheet(&cards).expect("eight cards fit");
-    let cuts = drawing.shapes().iter().filter(|shape| matches!(shape, Shape::Cut { .. }));
+    let cuts = drawing.shapes().iter().filter(|shape| matches!(shape, Shape::CutLine { .. }));
     assert_eq!(cuts.count(), SHEET_CARDS_MAX);
     assert!(drawing.svg().starts_with(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"215.900mm\" height=\"279.400mm\""

@@ -23,7 +23,7 @@ pub enum Cell {
         /// The number.
         value: f64,
         /// The decimal places shown in tables.
-        places: usize,
+        decimals: usize,
     },
     /// An enum value, with a code for programs and a label for people.
     Label {
@@ -105,13 +105,13 @@ impl Cell {
 
     /// Returns the value in human-readable form.
     #[must_use]
-    pub fn human(&self, language: Language) -> String {
+    pub fn to_display_text(&self, language: Language) -> String {
         match self {
             Self::Empty => "–".to_owned(),
             Self::Text(text) => text.clone(),
             Self::Count(number) => with_separators(*number),
             Self::Number(number) => number.to_string(),
-            Self::Decimal { value, places } => format!("{value:.places$}"),
+            Self::Decimal { value, decimals } => format!("{value:.decimals$}"),
             Self::Label { names, .. } => names.into_language(language).to_owned(),
             Self::Flag(flag) => {
                 let word = if *flag { t!("output-yes") } else { t!("output-no") };
@@ -121,9 +121,11 @@ impl Cell {
             Self::Age { seconds } => age(*seconds),
             Self::Distance { metres: metres @ ..1_000 } => format!("{metres} m"),
             Self::Distance { metres } => format!("{}.{} km", metres / 1_000, metres % 1_000 / 100),
-            Self::List(cells) => {
-                cells.iter().map(|cell| cell.human(language)).collect::<Vec<_>>().join(", ")
-            }
+            Self::List(cells) => cells
+                .iter()
+                .map(|cell| cell.to_display_text(language))
+                .collect::<Vec<_>>()
+                .join(", "),
             Self::Records(rows) => with_separators(rows.len() as u64),
         }
     }

@@ -138,7 +138,7 @@ impl<W: Write> Printer<W> {
         let width = columns.iter().map(|c| title(c).chars().count()).max().unwrap_or(0);
         let non_empty = columns.iter().zip(row).filter(|(_, cell)| **cell != Cell::Empty);
         for (column, cell) in non_empty {
-            let (title, value) = (title(column), cell.human(self.language));
+            let (title, value) = (title(column), cell.to_display_text(self.language));
             writeln!(self.out, "{title:width$}  {value}")?;
         }
         Ok(())
@@ -189,7 +189,8 @@ impl<W: Write> Printer<W> {
             }
             Format::Table => {
                 let non_empty = row.iter().filter(|cell| **cell != Cell::Empty);
-                let texts: Vec<String> = non_empty.map(|cell| cell.human(self.language)).collect();
+                let texts: Vec<String> =
+                    non_empty.map(|cell| cell.to_display_text(self.language)).collect();
                 writeln!(self.out, "{}", texts.join("  "))?;
             }
         }
@@ -214,7 +215,7 @@ impl<W: Write> Printer<W> {
                 let cell = &row[*index];
                 let alignment =
                     if cell.is_number() { CellAlignment::Right } else { CellAlignment::Left };
-                comfy_table::Cell::new(cell.human(self.language)).set_alignment(alignment)
+                comfy_table::Cell::new(cell.to_display_text(self.language)).set_alignment(alignment)
             }));
         }
         for column in table.column_iter_mut() {

@@ -105,7 +105,7 @@ fn streamed_rows_are_printed_one_per_line() {
 
 #[test]
 fn formulas_are_escaped_only_in_csv() {
-    let row = pair("=1+1", Cell::Decimal { value: -99.13, places: 2 });
+    let row = pair("=1+1", Cell::Decimal { value: -99.13, decimals: 2 });
     for (format, expected) in [
         (Format::Csv, "'=1+1,-99.13\n"),
         (Format::Ndjson, "{\"name\":\"=1+1\",\"other\":-99.13}\n"),

@@ -123,7 +123,7 @@ fn health_problems(status: &v1::GetStatusResponse) -> Option<Texts<String>> {
     let text = |language| {
         active.iter().map(|texts| texts.get(language).as_str()).collect::<Vec<_>>().join("; ")
     };
-    (!active.is_empty()).then(|| Texts::each(text))
+    (!active.is_empty()).then(|| Texts::from_fn(text))
 }
 
 /// Describes a failed background task in Spanish and English.

@@ -13,7 +13,7 @@ sheet! {
     pub FACILITY facility(facility: &v1::Facility) {
         let degrees = |extract: fn(&v1::Position) -> f64| {
             let position = facility.position.as_ref();
-            position.map_or(Cell::Empty, |point| Cell::Decimal { value: extract(point), places: 4 })
+            position.map_or(Cell::Empty, |point| Cell::Decimal { value: extract(point), decimals: 4 })
         };
         "clues" t!("column-facility-clues") => Cell::text(code(&facility.name));
         "display_name" t!("column-facility-display-name") => Cell::text(&facility.display_name);
@@ -65,15 +65,15 @@ sheet! {
 sheet! {
     /// A service's bed counts at `now`; empty for a service without beds.
     COUNTS counts(beds: Option<&v1::Capacity>, now: Moment) {
-        let facility_with_services = |extract: fn(&v1::Capacity) -> u32| {
+        let count = |extract: fn(&v1::Capacity) -> u32| {
             beds.map_or(Cell::Empty, |beds| Cell::Count(extract(beds).into()))
         };
-        "available" t!("column-counts-available") => facility_with_services(|beds| beds.available);
-        "committed" t!("column-counts-committed") => facility_with_services(|beds| beds.committed);
+        "available" t!("column-counts-available") => count(|beds| beds.available);
+        "committed" t!("column-counts-committed") => count(|beds| beds.committed);
         "overcommitted" t!("column-counts-overcommitted") =>
-            facility_with_services(|beds| beds.overcommitted);
+            count(|beds| beds.overcommitted);
         "registered" t!("column-counts-registered") =>
-            facility_with_services(|beds| beds.registered);
+            count(|beds| beds.registered);
         "registration" t!("column-counts-registration") =>
             beds.map_or(Cell::Empty, |beds| labels::registration(beds.registration));
         "freshness" t!("column-counts-freshness") =>

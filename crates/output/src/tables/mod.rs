@@ -64,7 +64,7 @@ pub fn rejection_text(outcome: &Outcome) -> Option<Texts<String>> {
     let (row, metadata) =
         (wire::reason::catalogue_entry(reason), outcome.metadata.clone().into_iter().collect());
     let hint = row.cli_hint(&metadata);
-    Some(Texts::each(|language| {
+    Some(Texts::from_fn(|language| {
         format!(
             "{}; {}",
             row.description(&metadata, language),

@@ -64,12 +64,12 @@ pub fn person_number(bytes: &[u8]) -> Cell {
 
 sheet! {
     /// An affiliation.
-    AFFILIATION affiliation(optional_label: &v1::Affiliation) {
+    AFFILIATION affiliation(entry: &v1::Affiliation) {
         "institution_code" t!("column-affiliation-institution-code") =>
-            Cell::text(&optional_label.institution_code);
-        "coverage" t!("column-affiliation-coverage") => labels::coverage(optional_label.coverage);
-        "from_date" t!("column-affiliation-from-date") => Cell::text(&optional_label.from_date);
-        "until_date" t!("column-affiliation-until-date") => Cell::text(&optional_label.until_date);
+            Cell::text(&entry.institution_code);
+        "coverage" t!("column-affiliation-coverage") => labels::coverage(entry.coverage);
+        "from_date" t!("column-affiliation-from-date") => Cell::text(&entry.from_date);
+        "until_date" t!("column-affiliation-until-date") => Cell::text(&entry.until_date);
     }
 }
 

@@ -30,7 +30,7 @@ sheet! {
 }
 
 pub(super) fn minutes(seconds: u32) -> Cell {
-    Cell::Decimal { value: f64::from(seconds) / 60.0, places: 1 }
+    Cell::Decimal { value: f64::from(seconds) / 60.0, decimals: 1 }
 }
 
 sheet! {

@@ -103,9 +103,9 @@ pub fn first_booking_id(teleconsultation: &v1::Teleconsultation) -> Option<u64> 
 
 sheet! {
     /// A teleconsultation's connection details and each participant's local start time.
-    pub CONNECTION connection(schedule: &v1::Commitment, teleconsultation: &v1::Teleconsultation) {
+    pub CONNECTION connection(commitment: &v1::Commitment, teleconsultation: &v1::Teleconsultation) {
         let start = |slot: &v1::Slot| times::time(slot.start_time.as_ref(), &slot.time_zone);
-        "modality" t!("column-connection-modality") => optional_label(modality, schedule.modality);
+        "modality" t!("column-connection-modality") => optional_label(modality, commitment.modality);
         "services" t!("column-connection-services") =>
             Cell::List(
                 teleconsultation.sides.iter().map(|slot| Cell::text(&slot.service)).collect()
@@ -142,8 +142,8 @@ sheet! {
         "service" t!("column-shift-service") => Cell::text(code(&schedule.service));
         "days" t!("column-shift-days") =>
             Cell::List(shift.weekdays.iter().copied().map(slots::weekday).collect());
-        "from" t!("column-shift-from") => clock(shift.from_minute);
-        "to" t!("column-shift-to") => end_clock(shift.until_minute);
+        "from" t!("column-shift-from") => time_of_day_cell(shift.from_minute);
+        "to" t!("column-shift-to") => end_time_cell(shift.until_minute);
         "minutes" t!("column-shift-minutes") => unless_default(0, shift.slot_minutes);
         "buffer" t!("column-shift-buffer") => unless_default(0, shift.buffer_minutes);
         "capacity" t!("column-shift-capacity") => unless_default(0, shift.capacity);
@@ -180,8 +180,8 @@ sheet! {
         };
         "first_date" t!("column-exception-first-date") => Cell::text(&entry.first_date);
         "last_date" t!("column-exception-last-date") => Cell::text(&entry.last_date);
-        "from" t!("column-exception-from") => clock(entry.from_minute);
-        "to" t!("column-exception-to") => end_clock(entry.until_minute);
+        "from" t!("column-exception-from") => time_of_day_cell(entry.from_minute);
+        "to" t!("column-exception-to") => end_time_cell(entry.until_minute);
         "minutes" t!("column-exception-minutes") => unless_default(0, entry.slot_minutes);
         "capacity" t!("column-exception-capacity") => unless_default(0, entry.capacity);
         "source" t!("column-exception-source") => Cell::text(source);
@@ -312,12 +312,12 @@ pub(super) fn practitioner(number: u32) -> Cell {
     if number == 0 { Cell::Empty } else { Cell::Number(number.into()) }
 }
 
-fn clock(minute: u32) -> Cell {
+fn time_of_day_cell(minute: u32) -> Cell {
     Cell::Text(format!("{:02}:{:02}", minute / 60, minute % 60))
 }
 
-fn end_clock(minute: u32) -> Cell {
-    clock(if minute == 0 { calendar::DAY_MINUTES.into() } else { minute })
+fn end_time_cell(minute: u32) -> Cell {
+    time_of_day_cell(if minute == 0 { calendar::DAY_MINUTES.into() } else { minute })
 }
 
 /// Returns a number cell, or an empty cell if it has the default value.

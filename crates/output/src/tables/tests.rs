@@ -69,7 +69,7 @@ fn costs_are_shown_in_minutes() {
     let cost = v1::Cost { total_seconds: 90, ..v1::Cost::default() };
     let candidate = v1::Candidate { cost: Some(cost), ..v1::Candidate::default() };
     let decided = v1::DecisionRow { total_seconds: 90, ..v1::DecisionRow::default() };
-    let minutes = Cell::Decimal { value: 1.5, places: 1 };
+    let minutes = Cell::Decimal { value: 1.5, decimals: 1 };
     assert_eq!(place(&candidate, Moment::ZERO)[10], minutes);
     assert_eq!(decision_row(&decided)[1], minutes);
 }
@@ -82,7 +82,7 @@ fn times_use_the_facility_time_zone() {
     #[track_caller]
     fn check(cell: &Cell, stamp: &str, human: &str) {
         assert_eq!(cell.json(), stamp);
-        assert_eq!(cell.human(Language::Es), human);
+        assert_eq!(cell.to_display_text(Language::Es), human);
     }
     let tijuana = "2027-05-06 23:30:00 America/Tijuana";
     check(&time(Some(&EVENING), "America/Tijuana"), "2027-05-06T23:30:00-07:00", tijuana);
@@ -99,7 +99,7 @@ fn every_table_shows_facility_local_time() {
     #[track_caller]
     fn check(row: &[Cell]) {
         let times = row.iter().filter(|cell| matches!(cell, Cell::Time { .. }));
-        let actual: Vec<_> = times.map(|cell| cell.human(Language::En)).collect();
+        let actual: Vec<_> = times.map(|cell| cell.to_display_text(Language::En)).collect();
         assert!(!actual.is_empty(), "the row has a time");
         for time in actual {
             assert_eq!(time, "2027-05-06 23:30:00 America/Tijuana");
@@ -154,12 +154,12 @@ fn service_kind_has_labels() {
     let kind = |kind| labels::kind(Some(&v1::ServiceKind { kind: Some(kind) }));
     let actual = kind(v1::service_kind::Kind::Bed(bed));
     assert_eq!(
-        actual.human(Language::Es),
+        actual.to_display_text(Language::Es),
         "cama, cuidados intensivos, pediátricos, aislamiento, ventilador"
     );
     assert_eq!(actual.field(), "bed intensive paediatric isolation ventilator");
     let actual = kind(v1::service_kind::Kind::Outpatient(v1::Specialty::Cardiology.into()));
-    assert_eq!(actual.human(Language::En), "visit, cardiology");
+    assert_eq!(actual.to_display_text(Language::En), "visit, cardiology");
 }
 
 #[test]

@@ -73,7 +73,7 @@ pub fn zone_label(zone: &str) -> Texts<String> {
             let city = wire::names::code(zone.name()).replace('_', " ");
             let city =
                 accents.iter().fold(city, |city, (bare, accented)| city.replace(bare, accented));
-            Texts::same(city)
+            Texts::untranslated(city)
         }
     };
     t!("output-city-time", city = texts)

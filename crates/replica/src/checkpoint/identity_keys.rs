@@ -15,10 +15,10 @@ pub type Fingerprints = BTreeMap<u32, u64>;
 
 /// The result of checking a set of keys against the people in a ledger.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct KeyFit {
+pub struct KeyCheck {
     /// A key version that some person's token uses, and whose given key differs from the recorded
     /// one. The scan stops at the first such version.
-    pub different: Option<u32>,
+    pub mismatched_version: Option<u32>,
     /// A key version that was not given, and the number of people whose tokens all use versions
     /// that were not given.
     pub missing: Option<(u32, u64)>,
@@ -31,7 +31,7 @@ pub struct KeyFit {
 
 /// Compares the `given` keys with the `recorded` ones. Reads every person.
 #[must_use]
-pub fn compare(view: &View, recorded: &Fingerprints, given: &Fingerprints) -> KeyFit {
+pub fn compare(view: &View, recorded: &Fingerprints, given: &Fingerprints) -> KeyCheck {
     let differs = |version: &u32| {
         recorded.get(version).zip(given.get(version)).is_some_and(|(old, new)| old != new)
     };
@@ -40,11 +40,11 @@ pub fn compare(view: &View, recorded: &Fingerprints, given: &Fingerprints) -> Ke
     let was_retired = |version: &u32| {
         !recorded.contains_key(version) && recorded.keys().any(|newer| newer > version)
     };
-    let mut fit = KeyFit::default();
+    let mut fit = KeyCheck::default();
     for (_, person) in view.people_from(0) {
         let versions = || person.links().map(|link| u32::from(link.version.get()));
         if let Some(version) = versions().find(differs) {
-            return KeyFit { different: Some(version), ..fit };
+            return KeyCheck { mismatched_version: Some(version), ..fit };
         }
         let present = || versions().filter(|version| given.contains_key(version));
         if present().next().is_some() {
@@ -93,21 +93,21 @@ mod tests {
     }
 
     #[track_caller]
-    fn fit(versions: &[&[u8]], recorded: &[(u32, u64)], given: &[(u32, u64)]) -> KeyFit {
+    fn fit(versions: &[&[u8]], recorded: &[(u32, u64)], given: &[(u32, u64)]) -> KeyCheck {
         let [recorded, given] = [recorded, given].map(|keys| keys.iter().copied().collect());
         compare(&people(versions), &recorded, &given)
     }
 
-    const FITS: KeyFit =
-        KeyFit { different: None, missing: None, any_present: true, unverified: false };
+    const FITS: KeyCheck =
+        KeyCheck { mismatched_version: None, missing: None, any_present: true, unverified: false };
     const ONE: (u32, u64) = (1, 11);
     const TWO: (u32, u64) = (2, 22);
 
     #[test]
     fn other_key_matters_only_if_its_version_is_in_use() {
-        assert_eq!(fit(&[&[1]], &[ONE], &[(1, 99)]).different, Some(1));
+        assert_eq!(fit(&[&[1]], &[ONE], &[(1, 99)]).mismatched_version, Some(1));
         assert_eq!(fit(&[&[1]], &[ONE, TWO], &[ONE, (2, 99)]), FITS);
-        assert_eq!(fit(&[], &[ONE], &[(1, 99)]), KeyFit::default());
+        assert_eq!(fit(&[], &[ONE], &[(1, 99)]), KeyCheck::default());
     }
 
     #[test]
@@ -121,8 +121,8 @@ mod tests {
 
     #[test]
     fn keys_are_unverified_without_recorded_fingerprints() {
-        assert_eq!(fit(&[&[1]], &[], &[ONE]), KeyFit { unverified: true, ..FITS });
-        let missing = KeyFit { missing: Some((1, 1)), ..KeyFit::default() };
+        assert_eq!(fit(&[&[1]], &[], &[ONE]), KeyCheck { unverified: true, ..FITS });
+        let missing = KeyCheck { missing: Some((1, 1)), ..KeyCheck::default() };
         assert_eq!(fit(&[&[1]], &[], &[TWO]), missing);
     }
 }

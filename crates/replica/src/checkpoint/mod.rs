@@ -322,7 +322,7 @@ impl Restoration {
     /// # Errors
     /// Fails if it differs from the one that was written.
     pub fn finish(self) -> Result<Ledger, RestorationError> {
-        Ok(Ledger::restored(self.restorer)?)
+        Ok(Ledger::from_restorer(self.restorer)?)
     }
 
     fn restore_record(&mut self, record: Record) -> Result<(), RestorationError> {
@@ -344,7 +344,7 @@ impl Restoration {
             Record::Person { number, person } => restorer.person(number, person)?,
             Record::Feed { institution, feed } => restorer.feed(institution, feed),
             Record::Voided { until, person, generation } => {
-                restorer.voided(until, person, generation);
+                restorer.revoked_credential(until, person, generation);
             }
             Record::Policy { version, policy } => restorer.policy(version, policy)?,
             Record::Consent { number, consent } => restorer.consent(number, consent)?,

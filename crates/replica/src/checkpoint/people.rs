@@ -51,7 +51,7 @@ fn write_register<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     for (institution, feed) in ledger.feeds() {
         chunker.put(0, &Record::Feed { institution, feed })?;
     }
-    for (until, person, generation) in ledger.voided_credentials() {
+    for (until, person, generation) in ledger.revoked_credentials() {
         let region = until.0 / VOIDED_DAYS_PER_CHUNK;
         chunker.put(region.into(), &Record::Voided { until, person, generation })?;
     }

@@ -3,7 +3,7 @@
 use super::error::DecodeError;
 use super::field::{many, maybe, one, put_value};
 use super::limits::ENTRY_BYTES_MAX;
-use super::message::{Choice, Message, messages, nested};
+use super::message::{Message, Oneof, messages, nested};
 use super::value::Format;
 use super::wire::{Input, next_key, skip, write_bytes, write_key};
 use bytes::Bytes;

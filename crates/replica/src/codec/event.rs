@@ -3,7 +3,7 @@
 use super::error::DecodeError;
 use super::field::{added, maybe, one};
 use super::limits::EVENTS_BYTES_MAX;
-use super::message::{Choice, choices};
+use super::message::{Oneof, choices};
 use super::value::Format;
 use super::wire::{Input, expect, next_key, read_delimited, skip, write_delimited, write_key};
 use bytes::Bytes;

@@ -70,16 +70,16 @@ pub(super) mod maybe {
 pub(super) mod added {
     pub(in crate::codec) use super::one::{merge, start};
     use super::{DecodeError, Value, maybe};
-    use ledger::model::Since;
+    use ledger::model::AddedField;
 
     #[inline]
-    pub(in crate::codec) fn put<V: Value>(number: u32, value: &Since<V>, out: &mut Vec<u8>) {
+    pub(in crate::codec) fn put<V: Value>(number: u32, value: &AddedField<V>, out: &mut Vec<u8>) {
         maybe::put(number, &value.0, out);
     }
 
     #[inline]
-    pub(in crate::codec) fn finish<V>(decoded: Option<V>) -> Result<Since<V>, DecodeError> {
-        Ok(Since(decoded))
+    pub(in crate::codec) fn finish<V>(decoded: Option<V>) -> Result<AddedField<V>, DecodeError> {
+        Ok(AddedField(decoded))
     }
 }
 
@@ -179,14 +179,14 @@ pub(super) mod inline {
 pub(super) mod choice {
     pub(in crate::codec) use super::inline::{merge, start};
     use super::{DecodeError, Input};
-    use crate::codec::message::Choice;
+    use crate::codec::message::Oneof;
     use crate::codec::wire::{next_key, skip};
 
-    pub(in crate::codec) fn put<C: Choice>(_: u32, value: &C, out: &mut Vec<u8>) {
+    pub(in crate::codec) fn put<C: Oneof>(_: u32, value: &C, out: &mut Vec<u8>) {
         value.put(out);
     }
 
-    pub(in crate::codec) fn finish<C: Choice>(
+    pub(in crate::codec) fn finish<C: Oneof>(
         mut message_bytes: Input<'_>,
     ) -> Result<C, DecodeError> {
         let (mut chosen, mut missing) = (None, DecodeError::missing());

@@ -15,7 +15,7 @@ pub(super) trait Message: Sized {
 }
 
 /// A protobuf oneof: each variant is a field with its own number.
-pub(super) trait Choice: Sized {
+pub(super) trait Oneof: Sized {
     /// Writes the variant as a field.
     fn put(&self, out: &mut Vec<u8>);
 
@@ -145,7 +145,7 @@ macro_rules! choices {
         $(($value:ident))?
         $({ $($inner:literal $mode:ident $field:ident),* })?
     ),* $(,)? })*) => {$(
-        impl crate::codec::message::Choice for $type {
+        impl crate::codec::message::Oneof for $type {
             fn put(&self, out: &mut Vec<u8>) {
                 match self {
                     $(Self::$variant $(($value))? $({ $($field),* })? => {
@@ -248,7 +248,7 @@ macro_rules! choice_messages {
     ($($type:path),*) => {$(
         impl crate::codec::message::Message for $type {
             fn write_fields(&self, out: &mut Vec<u8>) {
-                crate::codec::message::Choice::put(self, out);
+                crate::codec::message::Oneof::put(self, out);
             }
 
             fn read_fields(
@@ -256,7 +256,7 @@ macro_rules! choice_messages {
             ) -> Result<Self, crate::codec::error::DecodeError> {
                 let mut chosen = None;
                 while let Some((number, wire)) = crate::codec::wire::next_key(&mut input)? {
-                    chosen = <Self as crate::codec::message::Choice>::read(
+                    chosen = <Self as crate::codec::message::Oneof>::read(
                         number, wire, &mut input,
                     )?;
                     if chosen.is_none() {

@@ -3,7 +3,7 @@
 use super::error::DecodeError;
 use super::field::{many, one, put_value};
 use super::limits::RESPONSES_BYTES_MAX;
-use super::message::{Choice, Message, choice_messages, choices, messages, nested};
+use super::message::{Message, Oneof, choice_messages, choices, messages, nested};
 use super::value::{Format, Value, listed};
 use super::wire::{Input, next_key, read_delimited, skip, write_bytes};
 use bytes::Bytes;
@@ -83,14 +83,14 @@ choices! {
 }
 
 /// The numbers of rejections and their fields come from the ledger's own table.
-macro_rules! refusals {
+macro_rules! rejection_codec {
     (pub enum Rejection { $($(#[$_about:meta])* $number:literal $name:ident
         $({ $($(#[$_which:meta])* $key:literal $mode:ident $field:ident: $_type:ty,)* })?,
     )* }) => {
         choices! { Rejection { $($number $name { $($($key $mode $field),*)? }),* } }
     };
 }
-ledger::rejections!(refusals);
+ledger::rejections!(rejection_codec);
 
 choice_messages!(Rejection);
 

@@ -3,7 +3,7 @@
 use super::error::DecodeError;
 use super::field::one;
 use super::limits::CHUNK_BYTES_MAX;
-use super::message::{Choice, Message, choices, messages, nested};
+use super::message::{Message, Oneof, choices, messages, nested};
 use super::value::Format;
 use super::wire::{Input, next_key, skip};
 use ledger::model::{

@@ -114,7 +114,7 @@ listed! {
         Self::Lost => 6,
         Self::Ended => 7,
         Self::Declined => 8,
-        Self::Refused(reason) => REFUSED + reason as u8,
+        Self::Refused(reason) => DECLINED_BASE + reason as u8,
     }, number => match number {
         1 => Some(Self::Open),
         2 => Some(Self::Agreed),
@@ -124,7 +124,7 @@ listed! {
         7 => Some(Self::Ended),
         8 => Some(Self::Declined),
         _ => number
-            .checked_sub(REFUSED)
+            .checked_sub(DECLINED_BASE)
             .and_then(DeclineReason::from_number)
             .map(Self::Refused),
     };
@@ -147,7 +147,7 @@ listed! {
 }
 
 /// A declined offer's answer is encoded as this plus the reason's number.
-const REFUSED: u8 = 10;
+const DECLINED_BASE: u8 = 10;
 
 /// A closed referral's stage is encoded as this plus the reason's number.
 const CLOSED: u8 = 20;

@@ -82,10 +82,10 @@ impl Replica {
         let has_request_ids = commands.iter().all(|c| c.request != RequestId::Natural);
         let commands = codec::encode_commands(&commands);
         let bytes = commands.iter().map(Bytes::len).sum();
-        let given = commands.len();
-        if given == 0 || given > CALL_COMMANDS_MAX || bytes > CALL_BYTES_MAX {
-            let (bound, bytes_bound) = (CALL_COMMANDS_MAX, CALL_BYTES_MAX);
-            return Err(ProposeError::Size { given, bound, bytes, bytes_bound });
+        let count = commands.len();
+        if count == 0 || count > CALL_COMMANDS_MAX || bytes > CALL_BYTES_MAX {
+            let (count_max, bytes_bound) = (CALL_COMMANDS_MAX, CALL_BYTES_MAX);
+            return Err(ProposeError::Size { count, count_max, bytes, bytes_bound });
         }
         self.inner.submit(commands, has_request_ids, false, deadline).await
     }
@@ -169,7 +169,7 @@ impl Replica {
     /// # Errors
     /// Fails if a member is not eligible, or the cluster is already initialised.
     pub async fn initialize(&self, members: Vec<Member>) -> Result<(), MembershipError> {
-        self.inner.registrar.initialize(members).await
+        self.inner.membership_manager.initialize(members).await
     }
 
     /// Adds a node. It first catches up as a learner, then becomes a voter.
@@ -178,7 +178,7 @@ impl Replica {
     /// Fails if the node's identity does not match, or the change times out. The call can be
     /// retried.
     pub async fn join(&self, member: Member) -> Result<(), MembershipError> {
-        self.inner.registrar.change(Change::Join(member)).await
+        self.inner.membership_manager.change(Change::Join(member)).await
     }
 
     /// Adds a node to replace one that is permanently gone.
@@ -186,7 +186,7 @@ impl Replica {
     /// # Errors
     /// Same as [`Replica::join`].
     pub async fn replace(&self, dead: NodeId, new: Member) -> Result<(), MembershipError> {
-        self.inner.registrar.change(Change::Replace(dead, new)).await
+        self.inner.membership_manager.change(Change::Replace(dead, new)).await
     }
 
     /// Removes a node.
@@ -194,7 +194,7 @@ impl Replica {
     /// # Errors
     /// Fails if it is not a member, or the change times out. The call can be retried.
     pub async fn remove(&self, id: NodeId) -> Result<(), MembershipError> {
-        self.inner.registrar.change(Change::Remove(id)).await
+        self.inner.membership_manager.change(Change::Remove(id)).await
     }
 
     /// Handles a call from another node.
@@ -293,7 +293,7 @@ impl Replica {
     /// Fails if it does not finish in time.
     pub async fn checkpoint_now(&self) -> Result<(), CheckpointError> {
         let wanted = self.inner.core.published.position().index;
-        let mut covered = self.inner.covered.clone();
+        let mut covered = self.inner.checkpointed_index.clone();
         if *covered.borrow() >= wanted {
             return Ok(());
         }

@@ -88,7 +88,7 @@ fn check_compatibility(
         let metadata = metadata.map_err(|reason| StartError::Checkpoint { number, reason })?;
         match checkpoint::meta(&metadata.ledger) {
             Ok(meta) => {
-                crate::raft::level_check::check_one(meta.level, settings.level).map_err(newer)?
+                crate::raft::level_check::check_level(meta.level, settings.level).map_err(newer)?
             }
             Err(error @ DecodeError::Newer { .. }) => return Err(newer(error.to_string())),
             // Other errors are reported when the checkpoint is restored.

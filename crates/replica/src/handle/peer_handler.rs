@@ -94,7 +94,7 @@ impl Inner {
                 let change = message
                     .change()
                     .ok_or_else(|| malformed("the request specifies no membership change"))?;
-                let result = self.registrar.apply_on_leader(change).await;
+                let result = self.membership_manager.apply_on_leader(change).await;
                 Ok(encode(&ChangeResponseMessage::from(result)))
             }
         }

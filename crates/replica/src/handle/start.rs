@@ -53,10 +53,14 @@ pub(crate) async fn start(
     let (ledger, opened) = open(&settings, &dependencies, &tasks)?;
     let (pending, requeued) = PendingProposals::new();
     let context = state_machine_context(&settings, &dependencies, &opened, ledger, pending);
-    let covered = context.covered.subscribe();
+    let checkpointed_index = context.checkpointed_index.subscribe();
     let (store, started) = (settings.store, dependencies.clock.now().micros());
-    let run =
-        ProcessRun { store, started, held: last_held_entry(&opened), ..ProcessRun::default() };
+    let run = ProcessRun {
+        store,
+        started,
+        last_entry: last_held_entry(&opened),
+        ..ProcessRun::default()
+    };
     let core = start_raft(&settings, &dependencies, &opened, &context, &tasks).await?;
     let stopping = watch::Sender::new(false);
 
@@ -102,13 +106,13 @@ pub(crate) async fn start(
         reader,
         watches,
         gossip,
-        registrar: MembershipManager { core: core.clone() },
+        membership_manager: MembershipManager { core: core.clone() },
         core,
         leadership_transfer,
         checkpoint_receiver,
         history,
         readers,
-        covered,
+        checkpointed_index,
         log: opened.log,
         journal: opened.journal,
         stopping,
@@ -162,7 +166,7 @@ fn state_machine_context(
         journal: opened.journal.clone(),
         checkpoint_worker: opened.checkpoint_worker.clone(),
         checkpoints: opened.checkpoints.clone(),
-        covered: Arc::new(watch::Sender::new(last.index)),
+        checkpointed_index: Arc::new(watch::Sender::new(last.index)),
         growth: Arc::new(LogGrowth::default()),
         fatal: dependencies.fatal.clone(),
     }
@@ -197,7 +201,7 @@ async fn start_raft(
         opened.log.clone(),
         context.pending.clone(),
         early_send.clone(),
-        context.covered.subscribe(),
+        context.checkpointed_index.subscribe(),
     );
     let machine = StateMachine::new(context.clone(), &opened.meta);
     let network = NetworkFactory {
@@ -220,7 +224,7 @@ async fn start_raft(
         cluster_identity: settings.cluster_identity,
         store: settings.store,
         level: settings.level,
-        residence: settings.residency.clone(),
+        residency: settings.residency.clone(),
         identity_keys: Arc::new(settings.identity_keys.clone()),
         metrics: raft.metrics(),
         raft,

@@ -15,14 +15,14 @@ pub enum HistoryError {
     ForeignToken,
     /// The index is behind the revision of a page token, because it is being rebuilt.
     #[error(
-        "the history is at revision {revision} and the page token at {wanted}; try again \
+        "the history is at revision {revision} and the page token at {requested}; try again \
          when it has caught up"
     )]
     Behind {
         /// The revision that the index has reached.
         revision: u64,
         /// The page token's revision.
-        wanted: u64,
+        requested: u64,
     },
     /// The requested revisions have been pruned.
     #[error("the journal is retained only from revision {first}")]

@@ -191,7 +191,7 @@ impl JournalFollower {
         let mut pending = PendingChanges { changes, events: 0, batches: 0, mark, tree };
         for batch in journal.read_from(mark.revision + 1) {
             let batch = batch?;
-            if pending.batches == 0 && !continues(&batch, mark) {
+            if pending.batches == 0 && !continues_chain(&batch, mark) {
                 let begins_later = batch.first > mark.revision + 1;
                 if begins_later && mark == Mark::GENESIS {
                     let (first, revision) = (batch.first, mark.revision);
@@ -211,7 +211,7 @@ impl JournalFollower {
 
 /// Returns whether a batch continues the hash chain from the mark, which shows that the mark is on
 /// the chain.
-fn continues(batch: &Batch, mark: Mark) -> bool {
+fn continues_chain(batch: &Batch, mark: Mark) -> bool {
     batch.first == mark.revision + 1
         && chain(&mark.head, batch.first, batch.last, &batch.payload) == batch.head
 }

@@ -40,7 +40,7 @@ const PRUNED_PREFIX: u8 = b'S';
 const COMMITMENT_BYTES: usize = 8;
 
 /// Returns the prefix of all events of a commitment.
-pub(super) fn events_of(commitment: CommitmentId) -> Vec<u8> {
+pub(super) fn commitment_prefix(commitment: CommitmentId) -> Vec<u8> {
     concat(&[&[EVENT], &commitment.0.to_be_bytes()])
 }
 
@@ -48,33 +48,33 @@ pub(super) fn events_of(commitment: CommitmentId) -> Vec<u8> {
 /// several events at one revision: timers that expire at a log entry's timestamp fire at the
 /// revision of that entry's first command.
 pub(super) fn event(commitment: CommitmentId, revision: Revision, ordinal: u32) -> Vec<u8> {
-    let mut key = events_of(commitment);
+    let mut key = commitment_prefix(commitment);
     key.extend(revision.0.to_be_bytes());
     key.extend(ordinal.to_be_bytes());
     key
 }
 
 /// Returns the prefix of all bookings of a person.
-pub(super) fn of_person(person: PersonId) -> Vec<u8> {
+pub(super) fn person_prefix(person: PersonId) -> Vec<u8> {
     concat(&[&[OF_PERSON], &person.0.get().to_be_bytes()])
 }
 
 /// Returns the key of a person's booking that was granted at this revision.
 pub(super) fn person(person: PersonId, granted: Revision, commitment: CommitmentId) -> Vec<u8> {
-    let mut key = of_person(person);
+    let mut key = person_prefix(person);
     key.extend((!granted.0).to_be_bytes());
     key.extend(commitment.0.to_be_bytes());
     key
 }
 
 /// Returns the prefix of all bookings at a facility.
-pub(super) fn of_facility(facility: FacilityId) -> Vec<u8> {
+pub(super) fn facility_prefix(facility: FacilityId) -> Vec<u8> {
     concat(&[&[OF_FACILITY], &facility.0.to_be_bytes()])
 }
 
 /// Returns a key that sorts just before a facility's bookings at or after this time.
-pub(super) fn facility_from(facility: FacilityId, moment: Moment) -> Vec<u8> {
-    let mut key = of_facility(facility);
+pub(super) fn facility_start_key(facility: FacilityId, moment: Moment) -> Vec<u8> {
+    let mut key = facility_prefix(facility);
     key.extend(moment.micros().to_be_bytes());
     key
 }
@@ -82,7 +82,7 @@ pub(super) fn facility_from(facility: FacilityId, moment: Moment) -> Vec<u8> {
 /// Returns the key of a booking at a facility. The time is a slot's start, or when a bed was
 /// granted.
 pub(super) fn facility(facility: FacilityId, moment: Moment, commitment: CommitmentId) -> Vec<u8> {
-    let mut key = facility_from(facility, moment);
+    let mut key = facility_start_key(facility, moment);
     key.extend(commitment.0.to_be_bytes());
     key
 }
@@ -101,20 +101,20 @@ pub(super) fn person_event(person: PersonId, revision: Revision, ordinal: u32) -
 }
 
 /// Returns the prefix of all events of a referral.
-pub(super) fn of_referral(referral: ReferralId) -> Vec<u8> {
+pub(super) fn referral_prefix(referral: ReferralId) -> Vec<u8> {
     concat(&[&[OF_REFERRAL], &referral.0.to_be_bytes()])
 }
 
 /// Returns the key of one event of a referral.
 pub(super) fn referral(referral: ReferralId, revision: Revision, ordinal: u32) -> Vec<u8> {
-    let mut key = of_referral(referral);
+    let mut key = referral_prefix(referral);
     key.extend(revision.0.to_be_bytes());
     key.extend(ordinal.to_be_bytes());
     key
 }
 
 /// Returns the prefix of all events of a trail.
-pub(super) fn of_trail(trail: Trail) -> Vec<u8> {
+pub(super) fn trail_prefix(trail: Trail) -> Vec<u8> {
     match trail {
         Trail::Author(author) => {
             concat(&[&[TRAIL, b'a', author.role as u8], &author.principal.to_be_bytes()])
@@ -128,7 +128,7 @@ pub(super) fn of_trail(trail: Trail) -> Vec<u8> {
 
 /// Returns a key that sorts just before a trail's events up to this revision.
 pub(super) fn trail_through(trail: Trail, revision: Revision) -> Vec<u8> {
-    concat(&[&of_trail(trail), &(!revision.0).to_be_bytes()])
+    concat(&[&trail_prefix(trail), &(!revision.0).to_be_bytes()])
 }
 
 /// Returns the key of one event of a trail.
@@ -201,9 +201,9 @@ mod tests {
         ]);
         let at = FacilityId(7);
         check(&[
-            facility_from(at, Moment::from_micros(255)),
+            facility_start_key(at, Moment::from_micros(255)),
             facility(at, Moment::from_micros(255), two),
-            facility_from(at, Moment::from_micros(256)),
+            facility_start_key(at, Moment::from_micros(256)),
             facility(at, Moment::from_micros(256), one),
         ]);
     }
@@ -215,8 +215,8 @@ mod tests {
         assert_eq!(commitment(&person(who, Revision(3), id)), Some(id));
         assert_eq!(commitment(&facility(FacilityId(1), Moment::MAX, id)), Some(id));
         assert_eq!(commitment(&[1, 2, 3]), None);
-        assert!(person(who, Revision(3), id).starts_with(&of_person(who)));
+        assert!(person(who, Revision(3), id).starts_with(&person_prefix(who)));
         let from = facility(FacilityId(1), Moment::MAX, id);
-        assert!(from.starts_with(&of_facility(FacilityId(1))));
+        assert!(from.starts_with(&facility_prefix(FacilityId(1))));
     }
 }

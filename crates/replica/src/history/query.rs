@@ -125,11 +125,11 @@ fn read_page(index: &dyn Index, query: &HistoryQuery) -> Result<HistoryPage, His
     match query.subject {
         HistorySubject::Commitment(commitment) => events_page(index, &range, commitment),
         HistorySubject::Person(_) => {
-            let merged: Vec<_> = query.merged.iter().map(|id| key::of_person(*id)).collect();
+            let merged: Vec<_> = query.merged.iter().map(|id| key::person_prefix(*id)).collect();
             bookings_page(index, &range, &merged, |_| true)
         }
         HistorySubject::Facility { facility, until, .. } => {
-            let end = key::facility_from(facility, until);
+            let end = key::facility_start_key(facility, until);
             bookings_page(index, &range, &[], |key| key < end.as_slice())
         }
     }
@@ -146,10 +146,10 @@ pub(super) struct PageRange {
 impl PageRange {
     fn for_query(index: &dyn Index, query: &HistoryQuery) -> Result<Self, HistoryError> {
         let (prefix, after) = match query.subject {
-            HistorySubject::Person(person) => (key::of_person(person), None),
-            HistorySubject::Commitment(commitment) => (key::events_of(commitment), None),
+            HistorySubject::Person(person) => (key::person_prefix(person), None),
+            HistorySubject::Commitment(commitment) => (key::commitment_prefix(commitment), None),
             HistorySubject::Facility { facility, from, .. } => {
-                (key::of_facility(facility), Some(key::facility_from(facility, from)))
+                (key::facility_prefix(facility), Some(key::facility_start_key(facility, from)))
             }
         };
         Self::starting_after(index, prefix, after, query.after.as_ref(), query.limit)
@@ -172,8 +172,8 @@ impl PageRange {
                 return Err(HistoryError::ForeignToken);
             }
             if token.revision > revision {
-                let (revision, wanted) = (revision.0, token.revision.0);
-                return Err(HistoryError::Behind { revision, wanted });
+                let (revision, requested) = (revision.0, token.revision.0);
+                return Err(HistoryError::Behind { revision, requested });
             }
             revision = token.revision;
             after = Some(token.key.clone());
@@ -241,7 +241,8 @@ fn bookings_page(
     let mut entries = Vec::with_capacity(pairs.len());
     for (key, _) in pairs.iter().take_while(|(key, _)| within(key)) {
         let Some(commitment) = key::commitment(key) else { continue };
-        let more_pairs = index.range(&key::events_of(commitment), None, ENTRY_EVENTS_MAX as u64)?;
+        let more_pairs =
+            index.range(&key::commitment_prefix(commitment), None, ENTRY_EVENTS_MAX as u64)?;
         let events = read_events(more_pairs, range.revision)?;
         // A commitment granted after the first page was read has no events at the pinned revision.
         if !events.is_empty() {

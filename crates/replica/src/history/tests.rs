@@ -9,8 +9,8 @@ use super::{
 use crate::codec::encode_events;
 use crate::fixture::SyntheticCountry;
 use ledger::model::{
-    AgeGroup, Author, BedArea, CommitmentId, FacilityId, Level, Moment, Need, NeedKind, PersonId,
-    PersonStatus, Position, ReferralId, Revision, Role, Sex, Since, Triage,
+    AddedField, AgeGroup, Author, BedArea, CommitmentId, FacilityId, Level, Moment, Need, NeedKind,
+    PersonId, PersonStatus, Position, ReferralId, Revision, Role, Sex, Triage,
 };
 use ledger::operations::{
     CloseReferral, EarlyCloseReason, InitialOffering, MergePersons, RegisterPerson,
@@ -98,7 +98,7 @@ impl World {
             need,
             triage: None,
             suggested: None,
-            known_at: Since(None),
+            known_at: AddedField(None),
             initial_offering: InitialOffering::default(),
         };
         let (referral, triage) = (ids[0], Some(Triage::Green));

@@ -80,12 +80,18 @@ impl History {
         after: Option<&HistoryToken>,
         limit: usize,
     ) -> Result<EventPage, HistoryError> {
-        let wanted = self.revision()?.min(last).0;
+        let requested = self.revision()?.min(last).0;
         let revision = complete_through(self.index().as_deref().ok_or(HistoryError::NotReady)?)?;
-        if revision < wanted {
-            return Err(HistoryError::Behind { revision, wanted });
+        if revision < requested {
+            return Err(HistoryError::Behind { revision, requested });
         }
-        self.events(key::of_trail(trail), Some(key::trail_through(trail, last)), &[], after, limit)
+        self.events(
+            key::trail_prefix(trail),
+            Some(key::trail_through(trail, last)),
+            &[],
+            after,
+            limit,
+        )
     }
 }
 

@@ -176,7 +176,7 @@ impl Worker for JournalWriter {
 mod tests {
     use super::*;
     use ledger::EventKind;
-    use ledger::model::{CommitmentId, Moment, Revision, Since};
+    use ledger::model::{AddedField, CommitmentId, Moment, Revision};
 
     #[test]
     fn large_entry_is_split_between_revisions() {
@@ -185,7 +185,7 @@ mod tests {
             moment: Moment::from_seconds(1),
             facility: None,
             author: None,
-            caller_facility: Since(None),
+            caller_facility: AddedField(None),
             policy: None,
             kind: EventKind::Overdue { commitment: CommitmentId(at) },
         };

@@ -117,7 +117,7 @@ impl Driver {
         };
         match self.call(|reply| Request::Prune(retention, reply)).await? {
             // More of the segment remains to be pruned.
-            Some(PruneResult::Part(count)) => return Ok(delay(count)),
+            Some(PruneResult::Partial(count)) => return Ok(delay(count)),
             Some(PruneResult::Segment { through, note }) => {
                 let request = journal::Request::Remove(through.0, note);
                 self.journal.send(request).await.map_err(|_| Stopping)?;

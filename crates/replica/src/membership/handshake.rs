@@ -143,7 +143,7 @@ pub(crate) async fn request(
     response.check(
         member,
         &core.cluster_identity,
-        &core.residence,
+        &core.residency,
         current_level,
         &core.identity_keys,
     )?;

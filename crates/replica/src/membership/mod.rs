@@ -361,9 +361,9 @@ impl From<Result<(), MembershipError>> for ChangeResponseMessage {
                 let member = MemberMessage { id: id.0, address: found };
                 Self { member: Some(member), reason: allowed, ..message(12) }
             }
-            Err(Error::TooOld { id, known: current_members, in_force }) => {
-                let levels = u64::from(in_force.0) << 16 | u64::from(current_members.0);
-                let reason = Error::TooOld { id, known: current_members, in_force }.to_string();
+            Err(Error::TooOld { id, known: supported, in_force }) => {
+                let levels = u64::from(in_force.0) << 16 | u64::from(supported.0);
+                let reason = Error::TooOld { id, known: supported, in_force }.to_string();
                 Self { member: node(id), other: levels, reason, ..message(13) }
             }
             Err(Error::OtherIdentityKeys { id, version }) => {

@@ -43,13 +43,13 @@ impl Clocks {
             return;
         }
         let now = self.clock.monotonic();
-        let mut record_sample = self.samples.lock().unwrap_or_else(PoisonError::into_inner);
-        let is_best = record_sample.get(&node).is_none_or(|best| {
+        let mut samples = self.samples.lock().unwrap_or_else(PoisonError::into_inner);
+        let is_best = samples.get(&node).is_none_or(|best| {
             let age = now.saturating_sub(best.received_at);
             age > CLOCK_SAMPLE_WINDOW || plus(best.moment, age) <= moment
         });
         if is_best {
-            record_sample.insert(node, Sample { moment, received_at: now });
+            samples.insert(node, Sample { moment, received_at: now });
         }
     }
 

@@ -239,7 +239,7 @@ mod tests {
     use crate::fixture::SyntheticCountry;
     use crate::raft::messages::LogIdMessage;
     use store::disk::{Disk, MemoryDisk};
-    use store::limits::CHECKPOINTS_KEPT;
+    use store::limits::CHECKPOINTS_RETAINED;
 
     fn worker(disk: &MemoryDisk) -> CheckpointWorker {
         let shared: Arc<dyn Disk> = Arc::new(disk.clone());
@@ -280,7 +280,7 @@ mod tests {
             let newest = write(&mut worker, &country, index);
             let files = disk.list("checkpoints").unwrap();
             let manifests = files.iter().filter(|name| name.ends_with(".manifest")).count();
-            assert!(manifests <= CHECKPOINTS_KEPT, "{files:?}");
+            assert!(manifests <= CHECKPOINTS_RETAINED, "{files:?}");
             // At most two checkpoints remain, in packs that are at least half live, so they use
             // less than four times the size of one.
             let size: u64 = newest.chunks.iter().map(|chunk| u64::from(chunk.length)).sum();

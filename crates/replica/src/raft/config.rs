@@ -78,7 +78,7 @@ pub(crate) fn config(settings: &Settings) -> Result<Arc<openraft::Config>, Strin
         // Disable openraft's own snapshot trigger: `maintenance::housekeeper` triggers checkpoints
         // by the log's growth in bytes and entries. openraft then purges the log.
         snapshot_policy: SnapshotPolicy::Never,
-        max_in_snapshot_log_to_keep: settings.checkpoint.entries_kept,
+        max_in_snapshot_log_to_keep: settings.checkpoint.retained_entries,
         // A follower gets a checkpoint only when the entries that it needs have been purged.
         replication_lag_threshold: u64::MAX,
         ..openraft::Config::default()

@@ -16,14 +16,14 @@ pub(crate) fn missing_level(
 /// # Errors
 /// Names the unsupported level.
 pub(crate) fn check(commands: &[Command], supported: FeatureLevel) -> Result<(), String> {
-    commands.iter().map(Command::level).try_for_each(|level| check_one(level, supported))
+    commands.iter().map(Command::level).try_for_each(|level| check_level(level, supported))
 }
 
 /// Like [`check`], for a single level.
 ///
 /// # Errors
 /// Same as [`check`].
-pub(crate) fn check_one(level: FeatureLevel, supported: FeatureLevel) -> Result<(), String> {
+pub(crate) fn check_level(level: FeatureLevel, supported: FeatureLevel) -> Result<(), String> {
     if level <= supported {
         return Ok(());
     }

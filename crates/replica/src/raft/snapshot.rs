@@ -26,7 +26,7 @@ pub(crate) enum SnapshotHandle {
     /// the manifest, and the journal up to the ledger's revision.
     Received(Bytes, Box<Ledger>),
     /// A placeholder, because openraft's own receiving mechanism is not used.
-    Nothing,
+    Placeholder,
 }
 
 /// A checkpoint's metadata.
@@ -69,7 +69,7 @@ pub(crate) struct CheckpointBuilder {
     pub membership: StoredMembership,
     pub journal: mpsc::Sender<journal::Request>,
     pub checkpoint_worker: mpsc::Sender<checkpoint_worker::Request>,
-    pub covered: Arc<watch::Sender<u64>>,
+    pub checkpointed_index: Arc<watch::Sender<u64>>,
 }
 
 /// The delay before a checkpoint is retried when the disk is full.
@@ -102,7 +102,7 @@ impl RaftSnapshotBuilder<RaftTypes> for CheckpointBuilder {
         // The checkpoint is now durable, so the log may be purged up to its last entry, and no
         // earlier than now (guard G2).
         let index = meta.last_log_id.map_or(0, |id| id.index);
-        self.covered.send_if_modified(|covered| {
+        self.checkpointed_index.send_if_modified(|covered| {
             let advanced = index > *covered;
             *covered = (*covered).max(index);
             advanced

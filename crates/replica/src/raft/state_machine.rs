@@ -35,7 +35,7 @@ pub(crate) struct StateMachineContext {
     pub checkpoint_worker: mpsc::Sender<checkpoint_worker::Request>,
     pub checkpoints: CheckpointReader,
     /// The last entry that a durable checkpoint covers.
-    pub covered: Arc<watch::Sender<u64>>,
+    pub checkpointed_index: Arc<watch::Sender<u64>>,
     pub growth: Arc<LogGrowth>,
     pub fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
 }
@@ -231,12 +231,12 @@ impl RaftStateMachine<RaftTypes> for StateMachine {
             membership: self.membership.clone(),
             journal: self.context.journal.clone(),
             checkpoint_worker: self.context.checkpoint_worker.clone(),
-            covered: self.context.covered.clone(),
+            checkpointed_index: self.context.checkpointed_index.clone(),
         }
     }
 
     async fn begin_receiving_snapshot(&mut self) -> Result<Box<SnapshotHandle>, RaftStorageError> {
-        Ok(Box::new(SnapshotHandle::Nothing))
+        Ok(Box::new(SnapshotHandle::Placeholder))
     }
 
     async fn install_snapshot(
@@ -269,7 +269,7 @@ impl RaftStateMachine<RaftTypes> for StateMachine {
         let index = last(meta.last_log_id).index;
         self.context.pending.on_checkpoint_install(index);
         // Guard G2: the checkpoint is now durable, so the log may be purged up to it.
-        self.context.covered.send_replace(index);
+        self.context.checkpointed_index.send_replace(index);
         Ok(())
     }
 

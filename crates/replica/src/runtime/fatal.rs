@@ -41,7 +41,7 @@ pub enum Fatal {
     /// This node's disk was rolled back to an older state than its peers have seen. It has
     /// forgotten entries that it acknowledged, and its votes.
     #[error(
-        "node {node} had entry {had} before it started, but its log now ends at {holds}: its \
+        "node {node} had entry {expected_last_entry} before it started, but its log now ends at {actual_last_entry}: its \
          disk was rolled back to an older copy; rejoin under a new id with `cupo cluster \
          replace`"
     )]
@@ -49,9 +49,9 @@ pub enum Fatal {
         /// This node's ID.
         node: NodeId,
         /// The last entry that a peer knows this node had.
-        had: u64,
+        expected_last_entry: u64,
         /// The last entry that this node had at startup.
-        holds: u64,
+        actual_last_entry: u64,
     },
     /// This node's identity keys differ from the members', so it would derive different tokens from
     /// people's identifiers.

@@ -30,7 +30,7 @@ async fn read_your_writes_holds_on_any_node() {
     }
     let consistency = Consistency::AtLeast(Revision(written.0 + 1));
     let error = world.node(2).read(consistency, in_seconds(1)).await.unwrap_err();
-    assert!(matches!(error, ReadError::NotYet { .. }), "{error}");
+    assert!(matches!(error, ReadError::RevisionNotReached { .. }), "{error}");
 }
 
 #[tokio::test(start_paused = true)]

@@ -3,8 +3,8 @@
 
 use crate::world::{World, in_seconds, member, pause, propose};
 use ledger::model::{
-    Author, Disposition, JournalDays, Moment, Policy, PolicyVersion, ReferralTimes, Revision, Role,
-    Roles, Routing, Since, Text, Triage,
+    AddedField, Author, Disposition, JournalDays, Moment, Policy, PolicyVersion, ReferralTimes,
+    Revision, Role, Roles, Routing, Text, Triage,
 };
 use ledger::operations::PutPolicy;
 use ledger::{Command, Operation, Outcome};
@@ -38,9 +38,9 @@ async fn set_retention(world: &mut World, days: u16, replaces: Option<u32>) {
         credential_days: 1,
         cohorts: Vec::new(),
         journal_days: JournalDays(days),
-        overdue_seconds: Since(None),
-        evidence: Since(None),
-        feeders: Since(None),
+        overdue_seconds: AddedField(None),
+        evidence: AddedField(None),
+        feeders: AddedField(None),
         routing: Routing::standard(),
         referral: ReferralTimes::standard().into(),
     };

@@ -162,7 +162,7 @@ impl World {
             log_bytes: u64::MAX,
             log_entries: u64::MAX,
             interval_min: Duration::from_millis(100),
-            entries_kept: 10,
+            retained_entries: 10,
         };
         settings.segment_bytes = 64 << 10;
         settings.free_bytes_min = 0;
@@ -306,8 +306,10 @@ pub fn member(id: u64) -> Member {
 pub fn command(request: RequestId, number: u64) -> Command {
     let code = InstitutionCode::parse("IMS").unwrap();
     let name = Text::new(&format!("number {number}")).unwrap();
-    let operation =
-        Operation::PutInstitution(PutInstitution { code, institution: Institution::named(name) });
+    let operation = Operation::PutInstitution(PutInstitution {
+        code,
+        institution: Institution::with_name(name),
+    });
     Command { request, ..Command::unkeyed(operation) }
 }
 

@@ -15,7 +15,7 @@ pub struct Candidate {
     /// Distance from the query's position, in metres. `None` if the query has no position.
     pub distance_metres: Option<u32>,
     /// The inputs from which `cost` was computed.
-    pub facts: CostInputs,
+    pub cost_inputs: CostInputs,
     /// Its cost, by component.
     pub cost: Cost,
     /// The legal basis, if the place belongs to an institution other than the patient's.

@@ -28,7 +28,7 @@ pub(crate) struct Evaluator<'a> {
     pub query: &'a Query,
     pub now: Moment,
     pub routing: &'a Routing,
-    pub roads: TravelEstimator<'a>,
+    pub travel: TravelEstimator<'a>,
     /// Whether only travel time counts.
     pub emergency: bool,
     /// Whether to ignore the legal basis, to find out what consent would change.
@@ -73,11 +73,11 @@ impl<'a> Evaluator<'a> {
         query: &'a Query,
         now: Moment,
         routing: &'a Routing,
-        roads: TravelEstimator<'a>,
+        travel: TravelEstimator<'a>,
     ) -> Self {
         let emergency = query.requester.triage.is_some_and(|triage| view.is_emergency(triage));
         let (ignore_legal_basis, legal_checks) = (false, Vec::new());
-        Self { view, query, now, routing, roads, emergency, ignore_legal_basis, legal_checks }
+        Self { view, query, now, routing, travel, emergency, ignore_legal_basis, legal_checks }
     }
 
     /// Builds the candidate for a service at this distance that passed the [`Prefilter`].
@@ -92,7 +92,7 @@ impl<'a> Evaluator<'a> {
         }
         let (place, start) = self.place(indexed.service, service)?;
         let cost_inputs = self.cost_inputs(indexed, service, start, metres);
-        let basis = self.permit(indexed, service, start, cost_inputs.travel_seconds)?;
+        let basis = self.legal_basis(indexed, service, start, cost_inputs.travel_seconds)?;
         let cost_inputs = CostInputs { crossing: basis.is_some(), ..cost_inputs };
         if self.query.max_travel_seconds > 0
             && cost_inputs.travel_seconds > self.query.max_travel_seconds
@@ -104,7 +104,7 @@ impl<'a> Evaluator<'a> {
             service: indexed.service,
             facility: indexed.facility,
             distance_metres: metres,
-            facts: cost_inputs,
+            cost_inputs: cost_inputs,
             cost: Cost::of(&cost_inputs, self.routing, self.emergency),
             basis: basis.map(|basis| basis.kind),
             free: service.ward.as_ref().map_or(1, Ward::available),
@@ -118,7 +118,7 @@ impl<'a> Evaluator<'a> {
     pub fn min_cost(&self, metres: Option<u32>, load_permille: u16, opens: Moment) -> u32 {
         let travel_metres = metres.filter(|_| !self.query.is_remote());
         let travel_seconds =
-            travel_metres.map_or(0, |travel_metres| self.roads.min_seconds(travel_metres));
+            travel_metres.map_or(0, |travel_metres| self.travel.min_seconds(travel_metres));
         let wait_seconds = saturate(opens.seconds_since(self.now));
         let cost_inputs =
             CostInputs { travel_seconds, wait_seconds, load_permille, ..CostInputs::default() };
@@ -227,8 +227,9 @@ impl<'a> Evaluator<'a> {
         let travel_metres = metres.filter(|_| !self.query.is_remote());
         CostInputs {
             metres: metres.unwrap_or_default(),
-            travel_seconds: travel_metres
-                .map_or(0, |travel_metres| self.roads.seconds(travel_metres, indexed.municipality)),
+            travel_seconds: travel_metres.map_or(0, |travel_metres| {
+                self.travel.seconds(travel_metres, indexed.municipality)
+            }),
             wait_seconds: start.map_or(0, |start| saturate(start.seconds_since(self.now))),
             load_permille: match ward {
                 Some(_) if wastes_isolation(indexed.kind, self.query.need.kind) => 1_000,
@@ -246,7 +247,7 @@ impl<'a> Evaluator<'a> {
     /// Returns the legal basis for giving the patient a place at this service, or `None` if no
     /// basis is needed. A bed reserved for the institution's own patients is given to others only
     /// in an emergency or by judicial order.
-    fn permit(
+    fn legal_basis(
         &mut self,
         indexed: &IndexedService,
         service: &Service,
@@ -256,14 +257,14 @@ impl<'a> Evaluator<'a> {
         let (institution, now) = (indexed.institution, self.now);
         let remote = self.query.is_remote();
         let purpose = if remote { Purpose::Teleconsultation } else { Purpose::Booking };
-        let at = HoldTarget { institution, purpose, begins: now, through: now, now };
+        let at = HoldTarget { institution, purpose, starts_at: now, valid_beyond: now, now };
         let default_arrival = now.plus_seconds(ARRIVAL_SECONDS_DEFAULT.into());
         let known = self.legal_checks.iter().find(|(code, _)| *code == institution);
         let mut legal_check = if let Some((_, legal_check)) = known {
             *legal_check
         } else {
-            let through = if start.is_none() { default_arrival } else { now };
-            let legal_check = self.check_basis(&HoldTarget { through, ..at });
+            let valid_beyond = if start.is_none() { default_arrival } else { now };
+            let legal_check = self.check_basis(&HoldTarget { valid_beyond, ..at });
             self.legal_checks.push((institution, legal_check));
             legal_check
         };
@@ -271,12 +272,12 @@ impl<'a> Evaluator<'a> {
         // basis may end before the visit or before a distant patient arrives, and the patient's
         // coverage may end before the day of the visit.
         let arrival = now.plus_seconds(arrival_seconds(travel_seconds).into());
-        let visit = |start| HoldTarget { begins: start, through: start, ..at };
+        let visit = |start| HoldTarget { starts_at: start, valid_beyond: start, ..at };
         let known = self.query.requester.person.is_some();
         legal_check = match (legal_check, start) {
             (Ok(Some(_)), Some(start)) => self.check_basis(&visit(start)),
             (Ok(Some(_)), None) if arrival > default_arrival => {
-                self.check_basis(&HoldTarget { through: arrival, ..at })
+                self.check_basis(&HoldTarget { valid_beyond: arrival, ..at })
             }
             (Ok(None), Some(start)) if known => {
                 self.check_basis(&HoldTarget { now: start, ..visit(start) }).map(|_| None)
@@ -300,7 +301,7 @@ impl<'a> Evaluator<'a> {
     }
 
     fn check_basis(&self, at: &HoldTarget) -> LegalCheck {
-        if self.query.browsing && self.query.requester.person.is_none() {
+        if self.query.availability_only && self.query.requester.person.is_none() {
             return Ok(None);
         }
         // Consent can be requested only for the present.

@@ -11,7 +11,7 @@ pub(crate) mod same_day;
 use crate::geo::service_index::{IndexedService, ServiceIndex};
 use crate::geo::sphere;
 use crate::geo::travel_time::TravelEstimator;
-use crate::limits::{CANDIDATES_MAX, FREE_COUNTED_MAX, SLOTS_SCANNED_MAX, SURVEYED_MAX};
+use crate::limits::{CANDIDATES_MAX, EXCLUSION_SCAN_MAX, FREE_COUNTED_MAX, SLOTS_SCANNED_MAX};
 use crate::ranking::candidate::Candidate;
 use crate::ranking::evaluate::{Evaluator, Prefilter, agendas, intervals_with_slots};
 use crate::ranking::exclusion::{Exclusion, ExclusionCounts};
@@ -41,13 +41,13 @@ pub struct Ranking {
 /// have free capacity. Because the search stops early, the exclusion counts cover only the services
 /// that it visited.
 #[must_use]
-pub fn rank(atlas: &ServiceIndex, view: &View, query: &Query, now: Moment) -> Ranking {
-    search(atlas, view, query, now, false)
+pub fn rank(index: &ServiceIndex, view: &View, query: &Query, now: Moment) -> Ranking {
+    search(index, view, query, now, false)
 }
 
 /// Like [`rank`], but skips the legal basis check if `ignore_basis` is set.
 pub(crate) fn search(
-    atlas: &ServiceIndex,
+    index: &ServiceIndex,
     view: &View,
     query: &Query,
     now: Moment,
@@ -62,7 +62,7 @@ pub(crate) fn search(
         }
     };
     let near = query.need.near;
-    let roads = TravelEstimator::new(routing, atlas.travel_times_from(near), near, now);
+    let roads = TravelEstimator::new(routing, index.travel_times_from(near), near, now);
     let mut evaluator = Evaluator::new(view, query, now, routing, roads);
     evaluator.ignore_legal_basis = ignore_basis;
     let mut search = Search {
@@ -70,10 +70,10 @@ pub(crate) fn search(
         best: Vec::with_capacity(query.limit.min(CANDIDATES_MAX)),
         limit: query.limit.min(CANDIDATES_MAX),
         excluded: ExclusionCounts::default(),
-        soonest: Moment::ZERO,
+        first_slot_lower_bound: Moment::ZERO,
     };
-    search.excluded.add(Exclusion::Closed, atlas.closed_count(query.need.kind.class()));
-    search.run(atlas);
+    search.excluded.add(Exclusion::Closed, index.closed_count(query.need.kind.class()));
+    search.run(index);
     let mut candidates = search.best;
     for candidate in candidates.iter_mut().filter(|_| query.count_free_slots) {
         candidate.free = free(view, query, candidate, now);
@@ -85,7 +85,7 @@ pub(crate) fn search(
 
 /// Returns whether a service is suitable for the query at time `now`.
 pub(crate) fn is_suitable(
-    atlas: &ServiceIndex,
+    index: &ServiceIndex,
     view: &View,
     query: &Query,
     service: ServiceId,
@@ -94,8 +94,8 @@ pub(crate) fn is_suitable(
     let default_routing = Routing::standard();
     let routing = view.policy().map_or(&default_routing, |(_, policy)| &policy.routing);
     let near = query.need.near;
-    let roads = TravelEstimator::new(routing, atlas.travel_times_from(near), near, now);
-    atlas.service(service).is_some_and(|entry| {
+    let roads = TravelEstimator::new(routing, index.travel_times_from(near), near, now);
+    index.service(service).is_some_and(|entry| {
         let metres = near.map(|near| entry.metres_from(&sphere::point(near)));
         Prefilter { view, query }.check(entry).is_ok()
             && Evaluator::new(view, query, now, routing, roads).evaluate(entry, metres).is_ok()
@@ -105,7 +105,7 @@ pub(crate) fn is_suitable(
 /// Returns the travel time to a service in seconds, or `None` if the need has no position or the
 /// service is not indexed.
 pub(crate) fn travel_seconds(
-    atlas: &ServiceIndex,
+    index: &ServiceIndex,
     view: &View,
     need: &Need,
     service: ServiceId,
@@ -113,8 +113,8 @@ pub(crate) fn travel_seconds(
 ) -> Option<u32> {
     let default_routing = Routing::standard();
     let routing = view.policy().map_or(&default_routing, |(_, policy)| &policy.routing);
-    let (near, entry) = (need.near?, atlas.service(service)?);
-    let roads = TravelEstimator::new(routing, atlas.travel_times_from(Some(near)), Some(near), now);
+    let (near, entry) = (need.near?, index.service(service)?);
+    let roads = TravelEstimator::new(routing, index.travel_times_from(Some(near)), Some(near), now);
     Some(roads.seconds(entry.metres_from(&sphere::point(near)), entry.municipality))
 }
 
@@ -126,36 +126,36 @@ struct Search<'a> {
     excluded: ExclusionCounts,
     /// A lower bound on the first free slot of any unvisited service that could still rank among
     /// the best.
-    soonest: Moment,
+    first_slot_lower_bound: Moment,
 }
 
 impl<'a> Search<'a> {
-    fn run(&mut self, atlas: &ServiceIndex) {
+    fn run(&mut self, index: &ServiceIndex) {
         let query = self.evaluator.query;
         let class = query.need.kind.class();
         let Some(near) = query.need.near.filter(|_| !query.is_remote()) else {
             // Distance is irrelevant, so scan every service that may have free capacity.
-            self.scan_available(atlas);
+            self.scan_available(index);
             return;
         };
         // Estimate how many services an outward search visits before it finds enough with free
         // capacity. If fewer services than that have free capacity, scan those directly.
         let available_count = self.evaluator.view.available_service_count(class);
         let estimated_visits =
-            atlas.open_count(class).saturating_mul(self.limit) / available_count.max(1);
+            index.open_count(class).saturating_mul(self.limit) / available_count.max(1);
         if available_count < estimated_visits && !query.include_full {
-            self.scan_available(atlas);
-            self.count_unavailable(atlas, near);
+            self.scan_available(index);
+            self.count_unavailable(index, near);
             return;
         }
-        self.search_outward(atlas, near);
+        self.search_outward(index, near);
     }
 
     /// Visits services outward from the position until no farther one could rank among the best.
-    fn search_outward(&mut self, atlas: &ServiceIndex, near: Position) {
+    fn search_outward(&mut self, index: &ServiceIndex, near: Position) {
         let (class, prefilter) = (self.evaluator.query.need.kind.class(), self.prefilter());
         let mut skipped = Vec::with_capacity(SKIPPED_CAPACITY);
-        let remaining = atlas.nearest(class, near, |entry, squared| match prefilter.check(entry) {
+        let remaining = index.nearest(class, near, |entry, squared| match prefilter.check(entry) {
             Ok(load) => Some((entry, load)),
             Err(reason) => {
                 skipped.push((squared, reason));
@@ -184,7 +184,7 @@ impl<'a> Search<'a> {
                 && counter.is_none_or(|own| sphere::metres(own) < metres)
             {
                 let is_out = |&(first_slot, id): &(Moment, ServiceId)| {
-                    atlas.service(id).map(|entry| entry.metres_from(&from)).is_none_or(|distance| {
+                    index.service(id).map(|entry| entry.metres_from(&from)).is_none_or(|distance| {
                         distance < metres
                             || self.is_outranked(|evaluator| {
                                 evaluator.min_cost(Some(distance), 0, first_slot)
@@ -192,8 +192,10 @@ impl<'a> Search<'a> {
                     })
                 };
                 by_time.next_if(is_out);
-                let next = by_time.peek().map_or(self.soonest, |(first_slot, _)| *first_slot);
-                self.soonest = next.max(earliest);
+                let next = by_time
+                    .peek()
+                    .map_or(self.first_slot_lower_bound, |(first_slot, _)| *first_slot);
+                self.first_slot_lower_bound = next.max(earliest);
             }
             if self.is_beyond(metres) {
                 break;
@@ -295,21 +297,23 @@ impl<'a> Search<'a> {
         // A teleconsultation involves no travel.
         let travels = max_travel_seconds > 0 && !query.is_remote();
         (radius_metres > 0 && metres > radius_metres)
-            || (travels && self.evaluator.roads.min_seconds(metres) > max_travel_seconds)
+            || (travels && self.evaluator.travel.min_seconds(metres) > max_travel_seconds)
     }
 
     /// Returns whether no service at this distance could still rank among the best.
     fn cannot_improve(&self, metres: u32) -> bool {
-        self.is_outranked(|evaluator| evaluator.min_cost(Some(metres), 0, self.soonest))
+        self.is_outranked(|evaluator| {
+            evaluator.min_cost(Some(metres), 0, self.first_slot_lower_bound)
+        })
     }
 
-    fn scan_available(&mut self, atlas: &ServiceIndex) {
+    fn scan_available(&mut self, index: &ServiceIndex) {
         let (view, query, prefilter) =
             (self.evaluator.view, self.evaluator.query, self.prefilter());
         let from = query.need.near.map(sphere::point);
         for id in view.available_services(query.need.kind.class()) {
             // A service added after the index was built is found after the next rebuild.
-            let Some(entry) = atlas.service(id) else { continue };
+            let Some(entry) = index.service(id) else { continue };
             let metres = from.map(|from| entry.metres_from(&from));
             if metres.is_some_and(|metres| self.is_too_far(metres)) {
                 self.excluded.add(Exclusion::TooFar, 1);
@@ -324,7 +328,7 @@ impl<'a> Search<'a> {
 
     /// Counts the exclusion reasons of the services that the search skipped because they have no
     /// free capacity, out to the distance of the farthest candidate.
-    fn count_unavailable(&mut self, atlas: &ServiceIndex, near: Position) {
+    fn count_unavailable(&mut self, index: &ServiceIndex, near: Position) {
         if !self.evaluator.query.count_exclusions {
             return;
         }
@@ -336,7 +340,7 @@ impl<'a> Search<'a> {
         };
         let (prefilter, visited) = (self.prefilter(), Cell::new(0_usize));
         let mut skipped = Vec::new();
-        let remaining = atlas.nearest(class, near, |entry, squared| {
+        let remaining = index.nearest(class, near, |entry, squared| {
             visited.set(visited.get() + 1);
             let counted = prefilter.view.availability(entry.service).is_available();
             let reason = prefilter.check(entry).err().filter(|_| !counted);
@@ -345,8 +349,8 @@ impl<'a> Search<'a> {
         });
         // Every service nearer than `end` has been visited.
         let mut remaining = remaining.map(|(squared, _)| sphere::metres(squared));
-        let end =
-            remaining.find(|metres| visited.get() >= SURVEYED_MAX || is_beyond(self, *metres));
+        let end = remaining
+            .find(|metres| visited.get() >= EXCLUSION_SCAN_MAX || is_beyond(self, *metres));
         drop(remaining);
         self.count_skipped(&skipped, |search, metres| {
             is_beyond(search, metres) || end.is_some_and(|end| metres >= end)

@@ -24,7 +24,7 @@ pub struct Query {
     pub requester: Requester,
     /// Whether the search only shows availability. Such a search needs no person, even if the
     /// policy requires one for a booking.
-    pub browsing: bool,
+    pub availability_only: bool,
     /// The caller who would book. Slots in quotas that this caller may not use are excluded.
     pub booker: Booker,
     /// The requester's queue priority, if the place would be taken immediately. A place counts as
@@ -66,7 +66,7 @@ impl Query {
         Self {
             need,
             requester: Requester::default(),
-            browsing: false,
+            availability_only: false,
             booker: Booker::default(),
             priority: None,
             time_preference: None,

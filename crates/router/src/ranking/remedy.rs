@@ -1,7 +1,7 @@
 //! Finds search relaxations: changes to a query that would yield a better place.
 
 use crate::geo::service_index::{IndexedService, ServiceIndex};
-use crate::limits::SURVEYED_MAX;
+use crate::limits::EXCLUSION_SCAN_MAX;
 use crate::ranking::candidate::Candidate;
 use crate::ranking::exclusion::Exclusion;
 use crate::ranking::query::Query;
@@ -38,7 +38,7 @@ pub struct Remedies {
 /// the best candidate in `ranking`, or if `ranking` is empty.
 #[must_use]
 pub fn remedies(
-    atlas: &ServiceIndex,
+    index: &ServiceIndex,
     view: &View,
     query: &Query,
     now: Moment,
@@ -47,7 +47,7 @@ pub fn remedies(
     let best = ranking.candidates.first();
     let best_only = Query { limit: 1, count_exclusions: false, ..query.clone() };
     let better = |query: &Query, ignore_basis: bool| {
-        let other = search(atlas, view, query, now, ignore_basis).candidates.first().copied()?;
+        let other = search(index, view, query, now, ignore_basis).candidates.first().copied()?;
         let improves = best.is_none_or(|best| other.cost.total() < best.cost.total());
         (improves && best.is_none_or(|best| best.service != other.service)).then_some(other)
     };
@@ -95,10 +95,10 @@ pub fn remedies(
         without_isolation,
         without_ventilator,
         without_both: without_both.flatten(),
-        not_offered_anywhere: best.is_none() && !atlas.has_suitable(&best_only.need),
+        not_offered_anywhere: best.is_none() && !index.has_suitable(&best_only.need),
         waiting_list: best
             .is_none()
-            .then(|| waiting_list_service(atlas, view, query, now))
+            .then(|| waiting_list_service(index, view, query, now))
             .flatten(),
     }
 }
@@ -106,7 +106,7 @@ pub fn remedies(
 /// Returns the nearest service that offers this kind of appointment, has a schedule, and that the
 /// patient may use.
 fn waiting_list_service(
-    atlas: &ServiceIndex,
+    index: &ServiceIndex,
     view: &View,
     query: &Query,
     now: Moment,
@@ -116,9 +116,9 @@ fn waiting_list_service(
         (query.institutions.is_empty() || query.institutions.contains(&entry.institution))
             && view.availability(entry.service) != AvailabilitySummary::Unavailable
     };
-    let all = atlas.nearest(query.need.kind.class(), query.need.near?, |entry, _| {
+    let all = index.nearest(query.need.kind.class(), query.need.near?, |entry, _| {
         is_eligible(entry).then_some(entry.service)
     });
-    let mut near = all.take(SURVEYED_MAX).filter_map(|(_, service)| service);
+    let mut near = all.take(EXCLUSION_SCAN_MAX).filter_map(|(_, service)| service);
     near.find(|id| query.requester.person.is_none_or(|person| view.may_wait(*id, person, now)))
 }

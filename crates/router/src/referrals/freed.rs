@@ -4,7 +4,7 @@
 //! last pass, and only for places that a referral is waiting for.
 
 use crate::geo::service_index::ServiceIndex;
-use crate::referrals::competing::could_take;
+use crate::referrals::competing::could_get_place;
 use ledger::View;
 use ledger::model::{CommitmentId, Moment, Place, ReferralId, ServiceId};
 use std::collections::{BTreeMap, BTreeSet};
@@ -49,7 +49,7 @@ impl FreedPlaces {
             let others = waiting.inspect(|_| checked += 1);
             let others = others.filter(|(id, _)| !next.contains(id) && !served.contains(id));
             let eligible = others
-                .filter(|(id, referral)| could_take(index, view, *id, referral, service, now));
+                .filter(|(id, referral)| could_get_place(index, view, *id, referral, service, now));
             let eligible: Vec<_> = eligible.take(places).map(|(id, _)| id).collect();
             next.extend(eligible);
         }

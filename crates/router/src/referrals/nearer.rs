@@ -15,8 +15,8 @@ use ledger::operations::{InitialOffering, Offering, TriageReferral};
 /// the new triage makes the case an emergency. The offering is empty if there is no nearer bed, or
 /// if no bed is held, in which case the normal search applies.
 #[must_use]
-pub fn nearer(
-    atlas: &ServiceIndex,
+pub fn plan_nearer_bed(
+    index: &ServiceIndex,
     view: &View,
     request: &TriageReferral,
     author: Author,
@@ -24,13 +24,13 @@ pub fn nearer(
 ) -> InitialOffering {
     InitialOffering(view.referral(request.referral).and_then(|current| {
         open_hold(current)?;
-        let changed = request.applied_to(current, author, |triage| view.is_emergency(triage));
+        let changed = request.triaged_referral(current, author, |triage| view.is_emergency(triage));
         changed.urgency().filter(|triage| view.is_emergency(*triage))?;
         let referral = Referral { stage: Stage::Searching, ..changed };
-        let offering = search(atlas, view, &referral, now)?;
-        let offering = retain_nearer(atlas, view, request.referral, &referral, offering, now)?;
+        let offering = search(index, view, &referral, now)?;
+        let offering = retain_nearer(index, view, request.referral, &referral, offering, now)?;
         let first = offering.decision.rows.first().filter(|_| !offering.candidates.is_empty())?;
-        let has_priority = !has_competing_referral(atlas, view, &referral, first.service, now);
+        let has_priority = !has_competing_referral(index, view, &referral, first.service, now);
         has_priority.then_some(offering)
     }))
 }
@@ -38,7 +38,7 @@ pub fn nearer(
 /// For an emergency that needs a bed, drops the candidates that are no nearer than a bed the
 /// patient already has. Returns `None` if that drops all of them.
 pub(crate) fn retain_nearer(
-    atlas: &ServiceIndex,
+    index: &ServiceIndex,
     view: &View,
     id: ReferralId,
     referral: &Referral,
@@ -49,12 +49,12 @@ pub(crate) fn retain_nearer(
     if !urgent || !matches!(referral.need.kind, NeedKind::Bed { .. }) {
         return Some(offering);
     }
-    let elsewhere = view.placed_elsewhere(id, referral);
+    let elsewhere = view.other_placed_referrals(id, referral);
     let existing_beds =
         elsewhere.filter_map(|(_, other)| other.commitment).chain(open_hold(referral));
     let travel_time = |bed: CommitmentId| {
         let (service, _) = view.service_of(view.commitment(bed)?.place)?;
-        travel_seconds(atlas, view, &referral.need, service, now)
+        travel_seconds(index, view, &referral.need, service, now)
     };
     let Some(current_seconds) =
         existing_beds.filter_map(travel_time).min().filter(|_| !offering.candidates.is_empty())

@@ -15,7 +15,7 @@ use ledger::Requester;
 use ledger::View;
 use ledger::limits::{ARRIVAL_SECONDS_DEFAULT, DECISION_ROWS_MAX};
 use ledger::model::{
-    Decision, Excluded, Offer, OfferAnswer, Place, RankedCandidate, Since, Triage,
+    AddedField, Decision, Excluded, Offer, OfferAnswer, Place, RankedCandidate, Triage,
 };
 use ledger::model::{Moment, NeedKind, Referral, ReferralTimes, Stage};
 use ledger::operations::{OfferMode, Offering};
@@ -33,7 +33,7 @@ pub(crate) fn current_query(view: &View, referral: &Referral, now: Moment) -> Op
 }
 
 pub(crate) fn search(
-    atlas: &ServiceIndex,
+    index: &ServiceIndex,
     view: &View,
     referral: &Referral,
     now: Moment,
@@ -58,11 +58,11 @@ pub(crate) fn search(
     let mut query = query(view, referral, triage, emergency);
     let mut ranking =
         match search_radius(view, referral, triage, &query, now).filter(|_| !none_available) {
-            Some(search_radius) => search_radius.rank(atlas, view, &mut query, now),
-            None => rank(atlas, view, &query, now),
+            Some(search_radius) => search_radius.rank(index, view, &mut query, now),
+            None => rank(index, view, &query, now),
         };
     let apply_overcapacity = |query: &Query, ranking: &mut Ranking| {
-        overcapacity_rule.as_ref().and_then(|full| full.apply(atlas, view, query, now, ranking))
+        overcapacity_rule.as_ref().and_then(|full| full.apply(index, view, query, now, ranking))
     };
     let mut overcapacity = apply_overcapacity(&query, &mut ranking);
     let travel_seconds = query.max_travel_seconds;
@@ -73,7 +73,7 @@ pub(crate) fn search(
     {
         // As a last resort, include the services that declined earlier.
         query.skipped_services.clear();
-        ranking = rank(atlas, view, &query, now);
+        ranking = rank(index, view, &query, now);
         overcapacity = apply_overcapacity(&query, &mut ranking);
         widened = !ranking.candidates.is_empty();
     }
@@ -82,17 +82,17 @@ pub(crate) fn search(
     {
         return None;
     }
-    let mode = mode(triage, emergency);
-    let max_candidates = match mode {
+    let offer_mode = offer_mode(triage, emergency);
+    let max_candidates = match offer_mode {
         OfferMode::Invited => usize::from(referral_times.invitations),
         OfferMode::Held | OfferMode::Notified => PLACES_CONSIDERED,
     };
     let chosen = ranking.candidates.iter().take(max_candidates.max(1));
     // In `Invited` mode every chosen candidate gets an offer. In the other modes only the first
     // candidate does, or the next one if the first is full by then.
-    let offer_count = if mode == OfferMode::Invited { max_candidates.max(1) } else { 1 };
+    let offer_count = if offer_mode == OfferMode::Invited { max_candidates.max(1) } else { 1 };
     Some(Offering {
-        mode,
+        mode: offer_mode,
         candidates: chosen.map(|candidate| candidate.place).collect(),
         seconds: 0,
         arrival_seconds: arrival_seconds(ranking.candidates.iter().take(offer_count)),
@@ -121,7 +121,7 @@ fn search_radius(
     SearchBoundary::new(&reach, referral, triage, now)
 }
 
-const fn mode(triage: Triage, emergency: bool) -> OfferMode {
+const fn offer_mode(triage: Triage, emergency: bool) -> OfferMode {
     match triage {
         _ if emergency => OfferMode::Notified,
         Triage::Red | Triage::Orange | Triage::Yellow => OfferMode::Invited,
@@ -133,7 +133,8 @@ const fn mode(triage: Triage, emergency: bool) -> OfferMode {
 /// or 0 for the default.
 fn arrival_seconds<'a>(candidates: impl Iterator<Item = &'a Candidate>) -> u32 {
     let beds = candidates.filter(|candidate| matches!(candidate.place, Place::Bed(_)));
-    let travel_seconds = beds.map(|candidate| candidate.facts.travel_seconds).max().unwrap_or(0);
+    let travel_seconds =
+        beds.map(|candidate| candidate.cost_inputs.travel_seconds).max().unwrap_or(0);
     let seconds = travel_time::arrival_seconds(travel_seconds);
     if seconds == ARRIVAL_SECONDS_DEFAULT { 0 } else { seconds }
 }
@@ -158,7 +159,7 @@ fn query(view: &View, referral: &Referral, triage: Triage, emergency: bool) -> Q
         },
         // An invitation takes no place: the ward itself chooses among the patients invited to it.
         // So a search for invitations needs no queue priority.
-        priority: (mode(triage, emergency) != OfferMode::Invited)
+        priority: (offer_mode(triage, emergency) != OfferMode::Invited)
             .then(|| referral.queue_priority()),
         skipped_services,
         denied_institutions: declined.filter_map(institution).collect(),
@@ -210,7 +211,7 @@ pub(crate) fn decision(
         excluded: excluded
             .map(|(exclusion, count)| Excluded { reason: exclusion as u16, count })
             .collect(),
-        radius_seconds: Since((travel_seconds > 0).then_some(travel_seconds)),
+        radius_seconds: AddedField((travel_seconds > 0).then_some(travel_seconds)),
     }
 }
 
@@ -225,7 +226,7 @@ pub(crate) fn row(candidate: &Candidate) -> RankedCandidate {
         divergence,
         crossing,
         newcomer,
-    } = candidate.facts;
+    } = candidate.cost_inputs;
     RankedCandidate {
         service: candidate.service,
         metres,

@@ -5,7 +5,7 @@ use super::pack::pack_file;
 use super::{Checkpoints, manifest_name};
 use crate::disk::join;
 use crate::error::StoreError;
-use crate::limits::CHECKPOINTS_KEPT;
+use crate::limits::CHECKPOINTS_RETAINED;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -42,7 +42,7 @@ impl Checkpoints {
     /// Durably removes all but the newest two manifests.
     fn retire_old(&mut self) -> Result<(), StoreError> {
         let checkpoints = self.shared.read().checkpoints.clone();
-        let surplus = checkpoints.len().saturating_sub(CHECKPOINTS_KEPT);
+        let surplus = checkpoints.len().saturating_sub(CHECKPOINTS_RETAINED);
         for checkpoint in &checkpoints[..surplus] {
             let name = manifest_name(checkpoint.number);
             self.disk.remove(&join(&self.directory, &name))?;

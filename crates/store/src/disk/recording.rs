@@ -43,7 +43,7 @@ impl RecordingDisk {
 
     /// Wraps a memory disk that may already hold files, durable or not. Tests use it on a disk as a
     /// crash left it, to simulate another power cut during recovery.
-    pub fn over(memory: &MemoryDisk) -> Self {
+    pub fn on_top_of(memory: &MemoryDisk) -> Self {
         let inner = Arc::new(memory.clone());
         Self { inner, base: memory.fork(0), recording: Arc::default() }
     }
@@ -56,7 +56,7 @@ impl RecordingDisk {
 
     /// Returns the disk as a power cut after the first `cut` changes would leave it. `seed`
     /// determines which unsynced data survives.
-    pub fn image(&self, cut: usize, seed: u64) -> Result<MemoryDisk, StoreError> {
+    pub fn crash_image(&self, cut: usize, seed: u64) -> Result<MemoryDisk, StoreError> {
         let image = self.replay(cut, seed)?;
         image.power_cut();
         Ok(image)

@@ -126,7 +126,7 @@ fn power_cut_tears_unsynced_overwrites() {
         handle.sync().expect("no fault is injected");
         recorder.sync_directory("").expect("no fault is injected");
         handle.write_at(1_000, &[2; 8_000]).expect("the path exists");
-        let image = recorder.image(recorder.steps(), seed).expect("the recording replays");
+        let image = recorder.crash_image(recorder.steps(), seed).expect("the recording replays");
         let bytes = read_whole(&image, "file", 100_000).expect("the directory entry was synced");
         assert_eq!(bytes.len(), 10_000, "the length was durable");
         assert!(bytes[..1_000].iter().chain(&bytes[9_000..]).all(|byte| *byte == 0));
@@ -228,13 +228,13 @@ proptest! {
             confirmed.push((disk.steps(), total));
         }
         let cut = cut.min(disk.steps());
-        let image = disk.image(cut, seed).expect("the recording replays");
+        let image = disk.crash_image(cut, seed).expect("the recording replays");
         let synced = confirmed.iter().rfind(|(step, _)| *step <= cut).map_or(0, |(_, n)| *n);
         let whole = read_whole(&disk, "file", 100_000).expect("the path exists");
         let recovered = read_whole(&image, "file", 100_000).unwrap_or_default();
         prop_assert!(recovered.len() >= synced);
         prop_assert_eq!(&recovered[..synced], &whole[..synced]);
-        let again = disk.image(cut, seed).expect("the recording replays");
+        let again = disk.crash_image(cut, seed).expect("the recording replays");
         let recovered_again = read_whole(&again, "file", 100_000).unwrap_or_default();
         prop_assert_eq!(recovered, recovered_again, "the same seed gives the same image");
     }

@@ -32,33 +32,33 @@ pub struct Identity {
 pub enum IdentityError {
     /// The data belongs to another cluster.
     #[error(
-        "the data belong to cluster {found:032x}, not {given:032x}: \
+        "the data belong to cluster {found:032x}, not {configured:032x}: \
          use another data directory, or join the cluster they belong to"
     )]
     OtherCluster {
         /// The cluster ID on disk.
         found: u128,
         /// The configured cluster ID.
-        given: u128,
+        configured: u128,
     },
     /// The data belongs to another node.
-    #[error("the data belong to node {found}, not {given}: each node needs its own directory")]
+    #[error("the data belong to node {found}, not {configured}: each node needs its own directory")]
     OtherNode {
         /// The node ID on disk.
         found: u64,
         /// The configured node ID.
-        given: u64,
+        configured: u64,
     },
     /// The cluster-wide settings differ from those that the data was initialised with.
     #[error(
-        "the cluster's shared settings have the fingerprint {given}, but the data were \
+        "the cluster's shared settings have the fingerprint {configured}, but the data were \
          initialised with {found}: use the same cluster settings on every node"
     )]
     OtherFingerprint {
         /// The fingerprint on disk, in hexadecimal.
         found: String,
         /// The fingerprint of the settings, in hexadecimal.
-        given: String,
+        configured: String,
     },
     /// The data was written in another format version.
     #[error(
@@ -109,7 +109,7 @@ pub fn claim_identity(
     if stored.fingerprint != expected.fingerprint {
         let (stored, expected) =
             (hexadecimal(&stored.fingerprint), hexadecimal(&expected.fingerprint));
-        return Err(IdentityError::OtherFingerprint { found: stored, given: expected });
+        return Err(IdentityError::OtherFingerprint { found: stored, configured: expected });
     }
     Ok(stored)
 }
@@ -135,10 +135,10 @@ pub fn adopt_fingerprint(
 fn check_owner(stored: &Identity, expected: &Identity) -> Result<(), IdentityError> {
     if stored.cluster != expected.cluster {
         let (stored, expected) = (stored.cluster, expected.cluster);
-        return Err(IdentityError::OtherCluster { found: stored, given: expected });
+        return Err(IdentityError::OtherCluster { found: stored, configured: expected });
     }
     if stored.node != expected.node {
-        return Err(IdentityError::OtherNode { found: stored.node, given: expected.node });
+        return Err(IdentityError::OtherNode { found: stored.node, configured: expected.node });
     }
     Ok(())
 }

@@ -68,12 +68,12 @@ pub enum IndexError {
         reason: String,
     },
     /// A batch would move the mark backwards.
-    #[error("the index is at revision {current}, so a batch for revision {given} comes too late")]
+    #[error("the index is at revision {current}, so a batch for revision {actual} comes too late")]
     OutOfOrder {
         /// The index's current revision.
         current: u64,
         /// The revision of the batch's mark.
-        given: u64,
+        actual: u64,
     },
     /// A limit was exceeded, or a file operation failed.
     #[error(transparent)]
@@ -114,8 +114,8 @@ pub trait Index: Send + Sync {
 /// Validates a batch. Every implementation calls this before changing anything.
 fn check_batch(current: Mark, changes: &[Change], mark: Mark) -> Result<(), IndexError> {
     if mark.revision <= current.revision && mark != current {
-        let (current, given) = (current.revision, mark.revision);
-        return Err(IndexError::OutOfOrder { current, given });
+        let (current, actual) = (current.revision, mark.revision);
+        return Err(IndexError::OutOfOrder { current, actual });
     }
     for change in changes {
         let (Change::Put { key, .. } | Change::Remove { key }) = change;

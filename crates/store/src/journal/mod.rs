@@ -129,11 +129,11 @@ impl Journal {
         let expected = self.end.revision + 1;
         if first != expected {
             let what = "the first revision of a batch";
-            return Err(StoreError::OutOfOrder { what, expected, given: first });
+            return Err(StoreError::OutOfOrder { what, expected, actual: first });
         }
         if last < first || last == u64::MAX {
             let what = "the last revision of a batch";
-            return Err(StoreError::OutOfOrder { what, expected: first, given: last });
+            return Err(StoreError::OutOfOrder { what, expected: first, actual: last });
         }
         let bytes = (payload.len() + PREFIX_BYTES) as u64;
         StoreError::check_limit("a journal batch", bytes, RECORD_BYTES_MAX)?;
@@ -172,7 +172,7 @@ impl Journal {
         drop(headers);
         let header = containing.ok_or_else(|| {
             let expected = self.beginning.base.revision;
-            StoreError::OutOfOrder { what: REWIND, expected, given: revision }
+            StoreError::OutOfOrder { what: REWIND, expected, actual: revision }
         })?;
         let (offset, end) = self.find_end(&header, revision)?;
         self.shared.clear_read_positions();
@@ -207,7 +207,7 @@ impl Journal {
                 .map_err(|reason| StoreError::corrupt(&file, record.offset, reason))?;
             if batch.last > revision {
                 let expected = end.revision;
-                return Err(StoreError::OutOfOrder { what: REWIND, expected, given: revision });
+                return Err(StoreError::OutOfOrder { what: REWIND, expected, actual: revision });
             }
             end = JournalEnd { revision: batch.last, head: batch.head };
             offset = scanner.offset();

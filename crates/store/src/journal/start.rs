@@ -130,7 +130,7 @@ impl Journal {
         let Some(first) = first else {
             let what = "the end of a segment to remove";
             let expected = self.segments.sealed().nth(1).unwrap_or(self.segments.active()).base;
-            return Err(StoreError::OutOfOrder { what, expected, given: revision });
+            return Err(StoreError::OutOfOrder { what, expected, actual: revision });
         };
         let beginning = JournalStart {
             segment: first.number,

@@ -93,7 +93,7 @@ impl Log {
         let state = self.shared.read();
         if let Some(expected) = state.next_index().filter(|expected| *expected != first_index) {
             let what = "the first index of an append";
-            return Err(StoreError::OutOfOrder { what, expected, given: first_index });
+            return Err(StoreError::OutOfOrder { what, expected, actual: first_index });
         }
         let count = state.count() + entries.len() as u64;
         StoreError::check_limit("the number of live log entries", count, LOG_ENTRIES_MAX)?;
@@ -117,7 +117,7 @@ impl Log {
             if let Some(purged) = state.purged_to().filter(|purged| index <= *purged) {
                 let what = "the first index to remove";
                 let expected = purged + 1;
-                return Err(StoreError::OutOfOrder { what, expected, given: index });
+                return Err(StoreError::OutOfOrder { what, expected, actual: index });
             }
             if state.last().is_none_or(|last| last < index) {
                 return Ok(());

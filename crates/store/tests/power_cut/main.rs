@@ -60,7 +60,7 @@ fn run<S: Subject>(seed: u64, fake_syncs: bool) -> Result<(), String> {
     let mut rng = Random(seed);
     let empty = MemoryDisk::new(seed);
     empty.set_fake_syncs(fake_syncs);
-    let mut disk = RecordingDisk::over(&empty);
+    let mut disk = RecordingDisk::on_top_of(&empty);
     let mut guarantee = S::Guarantee::default();
     for round in 0..3 {
         let guarantees = S::run_workload(&disk, &guarantee, &mut rng)
@@ -70,11 +70,12 @@ fn run<S: Subject>(seed: u64, fake_syncs: bool) -> Result<(), String> {
         // previous one still applies.
         guarantee =
             guarantees.into_iter().rfind(|(step, _)| *step <= cut).map_or(guarantee, |(_, p)| p);
-        let image = disk.image(cut, rng.below(u64::MAX)).map_err(|error| error.to_string())?;
+        let image =
+            disk.crash_image(cut, rng.below(u64::MAX)).map_err(|error| error.to_string())?;
         // Interrupt the recovery twice before letting it finish.
         let mut image = image;
         for _ in 0..2 {
-            let recovery = RecordingDisk::over(&image);
+            let recovery = RecordingDisk::on_top_of(&image);
             S::check(Arc::new(recovery.clone()), &guarantee)
                 .map_err(|error| format!("recovery in round {round}: {error}"))?;
             let cut = rng.below(recovery.steps() as u64 + 1) as usize;
@@ -82,7 +83,7 @@ fn run<S: Subject>(seed: u64, fake_syncs: bool) -> Result<(), String> {
         }
         S::check(Arc::new(image.fork(seed)), &guarantee)
             .map_err(|error| format!("recovery after recovery in round {round}: {error}"))?;
-        disk = RecordingDisk::over(&image);
+        disk = RecordingDisk::on_top_of(&image);
     }
     Ok(())
 }
@@ -91,7 +92,7 @@ fn run<S: Subject>(seed: u64, fake_syncs: bool) -> Result<(), String> {
 /// cut.
 fn cut_at(disk: &RecordingDisk, cut: usize, rng: &mut Random) -> Result<MemoryDisk, String> {
     let (kill, seed) = (rng.below(4) == 0, rng.below(u64::MAX));
-    let image = if kill { disk.image_after_kill(cut, seed) } else { disk.image(cut, seed) };
+    let image = if kill { disk.image_after_kill(cut, seed) } else { disk.crash_image(cut, seed) };
     image.map_err(|error| error.to_string())
 }
 
@@ -423,7 +424,7 @@ fn plain_appends_are_lost_only_when_syncs_are_fake() {
             let mut rng = Random(seed);
             let disk = MemoryDisk::new(seed);
             disk.set_fake_syncs(fake_syncs);
-            let recorder = RecordingDisk::over(&disk);
+            let recorder = RecordingDisk::on_top_of(&disk);
             let mut file = recorder.create("plain").expect("the write succeeds");
             recorder.sync_directory("").expect("no fault is injected");
             let mut confirmed = vec![(0, 0)];
@@ -433,7 +434,8 @@ fn plain_appends_are_lost_only_when_syncs_are_fake() {
                 confirmed.push((recorder.steps(), round));
             }
             let at = rng.below(recorder.steps() as u64 + 1) as usize;
-            let image = recorder.image(at, rng.below(u64::MAX)).expect("the recording replays");
+            let image =
+                recorder.crash_image(at, rng.below(u64::MAX)).expect("the recording replays");
             let synced = confirmed.iter().rfind(|(step, _)| *step <= at).map_or(0, |(_, r)| *r);
             let mut bytes = vec![0; 700 * synced as usize];
             let read = image.read_at("plain", 0, &mut bytes).unwrap_or(0);

@@ -45,7 +45,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
             (booking.hold_buttons(context))
         }
         @if commitment.status() == Status::Booked { (actions(context, &booking)) }
-        @if super::family::is_offered(context, "receipt") {
+        @if super::family::is_page_available(context, "receipt") {
             p.screen {
                 a href=(id.to_url("receipt")) {
                     (t!(context, "web-citizen-download-signed-receipt"))
@@ -108,7 +108,7 @@ fn actions(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
 pub async fn decide(context: &RequestContext<'_>) -> PageResult {
     let disposal =
         if context.fields.has("keep") { Disposal::Keep } else { Disposal::Release }.into();
-    let (name, given) = (booking::name(context)?, consent::given(context));
+    let (name, given) = (booking::name(context)?, consent::consent_statement(context));
     rpc_write!(context, Consents.decide_booking(DecideBookingRequest { name, disposal, given }))?;
     layout::redirect(&booking::url(context.fields.text("id")))
 }

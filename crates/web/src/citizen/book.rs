@@ -46,13 +46,13 @@ fn next_url(context: &RequestContext<'_>, name: &str, answer: impl std::fmt::Dis
 }
 
 /// Renders the first unanswered question.
-pub async fn question(context: &RequestContext<'_>) -> PageResult {
+pub async fn next_question(context: &RequestContext<'_>) -> PageResult {
     if !context.fields.has("for") {
         specialty_page(context, "for")
     } else if context.fields.has("more") {
         specialty_page(context, "also")
     } else if !context.fields.has("near") {
-        near(context)
+        location_page(context)
     } else if !context.fields.has("part") {
         let parts = TimePreference::ALL.iter().zip(0..);
         let parts = parts
@@ -102,7 +102,7 @@ fn specialty_page(context: &RequestContext<'_>, field: &str) -> PageResult {
     context.page(context.translate(title), body)
 }
 
-fn near(context: &RequestContext<'_>) -> PageResult {
+fn location_page(context: &RequestContext<'_>) -> PageResult {
     let body = html! {
         p { button.wide type="button" data-locate=(t!(context, "web-citizen-we-could-not-get")) {
             (t!(context, "web-citizen-use-my-location"))
@@ -128,8 +128,8 @@ fn near(context: &RequestContext<'_>) -> PageResult {
 
 /// Builds the care need from the answers so far.
 pub fn need(context: &RequestContext<'_>) -> Result<v1::Need, PageError> {
-    let near = input::location::position(context.fields.text("near"));
-    let near = near.map_err(|error| context.invalid_input(&error))?;
+    let location_page = input::location::position(context.fields.text("near"));
+    let location_page = location_page.map_err(|error| context.invalid_input(&error))?;
     let before = context.fields.parsed("before").map(ledger::model::Moment::from_seconds);
     let latest = before.unwrap_or(context.now.plus_seconds(AHEAD_DAYS * DAY_SECONDS));
     let latest_time = wire::time::timestamp(latest);
@@ -139,8 +139,9 @@ pub fn need(context: &RequestContext<'_>) -> Result<v1::Need, PageError> {
         ..Default::default()
     };
     let kind = if context.fields.has("remote") { Kind::Teleconsultation } else { Kind::Outpatient };
-    let near = v1::Position { latitude: near.latitude, longitude: near.longitude };
-    Ok(v1::Need { kind: Some(kind(slot)), near: Some(near), ..Default::default() })
+    let location_page =
+        v1::Position { latitude: location_page.latitude, longitude: location_page.longitude };
+    Ok(v1::Need { kind: Some(kind(slot)), near: Some(location_page), ..Default::default() })
 }
 
 async fn place(context: &RequestContext<'_>) -> PageResult {
@@ -336,19 +337,19 @@ pub async fn submit(context: &RequestContext<'_>) -> PageResult {
     let place = context.fields.text("place");
     let (legs, person) =
         (vec![v1::Leg { candidates: single_candidate(place) }], context.caller.person.clone());
-    let address = |granted: v1::GrantResponse| booking::grant_url(&granted);
-    let taken = if context.fields.has("move") {
+    let grant_url = |granted: v1::GrantResponse| booking::grant_url(&granted);
+    let result = if context.fields.has("move") {
         booking::move_to(context, place).await
     } else if context.fields.has("ask") {
         rpc_write!(
             context,
             Bookings.create_hold(CreateHoldRequest { legs, person, ask_person: true })
         )
-        .map(address)
+        .map(grant_url)
     } else {
-        rpc_write!(context, Bookings.book(BookRequest { legs, person })).map(address)
+        rpc_write!(context, Bookings.book(BookRequest { legs, person })).map(grant_url)
     };
-    let booked = match taken {
+    let booked = match result {
         Err(failure)
             if failure.reason().is_some_and(|reason| SLOT_UNAVAILABLE.contains(&reason)) =>
         {
@@ -362,7 +363,7 @@ pub async fn submit(context: &RequestContext<'_>) -> PageResult {
             );
             return Err(PageError::InvalidInput(message));
         }
-        taken => taken?,
+        result => result?,
     };
     let then = Fields::read(context.fields.text("then").as_bytes()).with("second", 1);
     layout::redirect(&match (then.has("start"), context.fields.has("second")) {
@@ -381,14 +382,14 @@ pub fn reschedule_url(booking: &BookingView) -> Option<String> {
             Kind::Outpatient(specialty) => (specialty, ""),
             Kind::Teleconsultation(specialty) => (specialty, "1"),
         };
-    let near = booking
+    let location_page = booking
         .facility
         .position
         .map(|position| format!("{:.4},{:.4}", position.latitude, position.longitude));
     let query = Fields::default().with("for", specialty).with("remote", remote);
     Some(
         query
-            .with("near", near.unwrap_or_default())
+            .with("near", location_page.unwrap_or_default())
             .with("move", booking.commitment.id)
             .to_url("book"),
     )

@@ -13,11 +13,11 @@ use std::cmp::Reverse;
 use wire::v1;
 
 /// Renders a link to the consents page while a staff-recorded consent is in force.
-pub fn notice(context: &RequestContext<'_>, consents: &[v1::Consent]) -> Markup {
+pub fn staff_consent_notice(context: &RequestContext<'_>, consents: &[v1::Consent]) -> Markup {
     let needs_check = |entry| {
         consent::is_staff_recorded(entry) && consent::is_in_force(context, entry) && !entry.used
     };
-    let is_offered = super::family::is_offered(context, "permissions");
+    let is_offered = super::family::is_page_available(context, "permissions");
     html! { @if is_offered && consents.iter().any(needs_check) {
         p { a href="permissions" { (t!(context, "web-citizen-staff-recorded-consents")) } }
     } }
@@ -75,7 +75,7 @@ pub async fn list(context: &RequestContext<'_>) -> PageResult {
 
 /// Withdraws a consent, then shows any bookings that now need the patient's decision.
 pub async fn withdraw(context: &RequestContext<'_>) -> PageResult {
-    let (id, given) = (context.required_field("id")?, consent::given(context));
+    let (id, given) = (context.required_field("id")?, consent::consent_statement(context));
     let response =
         rpc_write!(context, Consents.revoke_consent(RevokeConsentRequest { id, given }))?;
     if response.undecided > 0 { layout::redirect(HOME) } else { layout::redirect("permissions") }

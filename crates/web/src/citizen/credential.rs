@@ -15,7 +15,7 @@ const VALID_DAYS: u32 = 7;
 
 /// Fetches the user's registry record. Returns an empty one for an unverified account.
 pub async fn person(context: &RequestContext<'_>) -> Result<v1::Person, PageError> {
-    if !context.caller.verified && context.acting.is_none() {
+    if !context.caller.verified && context.acting_for.is_none() {
         return Ok(v1::Person::default());
     }
     let person = reference_by_id(&context.caller.person);
@@ -23,7 +23,10 @@ pub async fn person(context: &RequestContext<'_>) -> Result<v1::Person, PageErro
 }
 
 /// Signs the user's credential code, or returns the text that explains why there is none.
-fn signed(context: &RequestContext<'_>, person: &v1::Person) -> Result<SignedCredential, Message> {
+fn sign_credential(
+    context: &RequestContext<'_>,
+    person: &v1::Person,
+) -> Result<SignedCredential, Message> {
     if !context.caller.verified {
         return Err(t!("web-citizen-see-code-account-verified"));
     }
@@ -54,7 +57,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
                     institutions = places::institutions(&person.institution_codes)))
             }
         }
-        @match signed(context, &person) {
+        @match sign_credential(context, &person) {
             Ok(code) => {
                 img.code src="code.png" alt=(t!(context, "web-citizen-credential-qr-code"));
                 p { (t!(context, "web-citizen-show-code-counter", days = VALID_DAYS)) }
@@ -70,7 +73,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 
 /// Returns the QR code as a PNG.
 pub async fn picture(context: &RequestContext<'_>) -> PageResult {
-    let code = signed(context, &person(context).await?).map_err(|_| PageError::NotFound)?;
+    let code =
+        sign_credential(context, &person(context).await?).map_err(|_| PageError::NotFound)?;
     let picture = QrImage::encode(&code).and_then(|picture| picture.png(4));
     Ok(layout::content("image/png", picture.map_err(|_| PageError::NotFound)?))
 }

@@ -31,7 +31,7 @@ pub fn act_for(context: &mut RequestContext<'_>) -> Result<bool, PageError> {
     let representation = representation.ok_or_else(|| {
         PageError::InvalidInput(t!(context, "web-citizen-not-represent-person").to_owned())
     })?;
-    context.acting = Some(representation.clone());
+    context.acting_for = Some(representation.clone());
     context.present_patient = Uuid::from_slice(&representation.person).unwrap_or_default().into();
     // A helper cannot give consent, just like an unverified account.
     context.caller.verified = representation.kind() != RepresentationKind::Helper;
@@ -44,8 +44,8 @@ pub fn act_for(context: &mut RequestContext<'_>) -> Result<bool, PageError> {
 }
 
 /// Returns whether a page is available to the user, who may be acting for another person.
-pub fn is_offered(context: &RequestContext<'_>, page: &str) -> bool {
-    match context.acting {
+pub fn is_page_available(context: &RequestContext<'_>, page: &str) -> bool {
+    match context.acting_for {
         None => context.caller.verified || !VERIFIED_PAGES.contains(&page),
         Some(_) => {
             !OWN_ACCOUNT_PAGES.contains(&page)
@@ -73,9 +73,9 @@ pub async fn choose_patient(context: &RequestContext<'_>) -> PageResult {
 
 /// Renders the people that the user represents, and the user's representatives.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
-    let for_you = credential::person(context).await?.representatives;
+    let representatives = credential::person(context).await?.representatives;
     // The read above was linearizable, so this read, which follows it, is up to date too.
-    let for_others = crate::request::caller::caller(context, &context.token).await?.represents;
+    let represented = crate::request::caller::caller(context, &context.token).await?.represents;
     let list = |title: Message, cards: Vec<Markup>| {
         html! {
             h2 { (context.translate(title)) }
@@ -84,8 +84,9 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         }
     };
     let card = |title: String, entry| shared::card(context, &title, entry, Fields::default());
-    let others = for_others.iter().map(|entry| card(shared::person(context, entry), entry));
-    let own = for_you.iter().map(|entry| card(shared::representative(context, entry), entry));
+    let others = represented.iter().map(|entry| card(shared::person(context, entry), entry));
+    let own =
+        representatives.iter().map(|entry| card(shared::representative(context, entry), entry));
     let body = html! {
         p { (t!(context, "web-citizen-book-child-mother-another")) }
         (list(t!("web-citizen-people-represent"), others.collect()))

@@ -23,21 +23,21 @@ use wire::v1::{self, CommitmentStatus as Status, ReferralStage as Stage};
 
 routes! {
     GET "" => home;
-    GET "book" => book::question;
+    GET "book" => book::next_question;
     GET "whom" => family::choose_patient;
     GET "family" => family::page;
     POST "dismiss" => family::end_representation;
     GET "hours" => book::hours;
     GET "check" => book::check;
     POST "check" => book::submit;
-    GET "wait" => waiting::near;
-    POST "wait" => waiting::change;
+    GET "wait" => waiting::nearby_facilities;
+    POST "wait" => waiting::join_or_leave;
     GET "waiting" => waiting::my_lists;
     POST "attend" => appointment::attend;
     GET "booking" => appointment::page;
     GET "calendar" => calendar_entry::download;
     GET "subscription" => crate::components::subscription::page;
-    POST "subscription" => crate::components::subscription::change;
+    POST "subscription" => crate::components::subscription::create_or_revoke;
     POST "decide" => appointment::decide;
     POST "answer" => consent::answer;
     POST "confirm" => booking::confirm;
@@ -87,7 +87,7 @@ async fn home(context: &RequestContext<'_>) -> PageResult {
         Referrals.list_referrals(ListReferralsRequest { without_people }).referrals
     );
     waiting.retain(|entry| entry.stage() < Stage::Accepted);
-    let (is_own, others) = (context.acting.is_none(), family::links(context, ""));
+    let (is_own, others) = (context.acting_for.is_none(), family::links(context, ""));
     let mut more = vec![
         (t!(context, "web-citizen-my-waiting-lists"), "waiting"),
         (t!(context, "web-appointments-calendar"), "subscription"),
@@ -97,10 +97,10 @@ async fn home(context: &RequestContext<'_>) -> PageResult {
         (t!(context, "web-citizen-accessed-data"), "seen"),
         (t!(context, "web-verify-receipt"), "verify"),
     ];
-    more.retain(|(_, to)| family::is_offered(context, to));
+    more.retain(|(_, to)| family::is_page_available(context, to));
     let book = if others.is_empty() { "book" } else { "whom" };
     let body = html! {
-        (consents::notice(context, &consents))
+        (consents::staff_consent_notice(context, &consents))
         @if all.is_empty() { p { (t!(context, "web-citizen-no-appointments")) } }
         @for entry in &all { (card(context, entry)) }
         @for entry in &waiting {

@@ -21,7 +21,7 @@ fn approximate_distance(from: v1::Position, latitude: f64, longitude: f64) -> u6
 }
 
 /// Lists the nearest facilities of the user's institution that offer the service, full or not.
-pub async fn near(context: &RequestContext<'_>) -> PageResult {
+pub async fn nearby_facilities(context: &RequestContext<'_>) -> PageResult {
     let need = book::need(context)?;
     let (need_label, from) = (context.need(Some(&need)), need.near.unwrap_or_default());
     let town = |item: &geography::Town| {
@@ -37,7 +37,7 @@ pub async fn near(context: &RequestContext<'_>) -> PageResult {
     let mut all = rpc_list!(
         context,
         Catalogue
-            .list_facilities(ListFacilitiesRequest { state: state.letters.to_owned() })
+            .list_facilities(ListFacilitiesRequest { state: state.clues_prefix.to_owned() })
             .facilities
     );
     all.retain(|item| {
@@ -115,7 +115,7 @@ pub async fn my_lists(context: &RequestContext<'_>) -> PageResult {
 }
 
 /// Joins or leaves the waiting list of `service`.
-pub async fn change(context: &RequestContext<'_>) -> PageResult {
+pub async fn join_or_leave(context: &RequestContext<'_>) -> PageResult {
     let service = context.required_field("service")?;
     if context.fields.has("join") {
         rpc_write!(context, Bookings.join_waiting_list(JoinWaitingListRequest { service }))?;

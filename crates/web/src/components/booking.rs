@@ -25,7 +25,7 @@ pub struct BookingView {
     /// each facility sees its own booking.
     patient_facility: Option<v1::Facility>,
     /// The other holds of the same atomic group that the user may see.
-    held_with: Vec<Self>,
+    group_holds: Vec<Self>,
 }
 
 /// Returns the resource name of the booking in the `id` field.
@@ -67,7 +67,7 @@ impl BookingView {
         );
         let all = first..first + u64::from(fetched.commitment.joint_count);
         for other in all.filter(|other| is_held && *other != id) {
-            fetched.held_with.extend(if_permitted(Self::fetch(context, other).await)?);
+            fetched.group_holds.extend(if_permitted(Self::fetch(context, other).await)?);
         }
         Ok(fetched)
     }
@@ -79,7 +79,7 @@ impl BookingView {
             facility,
             teleconsultation: None,
             patient_facility: None,
-            held_with: Vec::new(),
+            group_holds: Vec::new(),
         }
     }
 
@@ -141,7 +141,7 @@ impl BookingView {
 
     /// Returns the patient's own facility in a teleconsultation, which stays the same when the
     /// specialist's slot changes.
-    pub fn own_unit(&self) -> Option<&v1::Facility> {
+    pub fn home_facility(&self) -> Option<&v1::Facility> {
         let has_own_unit = self
             .teleconsultation
             .as_ref()
@@ -159,7 +159,7 @@ impl BookingView {
         facility: &v1::Facility,
         slot: &v1::Slot,
     ) -> Markup {
-        let (unit, is_from_home) = (self.own_unit().unwrap_or(facility), self.is_from_home());
+        let (unit, is_from_home) = (self.home_facility().unwrap_or(facility), self.is_from_home());
         let (destination, time) = (if is_from_home { facility } else { unit }, slot.start_time);
         lines(context, destination, slot.kind, (time, &unit.time_zone), is_from_home)
     }
@@ -215,7 +215,7 @@ impl BookingView {
     /// Returns the holds of this booking's group that await the patient's answer to a consent
     /// request. One request covers the whole group.
     pub fn awaiting_consent(&self) -> impl Iterator<Item = &Self> {
-        [self].into_iter().chain(&self.held_with).filter(|Self { commitment, .. }| {
+        [self].into_iter().chain(&self.group_holds).filter(|Self { commitment, .. }| {
             commitment.status() == Status::Held
                 && commitment.basis.is_some_and(|basis| basis.kind() == BasisKind::ConsentRequest)
         })

@@ -4,7 +4,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::portal::Portal;
 use i18n::{Message, t};
-use identity::{Day, Presented, SignedCredential};
+use identity::{Day, PresentationTime, SignedCredential};
 use input::values;
 use prost::bytes::Bytes;
 use uuid::Uuid;
@@ -12,7 +12,7 @@ use wire::v1::person_reference::Person;
 
 /// The longest input that is treated as typed: a CURP with a space after each character. Longer
 /// input is read as a scanned credential.
-const TYPED_MAX: usize = 36;
+const TYPED_CHARACTERS_MAX: usize = 36;
 
 /// Returns today's date as used for credential validity.
 pub fn today(context: &RequestContext<'_>) -> Day {
@@ -26,7 +26,7 @@ pub fn identify(context: &RequestContext<'_>, text: &str) -> Result<(Person, u32
     if let Ok(number) = values::person(text.trim()) {
         return Ok((Person::Number(Bytes::copy_from_slice(number.as_bytes())), 0));
     }
-    if text.len() <= TYPED_MAX {
+    if text.len() <= TYPED_CHARACTERS_MAX {
         let curp =
             values::curp(text).map_err(|error| error.texts().into_language(context.language));
         return Ok((Person::Curp(curp.map_err(PageError::InvalidInput)?), 0));
@@ -39,7 +39,7 @@ pub fn identify(context: &RequestContext<'_>, text: &str) -> Result<(Person, u32
         .ok_or_else(|| invalid(t!("web-server-cannot-check")))?;
     let signed = SignedCredential::from_text(text)
         .map_err(|_| invalid(t!("web-credential-unreadable-expired")))?;
-    let presented = Presented { day: today(context), at_seconds: context.now.seconds() };
+    let presented = PresentationTime { day: today(context), at_seconds: context.now.seconds() };
     let credential = verifier
         .verify(&signed, presented)
         .map_err(|_| invalid(t!("web-credential-unreadable-expired")))?

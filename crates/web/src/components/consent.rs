@@ -19,11 +19,11 @@ use wire::v1::{self, Channel};
 
 /// The number of days after the visit for which a requested consent stays valid, since the visit
 /// may be moved or a stay extended.
-const AFTER_DAYS: u64 = 30;
+const DAYS_AFTER_VISIT: u64 = 30;
 
 /// Returns how the patient's statement is given: in their own account, or at the counter with the
 /// user as witness.
-pub fn given(context: &RequestContext<'_>) -> Option<v1::Utterance> {
+pub fn consent_statement(context: &RequestContext<'_>) -> Option<v1::Utterance> {
     let clerk = context.caller.author.filter(|_| context.portal != Some(Portal::Citizen));
     let channel = if clerk.is_some() { Channel::Counter } else { Channel::App };
     Some(v1::Utterance { channel: channel.into(), witness: clerk.map(|clerk| clerk.principal) })
@@ -115,9 +115,9 @@ pub fn request_card(context: &RequestContext<'_>, hold: &BookingView) -> Markup 
     let Some(number) = hold.pending_consent_request() else { return html! {} };
     let ends = datetime::moment(hold.commitment.slot_end_time.or(hold.commitment.grant_time));
     let last =
-        context.acting.as_ref().and_then(|entry| wire::time::day("", &entry.until_date).ok());
+        context.acting_for.as_ref().and_then(|entry| wire::time::day("", &entry.until_date).ok());
     let last = last.map_or(Moment::MAX, |day| day.start());
-    let until = ends.plus_seconds(AFTER_DAYS * DAY_SECONDS).min(last);
+    let until = ends.plus_seconds(DAYS_AFTER_VISIT * DAY_SECONDS).min(last);
     let day = context.day_of(timestamp(until), &hold.commitment.time_zone);
     let all: BTreeSet<_> = hold
         .awaiting_consent()
@@ -166,7 +166,7 @@ pub async fn answer(context: &RequestContext<'_>) -> PageResult {
         context,
         Consents.answer_consent_request(AnswerConsentRequestRequest {
             id: context.required_field("question")?,
-            given: given(context),
+            given: consent_statement(context),
             granted,
             until_time,
         })

@@ -42,7 +42,7 @@ pub fn duration(minutes: u32) -> String {
 }
 
 /// Formats a local time as `2027-01-05 08:30:15`.
-pub fn exact(time: Option<Timestamp>, zone: &str) -> String {
+pub fn exact_time(time: Option<Timestamp>, zone: &str) -> String {
     let Local { date, time, .. } = local(time, zone);
     format!("{date} {time}")
 }

@@ -126,7 +126,7 @@ pub async fn page(
     }
     let moving = BookingView::from_move_field(context).await?;
     let display_zone =
-        moving.as_ref().and_then(BookingView::own_unit).map_or(zone, |unit| &unit.time_zone);
+        moving.as_ref().and_then(BookingView::home_facility).map_or(zone, |unit| &unit.time_zone);
     let hour = |time| match context.day_of(time, display_zone) == context.day_of(time, zone) {
         true => datetime::hour(time, display_zone),
         false => context.date_time(time, display_zone),

@@ -59,7 +59,10 @@ pub fn event(
 }
 
 fn lines(properties: &[(&str, &str)]) -> String {
-    properties.iter().map(|(name, value)| folded(&format!("{name}:{}", escaped(value)))).collect()
+    properties
+        .iter()
+        .map(|(name, value)| fold_line(&format!("{name}:{}", escape_text(value))))
+        .collect()
 }
 
 /// Formats a time as `20270105T143000Z`.
@@ -67,12 +70,12 @@ fn format_time(moment: Moment) -> String {
     calendar::rfc3339::format(Moment::from_seconds(moment.seconds())).replace(['-', ':'], "")
 }
 
-fn escaped(text: &str) -> String {
+fn escape_text(text: &str) -> String {
     let text = text.replace('\\', "\\\\").replace(';', "\\;").replace(',', "\\,");
     text.replace(char::is_control, " ")
 }
 
-fn folded(mut line: &str) -> String {
+fn fold_line(mut line: &str) -> String {
     let mut parts = Vec::new();
     while !line.is_empty() {
         let (part, rest) = line.split_at(line.floor_char_boundary(LINE_BYTES_MAX - 1));
@@ -88,10 +91,10 @@ mod tests {
 
     #[test]
     fn text_is_escaped_and_folded_on_char_boundaries() {
-        assert_eq!(escaped("a,b;c\\\r\nEND:VEVENT"), "a\\,b\\;c\\\\  END:VEVENT");
+        assert_eq!(escape_text("a,b;c\\\r\nEND:VEVENT"), "a\\,b\\;c\\\\  END:VEVENT");
         let line = format!("LOCATION:{}", "ñ".repeat(100));
-        assert!(folded(&line).split("\r\n").all(|part| part.len() <= LINE_BYTES_MAX));
-        assert_eq!(folded(&line).replace("\r\n ", ""), line + "\r\n");
+        assert!(fold_line(&line).split("\r\n").all(|part| part.len() <= LINE_BYTES_MAX));
+        assert_eq!(fold_line(&line).replace("\r\n ", ""), line + "\r\n");
         assert_eq!(format_time(Moment::from_micros(1_799_159_400_000_123)), "20270105T143000Z");
     }
 }

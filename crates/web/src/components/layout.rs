@@ -46,7 +46,7 @@ impl RequestContext<'_> {
                 body class=[self.portal.map(Portal::code)] {
                     (self.page_heading(&asset("logo.svg")))
                     main id="main" data-stream=[stream] data-now=(self.now.seconds()) {
-                        @if let Some(acting) = &self.acting {
+                        @if let Some(acting) = &self.acting_for {
                             p.done {
                                 strong {
                                     (crate::components::representatives::person(self, acting))

@@ -11,11 +11,11 @@ use std::time::Duration;
 use tokio::time::{sleep, timeout};
 
 const CHANGED: &str = "retry: 1000\ndata: changed\n\n";
-const ALIVE: &str = "data: alive\n\n";
+const KEEP_ALIVE_EVENT: &str = "data: alive\n\n";
 
 /// Returns a stream of changes to this resource, which the user must be allowed to see.
 pub fn for_resource(context: &RequestContext<'_>, name: String) -> PageResult {
-    events(context, name, LIVE_KEEP_ALIVE, ALIVE)
+    events(context, name, LIVE_KEEP_ALIVE, KEEP_ALIVE_EVENT)
 }
 
 /// Returns a stream that signals a change at every update interval, for screens that show the whole

@@ -24,7 +24,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 }
 
 /// Creates or revokes the URL.
-pub async fn change(context: &RequestContext<'_>) -> PageResult {
+pub async fn create_or_revoke(context: &RequestContext<'_>) -> PageResult {
     let service = context.fields.text("service").to_owned();
     if context.fields.has("end") {
         rpc_write!(context, Access.end_calendar(EndCalendarRequest { service }))?;

@@ -112,7 +112,7 @@ pub fn modality_buttons(context: &RequestContext<'_>, booking: &BookingView) -> 
 }
 
 /// Sets the `modality` of the teleconsultation `id`.
-pub async fn change(context: &RequestContext<'_>) -> PageResult {
+pub async fn set_modality(context: &RequestContext<'_>) -> PageResult {
     let (name, modality) = (booking::name(context)?, context.required_field("modality")?);
     rpc_write!(context, Bookings.set_modality(SetModalityRequest { name, modality }))?;
     layout::redirect(&booking::url(context.fields.text("id")))

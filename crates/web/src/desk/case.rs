@@ -51,7 +51,7 @@ async fn url_for_number(context: &RequestContext<'_>, typed: &str) -> Option<Str
 
 /// Renders links to the holds, bookings and referrals made for the same patient in other cases
 /// saved in this browser.
-pub fn earlier(context: &RequestContext<'_>, case: &Case) -> Markup {
+pub fn earlier_case_links(context: &RequestContext<'_>, case: &Case) -> Markup {
     let mut all = Case::all(context);
     all.retain(|other| {
         other.person() == case.person() && other.0.text("case") != case.0.text("case")
@@ -195,7 +195,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let beds = if results.is_none() { beds(context, &case).await? } else { Vec::new() };
     let body = html! {
         (coverage(context, &case))
-        (earlier(context, &case))
+        (earlier_case_links(context, &case))
         @if case.0.text("card") == "void" {
             (forms::alert(t!(context, "web-desk-credential-no-longer-valid")))
         }

@@ -34,15 +34,15 @@ pub fn form(context: &RequestContext<'_>, case: &Case, reason: Option<&str>) -> 
     let body = html! {
         p { strong { (case.0.text("mark")) } }
         @if let Some(reason) = reason { (forms::alert(reason)) }
-        (super::case::earlier(context, case))
+        (super::case::earlier_case_links(context, case))
         p { (t!(context, "web-desk-ask-authorise-book", institution, days = VALID_DAYS)) }
         (forms::form("consent", case.query(), fields))
-        (back(context, case))
+        (back_link(context, case))
     };
     context.page(t!(context, "web-desk-record-consent"), body)
 }
 
-fn back(context: &RequestContext<'_>, case: &Case) -> Markup {
+fn back_link(context: &RequestContext<'_>, case: &Case) -> Markup {
     html! {
         p {
             a href=(case.0.only(&["case", "need"]).to_url("case")) { (t!(context,
@@ -74,7 +74,7 @@ pub async fn record(context: &RequestContext<'_>) -> PageResult {
         Consents.grant_consent(GrantConsentRequest {
             person: reference_by_id(&case.person()),
             scope: Some(scope),
-            given: consent::given(context),
+            given: consent::consent_statement(context),
             credential_code: context.fields.text("code").trim().to_owned(),
         })
     );
@@ -136,7 +136,7 @@ pub async fn show(context: &RequestContext<'_>) -> PageResult {
             && case.as_ref().is_some_and(|case| case.0.has("covered")) {
             (forms::button("dispute", id, t!(context, "web-desk-patient-denies-giving")))
         }
-        @if let Some(case) = case { (back(context, &case)) }
+        @if let Some(case) = case { (back_link(context, &case)) }
     };
     context.page(&t!(context, "web-desk-consent-id", id = record.id), body)
 }
@@ -169,7 +169,7 @@ pub async fn countersign(context: &RequestContext<'_>) -> PageResult {
 
 /// Withdraws the consent `id` on its patient's behalf.
 pub async fn withdraw(context: &RequestContext<'_>) -> PageResult {
-    let (id, given) = (mark_patient_present(context).await?, consent::given(context));
+    let (id, given) = (mark_patient_present(context).await?, consent::consent_statement(context));
     rpc_write!(context, Consents.revoke_consent(RevokeConsentRequest { id, given }))?;
     layout::redirect(&url(id))
 }

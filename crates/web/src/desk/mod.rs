@@ -31,7 +31,7 @@ routes! {
     POST "move" => reservation::move_to;
     GET "several" => multi_booking::page;
     POST "series" => multi_booking::series;
-    POST "modality" => teleconsultation::change;
+    POST "modality" => teleconsultation::set_modality;
     POST "refer" => case::refer;
     GET "booking" => reservation::page;
     GET "bookings" => reservation::patient_bookings;

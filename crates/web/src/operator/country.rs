@@ -11,7 +11,8 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 /// The window over which the trend of free beds is measured, and its sampling interval.
-const TREND: [Duration; 2] = [Duration::from_secs(900), Duration::from_secs(60)];
+const TREND_WINDOW_AND_INTERVAL: [Duration; 2] =
+    [Duration::from_secs(900), Duration::from_secs(60)];
 
 impl SnapshotCache {
     /// Returns the current snapshot and the oldest one within the trend window, and the age of the
@@ -34,9 +35,10 @@ impl SnapshotCache {
                     })
                     .capacities
             );
-            snapshots.retain(|(taken_at, _)| taken_at.elapsed() < TREND[0]);
+            snapshots.retain(|(taken_at, _)| taken_at.elapsed() < TREND_WINDOW_AND_INTERVAL[0]);
             let all = snapshots.make_contiguous();
-            if matches!(all, [.., (one, _), (last, _)] if *last - *one < TREND[1]) {
+            if matches!(all, [.., (one, _), (last, _)] if *last - *one < TREND_WINDOW_AND_INTERVAL[1])
+            {
                 snapshots.pop_back();
             }
             snapshots

@@ -51,7 +51,7 @@ async fn stream(context: &RequestContext<'_>) -> PageResult {
 
 async fn dashboard(context: &RequestContext<'_>) -> PageResult {
     let (state, area) = (context.fields.text("state"), context.fields.parsed("area").unwrap_or(0));
-    let title = match STATES.iter().find(|entry| entry.letters == state) {
+    let title = match STATES.iter().find(|entry| entry.clues_prefix == state) {
         Some(entry) => entry.name,
         None if state.is_empty() => t!(context, "web-operator-whole-country"),
         None => return Err(PageError::NotFound),
@@ -184,7 +184,7 @@ fn map(
     let sums = countries.map(|country| country.group_by(0..2, "", area));
     let tiles = MAP.iter().flat_map(|row| row.split(' ')).map(|letters| {
         let mut states = STATES.iter().zip(ABBREVIATIONS.split(' '));
-        let Some((state, short)) = states.find(|(state, _)| state.letters == letters) else {
+        let Some((state, short)) = states.find(|(state, _)| state.clues_prefix == letters) else {
             return html! { span {} };
         };
         let [now, before] =
@@ -263,7 +263,7 @@ mod tests {
     #[test]
     fn every_state_has_one_tile_and_an_abbreviation() {
         for state in &STATES {
-            assert_eq!(MAP.join(" ").matches(state.letters).count(), 1, "{}", state.name);
+            assert_eq!(MAP.join(" ").matches(state.clues_prefix).count(), 1, "{}", state.name);
         }
         assert_eq!(ABBREVIATIONS.split(' ').count(), STATES.len());
     }

@@ -58,7 +58,7 @@ fn code<'a>(context: &'a RequestContext<'_>) -> &'a str {
 }
 
 async fn import(context: &RequestContext<'_>, facility: &v1::Facility) -> Result<(), PageError> {
-    let service = submitted(context)?;
+    let service = submitted_service(context)?;
     if let Some(conflict) = catalogue::conflict(facility, &service.code, service.beds.is_some()) {
         return Err(PageError::InvalidInput(conflict.into_language(context.language)));
     }
@@ -71,7 +71,7 @@ async fn import(context: &RequestContext<'_>, facility: &v1::Facility) -> Result
     }
 }
 
-fn submitted(context: &RequestContext<'_>) -> Result<v1::ServiceRecord, PageError> {
+fn submitted_service(context: &RequestContext<'_>) -> Result<v1::ServiceRecord, PageError> {
     let fields = &context.fields;
     if fields.text("form") == CLINIC {
         return Ok(catalogue::clinic(

@@ -41,7 +41,7 @@ pub struct RequestContext<'a> {
     /// up.
     pub subject_key: String,
     /// The representation under which a citizen is acting for another person, if any.
-    pub acting: Option<v1::Representation>,
+    pub acting_for: Option<v1::Representation>,
     /// The form's fields, or the query's if there is no form.
     pub fields: Fields,
     /// The user's language; Spanish by default.
@@ -73,7 +73,7 @@ impl<'a> RequestContext<'a> {
             portal: portal_page.map(|(portal, _)| portal),
             page: page.to_owned(),
             subject_key: subject_key.to_owned(),
-            acting: None,
+            acting_for: None,
             translation: None,
             fields: Fields::read(head.uri.query().unwrap_or_default().as_bytes()),
             language: Language::default(),
@@ -89,7 +89,7 @@ impl<'a> RequestContext<'a> {
         let find_language =
             |tag: &str| match site.settings.translations.iter().find(|entry| entry.tag == tag) {
                 Some(custom) => Some((Language::Es, Some(custom))),
-                None => Language::of_tag(tag).map(|language| (language, None)),
+                None => Language::from_tag(tag).map(|language| (language, None)),
             };
         let chosen = find_language(context.fields.text("lang"));
         (context.language, context.translation) =
@@ -230,7 +230,7 @@ impl<'a> RequestContext<'a> {
         if let Cell::Label { names, .. } = cell {
             return self.translate(names).to_owned();
         }
-        let cell_text = cell.human(self.language);
+        let cell_text = cell.to_display_text(self.language);
         self.translation
             .and_then(|custom| custom.get(&cell_text).or(custom.get(&capitalize(&cell_text))))
             .map_or(cell_text, str::to_owned)

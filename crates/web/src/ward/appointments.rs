@@ -10,15 +10,15 @@ use i18n::{Message, t};
 use maud::{Markup, html};
 use wire::v1::CommitmentStatus as Status;
 
-fn number(context: &RequestContext<'_>, name: &str, label: Message) -> Markup {
+fn number_input(context: &RequestContext<'_>, name: &str, label: Message) -> Markup {
     let [label, hint, button] = [label, t!("web-ward-booking-number-27"), t!("web-ward-show")]
         .map(|text| context.translate(text));
     TextInput { name, label, hint, value: "", error: None, button }.render_with_focus(false)
 }
 
 /// Renders the form that looks up an appointment by number.
-pub fn finder(context: &RequestContext<'_>) -> Markup {
-    html! { form action="booking" { (number(context, "id", t!("web-ward-find-appointment"))) } }
+pub fn lookup_form(context: &RequestContext<'_>) -> Markup {
+    html! { form action="booking" { (number_input(context, "id", t!("web-ward-find-appointment"))) } }
 }
 
 /// Renders the booking in the `id` field.
@@ -40,7 +40,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         {
             form.screen action="exchange" {
                 (forms::hidden(&with("id", commitment.id)))
-                (number(context, "other", t!("web-ward-exchange-another-appointment")))
+                (number_input(context, "other", t!("web-ward-exchange-another-appointment")))
             }
         }
     };

@@ -15,7 +15,7 @@ use wire::v1;
 
 /// The buttons that move one bed. Each entry has the label, the state next to which the button is
 /// shown, the state that the bed leaves, and the state that it enters.
-const TAPS: [(Message, BedState, BedState, BedState); 8] = [
+const MOVE_BUTTONS: [(Message, BedState, BedState, BedState); 8] = [
     (t!("web-ward-admission-without-booking"), BedState::Free, BedState::Free, BedState::Occupied),
     (
         t!("web-ward-discharge-without-booking"),
@@ -27,8 +27,8 @@ const TAPS: [(Message, BedState, BedState, BedState); 8] = [
     (t!("web-ward-ready"), BedState::Cleaning, BedState::Cleaning, BedState::Free),
     (t!("web-ward-no-staff-oxygen"), BedState::Blocked, BedState::Free, BedState::Blocked),
     (t!("web-ward-unblock"), BedState::Blocked, BedState::Blocked, BedState::Free),
-    (t!("web-ward-out-order"), BedState::Broken, BedState::Free, BedState::Broken),
-    (t!("web-ward-repaired"), BedState::Broken, BedState::Broken, BedState::Free),
+    (t!("web-ward-out-order"), BedState::OutOfOrder, BedState::Free, BedState::OutOfOrder),
+    (t!("web-ward-repaired"), BedState::OutOfOrder, BedState::OutOfOrder, BedState::Free),
 ];
 
 /// Renders all wards of the facility.
@@ -53,7 +53,7 @@ fn card(context: &RequestContext<'_>, ward: &v1::Capacity, bookings: &[v1::Commi
     let offered = if ward.freshness() == v1::Freshness::Silent { 0 } else { ward.available };
     let by_state = html! { @for state in BedState::ALL { div.heap {
         p { strong.large { (count.by_state[*state as usize]) } " " (context.translate(*state)) }
-        @for (number, (text, shown_at, from, to)) in TAPS.iter().enumerate() {
+        @for (number, (text, shown_at, from, to)) in MOVE_BUTTONS.iter().enumerate() {
             @if shown_at == state && count.moved(*from, *to).is_some() {
                 button name="tap" value=(number) { (context.translate(*text)) }
             }
@@ -130,9 +130,14 @@ pub async fn report(
     count: Option<BedCounts>,
 ) -> Result<u64, PageError> {
     let (beds, available) = count.map(|count| count.report()).unzip();
-    let (as_before, counted_time) = (count.is_none(), wire::time::timestamp(context.now));
-    let counts =
-        vec![v1::WardCount { name: name.to_owned(), beds, available, as_before, counted_time }];
+    let (report_unchanged, counted_time) = (count.is_none(), wire::time::timestamp(context.now));
+    let counts = vec![v1::WardCount {
+        name: name.to_owned(),
+        beds,
+        available,
+        as_before: report_unchanged,
+        counted_time,
+    }];
     // No request ID is needed, because reporting a count is idempotent.
     let response = rpc!(context, Capacities.report_capacity(ReportCapacityRequest { counts }))?;
     response.wards.into_iter().filter_map(|ward| ward.outcome).try_fold(
@@ -154,9 +159,9 @@ async fn report_and_redirect(context: &RequestContext<'_>, count: Option<BedCoun
 }
 
 /// Moves one bed between states.
-pub async fn tap(context: &RequestContext<'_>) -> PageResult {
+pub async fn move_bed(context: &RequestContext<'_>) -> PageResult {
     let (_, _, from, to) =
-        *TAPS.get(context.required_field::<usize>("tap")?).ok_or(PageError::NotFound)?;
+        *MOVE_BUTTONS.get(context.required_field::<usize>("tap")?).ok_or(PageError::NotFound)?;
     let (_, count) = current_counts(context, context.fields.text("ward")).await?;
     match count.moved(from, to).filter(|_| count.version_token() == context.fields.text("seen")) {
         None => {
@@ -167,7 +172,7 @@ pub async fn tap(context: &RequestContext<'_>) -> PageResult {
 }
 
 /// Reports that one ward, or every ward, is unchanged.
-pub async fn as_before(context: &RequestContext<'_>) -> PageResult {
+pub async fn report_unchanged(context: &RequestContext<'_>) -> PageResult {
     report_and_redirect(context, None).await
 }
 

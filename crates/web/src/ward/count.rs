@@ -11,24 +11,24 @@ pub enum BedState {
     Dirty,
     Cleaning,
     Blocked,
-    Broken,
+    OutOfOrder,
 }
 
 impl BedState {
     /// Every state, in the order of the form.
     pub const ALL: &[Self] =
-        &[Self::Free, Self::Occupied, Self::Dirty, Self::Cleaning, Self::Blocked, Self::Broken];
+        &[Self::Free, Self::Occupied, Self::Dirty, Self::Cleaning, Self::Blocked, Self::OutOfOrder];
 }
 
 impl From<BedState> for Message {
-    fn from(heap: BedState) -> Self {
-        match heap {
+    fn from(state: BedState) -> Self {
+        match state {
             BedState::Free => t!("web-ward-free"),
             BedState::Occupied => t!("web-ward-occupied"),
             BedState::Dirty => t!("web-ward-dirty"),
             BedState::Cleaning => t!("web-ward-being-cleaned"),
             BedState::Blocked => t!("web-ward-blocked"),
-            BedState::Broken => t!("web-ward-out-order-2"),
+            BedState::OutOfOrder => t!("web-ward-out-order-2"),
         }
     }
 }
@@ -197,7 +197,7 @@ mod tests {
                 };
                 let (read, _) =
                     wire::convert::capacity::parse_ward_count(&ward_count).unwrap().unwrap();
-                assert_eq!((read.contradiction(available), read.physical_total()), (None, 8));
+                assert_eq!((read.failed_check(available), read.physical_total()), (None, 8));
                 assert_eq!(
                     BedCounts::from_report(&ward(beds, available), &[]).by_state,
                     count.by_state

@@ -25,8 +25,8 @@ routes! {
     GET "" => home;
     GET "refuse" => decline_form;
     POST "offer" => answer_offer;
-    POST "tap" => beds::tap;
-    POST "same" => beds::as_before;
+    POST "tap" => beds::move_bed;
+    POST "same" => beds::report_unchanged;
     GET "count" => beds::form;
     POST "count" => beds::submit_count;
     GET "patients" => patients::admitted;
@@ -36,12 +36,12 @@ routes! {
     GET "booking" => appointments::page;
     GET "cancel" => crate::components::booking::confirm_cancellation;
     POST "cancel" => crate::components::booking::cancel;
-    POST "modality" => teleconsultation::change;
+    POST "modality" => teleconsultation::set_modality;
     GET "exchange" => appointments::confirm_exchange;
     POST "exchange" => appointments::exchange;
     GET "services" => schedule::services;
     GET "subscription" => crate::components::subscription::page;
-    POST "subscription" => crate::components::subscription::change;
+    POST "subscription" => crate::components::subscription::create_or_revoke;
     GET "schedule" => schedule::page;
     POST "schedule" => schedule::change;
     POST "reopen" => schedule::reopen;
@@ -120,7 +120,7 @@ async fn home(context: &RequestContext<'_>) -> PageResult {
             }
             div id="coming" data-live {
                 @let rows = coming.iter()
-                    .map(|item| patients::coming(context, item, &facility, sent(item)));
+                    .map(|item| patients::incoming_patient(context, item, &facility, sent(item)));
                 (forms::counted_list(t!(context, "web-ward-way"), rows))
             }
         }
@@ -165,7 +165,7 @@ fn offer(
                 (t!(context, "web-ward-answer-hour",
                     hour = datetime::hour(offer.deadline_time, &offer.time_zone)))
             }
-            (sender(context, directory.get(&item.origin)))
+            (referring_facility_line(context, directory.get(&item.origin)))
         }
         div.actions {
             a.button href=(fields.to_url("refuse")) { (t!(context, "web-ward-decline")) }
@@ -174,7 +174,7 @@ fn offer(
     }
 }
 
-fn sender(context: &RequestContext<'_>, origin: &v1::Facility) -> Markup {
+fn referring_facility_line(context: &RequestContext<'_>, origin: &v1::Facility) -> Markup {
     html! {
         @if !origin.name.is_empty() {
             br; (t!(context, "web-ward-referred")) " " (places::facility_label(origin))

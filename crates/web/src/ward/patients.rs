@@ -36,7 +36,7 @@ fn button(
 }
 
 /// Renders an incoming patient, with the urgency and origin if they were referred.
-pub fn coming(
+pub fn incoming_patient(
     context: &RequestContext<'_>,
     commitment: &v1::Commitment,
     facility: &v1::Facility,
@@ -58,7 +58,7 @@ pub fn coming(
                 (t!(context, "web-ward-expected-time",
                     time = context.short_time(commitment.deadline_time, &commitment.time_zone)))
             }
-            @if let Some((_, origin)) = referral { (super::sender(context, origin)) }
+            @if let Some((_, origin)) = referral { (super::referring_facility_line(context, origin)) }
         }
         @if commitment.overdue { (button(context, commitment, "absent", t!("web-ward-no-show"))) }
         @if !is_held { (button(context, commitment, "arrived", t!("web-ward-arrived"))) }
@@ -128,7 +128,7 @@ pub async fn today(context: &RequestContext<'_>) -> PageResult {
         div id="day" data-live {
             (forms::counted_list(t!(context, "web-ward-today-appointments"), rows))
         }
-        (super::appointments::finder(context))
+        (super::appointments::lookup_form(context))
         p { a href="practitioner" { (t!(context, "web-ward-appointments-practitioner")) } }
     };
     context.live_page(&facility.display_name, "live", body)

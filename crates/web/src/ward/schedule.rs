@@ -77,7 +77,7 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
         html! {
             div {
                 (row(schedules::SHIFT.columns(), &schedules::shift(&schedule, entry)))
-                (shifts::change(context, &schedule, entry, &key(entry)))
+                (shifts::edit_form(context, &schedule, entry, &key(entry)))
             }
             // The only remaining shift cannot be removed. To end a schedule, set a last day on its
             // shift instead.
@@ -128,7 +128,7 @@ fn row(context: &RequestContext<'_>, columns: &[Column], cells: &[Cell]) -> Mark
         @let pairs = pairs.filter(|(_, cell)| **cell != Cell::Empty);
         p { @for (nth, (column, cell)) in pairs.enumerate() {
             @if nth > 0 { " · " }
-            (context.translate(column.titles)) " " strong { (cell.human(context.language)) }
+            (context.translate(column.titles)) " " strong { (cell.to_display_text(context.language)) }
         } }
     }
 }

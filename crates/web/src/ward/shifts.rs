@@ -34,7 +34,7 @@ const FIRST: Field = (Column::First, t!("web-ward-first-day"));
 const LAST: Field = (Column::Last, t!("web-ward-last-day-optional"));
 const PRACTITIONER: Field = (Column::Practitioner, t!("web-ward-practitioner-number"));
 
-const MORE: [Field; 7] = [
+const ADVANCED_FIELDS: [Field; 7] = [
     CAPACITY,
     (Column::Buffer, t!("web-ward-minutes-between-visits-0")),
     (Column::Holidays, t!("web-ward-holidays-2")),
@@ -58,7 +58,7 @@ pub const SHIFT: Form = Form {
     required: &[(Column::Days, t!("web-ward-days-mon-fri")), FROM, TO, MINUTES],
     optional: &[PRACTITIONER],
     collapsed: &[
-        (t!("web-ward-capacity-breaks-weeks"), &MORE),
+        (t!("web-ward-capacity-breaks-weeks"), &ADVANCED_FIELDS),
         (t!("web-ward-quotas-slots-reserved"), &QUOTAS),
     ],
     button: t!("web-ward-add-shift"),
@@ -194,7 +194,7 @@ pub fn extra(context: &RequestContext<'_>, service: &str) -> Markup {
 }
 
 /// Renders the collapsed form for editing the shift with this key.
-pub fn change(
+pub fn edit_form(
     context: &RequestContext<'_>,
     schedule: &v1::Schedule,
     shift: &v1::Shift,
@@ -207,7 +207,7 @@ pub fn change(
             && (column.key, cell.field().as_str()) != ("capacity", "1")
     });
     let current = pairs.fold(Fields::default(), |all, (column, cell)| match cell {
-        Cell::List(_) => all.with(column.key, cell.human(context.language)),
+        Cell::List(_) => all.with(column.key, cell.to_display_text(context.language)),
         _ => all.with(column.key, cell.field()),
     });
     let is_submitted = SHIFT.is_submitted(context) && context.fields.text("shift") == key;

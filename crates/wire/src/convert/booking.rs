@@ -4,7 +4,7 @@ use crate::convert::{place, request};
 use crate::input::{FieldError, InputError, Problem};
 use crate::{free_text, names, v1};
 use ledger::limits::{CANDIDATES_MAX, ITEMS_MAX, REASON_BYTES_MAX};
-use ledger::model::{CommitmentId, Feature, Place, Since, Status, Text};
+use ledger::model::{AddedField, CommitmentId, Feature, Place, Status, Text};
 use ledger::operations::{Hold, HoldItem, Terms, Transfer};
 use ledger::{Granted, View};
 
@@ -21,7 +21,7 @@ pub fn hold(view: &View, input: &v1::CreateHoldRequest) -> Result<Hold, InputErr
         overcapacity: overcapacity(&input.overcapacity_reason)?,
         triage: request::triage("triage", input.triage)?,
         request_consent: input.ask_person,
-        allow_conflict: another_flag(view, input.another),
+        allow_conflict: allow_conflict_flag(view, input.another),
     })
 }
 
@@ -38,14 +38,14 @@ pub fn book(view: &View, input: &v1::BookRequest) -> Result<Hold, InputError> {
         overcapacity: overcapacity(&input.overcapacity_reason)?,
         triage: request::triage("triage", input.triage)?,
         request_consent: false,
-        allow_conflict: another_flag(view, input.another),
+        allow_conflict: allow_conflict_flag(view, input.another),
     })
 }
 
 /// Converts the request's `another` flag, which allows a second, conflicting booking. Below the
 /// feature level that rejects such conflicts the flag has no effect, so it is left unset.
-fn another_flag(view: &View, input: bool) -> Since<bool> {
-    Since((input && view.level().supports(Feature::PatientConflicts)).then_some(true))
+fn allow_conflict_flag(view: &View, input: bool) -> AddedField<bool> {
+    AddedField((input && view.level().supports(Feature::PatientConflicts)).then_some(true))
 }
 
 /// Parses a request to transfer a booking.

@@ -8,7 +8,7 @@ use crate::v1;
 use ledger::Operation;
 use ledger::limits::HOLD_SECONDS_DEFAULT;
 use ledger::limits::{CANDIDATES_MAX, ITEMS_MAX};
-use ledger::model::{CommitmentId, Place, Revision, Since};
+use ledger::model::{AddedField, CommitmentId, Place, Revision};
 use ledger::operations::{
     Arrive, Cancel, Confirm, Discharge, Extend, Fulfil, Hold, HoldItem, NoShow, Release, Terms,
     Transfer,
@@ -79,7 +79,7 @@ fn parse_hold(outer: &str, input: &v1::BulkTake, terms: Terms) -> Result<Hold, F
             .map_err(|error| error.within(outer))?,
         triage: request::triage("triage", input.triage).map_err(|error| error.within(outer))?,
         request_consent: input.ask_person,
-        allow_conflict: Since(input.another.then_some(true)),
+        allow_conflict: AddedField(input.another.then_some(true)),
     })
 }
 

@@ -4,7 +4,7 @@ use crate::convert::service;
 use crate::input::{FieldError, InputError, Problem};
 use crate::{names, time, v1};
 use ledger::limits::{EXCEPTIONS_MAX, SILENT_AFTER_SECONDS, STALE_AFTER_SECONDS};
-use ledger::model::{BedCount, Moment, Registered, Service, ServiceId, Since, Ward};
+use ledger::model::{AddedField, BedCount, Moment, Registered, Service, ServiceId, Ward};
 use ledger::operations::{Acknowledge, CountBeds, Report};
 use ledger::{Rejection, View};
 use prost_types::Timestamp;
@@ -33,7 +33,7 @@ pub fn report(view: &View, input: &v1::Report) -> Result<Report, InputError> {
         available: input.available,
         accounted_through: input.accounted_through,
         exceptions: input.exceptions.clone(),
-        counted: Since(counted_time(input.counted_time.as_ref())?),
+        counted: AddedField(counted_time(input.counted_time.as_ref())?),
     })
 }
 

@@ -7,9 +7,9 @@ use crate::{names, time, v1};
 use ledger::View;
 use ledger::limits::{ALIASES_PER_FACILITY_MAX, NAME_BYTES_MAX, SERVICES_PER_FACILITY_MAX};
 use ledger::model::{
-    Alias, Clues, EnvelopeKey, Facility, FacilityId, FacilityProfile, FacilityStatus, Institution,
-    InstitutionCode, Level, Moment, Position, Service, ServiceCode, ServiceId, ServiceProfile,
-    ServiceStatus, Since, Text,
+    AddedField, Alias, Clues, EnvelopeKey, Facility, FacilityId, FacilityProfile, FacilityStatus,
+    Institution, InstitutionCode, Level, Moment, Position, Service, ServiceCode, ServiceId,
+    ServiceProfile, ServiceStatus, Text,
 };
 use ledger::operations::{PutFacility, PutInstitution, PutService};
 use std::sync::Arc;
@@ -100,7 +100,8 @@ pub fn put_institution(input: Option<&v1::Institution>) -> Result<PutInstitution
     let parse = || {
         let code = names::institution("name", &input.name)?;
         let holidays = input.holidays.as_ref().map(schedule::holidays).transpose();
-        let holidays = Since(holidays.map_err(|error| error.within("holidays"))?.map(Arc::new));
+        let holidays =
+            AddedField(holidays.map_err(|error| error.within("holidays"))?.map(Arc::new));
         let institution = Institution { name: name(&input.display_name)?, holidays };
         Ok(PutInstitution { code, institution })
     };
@@ -156,13 +157,13 @@ fn text<const MAX: usize>(field: &str, input: &str) -> Result<Text<MAX>, FieldEr
 fn optional_text<const MAX: usize>(
     field: &str,
     input: &str,
-) -> Result<Since<Text<MAX>>, FieldError> {
+) -> Result<AddedField<Text<MAX>>, FieldError> {
     let input = Some(input).filter(|input| !input.is_empty());
-    input.map(|input| text(field, input)).transpose().map(Since)
+    input.map(|input| text(field, input)).transpose().map(AddedField)
 }
 
 /// Returns the text, or an empty string if it is unset.
-fn text_or_empty<const MAX: usize>(text: &Since<Text<MAX>>) -> String {
+fn text_or_empty<const MAX: usize>(text: &AddedField<Text<MAX>>) -> String {
     text.0.as_deref().unwrap_or_default().to_owned()
 }
 

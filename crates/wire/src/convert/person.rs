@@ -16,7 +16,7 @@ use v1::person_reference::Person as Named;
 /// A reference to a person in a request. A CURP or temporary identifier is not turned into a token
 /// here, because only the gateway has the key.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Reference<'a> {
+pub enum ParsedPersonReference<'a> {
     /// A person ID.
     Number(PersonId),
     /// A CURP, not yet validated.
@@ -32,7 +32,7 @@ pub enum Reference<'a> {
 pub fn reference<'a>(
     field: &str,
     input: Option<&'a v1::PersonReference>,
-) -> Result<Reference<'a>, FieldError> {
+) -> Result<ParsedPersonReference<'a>, FieldError> {
     let missing = || FieldError::new(field, Problem::Missing);
     let input = input.ok_or_else(missing)?;
     let biometrics = [
@@ -47,10 +47,10 @@ pub fn reference<'a>(
     match input.person.as_ref().ok_or_else(missing)? {
         Named::Number(bytes) => {
             let number = request::person("number", bytes).map_err(|error| error.within(field))?;
-            number.map(Reference::Number).ok_or_else(missing)
+            number.map(ParsedPersonReference::Number).ok_or_else(missing)
         }
-        Named::Curp(text) => Ok(Reference::Curp(text)),
-        Named::Temporary(temporary) => Ok(Reference::Temporary(temporary)),
+        Named::Curp(text) => Ok(ParsedPersonReference::Curp(text)),
+        Named::Temporary(temporary) => Ok(ParsedPersonReference::Temporary(temporary)),
     }
 }
 

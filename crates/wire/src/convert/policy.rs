@@ -5,9 +5,8 @@ use crate::input::{FieldError, Problem};
 use crate::{time, v1};
 use ledger::limits::{COHORTS_MAX, FEEDERS_MAX, RULES_MAX, STATES};
 use ledger::model::{
-    Action, Actions, BasisKind, Cohort, Detour, Disposition, EvidenceRules, Feeders,
-    InstitutionCode, JournalDays, Moment, Policy, Purposes, Role, Roles, Routing, Rule, Since,
-    Text,
+    Action, Actions, AddedField, BasisKind, Cohort, Detour, Disposition, EvidenceRules, Feeders,
+    InstitutionCode, JournalDays, Moment, Policy, Purposes, Role, Roles, Routing, Rule, Text,
 };
 use prost_types::Duration;
 use std::sync::Arc;
@@ -55,11 +54,11 @@ fn policy(input: &v1::Policy) -> Result<Policy, FieldError> {
         routing: input.routing.as_ref().map_or_else(|| Ok(Routing::standard()), routing)?,
         journal_days: JournalDays(narrow("journal_days", input.journal_days)?),
         referral: referral_times::read(input.referral.as_ref())?.into(),
-        overdue_seconds: Since(match &input.overdue_within {
+        overdue_seconds: AddedField(match &input.overdue_within {
             Some(input) => Some(seconds("overdue_within", Some(input))?),
             None => None,
         }),
-        evidence: Since(input.evidence.as_ref().map(evidence).transpose()?),
+        evidence: AddedField(input.evidence.as_ref().map(evidence).transpose()?),
         feeders: feeders(&input.affiliation_feeders)?,
     })
 }
@@ -75,14 +74,14 @@ fn evidence(input: &v1::EvidenceRules) -> Result<EvidenceRules, FieldError> {
     })
 }
 
-fn feeders(input: &[v1::Author]) -> Result<Since<Arc<Feeders>>, FieldError> {
+fn feeders(input: &[v1::Author]) -> Result<AddedField<Arc<Feeders>>, FieldError> {
     check_max_count("affiliation_feeders", input.len(), FEEDERS_MAX)?;
     let mut authors = Vec::new();
     for (index, author) in input.iter().enumerate() {
         let author = request::author(Some(author));
         authors.extend(author.map_err(|error| error.item("affiliation_feeders", index))?);
     }
-    Ok(Since((!authors.is_empty()).then(|| Arc::new(Feeders { all: authors }))))
+    Ok(AddedField((!authors.is_empty()).then(|| Arc::new(Feeders { all: authors }))))
 }
 
 fn routing(input: &v1::Routing) -> Result<Routing, FieldError> {

@@ -6,8 +6,8 @@ use crate::{names, time, v1};
 use ledger::View;
 use ledger::limits::OFFER_CANDIDATES_MAX;
 use ledger::model::{
-    Acceptance, DeclineReason, FacilityId, Intake, Moment, Need, Position, ReturnReason, Since,
-    Stage, Suggestion, Triage,
+    Acceptance, AddedField, DeclineReason, FacilityId, Intake, Moment, Need, Position,
+    ReturnReason, Stage, Suggestion, Triage,
 };
 use ledger::operations::{
     AdvanceReferral, AnswerOffer, CloseReferral, EarlyCloseReason, InitialOffering, OfferReply,
@@ -34,7 +34,7 @@ pub fn request(
         need: read_need(need_message, now, from).map_err(|error| error.within("need"))?,
         triage: request::triage("triage", input.triage)?,
         suggested: resolve_suggestion(input.suggestion.as_ref(), input.findings.as_ref())?,
-        known_at: Since(facility(view, "known_at", &input.known_at)?),
+        known_at: AddedField(facility(view, "known_at", &input.known_at)?),
         initial_offering: InitialOffering::default(),
     })
 }

@@ -17,8 +17,8 @@ pub fn full_message(view: &View, id: ReferralId, referral: &Referral) -> v1::Ref
     let position = view.queue_position(id);
     // This referral may be waiting for another referral of the same patient that already has a
     // place. In an emergency a nearer place replaces that one, but the patient keeps it until then.
-    let other = || view.placed_elsewhere(id, referral).next().map(|(other, _)| other);
-    let waits_for = position.and_then(|_| view.held_elsewhere(id).or_else(other));
+    let other = || view.other_placed_referrals(id, referral).next().map(|(other, _)| other);
+    let waits_for = position.and_then(|_| view.blocking_referral(id).or_else(other));
     v1::Referral {
         offers: referral.offers.iter().map(|entry| offer(view, entry)).collect(),
         passed_services: passed.collect(),
@@ -199,7 +199,7 @@ fn owner_facility(
             let mut offered_facilities =
                 referral.open_offers().filter_map(|offer| facility_of(view, offer.service));
             let first = offered_facilities.next();
-            first.filter(|person_id| offered_facilities.all(|other| other == *person_id))
+            first.filter(|first_facility| offered_facilities.all(|other| other == *first_facility))
         }
         v1::ReferralOwner::Search | v1::ReferralOwner::Unspecified => None,
     }

@@ -4,7 +4,9 @@ use crate::convert::{booking, person};
 use crate::input::{FieldError, Problem};
 use crate::v1;
 use ledger::limits::REFERRAL_INSTITUTIONS_MAX;
-use ledger::model::{ByTriage, InstitutionTimes, Overcapacity, ReferralTimes, SearchRadius, Since};
+use ledger::model::{
+    AddedField, ByTriage, InstitutionTimes, Overcapacity, ReferralTimes, SearchRadius,
+};
 
 /// Parses the referral time limits, or returns the defaults if unset. The ledger checks whether
 /// they are feasible.
@@ -38,8 +40,8 @@ fn times(input: &v1::ReferralTimes) -> Result<ReferralTimes, FieldError> {
         triage_seconds: input.triage_seconds,
         return_seconds: input.return_seconds,
         expire_seconds: input.expire_seconds,
-        search_radius: Since(reach.map_err(|error| error.within("reach"))?),
-        overcapacity: Since(overcapacity_rule.map_err(|error| error.within("overcapacity"))?),
+        search_radius: AddedField(reach.map_err(|error| error.within("reach"))?),
+        overcapacity: AddedField(overcapacity_rule.map_err(|error| error.within("overcapacity"))?),
     })
 }
 

@@ -31,9 +31,9 @@ pub const fn creation_time(uuid: u128) -> Moment {
 /// batch's ID. The result is deterministic and keeps the timestamp.
 #[must_use]
 pub const fn row_uuid(batch: u128, row: u32) -> u128 {
-    const RANDOM: u128 = (1 << 62) - 1;
-    let random = (batch & RANDOM).wrapping_add(row as u128) & RANDOM;
-    (batch & !RANDOM) | random
+    const RANDOM_BITS_MASK: u128 = (1 << 62) - 1;
+    let random = (batch & RANDOM_BITS_MASK).wrapping_add(row as u128) & RANDOM_BITS_MASK;
+    (batch & !RANDOM_BITS_MASK) | random
 }
 
 /// Parses the author of a request. Returns `None` if unset.

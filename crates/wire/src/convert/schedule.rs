@@ -8,7 +8,7 @@ use ledger::limits::{
     CONTACT_BYTES_MAX, HOLIDAYS_MAX, OVERBOOKING_PERCENT_MAX, SHIFTS_MAX, SLOT_CAPACITY_MAX,
 };
 use ledger::model::{
-    Closure, Contact, Day, Holiday, Holidays, Quotas, Schedule, Shift, Since, Text,
+    AddedField, Closure, Contact, Day, Holiday, Holidays, Quotas, Schedule, Shift, Text,
 };
 
 /// Default booking horizon, in days.
@@ -93,7 +93,7 @@ fn text(
 }
 
 /// Parses how many of a shift's `slots` slots are reserved for each quota.
-fn quotas(input: v1::Quotas, slots: u16) -> Result<Since<Quotas>, FieldError> {
+fn quotas(input: v1::Quotas, slots: u16) -> Result<AddedField<Quotas>, FieldError> {
     let counts = [input.walk_in, input.desk, input.app, input.first_visit, input.follow_up];
     let sum: u64 = counts.into_iter().map(u64::from).sum();
     if sum > slots.into() {
@@ -101,7 +101,7 @@ fn quotas(input: v1::Quotas, slots: u16) -> Result<Since<Quotas>, FieldError> {
         return Err(FieldError::new("quotas", Problem::Inconsistent(texts)));
     }
     let [walk_in, desk, app, first_visit, follow_up] = counts.map(|count| count as u16);
-    Ok(Since((sum > 0).then_some(Quotas { walk_in, desk, app, first_visit, follow_up })))
+    Ok(AddedField((sum > 0).then_some(Quotas { walk_in, desk, app, first_visit, follow_up })))
 }
 
 /// Parses a recurring shift.
@@ -122,14 +122,14 @@ pub fn shift(input: &v1::Shift) -> Result<Shift, FieldError> {
         in_range("buffer_minutes", input.buffer_minutes, 0, DAY_MINUTES - slot_minutes)?;
     let slots = (open + buffer_minutes) / (slot_minutes + buffer_minutes);
     Ok(Shift {
-        weekdays: bits("weekdays", &input.weekdays, 7)?,
+        weekdays: numbers_to_bits("weekdays", &input.weekdays, 7)?,
         from_minute,
         until_minute,
         slot_minutes,
         buffer_minutes,
         capacity: in_range("capacity", input.capacity.max(1), 1, SLOT_CAPACITY_MAX.into())? as u8,
         every_weeks: in_range("every_weeks", input.every_weeks.max(1), 1, YEAR_WEEKS)? as u8,
-        month_weeks: bits("month_weeks", &input.month_weeks, 5)?,
+        month_weeks: numbers_to_bits("month_weeks", &input.month_weeks, 5)?,
         first,
         last,
         on_holidays: input.on_holidays,
@@ -190,7 +190,7 @@ fn span(input: &v1::Shift) -> Result<Closure, FieldError> {
     not_before("last_date", last, first)?;
     let from_minute = in_range("from_minute", input.from_minute, 0, DAY_MINUTES - 1)?;
     let until_minute = in_range("until_minute", input.until_minute, 0, DAY_MINUTES)? % DAY_MINUTES;
-    let practitioner = Since(Some(input.practitioner).filter(|number| *number > 0));
+    let practitioner = AddedField(Some(input.practitioner).filter(|number| *number > 0));
     Ok(Closure { first, last, from_minute, until_minute, practitioner })
 }
 
@@ -264,12 +264,18 @@ pub fn in_range(
 ///
 /// # Errors
 /// Fails if a number exceeds `max`, which must be at most 8.
-pub fn bits(field: &str, input: &[impl Into<i64> + Copy], max: u16) -> Result<u8, FieldError> {
-    input.iter().try_fold(0, |bits, number| Ok(bits | 1 << (in_range(field, *number, 1, max)? - 1)))
+pub fn numbers_to_bits(
+    field: &str,
+    input: &[impl Into<i64> + Copy],
+    max: u16,
+) -> Result<u8, FieldError> {
+    input.iter().try_fold(0, |numbers_to_bits, number| {
+        Ok(numbers_to_bits | 1 << (in_range(field, *number, 1, max)? - 1))
+    })
 }
 
-fn numbers<T: From<u8>>(bits: u8) -> Vec<T> {
-    (0..7_u8).filter(|bit| bits & 1 << bit != 0).map(|bit| T::from(bit + 1)).collect()
+fn bits_to_numbers<T: From<u8>>(numbers_to_bits: u8) -> Vec<T> {
+    (0..7_u8).filter(|bit| numbers_to_bits & 1 << bit != 0).map(|bit| T::from(bit + 1)).collect()
 }
 
 /// Returns the dates and times of an extra session.
@@ -311,14 +317,14 @@ pub fn message(schedule: &Schedule) -> v1::Schedule {
 
 fn shift_message(shift: &Shift) -> v1::Shift {
     v1::Shift {
-        weekdays: numbers(shift.weekdays),
+        weekdays: bits_to_numbers(shift.weekdays),
         from_minute: shift.from_minute.into(),
         until_minute: shift.until_minute.into(),
         slot_minutes: shift.slot_minutes.into(),
         buffer_minutes: shift.buffer_minutes.into(),
         capacity: shift.capacity.into(),
         every_weeks: shift.every_weeks.into(),
-        month_weeks: numbers(shift.month_weeks),
+        month_weeks: bits_to_numbers(shift.month_weeks),
         first_date: if shift.first == Day(0) { String::new() } else { time::day_text(shift.first) },
         last_date: time::day_text(shift.last),
         on_holidays: shift.on_holidays,

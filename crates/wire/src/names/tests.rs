@@ -16,7 +16,7 @@ use proptest::prelude::*;
 pub(crate) fn ledger() -> Ledger {
     let mut ledger = Ledger::new(1);
     let code = InstitutionCode::parse("IMB").expect("valid institution code");
-    let institution = Institution::named(Text::new("IMSS-Bienestar").expect("short"));
+    let institution = Institution::with_name(Text::new("IMSS-Bienestar").expect("short"));
     let services = vec![
         PutService::new("ward", ServiceKind::Bed(BedType::standard(BedArea::General))),
         PutService::new("room", ServiceKind::Outpatient(Specialty(8))),

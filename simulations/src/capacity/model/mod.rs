@@ -94,7 +94,7 @@ pub fn scenario(options: &Options) -> Result<Scenario, String> {
 /// Returns the INEGI number of the state with this two-letter code.
 #[must_use]
 pub fn state_of_letters(letters: &str) -> Option<u8> {
-    let position = STATES.iter().position(|state| state.letters == letters);
+    let position = STATES.iter().position(|state| state.clues_prefix == letters);
     position.and_then(|position| u8::try_from(position + 1).ok())
 }
 

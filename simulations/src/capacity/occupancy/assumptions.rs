@@ -13,7 +13,7 @@ pub fn assumptions(
     let assumption = |subject, value: String, source| Assumption { subject, value, source };
     let beds: u32 = hospitals.iter().map(|hospital| hospital.beds).sum();
     let real = hospitals.iter().filter(|hospital| hospital.position_is_real).count();
-    let banded = hospitals.iter().filter(|hospital| hospital.beds_are_banded).count();
+    let banded = hospitals.iter().filter(|hospital| hospital.has_size_range).count();
     let out =
         excluded.iter().map(|(reason, count)| format!("{count} {reason}")).collect::<Vec<_>>();
     let kind = options.beds;

@@ -5,7 +5,7 @@ use super::reading::{OccupancyData, ReportedHospital};
 use calendar::{Zone, zone_of_municipality};
 use geography::STATES;
 use ledger::model::{
-    Clues, FacilityProfile, InstitutionCode, Level, Position, ServiceKind, Since, Text,
+    AddedField, Clues, FacilityProfile, InstitutionCode, Level, Position, ServiceKind, Text,
 };
 use ledger::operations::{PutFacility, PutService};
 use sha2::{Digest, Sha256};
@@ -34,7 +34,7 @@ pub struct Hospital {
     pub beds: u32,
     /// Whether `beds` is derived from the hospital's published size range. Otherwise it is derived
     /// from the mean hospital size of its institution.
-    pub beds_are_banded: bool,
+    pub has_size_range: bool,
     /// Whether its position comes from the catalogue. Otherwise it is random.
     pub position_is_real: bool,
     /// Occupancy on each day, in percent. `None` where it did not report.
@@ -72,8 +72,8 @@ fn hospital(reported: &ReportedHospital, mean: u32, options: &Options) -> Option
         position: reported.position.and_then(to_position).unwrap_or(position),
         municipality,
         zone: Text::new(zone_of_municipality(municipality).map_or("UTC", Zone::name)).ok()?,
-        telephone: Since(None),
-        address: Since(None),
+        telephone: AddedField(None),
+        address: AddedField(None),
     };
     let record = PutFacility {
         clues: Clues::parse(&reported.clues).ok()?,
@@ -88,7 +88,7 @@ fn hospital(reported: &ReportedHospital, mean: u32, options: &Options) -> Option
         establishment: Establishment { record, patterns: Vec::new(), zone },
         institution: reported.institution,
         beds,
-        beds_are_banded: reported.band.is_some(),
+        has_size_range: reported.band.is_some(),
         position_is_real: reported.position.is_some(),
         percent: reported.series.filled(),
     })

@@ -37,7 +37,7 @@ impl World<'_> {
         let clock = Duration::from_micros(now.micros() / CLOCK_SLOWDOWN);
         loop {
             let view = self.ledger.clone();
-            let planned = self.dispatch_queue.plan(&self.atlas, &view, now, clock);
+            let planned = self.dispatch_queue.plan(&self.service_index, &view, now, clock);
             let commands = planned.proposals.into_iter().map(Operation::MakeOffers);
             let commands: Vec<Command> = commands.map(Command::unkeyed).collect();
             if !commands.is_empty() {

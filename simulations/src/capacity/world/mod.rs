@@ -45,7 +45,7 @@ struct World<'a> {
     scenario: &'a Scenario,
     exchange: ExchangeMode,
     ledger: Ledger,
-    atlas: ServiceIndex,
+    service_index: ServiceIndex,
     dispatch_queue: DispatchQueue,
     /// The time of the dispatcher's next planning pass.
     next_planning: Option<Moment>,

@@ -5,8 +5,9 @@ use super::queue::SimEvent;
 use super::{ActivePatient, World, behaviour, command_as};
 use crate::capacity::patient::{Patient, PatientNeed};
 use ledger::model::{
-    Channel, CommitmentId, Coverage, Day, DeclineReason, Level, Moment, Need, OfferKind, PersonId,
-    PersonStatus, Purposes, ReferralId, ReturnReason, Role, Scope, ServiceId, Sex, Since, Stage,
+    AddedField, Channel, CommitmentId, Coverage, Day, DeclineReason, Level, Moment, Need,
+    OfferKind, PersonId, PersonStatus, Purposes, ReferralId, ReturnReason, Role, Scope, ServiceId,
+    Sex, Stage,
 };
 use ledger::operations::{
     AdvanceReferral, AffiliationLine, AnswerOffer, Arrive, CloseReferral, Discharge,
@@ -72,7 +73,7 @@ impl World<'_> {
                 },
                 channel: Channel::Counter,
                 witness: Some(WITNESS),
-                evidence: Since(None),
+                evidence: AddedField(None),
             });
         let origin = patient.origin as usize;
         let open = !self.closed.contains(&origin);
@@ -87,7 +88,7 @@ impl World<'_> {
             },
             triage: Some(patient.triage),
             suggested: None,
-            known_at: Since(None),
+            known_at: AddedField(None),
             initial_offering: InitialOffering::default(),
         };
         let operations =

@@ -31,7 +31,7 @@ impl<'a> World<'a> {
             scenario,
             exchange,
             ledger: Ledger::new(INCARNATION),
-            atlas: ServiceIndex::default(),
+            service_index: ServiceIndex::default(),
             dispatch_queue: DispatchQueue::default(),
             next_planning: None,
             queue: EventQueue::default(),
@@ -60,7 +60,7 @@ impl<'a> World<'a> {
 
     fn register(&mut self, now: Moment) {
         let institutions = self.scenario.institutions.iter().map(|(code, name)| {
-            let institution = Institution::named(Text::new(name).expect("a short name"));
+            let institution = Institution::with_name(Text::new(name).expect("a short name"));
             Operation::PutInstitution(PutInstitution { code: *code, institution })
         });
         let policy =
@@ -99,7 +99,7 @@ impl<'a> World<'a> {
             visits.map(|(service, _)| Operation::SetIntake(SetIntake { service, intake }));
         let operations = operations.collect();
         self.apply_all(now, operations);
-        self.atlas = ServiceIndex::build(&self.ledger);
+        self.service_index = ServiceIndex::build(&self.ledger);
     }
 
     /// Creates the wards and their initial patients.

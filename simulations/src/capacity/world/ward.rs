@@ -2,7 +2,7 @@
 //! not reporting quality.
 
 use ledger::View;
-use ledger::model::{BedCount, ServiceId, Since};
+use ledger::model::{AddedField, BedCount, ServiceId};
 use ledger::operations::Report;
 
 /// A simulated ward.
@@ -43,7 +43,7 @@ impl Ward {
                 .and_then(|service| service.ward.as_ref())
                 .map_or(0, |ward| ward.last_number),
             exceptions: Vec::new(),
-            counted: Since(None),
+            counted: AddedField(None),
         }
     }
 }

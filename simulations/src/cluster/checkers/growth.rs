@@ -2,7 +2,7 @@
 //! that these cover, and delete superseded checkpoints.
 
 use super::Evidence;
-use store::limits::CHECKPOINTS_KEPT;
+use store::limits::CHECKPOINTS_RETAINED;
 
 /// Extra log entries tolerated beyond the checkpoint interval. Some entries do not count towards
 /// that interval: elections, membership changes, and entries written while a checkpoint is taken.
@@ -26,15 +26,16 @@ pub fn check(evidence: &Evidence) -> Vec<String> {
         }
         // A restarted node may have missed a purge, so check only after its next checkpoint.
         let retained = now.checkpointed.saturating_sub(now.purged);
-        if now.checkpointed > idle.checkpointed && retained > policy.entries_kept + PURGE_SLACK {
-            let limit = policy.entries_kept;
+        if now.checkpointed > idle.checkpointed && retained > policy.retained_entries + PURGE_SLACK
+        {
+            let limit = policy.retained_entries;
             violations
                 .push(format!("node {node} retains {retained} covered entries instead of {limit}"));
         }
         let retained = history.checkpoints;
-        if now.checkpointed > idle.checkpointed && retained > CHECKPOINTS_KEPT {
+        if now.checkpointed > idle.checkpointed && retained > CHECKPOINTS_RETAINED {
             violations.push(format!(
-                "node {node} retains {retained} checkpoints instead of {CHECKPOINTS_KEPT}"
+                "node {node} retains {retained} checkpoints instead of {CHECKPOINTS_RETAINED}"
             ));
         }
     }

@@ -6,8 +6,8 @@ use super::callers::Callers;
 use super::people::{coverage_change, institution, order_scope, policy, random_person, scope};
 use crate::cluster::country::operator;
 use ledger::model::{
-    Author, BasisKind, Channel, CommitmentId, ConsentId, ConsentRequestId, Disposition,
-    JustificationId, JustificationReason, Moment, OrderId, PolicyVersion, Role, Since, Text,
+    AddedField, Author, BasisKind, Channel, CommitmentId, ConsentId, ConsentRequestId, Disposition,
+    JustificationId, JustificationReason, Moment, OrderId, PolicyVersion, Role, Text,
 };
 use ledger::operations::{
     AnswerConsentRequest, ConsentAnswer, CountersignOrder, DecideBooking, EndOrder, EnterOrder,
@@ -79,7 +79,7 @@ fn grant(view: &View, rng: &mut ChaCha8Rng) -> Operation {
         scope,
         channel: Channel::App,
         witness: None,
-        evidence: Since(None),
+        evidence: AddedField(None),
     })
 }
 
@@ -112,7 +112,7 @@ fn answer(view: &View, rng: &mut ChaCha8Rng) -> Option<Operation> {
         answer,
         channel: Channel::App,
         witness: None,
-        evidence: Since(None),
+        evidence: AddedField(None),
     }))
 }
 

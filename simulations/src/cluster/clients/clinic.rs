@@ -8,8 +8,8 @@ use crate::cluster::clock::START_SECONDS;
 use crate::cluster::country::{REMOTE, SLOT_CAPACITY};
 use ledger::limits::WEEK_SECONDS;
 use ledger::model::{
-    AgendaShape, Author, Horizon, Modality, Moment, Opening, Place, Quotas, Revision, Role,
-    Session, Sessions, Since, SlotId, Timetable,
+    AddedField, AgendaShape, Author, Horizon, Modality, Moment, Place, PlannedSlot, Quotas,
+    Revision, Role, Session, Sessions, SlotId, Timetable,
 };
 use ledger::operations::{
     Attend, BookSeries, Exchange, JoinWaiting, LeaveWaiting, OfferPlace, PutSchedule, RollSchedule,
@@ -51,7 +51,7 @@ fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
                 timetable,
                 shapes,
                 sessions,
-                practitioners: Since(None),
+                practitioners: AddedField(None),
                 allow_stranding,
             })
         }
@@ -64,7 +64,7 @@ fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
                 horizon,
                 shapes,
                 sessions,
-                practitioners: Since(None),
+                practitioners: AddedField(None),
             })
         }
         2..5 => random_series(rng, weeks),
@@ -108,7 +108,7 @@ fn random_series(rng: &mut ChaCha8Rng, weeks: u64) -> Operation {
         person,
         starts,
         best_effort,
-        practitioner: Since(None),
+        practitioner: AddedField(None),
     })
 }
 
@@ -119,7 +119,7 @@ fn start(week: u64, slot: u64) -> Moment {
 
 /// Generates one session per week, usually complete and sometimes closed, with quotas on the first
 /// slots.
-fn hours(rng: &mut ChaCha8Rng, weeks: Range<u64>) -> (Vec<AgendaShape>, Since<Sessions>) {
+fn hours(rng: &mut ChaCha8Rng, weeks: Range<u64>) -> (Vec<AgendaShape>, AddedField<Sessions>) {
     let [walk_in, desk, app, first_visit, follow_up] = [(); 5].map(|()| rng.random_range(0..2));
     let quotas = Quotas { walk_in, desk, app, first_visit, follow_up };
     let (mut slots, mut list) = (Vec::new(), Vec::new());
@@ -127,7 +127,7 @@ fn hours(rng: &mut ChaCha8Rng, weeks: Range<u64>) -> (Vec<AgendaShape>, Since<Se
         let sixths = *[0, 5, 6, 6, 6].choose(rng).expect("the array is not empty");
         for slot in (0..SLOTS).filter(|_| rng.random_ratio(sixths, 6)) {
             let (start, end) = (start(week, slot), start(week, slot + 1));
-            slots.push(Opening { start, end, capacity: SLOT_CAPACITY });
+            slots.push(PlannedSlot { start, end, capacity: SLOT_CAPACITY });
         }
         let (from, until) = (start(week, 0), start(week, SLOTS));
         list.push(Session {
@@ -135,9 +135,9 @@ fn hours(rng: &mut ChaCha8Rng, weeks: Range<u64>) -> (Vec<AgendaShape>, Since<Se
             until,
             step_seconds: SLOT_SECONDS,
             quotas,
-            weekly: Since(None),
-            practitioner: Since(None),
+            weekly: AddedField(None),
+            practitioner: AddedField(None),
         });
     }
-    (AgendaShape::from_openings(slots), Since(Some(Sessions { list, overbooking: 0 })))
+    (AgendaShape::from_openings(slots), AddedField(Some(Sessions { list, overbooking: 0 })))
 }

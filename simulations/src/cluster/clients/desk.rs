@@ -11,7 +11,7 @@ use crate::cluster::mesh::Mesh;
 use crate::cluster::mutant::Mutant;
 use crate::cluster::record::{RecordedRead, Recorder};
 use crate::cluster::trace::Trace;
-use ledger::model::{Author, CommitmentId, Place, RequestId, Revision, Role, Since, Triage};
+use ledger::model::{AddedField, Author, CommitmentId, Place, RequestId, Revision, Role, Triage};
 use ledger::operations::{
     Arrive, AttachEnvelope, Cancel, Confirm, Discharge, Hold, HoldItem, Release, Terms,
 };
@@ -172,7 +172,8 @@ impl Desk {
             }
             (Stage::Booked, 1) if self.rng.random_ratio(1, 3) => {
                 let (sealed, hash) = envelope();
-                let attach = AttachEnvelope { commitment, hash, sealed, sealed_to: Since(None) };
+                let attach =
+                    AttachEnvelope { commitment, hash, sealed, sealed_to: AddedField(None) };
                 (Operation::AttachEnvelope(attach), Some(Stage::Booked))
             }
             (Stage::Booked, 0) if bed => {
@@ -231,7 +232,7 @@ impl Desk {
                 let (view, author) = (replica.view(), Author { principal, role: Role::Desk });
                 let atlas = ServiceIndex::build(&view);
                 referral.initial_offering =
-                    router::advise(&atlas, &view, &referral, author, view.moment());
+                    router::plan_initial_offers(&atlas, &view, &referral, author, view.moment());
             }
             self.send(principal, Operation::RequestReferral(referral)).await;
             return;
@@ -257,7 +258,7 @@ impl Desk {
             person,
             triage: urgent.then_some(Triage::Red),
             request_consent,
-            allow_conflict: Since(None),
+            allow_conflict: AddedField(None),
             overcapacity: None,
         };
         let Some(applied) = self.send(principal, Operation::Hold(hold)).await else {
@@ -298,12 +299,12 @@ impl Desk {
             if self.context.mutant == Some(Mutant::RetriesUnderAnotherId) {
                 command = self.command(principal, command.operation);
             }
-        }
-        if self.context.mutant == Some(Mutant::LostAnswersAreRefusals) {
-            let rejected = Outcome::Rejected(Rejection::Taken);
-            let applied = Applied { revision: Revision(u64::MAX), outcome: rejected };
-            self.context.record.record_response(number, u64::MAX, applied);
-            return None;
+            if self.context.mutant == Some(Mutant::TimeoutsAreRejections) {
+                let rejected = Outcome::Rejected(Rejection::Taken);
+                let applied = Applied { revision: Revision(u64::MAX), outcome: rejected };
+                self.context.record.record_response(number, u64::MAX, applied);
+                return None;
+            }
         }
         self.unanswered.push((number, command));
         None

@@ -6,9 +6,9 @@ use crate::cluster::clock::true_time;
 use crate::cluster::country::operator;
 use crate::cluster::gateway::link;
 use ledger::model::{
-    Action, Actions, BasisKind, Coverage, Day, Disposition, InstitutionCode, JournalDays, Moment,
-    Overcapacity, PersonId, Policy, PolicyVersion, Purpose, Purposes, ReferralTimes, Role, Roles,
-    Routing, Rule, Scope, Since, Text, Triage,
+    Action, Actions, AddedField, BasisKind, Coverage, Day, Disposition, InstitutionCode,
+    JournalDays, Moment, Overcapacity, PersonId, Policy, PolicyVersion, Purpose, Purposes,
+    ReferralTimes, Role, Roles, Routing, Rule, Scope, Text, Triage,
 };
 use ledger::operations::{AffiliationLine, FeedAffiliations, PutPolicy};
 use ledger::{Command, Operation};
@@ -134,12 +134,12 @@ pub fn policy(version: PolicyVersion) -> Policy {
     let overcapacity = Overcapacity { extra_travel_seconds: 3_600, beds: OVERCAPACITY_MAX, reason };
     Policy {
         journal_days: JournalDays(0),
-        overdue_seconds: Since(None),
-        evidence: Since(None),
-        feeders: Since(None),
+        overdue_seconds: AddedField(None),
+        evidence: AddedField(None),
+        feeders: AddedField(None),
         routing: Routing::standard(),
         referral: ReferralTimes {
-            overcapacity: Since(Some(overcapacity)),
+            overcapacity: AddedField(Some(overcapacity)),
             ..ReferralTimes::standard()
         }
         .into(),

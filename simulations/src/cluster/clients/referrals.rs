@@ -5,8 +5,8 @@ use super::callers::Callers;
 use super::people::random_person;
 use crate::cluster::country::{FACILITIES, SLOTS, facility_of, ward};
 use ledger::model::{
-    Acceptance, AgeGroup, AgendaId, Author, BedArea, DeclineReason, FacilityId, Intake, Level,
-    Need, NeedKind, Place, Position, Referral, ReferralId, ReturnReason, Role, Sex, Since, SlotId,
+    Acceptance, AddedField, AgeGroup, AgendaId, Author, BedArea, DeclineReason, FacilityId, Intake,
+    Level, Need, NeedKind, Place, Position, Referral, ReferralId, ReturnReason, Role, Sex, SlotId,
     Specialty, Stage, Triage,
 };
 use ledger::operations::{
@@ -37,7 +37,8 @@ pub fn request(rng: &mut ChaCha8Rng) -> RequestReferral {
     let person = rng.random_ratio(1, 2).then(|| random_person(rng));
     let triage = rng.random_ratio(3, 4).then(|| urgency(rng));
     let need = Need { kind, near, level: Level::NotApplicable, sex };
-    let (suggested, known_at, initial_offering) = (None, Since(None), InitialOffering::default());
+    let (suggested, known_at, initial_offering) =
+        (None, AddedField(None), InitialOffering::default());
     RequestReferral { origin, person, need, triage, suggested, known_at, initial_offering }
 }
 

@@ -4,7 +4,7 @@
 use super::desk::ClientContext;
 use crate::cluster::counters::CallResult;
 use crate::cluster::country::{BEDS, FACILITIES, operator, ward};
-use ledger::model::{BedCount, Since};
+use ledger::model::{AddedField, BedCount};
 use ledger::operations::{ConfirmCapacity, Report};
 use ledger::{Command, Operation};
 use rand::Rng;
@@ -62,7 +62,7 @@ pub async fn add_capacity(replica: &Replica) {
             available: free,
             accounted_through: state.last_number,
             exceptions: Vec::new(),
-            counted: Since(None),
+            counted: AddedField(None),
         });
         let author = Some(operator());
         commands.push(Command { author, ..Command::unkeyed(confirm) });

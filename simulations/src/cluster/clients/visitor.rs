@@ -85,7 +85,7 @@ fn random_hold(rng: &mut ChaCha8Rng) -> Hold {
         person: None,
         triage: None,
         request_consent: false,
-        allow_conflict: ledger::model::Since(None),
+        allow_conflict: ledger::model::AddedField(None),
         overcapacity: None,
     }
 }

@@ -4,7 +4,7 @@ use super::desk::ClientContext;
 use crate::cluster::counters::CallResult;
 use crate::cluster::country::ward;
 use crate::cluster::mutant::Mutant;
-use ledger::model::{BedCount, Registered, RequestId, Since};
+use ledger::model::{AddedField, BedCount, Registered, RequestId};
 use ledger::operations::Report;
 use ledger::{Command, Operation};
 use rand::Rng;
@@ -95,7 +95,7 @@ impl Ward {
             available: free,
             accounted_through: self.accounted.saturating_sub(slip),
             exceptions: Vec::new(),
-            counted: Since(None),
+            counted: AddedField(None),
         })
     }
 }

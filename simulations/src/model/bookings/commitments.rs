@@ -1,7 +1,9 @@
 //! The lifecycle of a booking: cancellation, arrival, completion and disputes.
 
 use crate::model::{Commitment, Model, ModelMutant};
-use ledger::model::{Action, CommitmentId, Ending, Moment, Place, Revision, Role, Since, Status};
+use ledger::model::{
+    Action, AddedField, CommitmentId, Ending, Moment, Place, Revision, Role, Status,
+};
 use ledger::operations::{Arrive, Cancel, Discharge, Dispute, Fulfil, NoShow};
 use ledger::{Done, Rejection};
 
@@ -102,12 +104,12 @@ impl Model {
             booking.overdue = false;
             booking.deadline = Moment::MAX;
             if records_arrival && matches!(booking.place, Place::Bed(_)) {
-                booking.extras.arrived = Since(Some(now));
+                booking.extras.arrived = AddedField(Some(now));
             }
         });
         self.on_arrival(operation.commitment);
         self.on_admitted(operation.commitment);
-        self.record_settled(operation.commitment);
+        self.record_referrals_closed(operation.commitment);
         Ok(Done::Plain)
     }
 

@@ -14,7 +14,7 @@ impl Model {
         id: ReferralId,
         referral: &Referral,
     ) -> Result<(), Rejection> {
-        match self.held_elsewhere(id, referral) {
+        match self.blocking_referral(id, referral) {
             Some(_) if self.has_mutant(ModelMutant::CompetingPlaceAllowed) => Ok(()),
             Some(referral) => Err(Rejection::AlreadyHeld { referral }),
             None => Ok(()),
@@ -25,8 +25,8 @@ impl Model {
     /// this referral. An emergency referral is blocked only by another emergency that is already
     /// placed and not overdue.
     #[must_use]
-    pub fn held_elsewhere(&self, id: ReferralId, referral: &Referral) -> Option<ReferralId> {
-        let mut others = self.placed_elsewhere(id, referral).into_iter();
+    pub fn blocking_referral(&self, id: ReferralId, referral: &Referral) -> Option<ReferralId> {
+        let mut others = self.other_placed_referrals(id, referral).into_iter();
         if !self.is_emergency_referral(referral) {
             return others.next();
         }
@@ -44,7 +44,7 @@ impl Model {
         self.urgency(referral).is_some_and(|level| level <= self.emergency_threshold())
     }
 
-    fn placed_elsewhere(&self, id: ReferralId, referral: &Referral) -> Vec<ReferralId> {
+    fn other_placed_referrals(&self, id: ReferralId, referral: &Referral) -> Vec<ReferralId> {
         let Some(person) = referral.person else { return Vec::new() };
         let mut others = self.referrals_of(person);
         others.retain(|other| {
@@ -62,7 +62,7 @@ impl Model {
     /// Releases the places of the patient's other referrals, after a place was accepted for the
     /// emergency referral `id`.
     pub(crate) fn release_competing_places(&mut self, id: ReferralId) {
-        for other in self.placed_elsewhere(id, &self.referrals[&id]) {
+        for other in self.other_placed_referrals(id, &self.referrals[&id]) {
             let record = &self.referrals[&other];
             let (late, place) = (record.escalated.is_some(), record.commitment);
             let Some(place) = place else { continue };

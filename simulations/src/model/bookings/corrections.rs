@@ -4,8 +4,8 @@ use crate::model::{Commitment, Model, ModelMutant};
 use ledger::operations::Correct;
 
 use ledger::model::{
-    Action, CloseReason, CommitmentId, Ending, Moment, OfferAnswer, Place, ReferralId, Role, Since,
-    Stage, Status,
+    Action, AddedField, CloseReason, CommitmentId, Ending, Moment, OfferAnswer, Place, ReferralId,
+    Role, Stage, Status,
 };
 use ledger::{Done, Rejection};
 
@@ -142,7 +142,7 @@ impl Model {
         }
         if let Place::Bed(service) = booking.place {
             self.change_ward(service, |ward| {
-                if number == booking.number && !ward.given_back.contains(&number) {
+                if number == booking.number && !ward.acknowledged_free.contains(&number) {
                     ward.ended_since.remove(&number);
                 }
                 ward.last_number = ward.last_number.max(number);
@@ -152,7 +152,7 @@ impl Model {
             (booking.status, booking.number, booking.deadline) = (restored, number, deadline);
             booking.overdue = false;
             if restored == Status::Booked {
-                booking.extras.referrals_closed_at = Since(None);
+                booking.extras.referrals_closed_at = AddedField(None);
             }
         });
     }
@@ -184,7 +184,8 @@ impl Model {
         let ward = self.open_service(id)?.ward.clone().ok_or(Rejection::WrongKind)?;
         let number = booking.number;
         let counted = ward.accounts_for(number);
-        let still_counted = restored == Status::Arrived && counted && ward.given_back.is_empty();
+        let still_counted =
+            restored == Status::Arrived && counted && ward.acknowledged_free.is_empty();
         if still_counted || ward.awaiting_return().contains(&number) {
             return Ok(number);
         }
@@ -281,10 +282,12 @@ impl Model {
 
     /// If the patient's arrival has just closed any of their referrals, records the time on the
     /// booking, so that a correction can reopen them.
-    pub(crate) fn record_settled(&mut self, booking: CommitmentId) {
+    pub(crate) fn record_referrals_closed(&mut self, booking: CommitmentId) {
         let now = self.moment;
         if self.level.0 >= 3 && !self.closed_at(booking, now).is_empty() {
-            self.change(booking, |booking| booking.extras.referrals_closed_at = Since(Some(now)));
+            self.change(booking, |booking| {
+                booking.extras.referrals_closed_at = AddedField(Some(now))
+            });
         }
     }
 }

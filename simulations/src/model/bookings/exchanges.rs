@@ -3,8 +3,8 @@
 use crate::model::consent::legal_basis::AccessRequest;
 use crate::model::{Commitment, Model};
 use ledger::model::{
-    Action, Basis, BasisKind, CommitmentExtras, CommitmentId, Ending, OfferAnswer, Place, Since,
-    Status,
+    Action, AddedField, Basis, BasisKind, CommitmentExtras, CommitmentId, Ending, OfferAnswer,
+    Place, Status,
 };
 use ledger::operations::Exchange;
 use ledger::{Done, Granted, Rejection};
@@ -121,7 +121,7 @@ impl Model {
             let offers = referral.offers.iter_mut();
             for offer in offers.filter(|offer| offer.answer == OfferAnswer::Accepted) {
                 offer.service = service.unwrap_or(offer.service);
-                (offer.place, offer.basis) = (booking.place, Since(booking.extras.basis));
+                (offer.place, offer.basis) = (booking.place, AddedField(booking.extras.basis));
             }
         });
     }

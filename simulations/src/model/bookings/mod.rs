@@ -137,7 +137,7 @@ impl Model {
         let triage = operation.triage.filter(|_| self.author.is_some());
         AccessRequest {
             triage,
-            asks: operation.request_consent,
+            may_request_consent: operation.request_consent,
             ..self.access_request(place, action, operation.arrival_seconds)
         }
     }
@@ -319,7 +319,7 @@ impl Model {
             }
             moving => moving?,
         };
-        let granted = self.move_alone(operation, &booking, self.booker())?;
+        let granted = self.move_single(operation, &booking, self.booker())?;
         if booking.extras.series.0.is_none() {
             self.on_direct_booking(granted.first);
         }
@@ -327,7 +327,7 @@ impl Model {
         Ok(Done::Granted(granted))
     }
 
-    pub(super) fn move_alone(
+    pub(super) fn move_single(
         &mut self,
         operation: &Transfer,
         booking: &Commitment,

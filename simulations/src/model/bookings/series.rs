@@ -82,7 +82,7 @@ impl Model {
                 self.commitments[&commitment].clone(),
             );
             let transfer = Transfer { commitment, candidates, arrival_seconds: 0 };
-            after.move_alone(&transfer, &booking, booker).map_err(|reason| match reason {
+            after.move_single(&transfer, &booking, booker).map_err(|reason| match reason {
                 Rejection::Taken
                 | Rejection::Blocked
                 | Rejection::SlotBegun

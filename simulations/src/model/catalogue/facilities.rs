@@ -5,8 +5,8 @@ use ledger::limits::{
     ALIASES_PER_FACILITY_MAX, BEDS_PER_SERVICE_MAX, FACILITIES_MAX, SERVICES_PER_FACILITY_MAX,
 };
 use ledger::model::{
-    Alias, Clues, FacilityId, FacilityProfile, FacilityStatus, Intake, Moment, Registered,
-    ServiceId, ServiceKind, Since, Unreliability,
+    AddedField, Alias, Clues, FacilityId, FacilityProfile, FacilityStatus, Intake, Moment,
+    Registered, ServiceId, ServiceKind, Unreliability,
 };
 use ledger::operations::{PutFacility, PutService};
 use ledger::{Done, Limit, Rejection};
@@ -107,9 +107,12 @@ impl Model {
         let before = record.clues;
         let telephone = operation.profile.telephone.0.clone().or(record.profile.telephone.0.take());
         let address =
-            Since(operation.profile.address.0.clone().or(record.profile.address.0.take()));
-        record.profile =
-            FacilityProfile { telephone: Since(telephone), address, ..operation.profile.clone() };
+            AddedField(operation.profile.address.0.clone().or(record.profile.address.0.take()));
+        record.profile = FacilityProfile {
+            telephone: AddedField(telephone),
+            address,
+            ..operation.profile.clone()
+        };
         record.clues = operation.clues;
         if before != operation.clues {
             record.aliases.retain(|alias| alias.clues != operation.clues);

@@ -7,8 +7,8 @@ use ledger::limits::{
     CONSENT_REQUESTS_PER_PERSON_MAX, CONSENTS_PER_PERSON_MAX, SCOPE_INSTITUTIONS_MAX,
 };
 use ledger::model::{
-    Action, Basis, BasisKind, Consent, ConsentId, ConsentRequest, ConsentRequestId, Evidence,
-    Moment, PersonId, Purposes, Scope, Since, Status,
+    Action, AddedField, Basis, BasisKind, Consent, ConsentId, ConsentRequest, ConsentRequestId,
+    Evidence, Moment, PersonId, Purposes, Scope, Status,
 };
 use ledger::operations::{AnswerConsentRequest, ConsentAnswer, GrantConsent};
 use ledger::{Done, Limit, Rejection};
@@ -44,7 +44,7 @@ impl Model {
             granted: self.moment,
             revoked: Moment::ZERO,
             attestation: self.attestation(operation.evidence),
-            dispute: Since(None),
+            dispute: AddedField(None),
         };
         self.insert_consent(consent).map(Done::Consent)
     }
@@ -99,9 +99,9 @@ impl Model {
         let institutions: BTreeSet<_> = accesses.iter().map(|access| access.institution).collect();
         // For a bed, make the consent cover two more hours: a held bed may be confirmed up to two
         // hours from now, and its arrival window starts only then.
-        let longest = accesses.iter().map(|access| match access.through == access.begins {
-            true => access.through,
-            false => access.through.plus_seconds(2 * 3_600),
+        let longest = accesses.iter().map(|access| match access.valid_beyond == access.starts_at {
+            true => access.valid_beyond,
+            false => access.valid_beyond.plus_seconds(2 * 3_600),
         });
         let request = ConsentRequest {
             person,
@@ -146,7 +146,7 @@ impl Model {
             granted: self.moment,
             revoked: Moment::ZERO,
             attestation: self.attestation(operation.evidence),
-            dispute: Since(None),
+            dispute: AddedField(None),
         })?;
 
         self.consent_requests.remove(&operation.request);

@@ -4,8 +4,8 @@
 use super::legal_basis::AccessRequest;
 use crate::model::Model;
 use ledger::model::{
-    Action, Attestation, Basis, BasisKind, Consent, ConsentDispute, ConsentId, Ending, Evidence,
-    Moment, Purpose, Role, Since,
+    Action, AddedField, Attestation, Basis, BasisKind, Consent, ConsentDispute, ConsentId, Ending,
+    Evidence, Moment, Purpose, Role,
 };
 use ledger::operations::{CloseConsentDispute, CountersignConsent, DisputeConsent};
 use ledger::{Done, Rejection};
@@ -23,12 +23,18 @@ pub(crate) fn continues(access: &AccessRequest, id: ConsentId) -> bool {
 }
 
 impl Model {
-    pub(crate) fn attestation(&self, evidence: Since<Evidence>) -> Since<Attestation> {
+    pub(crate) fn attestation(&self, evidence: AddedField<Evidence>) -> AddedField<Attestation> {
         let (Some(evidence), Some(recorded_by)) = (evidence.0, self.author) else {
-            return Since(None);
+            return AddedField(None);
         };
         let (facility, countersigned_by) = (self.caller.facility.0, None);
-        Since(Some(Attestation { evidence, recorded_by, facility, countersigned_by, used: false }))
+        AddedField(Some(Attestation {
+            evidence,
+            recorded_by,
+            facility,
+            countersigned_by,
+            used: false,
+        }))
     }
 
     pub(crate) fn has_sufficient_evidence(&self, id: ConsentId, access: &AccessRequest) -> bool {

@@ -20,15 +20,15 @@ pub(crate) struct AccessRequest {
     /// The action.
     pub action: Action,
     /// The start of the visit.
-    pub begins: Moment,
+    pub starts_at: Moment,
     /// The consent or order must stay valid beyond this time.
-    pub through: Moment,
+    pub valid_beyond: Moment,
     /// The commitment's current legal basis, if any.
     pub current: Option<Basis>,
     /// The triage level.
     pub triage: Option<Triage>,
     /// Whether the patient may be asked for consent.
-    pub asks: bool,
+    pub may_request_consent: bool,
 }
 
 /// The ID of a valid legal basis. The error is a specific rejection that explains why there is no
@@ -66,21 +66,22 @@ impl Model {
             Place::Bed(_) => self.moment,
             Place::Slot(slot) => self.agendas[&slot.agenda].slot_start(slot.index),
         };
-        let begins = begins.max(self.moment);
+        let starts_at = begins.max(self.moment);
         // A bed is kept for its patient until the arrival deadline, so the consent must last until
         // then.
         let waits = matches!(place, Place::Bed(_)) && matches!(action, Action::Hold | Action::Book);
-        let through = if waits { self.booking_deadline(place, arrival_seconds) } else { begins };
+        let valid_beyond =
+            if waits { self.booking_deadline(place, arrival_seconds) } else { starts_at };
         let remote = matches!(service.profile.kind, ServiceKind::Teleconsultation(_));
         AccessRequest {
             institution: self.facilities[&service.facility].profile.institution,
             purpose: if remote { Purpose::Teleconsultation } else { Purpose::Booking },
             action,
-            begins,
-            through,
+            starts_at,
+            valid_beyond,
             current: None,
             triage: None,
-            asks: false,
+            may_request_consent: false,
         }
     }
 
@@ -148,10 +149,18 @@ impl Model {
         if self.policies.is_empty() && !self.covering_institutions(id).contains(&institution) {
             return Err(Rejection::NeedsPermission { institution, purpose });
         }
-        let (begins, through) = (self.moment, self.moment);
-        let (current, triage, asks) = (None, None, false);
-        let access =
-            AccessRequest { institution, purpose, action, begins, through, current, triage, asks };
+        let (starts_at, valid_beyond) = (self.moment, self.moment);
+        let (current, triage, may_request_consent) = (None, None, false);
+        let access = AccessRequest {
+            institution,
+            purpose,
+            action,
+            starts_at,
+            valid_beyond,
+            current,
+            triage,
+            may_request_consent,
+        };
         self.authorise(id, &access)
     }
 
@@ -162,7 +171,7 @@ impl Model {
             BasisKind::JudicialOrder => self.order_for(id, access),
             // A visit more than a day away is not an emergency.
             BasisKind::Emergency
-                if access.begins > self.moment.plus_seconds(EMERGENCY_SECONDS_MAX) =>
+                if access.starts_at > self.moment.plus_seconds(EMERGENCY_SECONDS_MAX) =>
             {
                 Err(None)
             }
@@ -175,7 +184,7 @@ impl Model {
                 }
                 _ => Err(None),
             },
-            BasisKind::ConsentRequest if access.asks && current.is_none() => Ok(0),
+            BasisKind::ConsentRequest if access.may_request_consent && current.is_none() => Ok(0),
             BasisKind::ConsentRequest | BasisKind::Kept => Err(None),
         }
     }
@@ -236,7 +245,8 @@ impl Model {
             .filter(|(_, scope)| covers(scope, access))
             .filter(|(_, scope)| scope.from <= now && (now < scope.until || late))
             .collect();
-        let lasting = covering.iter().filter(|(_, scope)| access.through < scope.until || late);
+        let lasting =
+            covering.iter().filter(|(_, scope)| access.valid_beyond < scope.until || late);
         if let Some(number) = lasting.map(|(number, _)| *number).max() {
             return Ok(number);
         }

@@ -1,13 +1,13 @@
 //! Judicial orders, which take effect once a second officer countersigns them.
 
 use crate::model::Model;
-use ledger::limits::{ORDERS_KEPT_PER_PERSON_MAX, ORDERS_PER_PERSON_MAX};
+use ledger::limits::{ORDERS_PER_PERSON_MAX, ORDERS_RETAINED_PER_PERSON_MAX};
 use ledger::model::{Author, BasisKind, Moment, Order, OrderId, PersonStatus};
 use ledger::operations::{CountersignOrder, EndOrder, EnterOrder};
 use ledger::{Done, Limit, Rejection};
 
 impl Model {
-    fn officer(&self) -> Result<Author, Rejection> {
+    fn require_officer(&self) -> Result<Author, Rejection> {
         let roles = self.policies.last().map_or(0, |policy| policy.order_roles.0);
         let officer = self.author.filter(|author| roles >> author.role as u8 & 1 == 1);
         officer.ok_or(Rejection::RoleMissing)
@@ -18,7 +18,7 @@ impl Model {
     }
 
     pub(crate) fn enter_order(&mut self, operation: &EnterOrder) -> Result<Done, Rejection> {
-        let entered_by = self.officer()?;
+        let entered_by = self.require_officer()?;
         if operation.issuer.is_empty() || operation.case.is_empty() {
             return Err(Rejection::ReasonMissing);
         }
@@ -26,7 +26,7 @@ impl Model {
         self.validate_scope(&operation.scope)?;
         let about = || self.orders.values().filter(|order| order.person == person);
         let live = about().filter(|order| !self.has_order_ended(order)).count();
-        if live >= ORDERS_PER_PERSON_MAX || about().count() >= ORDERS_KEPT_PER_PERSON_MAX {
+        if live >= ORDERS_PER_PERSON_MAX || about().count() >= ORDERS_RETAINED_PER_PERSON_MAX {
             return Err(Rejection::OutOfBounds { bound: Limit::Orders });
         }
 
@@ -47,7 +47,7 @@ impl Model {
 
     /// Returns the calling officer and an order that has not ended.
     fn order_in_force(&self, id: OrderId) -> Result<(Author, &Order), Rejection> {
-        let officer = self.officer()?;
+        let officer = self.require_officer()?;
         let order = self.orders.get(&id).ok_or(Rejection::UnknownOrder)?;
         if self.has_order_ended(order) { Err(Rejection::OrderOver) } else { Ok((officer, order)) }
     }
@@ -68,7 +68,7 @@ impl Model {
     }
 
     pub(crate) fn end_order(&mut self, operation: &EndOrder) -> Result<Done, Rejection> {
-        self.officer()?;
+        self.require_officer()?;
         let order = self.orders.get_mut(&operation.order).ok_or(Rejection::UnknownOrder)?;
         let erased = self.people[&order.person].status == PersonStatus::Erased;
         let ended = order.ended != Moment::ZERO;

@@ -110,7 +110,7 @@ fn are_times_invalid(times: &ReferralTimes) -> bool {
         || times.invitations == 0
         || usize::from(times.invitations) > INVITATIONS_MAX
         || ends.iter().any(|s| *s < POLICY_SECONDS_MIN || *s > POLICY_SECONDS_MAX)
-        || times.search_radius.0.is_some_and(|reach| is_reach_invalid(&reach))
+        || times.search_radius.0.is_some_and(|reach| is_search_radius_invalid(&reach))
         || times.overcapacity.0.as_ref().is_some_and(|overcapacity| {
             let beds = overcapacity.beds == 0 || overcapacity.beds > BEDS_PER_SERVICE_MAX;
             beds || overcapacity.extra_travel_seconds > RADIUS_SECONDS_MAX
@@ -120,7 +120,7 @@ fn are_times_invalid(times: &ReferralTimes) -> bool {
 
 /// Returns whether search radius settings are out of bounds, or would let the radius grow too
 /// slowly to ever cover the whole country.
-fn is_reach_invalid(reach: &SearchRadius) -> bool {
+fn is_search_radius_invalid(reach: &SearchRadius) -> bool {
     reach.growth < 2
         || reach.growth > RADIUS_GROWTH_MAX
         || reach.radius.0.iter().any(|s| *s > RADIUS_SECONDS_MAX)

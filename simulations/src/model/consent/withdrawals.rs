@@ -189,7 +189,7 @@ impl Model {
 
     /// Handles a decision that timed out: the policy's default applies, unless there is a legal
     /// basis by now.
-    pub(crate) fn undecided_due(&mut self, id: CommitmentId) {
+    pub(crate) fn on_decision_timer(&mut self, id: CommitmentId) {
         if self.commitments[&id].extras.basis.is_none() {
             let found = self.basis_at_start(id).ok().flatten();
             return self.set_basis(id, found);

@@ -10,7 +10,7 @@ use super::catalogue::reject_if_live;
 use super::{Model, ModelMutant};
 use ledger::limits::{
     AFFILIATIONS_PER_PERSON_MAX, CONSENTS_PER_PERSON_MAX, LINKS_PER_PERSON_MAX,
-    MERGED_PER_PERSON_MAX, ORDERS_KEPT_PER_PERSON_MAX,
+    MERGED_PER_PERSON_MAX, ORDERS_RETAINED_PER_PERSON_MAX,
 };
 use ledger::model::{
     Affiliation, Author, BasisKind, CalendarOwner, CloseReason, CommitmentId, Credential, Feature,
@@ -217,7 +217,7 @@ impl Model {
             Some(Limit::Merges)
         } else if consents > CONSENTS_PER_PERSON_MAX {
             Some(Limit::Consents)
-        } else if orders > ORDERS_KEPT_PER_PERSON_MAX {
+        } else if orders > ORDERS_RETAINED_PER_PERSON_MAX {
             Some(Limit::Orders)
         } else {
             None

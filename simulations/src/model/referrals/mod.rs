@@ -10,8 +10,8 @@ pub(crate) mod urgency;
 use super::{Model, ModelMutant};
 use ledger::limits::{REFERRALS_MAX, REFERRALS_PER_PERSON_MAX, URGENT_REFERRALS_PER_PERSON_MAX};
 use ledger::model::{
-    Author, CloseReason, CommitmentId, Feature, Moment, OfferAnswer, PersonId, Referral,
-    ReferralId, Role, Since, Stage, Triage,
+    AddedField, Author, CloseReason, CommitmentId, Feature, Moment, OfferAnswer, PersonId,
+    Referral, ReferralId, Role, Stage, Triage,
 };
 use ledger::operations::{CloseReferral, EarlyCloseReason, RequestReferral, TriageReferral};
 use ledger::{Done, Limit, Rejection};
@@ -137,11 +137,11 @@ impl Model {
             skipped_services: Vec::new(),
             decision: None,
             known_at: operation.known_at,
-            triaged_by: Since(None),
+            triaged_by: AddedField(None),
         };
         self.referrals.insert(id, referral);
         self.change_referral(id, |_| ());
-        self.apply_advice(id, &operation.initial_offering);
+        self.apply_initial_offering(id, &operation.initial_offering);
         Ok(self.referral_result(id))
     }
 
@@ -162,7 +162,7 @@ impl Model {
         let now = self.urgency(&referral);
         if now != before {
             referral.round += 1;
-            referral.triaged_by = Since(Some(author));
+            referral.triaged_by = AddedField(Some(author));
         }
         if stage == Stage::Requested && referral.triage.is_some() {
             (referral.stage, referral.escalated) = (Stage::Searching, None);

@@ -173,7 +173,7 @@ impl Model {
         let other_care =
             [DeclineReason::NeedsHigherLevel, DeclineReason::DoesNotMeetCriteria].contains(&reason);
         self.end_offer(id, offer.number, OfferAnswer::Refused(reason));
-        self.pass_over(id, offer.service);
+        self.skip_service(id, offer.service);
         if reported_free && !other_care {
             self.lower_reliability(offer.service);
         }
@@ -185,7 +185,7 @@ impl Model {
     /// Ends an unanswered offer. A service that had reported free capacity loses reliability.
     pub(crate) fn mark_unanswered(&mut self, id: ReferralId, offer: &Offer, reported_free: bool) {
         self.end_offer(id, offer.number, OfferAnswer::Unanswered);
-        self.pass_over(id, offer.service);
+        self.skip_service(id, offer.service);
         if reported_free && !self.has_mutant(ModelMutant::UnansweredNotPenalised) {
             self.lower_reliability(offer.service);
         }
@@ -206,7 +206,7 @@ impl Model {
     }
 
     /// Excludes a service from the rest of this search.
-    pub(crate) fn pass_over(&mut self, id: ReferralId, service: ServiceId) {
+    pub(crate) fn skip_service(&mut self, id: ReferralId, service: ServiceId) {
         if self.has_mutant(ModelMutant::DeclinedOfferedAgain) {
             return;
         }

@@ -1,7 +1,9 @@
 //! Referral deadlines, and what happens when they pass.
 
 use crate::model::{Model, ModelMutant};
-use ledger::limits::{ARRIVED_SECONDS, CLOSED_SECONDS, SEARCH_SECONDS_MIN};
+use ledger::limits::{
+    ADMISSION_TIMEOUT_SECONDS, CLOSED_REFERRAL_RETENTION_SECONDS, SEARCH_SECONDS_MIN,
+};
 use ledger::model::{
     CloseReason, Moment, NeedKind, Offer, OfferAnswer, OfferKind, Referral, ReferralId,
     ReferralTimes, Stage, Triage,
@@ -60,16 +62,16 @@ impl Model {
             Stage::Accepted | Stage::TransportArranged | Stage::Departed | Stage::Returned => {
                 return referral.expected_arrival;
             }
-            Stage::Arrived => ARRIVED_SECONDS,
+            Stage::Arrived => ADMISSION_TIMEOUT_SECONDS,
             Stage::Admitted => u64::from(times.expire_seconds),
             Stage::ReturnOwed => u64::from(times.return_seconds),
-            Stage::Closed(_) => CLOSED_SECONDS,
+            Stage::Closed(_) => CLOSED_REFERRAL_RETENTION_SECONDS,
         };
         since.plus_seconds(seconds)
     }
 
     /// Handles a referral whose deadline has passed.
-    pub(crate) fn referral_due(&mut self, id: ReferralId) {
+    pub(crate) fn on_referral_timer(&mut self, id: ReferralId) {
         let (now, referral) = (self.moment, self.referrals[&id].clone());
         let open = referral.offers.iter().filter(|offer| offer.answer.is_open());
         let late: Vec<Offer> = open.filter(|offer| offer.deadline <= now).copied().collect();

@@ -6,8 +6,8 @@ use ledger::limits::{
     ARRIVAL_MARGIN_SECONDS, ARRIVAL_SECONDS_DEFAULT, ARRIVAL_SECONDS_MAX, OFFER_CANDIDATES_MAX,
 };
 use ledger::model::{
-    BasisKind, CloseReason, CommitmentId, Ending, FacilityId, Moment, OfferAnswer, OfferKind,
-    Place, Referral, ReferralId, ReturnReason, Role, Since, Stage, Status,
+    AddedField, BasisKind, CloseReason, CommitmentId, Ending, FacilityId, Moment, OfferAnswer,
+    OfferKind, Place, Referral, ReferralId, ReturnReason, Role, Stage, Status,
 };
 use ledger::operations::{AdvanceReferral, Hold, Progress, Return, ReturnReferral, Terms};
 use ledger::{Done, Limit, Rejection};
@@ -181,7 +181,7 @@ impl Model {
                 for offer in offers.filter(|offer| offer.answer == OfferAnswer::Accepted) {
                     // Update the accepted offer as if the new place had been offered.
                     (offer.place, offer.service) = (place, service.unwrap_or(offer.service));
-                    offer.basis = Since(basis);
+                    offer.basis = AddedField(basis);
                     match &mut offer.kind {
                         OfferKind::Held(held) | OfferKind::Notified(held) => *held = to,
                         OfferKind::Invited => {}
@@ -211,7 +211,7 @@ impl Model {
         let late = was.overdue || matches!(was.place, Place::Slot(_));
         match referral.stage {
             Stage::Offered => self.hold_ended(named, &referral, id, was, ending),
-            Stage::Arrived | Stage::Admitted if !self.came_from_elsewhere(&referral, was) => {
+            Stage::Arrived | Stage::Admitted if !self.has_other_origin(&referral, was) => {
                 self.close_referral(named, CloseReason::Discharged);
             }
             Stage::Arrived | Stage::Admitted if self.has_mutant(ModelMutant::NoReturnOwed) => {
@@ -227,7 +227,7 @@ impl Model {
                 self.close_referral(named, CloseReason::NoShow);
             }
             _ if ending == Ending::Unreported => {
-                if self.came_from_elsewhere(&referral, was) {
+                if self.has_other_origin(&referral, was) {
                     self.owe_return(named);
                     self.escalate(named);
                 } else {
@@ -247,7 +247,7 @@ impl Model {
     }
 
     /// Returns whether the referral's origin is a different facility than the booking's.
-    fn came_from_elsewhere(&self, referral: &Referral, booking: &Commitment) -> bool {
+    fn has_other_origin(&self, referral: &Referral, booking: &Commitment) -> bool {
         let service = self.service_of(booking.place).and_then(|id| self.services.get(&id));
         let at = service.map(|service| self.resolve_facility(service.facility));
         referral.origin.is_some_and(|origin| Some(self.resolve_facility(origin)) != at)
@@ -281,10 +281,10 @@ impl Model {
         let was_cancelled = ending == Ending::Cancelled || ending == Ending::NoShow;
         let unbound = ending == Ending::Withdrawn && was.extras.basis.is_none();
         if let Some(service) = self.service_of(was.place).filter(|_| unbound) {
-            self.pass_over(id, service);
+            self.skip_service(id, service);
         }
         if let Some(service) = self.service_of(was.place).filter(|_| was_cancelled) {
-            self.pass_over(id, service);
+            self.skip_service(id, service);
             let facility = self.author.map(|author| author.role) == Some(Role::Facility);
             if facility && was.extras.overcapacity.is_none() {
                 self.lower_reliability(service);

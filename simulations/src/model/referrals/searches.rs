@@ -7,8 +7,8 @@ use ledger::limits::{
     HOLD_SECONDS_MIN, OFFER_CANDIDATES_MAX, OFFERS_MAX, REASON_BYTES_MAX,
 };
 use ledger::model::{
-    Acceptance, Action, Basis, Decision, Offer, OfferAnswer, OfferKind, Place, Referral,
-    ReferralId, Role, ServiceId, Since, Stage, Status, Text, Triage,
+    Acceptance, Action, AddedField, Basis, Decision, Offer, OfferAnswer, OfferKind, Place,
+    Referral, ReferralId, Role, ServiceId, Stage, Status, Text, Triage,
 };
 use ledger::operations::{Hold, HoldItem, InitialOffering, MakeOffers, OfferMode, Offering, Terms};
 use ledger::{Done, Granted, Limit, Rejection};
@@ -32,7 +32,7 @@ impl Model {
 
     /// Makes offers from the initial offering sent with a referral, acting without an author. An
     /// offering that no longer applies is ignored.
-    pub(crate) fn apply_advice(&mut self, id: ReferralId, advice: &InitialOffering) {
+    pub(crate) fn apply_initial_offering(&mut self, id: ReferralId, advice: &InitialOffering) {
         let Some(advice) = &advice.0 else { return };
         if self.offering_limit_exceeded(advice).is_none()
             && !self.has_mutant(ModelMutant::AdviceIgnored)
@@ -124,7 +124,7 @@ impl Model {
             deadline,
             arrival_seconds: offering.arrival_seconds,
             answer,
-            basis: Since(None),
+            basis: AddedField(None),
         });
         let mut offers: Vec<_> = offers.collect();
         if offering.mode == OfferMode::Invited {
@@ -165,7 +165,7 @@ impl Model {
         let (mut lawful, mut reasons) = (Vec::new(), Vec::new());
         for offer in offers {
             match self.offer_basis(referral, &offer) {
-                Ok(basis) => lawful.push(Offer { basis: Since(basis), ..offer }),
+                Ok(basis) => lawful.push(Offer { basis: AddedField(basis), ..offer }),
                 Err(reason) => reasons.push(reason),
             }
         }
@@ -189,7 +189,8 @@ impl Model {
         if booked.is_ok() {
             return booked;
         }
-        self.authorise(person, &AccessRequest { asks: true, ..access(Action::Hold) }).or(booked)
+        self.authorise(person, &AccessRequest { may_request_consent: true, ..access(Action::Hold) })
+            .or(booked)
     }
 
     /// Returns the first of these offers whose place can be held or, in an emergency, booked.
@@ -220,7 +221,7 @@ impl Model {
         } else {
             (OfferKind::Held(hold), OfferAnswer::Open)
         };
-        let basis = Since(self.commitments[&hold].extras.basis);
+        let basis = AddedField(self.commitments[&hold].extras.basis);
         Ok(Offer { kind, answer, deadline, basis, ..offers[usize::from(granted.choices[0])] })
     }
 
@@ -264,7 +265,7 @@ impl Model {
             }
             if self.accept(id, *number, None).is_err() && offer.kind == OfferKind::Invited {
                 self.end_offer(id, *number, OfferAnswer::Ended);
-                self.pass_over(id, offer.service);
+                self.skip_service(id, offer.service);
             }
         }
     }
@@ -299,7 +300,7 @@ impl Model {
             person: referral.person,
             triage: self.urgency(referral),
             request_consent: terms != Terms::Book,
-            allow_conflict: Since(None),
+            allow_conflict: AddedField(None),
             overcapacity,
         }
     }

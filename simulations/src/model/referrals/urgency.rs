@@ -4,8 +4,8 @@ use crate::model::Model;
 use crate::model::consent::legal_basis::AccessRequest;
 use ledger::Rejection;
 use ledger::model::{
-    Action, Basis, BasisKind, CommitmentId, OfferAnswer, OfferKind, Referral, ReferralId, Since,
-    Stage, Status, Triage,
+    Action, AddedField, Basis, BasisKind, CommitmentId, OfferAnswer, OfferKind, Referral,
+    ReferralId, Stage, Status, Triage,
 };
 use ledger::operations::InitialOffering;
 
@@ -55,7 +55,7 @@ impl Model {
             }
         }
         self.end_offers(id, held_offer.map(|(number, _)| number), OfferAnswer::Ended);
-        self.apply_advice(id, advice);
+        self.apply_initial_offering(id, advice);
         let Some((number, hold)) = held_offer else { return };
         if self.referrals[&id].stage != Stage::Offered {
             return;
@@ -87,7 +87,7 @@ impl Model {
         self.change(hold, |held| (held.status, held.deadline) = (Status::Booked, deadline));
         self.change_referral(id, |referral| {
             for offer in referral.offers.iter_mut().filter(|offer| offer.number == number) {
-                (offer.kind, offer.basis) = (OfferKind::Notified(hold), Since(basis));
+                (offer.kind, offer.basis) = (OfferKind::Notified(hold), AddedField(basis));
                 offer.deadline = deadline;
             }
         });

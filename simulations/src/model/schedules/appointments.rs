@@ -123,7 +123,8 @@ impl Model {
         let denial = patient.and_then(|patient| self.authorise(patient, &access).err());
         let lawful = self.level.0 < 6 || !denial.as_ref().is_some_and(is_unlawful);
         let wants = !entry.is_exhausted(self.moment)
-            && entry.earliest_offer(self.moment) < self.wanted_until(operation.service, entry);
+            && entry.earliest_offer(self.moment)
+                < self.useful_start_limit(operation.service, entry);
         if hold.is_some() || (is_active && lawful && service.open && wants) {
             self.check_entry_owner(operation.service, entry)?;
         }
@@ -141,7 +142,7 @@ impl Model {
             self.waiting_position(service, operation.person).ok_or(Rejection::NotWaiting)?;
         let entry = &self.services[&service].waiting_list[position];
         if begins < entry.earliest_offer(self.moment)
-            || begins >= self.wanted_until(service, entry)
+            || begins >= self.useful_start_limit(service, entry)
             || entry.is_exhausted(self.moment)
             || entry.offered.contains(&operation.place)
             || self.offered_hold(entry).is_some()

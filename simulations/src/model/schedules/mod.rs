@@ -12,7 +12,7 @@ use ledger::limits::{
     SLOTS_PER_SCHEDULE_MAX,
 };
 use ledger::model::{
-    AgendaId, AgendaShape, Ending, Horizon, Moment, Opening, Place, Practitioners, Revision,
+    AgendaId, AgendaShape, Ending, Horizon, Moment, Place, PlannedSlot, Practitioners, Revision,
     ServiceId, SlotId, Status, Timetable,
 };
 use ledger::operations::{PutSchedule, RollSchedule};
@@ -20,7 +20,7 @@ use ledger::{Done, Limit, Rejection};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The slots that a schedule requires and the agenda shapes that they come from, by practitioner.
-type SlotsByPractitioner = BTreeMap<Option<u32>, (Vec<Opening>, Vec<AgendaShape>)>;
+type SlotsByPractitioner = BTreeMap<Option<u32>, (Vec<PlannedSlot>, Vec<AgendaShape>)>;
 
 const SCHEDULE_OUT_OF_BOUNDS: Rejection = Rejection::OutOfBounds { bound: Limit::Schedule };
 
@@ -117,7 +117,7 @@ impl Model {
 
     /// Returns every slot of a service with its ID.
     #[must_use]
-    pub fn slots_of(&self, service: ServiceId) -> Vec<(SlotId, Opening)> {
+    pub fn slots_of(&self, service: ServiceId) -> Vec<(SlotId, PlannedSlot)> {
         let agendas = self.agendas.iter().filter(|(_, agenda)| agenda.service == service);
         let slots = agendas.flat_map(|(&agenda, existing)| {
             (0..).map(move |index| SlotId { agenda, index }).zip(existing.shape.openings())
@@ -174,7 +174,7 @@ impl Model {
         };
         let arrived = self.commitments.values().filter(|item| item.status == Status::Arrived);
         let arrived: Vec<Place> = arrived.map(|item| item.place).collect();
-        let stays = |(id, slot): &(SlotId, Opening)| {
+        let stays = |(id, slot): &(SlotId, PlannedSlot)| {
             let attended = arrived.contains(&Place::Slot(*id)) && !dropped(id);
             slot.start <= self.moment || slot.start >= replaced || attended
         };
@@ -228,7 +228,7 @@ impl Model {
     /// time.
     fn slots_to_keep(
         &self,
-        open: &[(SlotId, Opening)],
+        open: &[(SlotId, PlannedSlot)],
         required: &mut SlotsByPractitioner,
     ) -> BTreeMap<SlotId, Option<u32>> {
         let mut retained = BTreeMap::new();
@@ -260,7 +260,7 @@ impl Model {
         &mut self,
         service: ServiceId,
         required: SlotsByPractitioner,
-        closed: impl Fn(Opening) -> bool,
+        closed: impl Fn(PlannedSlot) -> bool,
     ) {
         let weekly = self.level.0 >= 8;
         for (practitioner, (mut wanted, shapes)) in required {
@@ -338,11 +338,11 @@ impl Model {
 
 /// Groups the `slots` to publish into rows. Slots that are adjacent in one row of `shapes` stay in
 /// one row as long as their capacity is equal.
-fn rows(shapes: &[AgendaShape], slots: &[Opening]) -> Vec<AgendaShape> {
+fn rows(shapes: &[AgendaShape], slots: &[PlannedSlot]) -> Vec<AgendaShape> {
     let mut rows: Vec<AgendaShape> = Vec::new();
     for given in shapes.iter().flat_map(|shape| shape.each_row()) {
         let mut before = None;
-        for Opening { start, end, .. } in given.openings() {
+        for PlannedSlot { start, end, .. } in given.openings() {
             let slot = slots.iter().find(|item| (item.start, item.end) == (start, end));
             let slot_capacity = slot.map(|item| item.capacity);
             match (slot_capacity, rows.last_mut()) {
@@ -358,6 +358,6 @@ fn rows(shapes: &[AgendaShape], slots: &[Opening]) -> Vec<AgendaShape> {
     rows
 }
 
-fn overlap(item: Opening, other: Opening) -> bool {
+fn overlap(item: PlannedSlot, other: PlannedSlot) -> bool {
     item.start < other.end && other.start < item.end
 }

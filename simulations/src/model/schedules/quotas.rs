@@ -4,7 +4,7 @@ use super::agendas::{last_end, span};
 use crate::model::{Agenda, Model};
 use ledger::limits::REASON_BYTES_MAX;
 use ledger::model::{
-    Booker, Ending, Opening, Place, Role, ServiceId, Session, Sessions, SlotId, Text, Weekly,
+    Booker, Ending, Place, PlannedSlot, Role, ServiceId, Session, Sessions, SlotId, Text, Weekly,
 };
 
 impl Agenda {
@@ -148,7 +148,7 @@ impl Model {
         let half = u32::from(attendance.no_shows) * 50
             / u32::from(attendance.no_shows + attendance.fulfilled).max(50);
         let slots = self.slots_of(service).into_iter();
-        let overbooked = |(id, slot): &(SlotId, Opening)| {
+        let overbooked = |(id, slot): &(SlotId, PlannedSlot)| {
             self.live_count_at(Place::Slot(*id)) > slot.capacity.into()
         };
         let overbooked: Vec<_> = slots.filter(overbooked).collect();

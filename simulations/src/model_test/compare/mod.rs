@@ -157,7 +157,7 @@ fn ward(subject: &str, ward: &KeptWard, expected: &Ward) -> Result<(), Differenc
     expect_equal(subject, &ward.last_number, &expected.last_number)?;
     expect_equal(subject, &ward.placed_through.0.unwrap_or(0), &expected.eased_through)?;
     expect_equal(subject, &ward.contradicted.0.unwrap_or(0), &expected.contradicted)?;
-    expect_equal(subject, &(ward.returned as usize), &expected.given_back.len())?;
+    expect_equal(subject, &(ward.returned as usize), &expected.acknowledged_free.len())?;
     expect_equal(subject, &ward.awaiting_return, &expected.awaiting_return())?;
     let report = ward.report.as_ref().map(|report| crate::model::WardReport {
         sequence: report.sequence,
@@ -167,7 +167,7 @@ fn ward(subject: &str, ward: &KeptWard, expected: &Ward) -> Result<(), Differenc
         exceptions: report.exceptions.clone(),
         reported_through: report.reported_through.0,
     });
-    expect_equal(subject, &report, &expected.statement)
+    expect_equal(subject, &report, &expected.last_report)
 }
 
 fn agendas(ledger: &Ledger, model: &Model) -> Result<(), Difference> {

@@ -79,7 +79,7 @@ fn records(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
         .collect();
     expect_equal("feeds", &feeds, &model.feeds)?;
     let today = Day::of(model.moment);
-    let revoked = ledger.voided_credentials().filter(|(until, _, _)| today < *until).collect();
+    let revoked = ledger.revoked_credentials().filter(|(until, _, _)| today < *until).collect();
     expect_equal("revoked credentials", &revoked, &model.revocation_list())
 }
 

@@ -32,7 +32,11 @@ pub fn referrals(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     }
     for (id, referral) in &model.referrals {
         let subject = format!("competing referral of {id:?}");
-        expect_equal(&subject, &ledger.held_elsewhere(*id), &model.held_elsewhere(*id, referral))?;
+        expect_equal(
+            &subject,
+            &ledger.blocking_referral(*id),
+            &model.blocking_referral(*id, referral),
+        )?;
     }
     model.services.keys().try_for_each(|service| at_service(ledger, model, *service))
 }

@@ -68,7 +68,7 @@ pub(crate) async fn export(context: &Context, args: &ExportArgs) -> Result<Exit,
         last: args.until.unwrap_or_default(),
         jurisdiction: args.to.to_string(),
     };
-    let open = call!(AuditServiceClient::export, request, endless);
+    let open = call!(AuditServiceClient::export, request, streaming_request);
     let mut stream: Streaming<ExportResponse> = context.session.read(open).await?;
     let mut partial = args.file.clone().into_os_string();
     partial.push(".part");
@@ -110,7 +110,7 @@ fn print_report(context: &Context, report: &Report) -> Result<Exit, CommandError
     context.print_record(&tables::EXPORT, &tables::export(report))?;
     let header = &report.header;
     if header.base.revision > 0 {
-        let (first, key) = (header.base.revision + 1, audit::hexadecimal(&header.key));
+        let (first, key) = (header.base.revision + 1, audit::to_hex(&header.key));
         Notice::VerifiedFrom { first, node: header.node, key }.print(context.language);
     }
     Ok(Exit::Success)

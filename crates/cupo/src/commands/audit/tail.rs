@@ -54,7 +54,7 @@ pub async fn run(context: &Context, args: &TailArgs) -> Result<Exit, CommandErro
     let interrupt = tokio::signal::ctrl_c();
     tokio::pin!(interrupt);
     loop {
-        let open = call!(AuditServiceClient::tail_events, request, endless);
+        let open = call!(AuditServiceClient::tail_events, request, streaming_request);
         let mut stream: Streaming<TailEventsResponse> = context.session.read(open).await?;
         loop {
             let message = tokio::select! {

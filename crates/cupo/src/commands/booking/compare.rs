@@ -143,7 +143,8 @@ fn read(bytes: &[u8], warnings: &mut Warnings) -> Result<Vec<ListedBooking>, Tex
     let records = json(&table::encoding::decode(bytes))?;
     let mut keys: BTreeSet<_> = records.iter().flatten().map(|(key, _)| key.as_str()).collect();
     keys.retain(|key| {
-        !Key::is_informational(key) && Key::HEADINGS.iter().all(|(name, _)| name.0 != *key)
+        !ListColumn::is_informational(key)
+            && ListColumn::HEADINGS.iter().all(|(name, _)| name.0 != *key)
     });
     warnings.unread_columns(&keys.into_iter().map(String::from).collect::<Vec<_>>());
     let read = (1..).zip(records).map(|(index, record)| {
@@ -177,7 +178,7 @@ fn status(text: &str) -> String {
     let text = text.to_lowercase();
     let all = (1..=CommitmentStatus::Withdrawn.into()).map(tables::labels::commitment_status);
     let matches = |word: &Cell| {
-        [Language::Es, Language::En].iter().any(|language| word.human(*language) == text)
+        [Language::Es, Language::En].iter().any(|language| word.to_display_text(*language) == text)
     };
     all.into_iter().find(matches).map_or_else(|| text.clone(), |word| word.field())
 }
@@ -217,9 +218,9 @@ fn json(text: &str) -> Result<Vec<Record>, Texts<String>> {
 
 /// A column of the list that the comparison uses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Key(&'static str);
+struct ListColumn(&'static str);
 
-impl table::Column for Key {
+impl table::Column for ListColumn {
     const HEADINGS: &'static [(Self, &'static [&'static str])] = &[
         (Self("name"), &["name", "registro", "reserva"]),
         (Self("id"), &["id"]),
@@ -236,9 +237,9 @@ impl table::Column for Key {
 
 fn rows(bytes: &[u8], warnings: &mut Warnings) -> Result<Vec<ListedBooking>, Texts<String>> {
     let (mut records, mut errors) = (Vec::new(), LineErrors::default());
-    let read = table::read::<Key>(bytes, |line, row| {
+    let read = table::read::<ListColumn>(bytes, |line, row| {
         let row = row.map_err(|invalid| invalid.texts());
-        match row.and_then(|row| ListedBooking::from_fields(|key| row.get(Key(key)))) {
+        match row.and_then(|row| ListedBooking::from_fields(|key| row.get(ListColumn(key)))) {
             Ok(listed) => records.push(listed),
             Err(problem) => errors.add(line.number, problem),
         }

@@ -61,7 +61,7 @@ pub async fn slip(context: &Context, args: &BookingArg, to: &Path) -> Result<Exi
         booking.service.clone_from(&participant.service);
     }
     let facility = booking.service.split_once("/services/").map_or("", |(facility, _)| facility);
-    let destination = sheet::party(context, facility).await?;
+    let destination = sheet::fetch_party(context, facility).await?;
     let destination = destination.ok_or(ClientError::IncompleteResponse { what: "service" })?;
     files::write_private(
         to,

@@ -195,12 +195,12 @@ mod tests {
         let booking = replay(&history);
         assert_eq!((booking.name.as_str(), booking.place.as_str()), ("bookings/7", "a bed"));
         assert_eq!((booking.grant_time, booking.end_time, booking.overdue), (at(1), None, true));
-        let get_evicted = CommitmentStatus::Cancelled;
-        history.events.push(event(4, Kind::Ended, get_evicted, "bookings/7", "a bed"));
+        let cancelled = CommitmentStatus::Cancelled;
+        history.events.push(event(4, Kind::Ended, cancelled, "bookings/7", "a bed"));
         let booking = replay(&history);
         assert_eq!(
             (booking.status(), booking.end_time, booking.overdue),
-            (get_evicted, at(4), false)
+            (cancelled, at(4), false)
         );
     }
 }

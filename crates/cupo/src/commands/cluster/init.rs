@@ -62,7 +62,7 @@ fn level_not_raised(context: &Context, error: ClientError) -> Result<Exit, Comma
     if error.reason() != Some(ErrorReason::UpgradeRefused) {
         return Err(error.into());
     }
-    context.print_notice(Texts::each(|language| {
+    context.print_notice(Texts::from_fn(|language| {
         format!("{} {}", description.get(language), cause.get(language)).trim_end().to_owned()
     }));
     Ok(Exit::Success)

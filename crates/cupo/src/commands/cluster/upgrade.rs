@@ -20,7 +20,7 @@ pub async fn run(context: &Context, dry_run: bool) -> Result<Exit, CommandError>
     let rows: Vec<_> =
         response.members.iter().map(|member| tables::member_level(member, newest)).collect();
     context.print_table(&tables::MEMBER_LEVEL, &rows)?;
-    Notice::Level { level: response.level }.print(context.language);
+    Notice::FeatureLevel { level: response.level }.print(context.language);
     let ready = response.members.iter().all(|member| member.known_level >= newest);
     Ok(if ready { Exit::Success } else { Exit::Conflict })
 }

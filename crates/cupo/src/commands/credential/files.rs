@@ -15,8 +15,9 @@ use identity::limits::{
     CREDENTIAL_TEXT_CHARACTERS_MAX, KEY_BYTES, KEY_FILE_BYTES_MAX, REVOCATION_LIST_BYTES_MAX,
 };
 use identity::{
-    Credential, Day, Issuer, Midnight, Presented, PublishedKey, PublishedKeys, PublishedKeysError,
-    RandomBytes, RevocationList, RevocationStatus, SignedCredential, Spanish, Verified, Verifier,
+    Bilingual, Credential, Day, Issuer, Midnight, PresentationTime, PublishedKey, PublishedKeys,
+    PublishedKeysError, RandomBytes, RevocationList, RevocationStatus, SignedCredential, Verified,
+    Verifier,
 };
 use input::files;
 use input::values;
@@ -152,12 +153,12 @@ sheet! {
 pub(crate) fn key(command: &CredentialKey) -> Result<Exit, CommandError> {
     match command {
         CredentialKey::New { to } => {
-            let issuer = Issuer::generate(&random_bytes::<KEY_BYTES>()?);
-            files::write_secret(to, issuer.to_text().as_bytes())?;
-            writeln!(std::io::stdout(), "{}", issuer.key_id())?;
+            let read_issuer = Issuer::generate(&random_bytes::<KEY_BYTES>()?);
+            files::write_secret(to, read_issuer.to_text().as_bytes())?;
+            writeln!(std::io::stdout(), "{}", read_issuer.key_id())?;
         }
         CredentialKey::Publish { key, with, from, until, honoured_until } => {
-            let issuer = issuer(key)?;
+            let read_issuer = read_issuer(key)?;
             let mut keys: Vec<PublishedKey> = match with {
                 Some(file) => read_published_keys(file)?.iter().cloned().collect(),
                 None => Vec::new(),
@@ -165,7 +166,7 @@ pub(crate) fn key(command: &CredentialKey) -> Result<Exit, CommandError> {
             let invalid = |error: PublishedKeysError| files::invalid(key, error.texts());
             let (from, until, honoured) =
                 (day_or_today(*from)?, day(*until)?, day(*honoured_until)?);
-            keys.push(PublishedKey::of(&issuer, from, until, honoured).map_err(invalid)?);
+            keys.push(PublishedKey::of(&read_issuer, from, until, honoured).map_err(invalid)?);
             let keys = PublishedKeys::new(keys).map_err(invalid)?;
             std::io::stdout().write_all(keys.to_text().as_bytes())?;
         }
@@ -175,7 +176,7 @@ pub(crate) fn key(command: &CredentialKey) -> Result<Exit, CommandError> {
 
 /// Signs an issued credential, read from the output of `credential issue` or from the registry.
 pub(crate) async fn sign(context: &Context, args: &CredentialSign) -> Result<Exit, CommandError> {
-    let issuer = issuer(&args.key)?;
+    let read_issuer = read_issuer(&args.key)?;
     let (number, generation, until) = match &args.issued {
         Some(file) => issued(file)?,
         None => {
@@ -197,9 +198,10 @@ pub(crate) async fn sign(context: &Context, args: &CredentialSign) -> Result<Exi
         expires: expires.ok_or(LocalError::NoCredential)?,
     };
     let midnight = if args.for_others { Midnight::Mexico } else { Midnight::Utc };
-    let signed = issuer.issue_until(credential, midnight);
-    let signed = signed.map_err(|error| LocalError::impossible(error.texts()))?;
-    writeln!(std::io::stdout(), "{}", signed.to_text())?;
+    let read_signed_credential = read_issuer.issue_until(credential, midnight);
+    let read_signed_credential =
+        read_signed_credential.map_err(|error| LocalError::impossible(error.texts()))?;
+    writeln!(std::io::stdout(), "{}", read_signed_credential.to_text())?;
     Ok(Exit::Success)
 }
 
@@ -227,8 +229,8 @@ pub(crate) fn verify(context: &Context, args: &CredentialVerify) -> Result<Exit,
             .map_err(|error| files::invalid(file, error.texts()))?;
     }
     let at_seconds = output::tables::now().seconds();
-    let presented = Presented { day: day_or_today(args.on)?, at_seconds };
-    let verified = verifier.verify(&signed(&args.text)?, presented);
+    let presented = PresentationTime { day: day_or_today(args.on)?, at_seconds };
+    let verified = verifier.verify(&read_signed_credential(&args.text)?, presented);
     let verified =
         verified.map_err(|error| LocalError::InvalidCredential { problem: error.texts() })?;
     context.print_record(&VERIFIED, &verified_row(&verified))?;
@@ -245,17 +247,21 @@ pub(crate) fn verify(context: &Context, args: &CredentialVerify) -> Result<Exit,
 
 /// Renders a credential to the requested image files.
 pub(crate) fn picture(args: &CredentialPicture) -> Result<Exit, CommandError> {
-    let signed = signed(&args.text)?;
+    let read_signed_credential = read_signed_credential(&args.text)?;
     let invalid = |error: PictureError| files::invalid(&args.text, error.texts());
     if let Some(file) = &args.to.svg {
-        files::write(file, output::drawing::card(&signed).map_err(invalid)?.svg().as_bytes())?;
+        files::write(
+            file,
+            output::drawing::card(&read_signed_credential).map_err(invalid)?.svg().as_bytes(),
+        )?;
     }
     if let Some(file) = &args.to.png {
-        let picture = QrImage::encode(&signed).map_err(invalid)?;
+        let picture = QrImage::encode(&read_signed_credential).map_err(invalid)?;
         files::write(file, &picture.png(MODULE_PIXELS).map_err(invalid)?)?;
     }
     if let Some(file) = &args.to.pdf {
-        let sheet = output::drawing::sheet(std::slice::from_ref(&signed)).map_err(invalid)?;
+        let sheet = output::drawing::sheet(std::slice::from_ref(&read_signed_credential))
+            .map_err(invalid)?;
         files::write(file, &output::drawing::pdf(&[sheet]))?;
     }
     Ok(Exit::Success)
@@ -268,7 +274,7 @@ pub(crate) async fn list(
     to: &Path,
     next: Duration,
 ) -> Result<Exit, CommandError> {
-    let issuer = issuer(key)?;
+    let read_issuer = read_issuer(key)?;
     let mut revoked: Vec<(PersonId, u16)> = Vec::new();
     let page_size = client::limits::PAGE_SIZE_MAX;
     let mut request = ListVoidCredentialsRequest { page_size, page_token: String::new() };
@@ -284,9 +290,9 @@ pub(crate) async fn list(
     let count = revoked.len();
     let list = RevocationList::new(now, now + next.as_secs().max(1), revoked);
     let list = list.map_err(|error| LocalError::impossible(error.texts()))?;
-    let signed = list.sign(&issuer);
-    files::write(to, &signed)?;
-    context.print_record(&SIGNED_LIST, &signed_list(count, signed.len()))?;
+    let read_signed_credential = list.sign(&read_issuer);
+    files::write(to, &read_signed_credential)?;
+    context.print_record(&SIGNED_LIST, &signed_list(count, read_signed_credential.len()))?;
     Ok(Exit::Success)
 }
 
@@ -299,7 +305,7 @@ fn person(number: &[u8]) -> Option<PersonId> {
     NonZeroU128::new(number).map(PersonId)
 }
 
-fn issuer(file: &Path) -> Result<Issuer, LocalError> {
+fn read_issuer(file: &Path) -> Result<Issuer, LocalError> {
     let text = zeroize::Zeroizing::new(files::text(file, KEY_FILE_BYTES_MAX)?);
     Issuer::parse(&text).map_err(|error| files::invalid(file, error.texts()))
 }
@@ -309,7 +315,7 @@ fn read_published_keys(file: &Path) -> Result<PublishedKeys, LocalError> {
     PublishedKeys::parse(&text).map_err(|error| files::invalid(file, error.texts()))
 }
 
-fn signed(file: &Path) -> Result<SignedCredential, LocalError> {
+fn read_signed_credential(file: &Path) -> Result<SignedCredential, LocalError> {
     let text = files::text(file, CREDENTIAL_TEXT_CHARACTERS_MAX + 2)?;
     SignedCredential::from_text(text.trim()).map_err(|error| files::invalid(file, error.texts()))
 }

@@ -60,7 +60,7 @@ sheet! {
         "unchanged" t!("column-summary-unchanged") => Cell::Count(counts.unchanged);
         "warned" t!("column-summary-warned") => Cell::Count(counts.warned);
         "skipped" t!("column-summary-skipped") => Cell::Count(counts.skipped);
-        "refused" t!("column-summary-refused") => Cell::Count(counts.refused);
+        "refused" t!("column-summary-refused") => Cell::Count(counts.rejected_rows);
         "report" t!("column-summary-report") => Cell::Records(REMARK.with(report));
     }
 }
@@ -166,7 +166,7 @@ struct Counts {
     unchanged: u64,
     warned: u64,
     skipped: u64,
-    refused: u64,
+    rejected_rows: u64,
 }
 
 impl Counts {
@@ -186,13 +186,13 @@ impl Counts {
             unchanged: catalogue.unchanged,
             warned: count(|finding| matches!(finding, DiagnosticKind::Warned(_))),
             skipped: count(|finding| matches!(finding, DiagnosticKind::Skipped(_))),
-            refused: count(|finding| matches!(finding, DiagnosticKind::Rejected(_))),
+            rejected_rows: count(|finding| matches!(finding, DiagnosticKind::Rejected(_))),
         }
     }
 
     /// Formats the counts for display, with the number of omitted report rows.
     fn lines(self, dry_run: bool, omitted: usize) -> Vec<Texts<String>> {
-        let Self { rows, imported, unchanged, warned, skipped, refused } = self;
+        let Self { rows, imported, unchanged, warned, skipped, rejected_rows } = self;
         let texts = match dry_run {
             true => t!("cli-imported"),
             false => t!("cli-imported-2"),
@@ -210,7 +210,7 @@ impl Counts {
             imported,
             unchanged = old,
             skipped,
-            refused,
+            refused = rejected_rows,
             warned
         )];
         if omitted > 0 {

@@ -21,9 +21,9 @@ pub(crate) async fn with_alternatives(
 ) -> CommandError {
     let taken = error.reason() == Some(ErrorReason::Taken);
     if taken && let Some(candidates) = search_similar(context, requested).await {
-        let places = best(&candidates, requested);
+        let places = format_best_candidates(&candidates, requested);
         if !places.is_empty() {
-            return CommandError::Taken { error: Box::new(error), alternatives: places };
+            return CommandError::PlaceTaken { error: Box::new(error), alternatives: places };
         }
     }
     error.into()
@@ -72,7 +72,7 @@ fn need_of(facility: &Facility, place: &str) -> Option<Need> {
 }
 
 /// Formats the best candidates that were not already requested, each with its distance.
-fn best(candidates: &[Candidate], requested: &[String]) -> Vec<String> {
+fn format_best_candidates(candidates: &[Candidate], requested: &[String]) -> Vec<String> {
     let others = candidates.iter().filter(|candidate| !requested.contains(&candidate.place));
     let describe = |candidate: &Candidate| match candidate.distance_metres {
         Some(metres) => {
@@ -102,8 +102,11 @@ mod tests {
             candidate("d", Some(99)),
             candidate("e", None),
         ];
-        assert_eq!(best(&all, &["a".to_owned()]), ["b (12.3 km)", "c", "d (0.0 km)"]);
-        assert_eq!(best(&all[..1], &["a".to_owned()]), [""; 0]);
+        assert_eq!(
+            format_best_candidates(&all, &["a".to_owned()]),
+            ["b (12.3 km)", "c", "d (0.0 km)"]
+        );
+        assert_eq!(format_best_candidates(&all[..1], &["a".to_owned()]), [""; 0]);
     }
 
     #[test]

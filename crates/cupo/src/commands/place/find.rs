@@ -105,7 +105,8 @@ pub async fn run(context: &Context, args: &PlaceFind) -> Result<Exit, CommandErr
         context.print_rows(&days)?;
     }
     if rows.is_empty() {
-        Notice::NoPlace { nowhere: is_nowhere(&response) }.print(context.language);
+        Notice::NoPlace { not_offered_anywhere: is_not_offered_anywhere(&response) }
+            .print(context.language);
     }
     if args.explain {
         let rows: Vec<_> = response.candidates.iter().map(tables::cost).collect();
@@ -122,7 +123,7 @@ pub async fn run(context: &Context, args: &PlaceFind) -> Result<Exit, CommandErr
     Ok(if response.candidates.is_empty() { Exit::NoCapacity } else { Exit::Success })
 }
 
-fn is_nowhere(response: &SearchPlacesResponse) -> bool {
+fn is_not_offered_anywhere(response: &SearchPlacesResponse) -> bool {
     response.remedies.as_ref().is_some_and(|remedies| remedies.nowhere)
 }
 
@@ -164,7 +165,7 @@ pub(crate) async fn referral_hints(
 /// # Errors
 /// Fails if writing to stderr fails.
 pub(crate) fn print_hints(context: &Context, remedies: &Remedies) -> Result<(), CommandError> {
-    Notice::NoPlace { nowhere: remedies.nowhere }.print(context.language);
+    Notice::NoPlace { not_offered_anywhere: remedies.nowhere }.print(context.language);
     print_supplement(context, &tables::REMEDY, &tables::remedies(remedies))
 }
 

@@ -122,7 +122,7 @@ async fn read(context: &Context, args: &PlaceSheet) -> Result<RegionalBedList, C
     }
     let areas = areas.into_iter().map(|(area, mut wards)| {
         wards.sort_by(|a, b| (a.kilometres, &a.name).cmp(&(b.kilometres, &b.name)));
-        (tables::bed_area(area).human(context.language), wards)
+        (tables::bed_area(area).to_display_text(context.language), wards)
     });
     let areas = areas.collect();
     let (states, revision) = (args.states.clone(), data.revision);
@@ -210,7 +210,7 @@ impl RegionData {
         kind: &v1::BedType,
     ) -> Option<Ward> {
         let facility = self.facilities.get(beds.name.split("/services/").next()?)?;
-        let human = |cell: output::Cell| cell.human(context.language);
+        let human = |cell: output::Cell| cell.to_display_text(context.language);
         let attributes: Vec<String> = tables::attributes(kind).into_iter().map(human).collect();
         let reported_at =
             beds.heard_time.as_ref().and_then(|time| wire::time::moment("", time).ok());

@@ -32,9 +32,13 @@ impl HoursFilter {
     /// Converts to the API message. Returns `None` if no filter is set.
     #[must_use]
     pub fn message(&self) -> Option<v1::Hours> {
-        let any = self.weekday.is_empty() && self.hours.is_none();
+        let is_unfiltered = self.weekday.is_empty() && self.hours.is_none();
         let DayPart { from_minute, until_minute } = self.hours.unwrap_or_default();
-        (!any).then(|| v1::Hours { weekdays: self.weekday.clone(), from_minute, until_minute })
+        (!is_unfiltered).then(|| v1::Hours {
+            weekdays: self.weekday.clone(),
+            from_minute,
+            until_minute,
+        })
     }
 }
 

@@ -36,13 +36,13 @@ pub async fn run(
     let response = request!(context, read, ReferralServiceClient::get_referral, request)?;
     let referral = response.referral.ok_or(ClientError::IncompleteResponse { what: "referral" })?;
     let booking = booking(context, &referral).await?;
-    let sender = party(context, &referral.origin).await?;
+    let sender = fetch_party(context, &referral.origin).await?;
     let service = match &booking {
         Some(booking) => &booking.service,
         None => accepting_service(&referral),
     };
     let receiver = service.split_once("/services/").map_or("", |(facility, _)| facility);
-    let receiver = party(context, receiver).await?;
+    let receiver = fetch_party(context, receiver).await?;
     let printed_at = wire::time::timestamp(tables::now());
     let sheet = TransferForm { referral, sender, receiver, booking, note, printed_at };
     files::write_private(to, &output::drawing::pdf(&transfer::pages(&sheet)))?;
@@ -69,7 +69,10 @@ fn accepting_service(referral: &v1::Referral) -> &str {
 }
 
 /// Fetches a facility with its institution's name. Returns `None` if the name has no CLUES.
-pub(crate) async fn party(context: &Context, name: &str) -> Result<Option<Party>, CommandError> {
+pub(crate) async fn fetch_party(
+    context: &Context,
+    name: &str,
+) -> Result<Option<Party>, CommandError> {
     let Ok(clues) = Clues::parse(wire::names::code(name)) else { return Ok(None) };
     let facility = context.get_facility(clues).await?;
     let request = v1::ListInstitutionsRequest { page_size: PAGE_SIZE_MAX, ..Default::default() };

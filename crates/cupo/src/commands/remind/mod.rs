@@ -121,7 +121,8 @@ async fn run_round(
     outbox: &mut Outbox,
 ) -> Result<Exit, CommandError> {
     let context = &Context::new(common)?;
-    let options = Options { before: &args.before, quiet: args.quiet, cost: args.cost };
+    let options =
+        Options { hours_before: &args.before, quiet: args.quiet, no_show_cost: args.cost };
     let Counts { sent, unsent } =
         notifications::round::run(&RealEnvironment { context, channel }, options, outbox).await?;
     if args.every.is_none() || sent + unsent > 0 {
@@ -150,7 +151,7 @@ impl Environment for RealEnvironment<'_> {
         let session = &self.context.session;
         let asked_by = session.author();
         let request = TailEventsRequest { first, facility, asked_by, ..Default::default() };
-        let open = call!(AuditServiceClient::tail_events, request, endless);
+        let open = call!(AuditServiceClient::tail_events, request, streaming_request);
         let mut stream = session.read(open).await?;
         while let Some(part) =
             stream.message().await.map_err(|status| session.stream_error(status))?

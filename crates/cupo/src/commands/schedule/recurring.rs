@@ -429,6 +429,8 @@ fn minutes(
     let Some((from, to)) = from.zip(to) else { return Ok([0; 2]) };
     shifts::span([from, to]).map_err(|(end, error)| {
         let (flag, texts) = (["--from", "--to"][end], error.texts());
-        LocalError::impossible(Texts::each(|language| format!("{flag}: {}", texts.get(language))))
+        LocalError::impossible(Texts::from_fn(|language| {
+            format!("{flag}: {}", texts.get(language))
+        }))
     })
 }

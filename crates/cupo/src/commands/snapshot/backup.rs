@@ -104,8 +104,8 @@ pub(crate) async fn download(
     let to_error = |error: StoreError| store_error(&directory, &error);
     let session = context.session.with_servers(vec![address.to_owned()])?;
     let open_stream = |attempt: Attempt| {
-        let request =
-            attempt.endless(CopySnapshotRequest { jurisdiction: jurisdiction.to_string() });
+        let request = attempt
+            .streaming_request(CopySnapshotRequest { jurisdiction: jurisdiction.to_string() });
         let client = ClusterServiceClient::new(attempt.channel);
         let mut client = client.max_decoding_message_size(CHUNK_MESSAGE_BYTES_MAX);
         async move { client.copy_snapshot(request).await }
@@ -180,14 +180,14 @@ impl Explain for BackupError {
                 Exit::Other,
                 "COPY_DIRECTORY",
                 t!("cli-cannot-use-2", directory),
-                Texts::same(reason),
+                Texts::untranslated(reason),
                 t!("cli-check-permissions-free"),
             ),
             Self::Corrupt { directory, corruption } => Explanation::new(
                 Exit::Other,
                 "COPY_DAMAGED",
                 t!("cli-backup-corrupt", directory),
-                Texts::same(corruption),
+                Texts::untranslated(corruption),
                 t!("cli-create-another-empty"),
             ),
             Self::NotFound { directory } => Explanation::new(

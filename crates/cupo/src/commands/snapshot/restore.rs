@@ -73,7 +73,7 @@ sheet! {
 pub enum RestoreRejection {
     /// The cluster still has a quorum.
     #[error("{address} reports that node {leader} is the leader")]
-    Alive {
+    ClusterHasQuorum {
         /// The address of the server that responded.
         address: String,
         /// The leader's node ID.
@@ -103,13 +103,13 @@ pub async fn run(context: &Context, args: &SnapshotRestore) -> Result<Exit, Comm
         if accepted { restoration.execute(&configuration)? } else { restoration.outcome() };
     context.print_record(&RESTORED, &outcome(&configuration, &restored, accepted))?;
     for problem in &restored.recovered.problems {
-        Notice::NotRead { problem: problem.clone() }.print(context.language);
+        Notice::SourceUnreadable { problem: problem.clone() }.print(context.language);
     }
     if let Some(warning) = restored.key_warning {
         context.print_notice(warning.texts());
     }
     if !accepted {
-        let until = last_time_cell(&restored).human(context.language);
+        let until = last_time_cell(&restored).to_display_text(context.language);
         return Err(RestoreRejection::LossNotAccepted { until }.into());
     }
     let config = args.files.config.display().to_string();
@@ -132,7 +132,7 @@ async fn ensure_no_leader(
     {
         let ready = response.ok().filter(|status| status.ready);
         if let Some(leader) = ready.and_then(|status| status.leader_id) {
-            return Err(RestoreRejection::Alive { address, leader }.into());
+            return Err(RestoreRejection::ClusterHasQuorum { address, leader }.into());
         }
     }
     Ok(())
@@ -146,11 +146,11 @@ impl Explain for RestoreRejection {
     fn explain(&self) -> Explanation {
         let details = self.to_string();
         match self {
-            Self::Alive { .. } => Explanation::new(
+            Self::ClusterHasQuorum { .. } => Explanation::new(
                 Exit::Conflict,
                 "CLUSTER_ALIVE",
                 t!("cli-cluster-still-running"),
-                Texts::same(details),
+                Texts::untranslated(details),
                 t!("cli-replace-lost-node-new"),
             ),
             Self::LossNotAccepted { until } => Explanation::new(

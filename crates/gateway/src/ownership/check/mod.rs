@@ -210,16 +210,18 @@ impl CallerIdentity {
             Resource::Overcapacity | Resource::Triage => {
                 return Err(wrong_role(author, "desk, facility, operator"));
             }
-            Resource::Patient(person) | Resource::Record(person) => self.is_for(view, *person),
+            Resource::Patient(person) | Resource::Record(person) => {
+                self.is_or_attends(view, *person)
+            }
             Resource::Representation(one, other) => {
-                self.is_for(view, *one) || self.is_for(view, *other)
+                self.is_or_attends(view, *one) || self.is_or_attends(view, *other)
             }
             // A booking without a patient belongs to its author.
             Resource::CareParties(CareParties { person: None, author: creator, .. }) => {
                 creator.is_some_and(|theirs| theirs == author)
             }
             Resource::CareParties(CareParties { person: Some(person), .. }) => {
-                self.is_for(view, *person)
+                self.is_or_attends(view, *person)
             }
             _ => false,
         };
@@ -263,7 +265,8 @@ impl CallerIdentity {
                 let is_author = care.author == Some(author);
                 let covers = |person| self.covers(view, author, person).is_ok();
                 let is_attending = care.person.is_some_and(|person| {
-                    self.is_for(view, person) && (self.credential_presented || covers(person))
+                    self.is_or_attends(view, person)
+                        && (self.credential_presented || covers(person))
                 });
                 let requested = care.requested_by_patient
                     && author.role == Role::Desk
@@ -317,7 +320,7 @@ impl CallerIdentity {
     }
 
     /// Returns whether this person is the caller, or the patient being attended.
-    fn is_for(&self, view: &View, person: PersonId) -> bool {
+    fn is_or_attends(&self, view: &View, person: PersonId) -> bool {
         let resolve = |id| view.person(id).map_or(id, |(resolve, _)| resolve);
         self.person.is_some_and(|own| resolve(own) == resolve(person))
     }

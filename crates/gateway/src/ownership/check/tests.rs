@@ -6,10 +6,10 @@ use crate::ownership::check::{CareParties, Resource};
 use crate::ownership::resources;
 use auth::Caller;
 use ledger::model::{
-    AgeGroup, Author, BedArea, BedCount, BedType, CallerContext, Clues, CommitmentId, Coverage,
-    Day, FacilityId, FeatureLevel, Institution, InstitutionCode, Level, Moment, Need, NeedKind,
-    PersonId, PersonStatus, Place, Position, ReferralId, RequestId, Role, ServiceId, ServiceKind,
-    Sex, Since, Text,
+    AddedField, AgeGroup, Author, BedArea, BedCount, BedType, CallerContext, Clues, CommitmentId,
+    Coverage, Day, FacilityId, FeatureLevel, Institution, InstitutionCode, Level, Moment, Need,
+    NeedKind, PersonId, PersonStatus, Place, Position, ReferralId, RequestId, Role, ServiceId,
+    ServiceKind, Sex, Text,
 };
 use ledger::operations::{
     AffiliationLine, Arrive, Cancel, FeedAffiliations, Hold, HoldItem, PutFacility, PutInstitution,
@@ -46,7 +46,7 @@ fn bed_report(service: u32) -> Report {
         available: 5,
         accounted_through: 0,
         exceptions: Vec::new(),
-        counted: Since(None),
+        counted: AddedField(None),
     }
 }
 
@@ -66,7 +66,7 @@ fn sample_view() -> View {
     apply(Some(author(1, Role::Operator)), Operation::RaiseLevel(newest));
     for institution in ["IMB", "IMS"] {
         let name = Text::new(institution).expect("short");
-        let (code, institution) = (code(institution), Institution::named(name));
+        let (code, institution) = (code(institution), Institution::with_name(name));
         apply(None, Operation::PutInstitution(PutInstitution { code, institution }));
     }
     let ward = BedType { censable: false, ..BedType::standard(BedArea::General) };
@@ -98,7 +98,7 @@ fn sample_view() -> View {
             triage,
             request_consent,
             overcapacity,
-            allow_conflict: Since(None),
+            allow_conflict: AddedField(None),
         })
     };
     apply(Some(author(17, Role::Desk)), book(0, Some(person(1))));
@@ -114,7 +114,7 @@ fn sample_view() -> View {
             need: Need { kind, near, level: Level::NotApplicable, sex: Sex::Any },
             triage: None,
             suggested: None,
-            known_at: Since(None),
+            known_at: AddedField(None),
             initial_offering: ledger::operations::InitialOffering::default(),
         })
     };
@@ -227,7 +227,8 @@ fn each_role_can_access_only_its_own_resources() {
 fn operations_are_checked_against_their_resources() {
     let view = sample_view();
     let check = |operation: Operation, expected: &str| {
-        let resource = resources::of_operation(&view, &operation).expect("the resource exists");
+        let resource =
+            resources::accessed_resources(&view, &operation).expect("the resource exists");
         assert_eq!(verdicts(&view, &resource), expected, "{operation:?}");
     };
     let commitment = CommitmentId(0);
@@ -236,7 +237,10 @@ fn operations_are_checked_against_their_resources() {
     check(Operation::Arrive(Arrive { commitment }), "f....pp..");
     check(Operation::Report(bed_report(1)), "fffffpp..");
     let unknown = Operation::Cancel(Cancel { commitment: CommitmentId(99) });
-    assert_eq!(resources::of_operation(&view, &unknown), Err(ledger::Rejection::UnknownCommitment));
+    assert_eq!(
+        resources::accessed_resources(&view, &unknown),
+        Err(ledger::Rejection::UnknownCommitment)
+    );
 }
 
 #[test]

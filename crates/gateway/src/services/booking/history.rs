@@ -32,7 +32,7 @@ pub(crate) async fn page(
 ) -> Result<v1::ListBookingHistoryResponse, ApiError> {
     let view = gateway.replica.view();
     let limit = pagination::page_size(input.page_size, PAGE_ENTRIES_MAX)?;
-    let (mut subject, mut merged) = (by(&view, input)?, Vec::new());
+    let (mut subject, mut merged) = (parse_subject(&view, input)?, Vec::new());
     if let HistorySubject::Person(person) = &mut subject {
         merged = view.ids_of(*person);
         *person = merged.remove(0);
@@ -64,7 +64,7 @@ pub(crate) async fn page(
         gateway.record_listed_people(call, people.filter_map(|event| event.kind.person()));
     }
     let histories = page.entries.iter().map(|entry| history(&view, entry)).collect();
-    let next = page.next.map_or_else(String::new, |token| audit::hexadecimal(&token.to_bytes()));
+    let next = page.next.map_or_else(String::new, |token| audit::to_hex(&token.to_bytes()));
     let (next_page_token, revision) = (next, page.revision.0);
     Ok(v1::ListBookingHistoryResponse { histories, next_page_token, revision })
 }
@@ -80,7 +80,10 @@ pub(crate) async fn wait_for_index(gateway: &GatewayState, revision: Revision) {
     }
 }
 
-fn by(view: &View, input: &v1::ListBookingHistoryRequest) -> Result<HistorySubject, InputError> {
+fn parse_subject(
+    view: &View,
+    input: &v1::ListBookingHistoryRequest,
+) -> Result<HistorySubject, InputError> {
     let missing = |field| FieldError::new(field, Problem::Missing);
     Ok(match &input.by {
         None => return Err(missing("by").into()),

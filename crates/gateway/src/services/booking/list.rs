@@ -36,7 +36,7 @@ pub(crate) async fn find(
 }
 
 /// Lists a facility's live holds and bookings, by service and id.
-pub(crate) async fn live(
+pub(crate) async fn list_live(
     gateway: &GatewayState,
     call: &CallContext,
     input: v1::ListBookingsRequest,
@@ -108,9 +108,9 @@ pub(crate) async fn practitioner_day(
             |index: &u16| agenda.practitioner(*index) == Some(input.practitioner);
         slots +=
             today.clone().filter(is_practitioners).filter(|at| !agenda.is_dropped(*at)).count();
-        let live =
+        let list_live =
             agenda.taken.live().iter().filter(|(_, at)| today.contains(at) && is_practitioners(at));
-        entries.extend(live.map(|(id, at)| (agenda.shape.slot_start(*at), *id)));
+        entries.extend(list_live.map(|(id, at)| (agenda.shape.slot_start(*at), *id)));
     }
     entries.sort_unstable();
     entries.truncate(PAGE_SIZE_MAX);

@@ -51,7 +51,7 @@ impl BookingService for Booking {
         get_booking(&GetBookingRequest) -> GetBookingResponse = list::find;
         get_stranded_bookings(&GetStrandedBookingsRequest) -> GetStrandedBookingsResponse =
             stranded::list;
-        list_bookings(ListBookingsRequest) -> ListBookingsResponse = list::live;
+        list_bookings(ListBookingsRequest) -> ListBookingsResponse = list::list_live;
         list_booking_history(&ListBookingHistoryRequest) -> ListBookingHistoryResponse =
             history::page;
         attach_envelope(&AttachEnvelopeRequest) -> ChangeResponse = envelopes::attach;
@@ -85,7 +85,7 @@ impl BookingService for Booking {
             let view = view.unwrap_or_else(|| self.0.replica.view());
             let requested_place =
                 |item: usize, choice: usize| input.legs.get(item)?.candidates.get(choice);
-            let mut response = granted(&view, &changed, Stands::Held, requested_place)?;
+            let mut response = grant_response(&view, &changed, Stands::Held, requested_place)?;
             response.expire_time = expiry(&view, &changed.done).and_then(time::timestamp);
             response.in_the_way =
                 self.0.conflicts(&call, &changed, created_commitments(&changed)).await;
@@ -109,7 +109,7 @@ impl BookingService for Booking {
             let response = self
                 .0
                 .replica
-                .look_up(|view| granted(view, &changed, Stands::Booked, requested_place))?;
+                .look_up(|view| grant_response(view, &changed, Stands::Booked, requested_place))?;
             let in_the_way = self.0.conflicts(&call, &changed, created_commitments(&changed)).await;
             Ok(v1::GrantResponse { in_the_way, ..response })
         };
@@ -262,7 +262,7 @@ impl BookingService for Booking {
             let mut response = self
                 .0
                 .replica
-                .look_up(|view| granted(view, &changed, Stands::Booked, candidate))?;
+                .look_up(|view| grant_response(view, &changed, Stands::Booked, candidate))?;
             if response.grants.len() > 1 {
                 let view = self.0.view_at_least(&call, changed.revision).await;
                 response
@@ -339,7 +339,7 @@ async fn correct(
 }
 
 /// Builds the grant response, resolving the places from the request.
-fn granted<'a>(
+fn grant_response<'a>(
     view: &View,
     changed: &AppliedChange,
     status: Stands,
@@ -370,7 +370,7 @@ fn set_current_place(view: Option<&View>, participant: &mut v1::Grant) {
 
 fn grant(changed: &AppliedChange) -> Result<&Granted, ApiError> {
     match &changed.done {
-        Done::Granted(granted) => Ok(granted),
+        Done::Granted(grant_response) => Ok(grant_response),
         _ => Err(Rejection::Internal.into()),
     }
 }
@@ -379,20 +379,21 @@ fn grant(changed: &AppliedChange) -> Result<&Granted, ApiError> {
 pub(super) fn created_commitments(
     changed: &AppliedChange,
 ) -> impl Iterator<Item = CommitmentId> + use<> {
-    let granted = match &changed.done {
-        Done::Granted(granted) => Some(*granted),
+    let grant_response = match &changed.done {
+        Done::Granted(grant_response) => Some(*grant_response),
         _ => None,
     };
-    let numbers =
-        |granted: Granted| (0..u64::from(granted.items)).map(move |item| granted.first.0 + item);
-    granted.into_iter().flat_map(numbers).map(CommitmentId)
+    let numbers = |grant_response: Granted| {
+        (0..u64::from(grant_response.items)).map(move |item| grant_response.first.0 + item)
+    };
+    grant_response.into_iter().flat_map(numbers).map(CommitmentId)
 }
 
 /// Returns the expiry of a granted hold, while it is still held.
 fn expiry(view: &View, done: &Done) -> Option<Moment> {
     match done {
-        Done::Granted(granted) => {
-            let commitment = view.commitment(granted.first)?;
+        Done::Granted(grant_response) => {
+            let commitment = view.commitment(grant_response.first)?;
             (commitment.status == Stands::Held).then_some(commitment.deadline)
         }
         _ => None,
@@ -412,8 +413,8 @@ async fn look_up(
     };
     let view = gateway.replica.read(replica::Consistency::Linearizable, call.deadline).await?;
     let receipt = view.cached_outcome(&id).ok_or(ErrorReason::UnknownRequest)?;
-    if let Outcome::Done(Done::Granted(granted)) = &receipt.outcome
-        && let Some(record) = view.commitment(granted.first)
+    if let Outcome::Done(Done::Granted(grant_response)) = &receipt.outcome
+        && let Some(record) = view.commitment(grant_response.first)
     {
         // The response includes the fencing token, so check ownership.
         gateway.check_ownership(

@@ -1,19 +1,19 @@
 //! Booking, cancelling and moving a series of visits.
 
-use super::visit_problem::Visits;
+use super::visit_problem::RequestedVisits;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::search::slots::{booker, zone_of};
 use crate::services::appointments::patient;
 use crate::state::GatewayState;
 use ledger::limits::SERIES_VISITS_MAX;
-use ledger::model::{CommitmentId, Ending, Place, Since, Status};
+use ledger::model::{AddedField, CommitmentId, Ending, Place, Status};
 use ledger::operations::{BookSeries, CancelSeries, TransferSeries};
 use ledger::{Done, Operation, Rejection, View};
 use prost::bytes::Bytes;
 use replica::Consistency;
 use wire::convert::commitment;
-use wire::convert::schedule::{YEAR_WEEKS, bits, in_range};
+use wire::convert::schedule::{YEAR_WEEKS, in_range, numbers_to_bits};
 use wire::{FieldError, Problem, names, time, v1};
 
 /// Books a series of visits at the same local time.
@@ -25,18 +25,18 @@ pub(super) async fn book(
     let person = patient(call, &input.person)?;
     let count = in_range("count", input.count, 1, SERIES_VISITS_MAX as u16)?;
     let every_weeks = in_range("every_weeks", input.every_weeks.max(1), 1, YEAR_WEEKS)?;
-    let weekdays = bits("weekdays", &input.weekdays, 7)?;
+    let weekdays = numbers_to_bits("weekdays", &input.weekdays, 7)?;
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
     let place = slot(&view, &input.place)?;
     let (service, service_record) = view.service_of(place).ok_or(Rejection::UnknownSlot)?;
     let (zone, first_start) = (zone_of(&view, service_record)?, view.start_of(place));
     let starts = calendar::schedule::series(zone, first_start, weekdays, every_weeks);
     let starts = starts.take(count.into()).collect();
-    let (best_effort, practitioner) = (input.best_effort, Since(view.practitioner(place)));
+    let (best_effort, practitioner) = (input.best_effort, AddedField(view.practitioner(place)));
     let operation = BookSeries { service, person, starts, best_effort, practitioner };
     let booker = booker(&view, call, call.caller.author(input.author.as_ref())?);
     let (now, moving) = (gateway.now(&view), &[][..]);
-    let series = Visits {
+    let series = RequestedVisits {
         view: &view,
         service: service_record,
         zone,
@@ -96,7 +96,7 @@ pub(super) async fn transfer(
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
     let place = slot(&view, &input.place)?;
     let (_, service) = view.service_of(place).ok_or(Rejection::UnknownSlot)?;
-    let series = Visits {
+    let series = RequestedVisits {
         view: &view,
         service,
         zone: zone_of(&view, service)?,

@@ -7,7 +7,7 @@ use crate::live::live_commitments;
 use crate::ownership::check::{CareParties, Resource};
 use crate::ownership::resources;
 use crate::search::slots::zone_of;
-use crate::services::capacity::Window;
+use crate::services::capacity::SlotFilter;
 use crate::state::GatewayState;
 use calendar::{LocalDate, Zone};
 use ledger::model::{
@@ -31,29 +31,29 @@ pub(crate) async fn block(
 ) -> Result<v1::ChangeResponse, ApiError> {
     // Closing a day must cover all slots that exist now, so read linearizably.
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
-    let blocks = blocks(&view, input)?;
-    if blocks.is_empty() {
+    let selected_blocks = selected_blocks(&view, input)?;
+    if selected_blocks.is_empty() {
         return Err(Rejection::UnknownSlot.into());
     }
-    for block in &blocks {
-        let resource = resources::of_operation(&view, &Operation::BlockSlots(block.clone()))?;
+    for block in &selected_blocks {
+        let resource = resources::accessed_resources(&view, &Operation::BlockSlots(block.clone()))?;
         resource.iter().try_for_each(|resource| gateway.check_ownership(call, &view, resource))?;
     }
     if input.preview {
         return Ok(v1::ChangeResponse {
             revision: view.revision().0,
-            stranded: booked(gateway, call, &view, &blocks),
+            stranded: commitments_in_blocks(gateway, call, &view, &selected_blocks),
             ..Default::default()
         });
     }
     let id = RequestId::Unique(request::uuid("request_id", &input.request_id)?);
     let author = call.caller.author(input.author.as_ref())?;
-    let caller = gateway.presence(call)?;
+    let caller = gateway.caller_context(call)?;
     let policy = request::policy(input.policy_version);
     // Each agenda gets its own command. Blocking is idempotent, so only the first command carries
     // the request ID.
     let ids = std::iter::once(id).chain(std::iter::repeat(RequestId::Natural));
-    let commands = blocks.iter().zip(ids).map(|(block, request)| {
+    let commands = selected_blocks.iter().zip(ids).map(|(block, request)| {
         let operation = Operation::BlockSlots(block.clone());
         Command { request, not_after: call.not_after, author, caller, policy, operation }
     });
@@ -68,13 +68,17 @@ pub(crate) async fn block(
     }
     let revision = revision.ok_or(ErrorReason::OutcomeUnknown)?;
     let view = gateway.view_at_least(call, revision).await.unwrap_or(view);
-    let closed: Vec<BlockSlots> = blocks.into_iter().filter(|block| block.blocked).collect();
-    let stranded = booked(gateway, call, &view, &closed);
+    let closed: Vec<BlockSlots> =
+        selected_blocks.into_iter().filter(|block| block.blocked).collect();
+    let stranded = commitments_in_blocks(gateway, call, &view, &closed);
     Ok(v1::ChangeResponse { revision: revision.0, stranded, ..Default::default() })
 }
 
 /// Returns the slots that a request selects, grouped by agenda.
-fn blocks(view: &View, input: &v1::BlockSlotsRequest) -> Result<Vec<BlockSlots>, InputError> {
+fn selected_blocks(
+    view: &View,
+    input: &v1::BlockSlotsRequest,
+) -> Result<Vec<BlockSlots>, InputError> {
     let Some(window) = &input.window else {
         return Ok(vec![agenda::block("block", input.block.as_ref())?]);
     };
@@ -89,23 +93,23 @@ fn blocks(view: &View, input: &v1::BlockSlotsRequest) -> Result<Vec<BlockSlots>,
     let start = moment("window.start_time", &window.start_time)?;
     let end = moment("window.end_time", &window.end_time)?;
     let agendas = view.service(id).into_iter().flat_map(|service| service.agendas.iter());
-    let blocks = agendas.filter_map(|agenda| {
+    let selected_blocks = agendas.filter_map(|agenda| {
         let slots = view.agenda(*agenda)?.slots_between(start, end);
         let (first, count) = (slots.start, slots.end.checked_sub(slots.start).filter(|n| *n > 0)?);
         Some(BlockSlots { agenda: *agenda, first, count, blocked: window.blocked })
     });
-    Ok(blocks.collect())
+    Ok(selected_blocks.collect())
 }
 
-/// Returns the holds and bookings in the slot ranges that `blocks` select, sorted by time.
-fn booked(
+/// Returns the holds and bookings in the slot ranges that `selected_blocks` select, sorted by time.
+fn commitments_in_blocks(
     gateway: &GatewayState,
     call: &CallContext,
     view: &View,
-    blocks: &[BlockSlots],
+    selected_blocks: &[BlockSlots],
 ) -> Vec<v1::Commitment> {
     let mut matches_found = Vec::new();
-    for block in blocks {
+    for block in selected_blocks {
         let slots = block.first..block.first.saturating_add(block.count);
         let live = view.agenda(block.agenda).into_iter().flat_map(|agenda| agenda.taken.live());
         matches_found.extend(live.filter(|(_, slot)| slots.contains(slot)).filter_map(
@@ -229,7 +233,8 @@ impl Rescheduling<'_> {
             && agenda.quota(own.index) == Some(Quota::FollowUp);
         let booker = Booker { counter: None, is_follow_up, ..caller };
         let free = self.free_days(service).into_iter().flat_map(|(earliest, latest)| {
-            let window = Window { hours, earliest, latest, from: [0; 2], show_full, booker, now };
+            let window =
+                SlotFilter { hours, earliest, latest, from: [0; 2], show_full, booker, now };
             window.slots(view, service, ALTERNATIVE_SLOTS_TRIED + suggested.len())
         });
         let free = free.map(|(_, slot)| slot).filter(|slot| *slot != own);

@@ -10,7 +10,7 @@ use wire::time;
 use wire::v1::{ErrorReason, VisitProblem};
 
 /// The requested visits, and the state before the request.
-pub(super) struct Visits<'a> {
+pub(super) struct RequestedVisits<'a> {
     pub view: &'a View,
     pub service: &'a Service,
     pub zone: Zone,
@@ -23,7 +23,7 @@ pub(super) struct Visits<'a> {
     pub moving: &'a [CommitmentId],
 }
 
-impl Visits<'_> {
+impl RequestedVisits<'_> {
     /// Adds the cause to a rejected series.
     pub fn explain(&self, error: ApiError) -> ApiError {
         let (ApiError::Rejected(Rejection::SeriesBroken { starts })

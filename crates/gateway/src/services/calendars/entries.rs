@@ -24,8 +24,8 @@ pub(super) fn feed(
     let mut entries = BTreeMap::new();
     for (_, id) in candidates {
         let entry = match owner {
-            CalendarOwner::OfPerson { .. } => of_visit(index, id)?,
-            CalendarOwner::AtService { .. } => of_booking(index, id)?,
+            CalendarOwner::OfPerson { .. } => patient_entry(index, id)?,
+            CalendarOwner::AtService { .. } => service_entry(index, id)?,
         };
         entries
             .extend(entry.map(|item| ((item.start_time.map(|time| time.seconds), item.id), item)));
@@ -80,7 +80,7 @@ fn candidates(
 
 /// Returns the entry in a patient's calendar. All participants of a teleconsultation form one
 /// entry, with the first participant's id and the specialist's time.
-pub(super) fn of_visit(
+pub(super) fn patient_entry(
     index: &mut Index,
     id: CommitmentId,
 ) -> Result<Option<v1::CalendarEntry>, HistoryError> {
@@ -94,7 +94,7 @@ pub(super) fn of_visit(
 }
 
 /// Returns the entry in a service's calendar, with the time of the service's own slot.
-fn of_booking(
+fn service_entry(
     index: &mut Index,
     id: CommitmentId,
 ) -> Result<Option<v1::CalendarEntry>, HistoryError> {

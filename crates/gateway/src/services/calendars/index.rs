@@ -25,11 +25,11 @@ pub(super) struct Booking {
     pub status: Status,
     /// The teleconsultation modality that was set for this booking, if any.
     pub modality: Option<Modality>,
-    joint: GroupPosition,
+    group_position: GroupPosition,
     person: Option<PersonId>,
     moved_from: Option<CommitmentId>,
     /// If a waiting list offered this booking, the revision at which the patient accepted it.
-    accepted: Option<Revision>,
+    accepted_revision: Option<Revision>,
     /// The range of revisions in which a change to the slot affected this booking: from its grant
     /// until it was moved to another slot, if it was.
     active_revisions: (Revision, Revision),
@@ -48,7 +48,7 @@ impl Booking {
                 EventKind::Schedule(ScheduleEvent::PlaceOffered { .. }) => is_offer = true,
                 EventKind::Booked { .. } => {
                     booking.status = Status::Booked;
-                    booking.accepted = is_offer.then_some(event.revision);
+                    booking.accepted_revision = is_offer.then_some(event.revision);
                 }
                 EventKind::Corrected { .. } => {
                     (booking.status, booking.changes) = (Status::Booked, booking.changes + 1);
@@ -92,10 +92,10 @@ impl Booking {
             granted: event.moment,
             status: if booked { Status::Booked } else { Status::Held },
             modality: None,
-            joint: group,
+            group_position: group,
             person,
             moved_from: transferred_from,
-            accepted: None,
+            accepted_revision: None,
             active_revisions: (event.revision, Revision(u64::MAX)),
             changes: 0,
         })
@@ -113,10 +113,10 @@ impl Booking {
             granted: record.granted,
             status: record.status,
             modality: record.modality(),
-            joint: record.group,
+            group_position: record.group,
             person: record.person,
             moved_from: None,
-            accepted: None,
+            accepted_revision: None,
             active_revisions: (Revision::ZERO, Revision(u64::MAX)),
             changes: 0,
         })
@@ -178,9 +178,9 @@ impl Index {
     /// Returns the bookings that were granted together with `booking` and overlap it in time,
     /// including `booking` itself, sorted by ID.
     pub fn participants(&mut self, booking: &Booking) -> Result<Vec<Booking>, HistoryError> {
-        let first = booking.id.0.saturating_sub(booking.joint.index.into());
+        let first = booking.id.0.saturating_sub(booking.group_position.index.into());
         let (end, mut participants) = (self.end(booking)?, Vec::new());
-        for id in (first..first + u64::from(booking.joint.count)).map(CommitmentId) {
+        for id in (first..first + u64::from(booking.group_position.count)).map(CommitmentId) {
             let Some(other) = self.booking(id)? else { continue };
             let overlaps = Some(other.start) < end && Some(booking.start) < self.end(&other)?;
             if overlaps || other.start == booking.start {
@@ -229,13 +229,14 @@ impl Index {
         if let Some(id) = booking.moved_from {
             return self.booking(id);
         }
-        let Some((person, accepted)) = booking.person.zip(booking.accepted) else {
+        let Some((person, accepted)) = booking.person.zip(booking.accepted_revision) else {
             return Ok(None);
         };
         let history = self.query(HistorySubject::Person(person))?;
         let mut others = history.iter().filter_map(|entry| Booking::replay(&entry.events));
-        Ok(others
-            .find(|other| other.active_revisions.1 == accepted && other.accepted != Some(accepted)))
+        Ok(others.find(|other| {
+            other.active_revisions.1 == accepted && other.accepted_revision != Some(accepted)
+        }))
     }
 
     /// Counts the closures and reopenings of a booking's slot. For a teleconsultation, it also

@@ -118,7 +118,8 @@ pub(super) async fn entry(
     // Authorises and records the read like any other read of the booking.
     let booking = v1::GetBookingRequest { name: input.name.clone(), ..Default::default() };
     super::booking::list::find(gateway, call, &booking).await?;
-    let entry = with_index(gateway, call, &view, move |index| entries::of_visit(index, id)).await?;
+    let entry =
+        with_index(gateway, call, &view, move |index| entries::patient_entry(index, id)).await?;
     Ok(v1::GetCalendarEntryResponse { entry, revision: view.revision().0 })
 }
 

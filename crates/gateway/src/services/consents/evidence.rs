@@ -7,7 +7,7 @@ use crate::ownership::check::{CareParties, Resource};
 use crate::services::sign_in;
 use crate::state::GatewayState;
 use i18n::{Message, t};
-use ledger::model::{Channel, ConsentId, Evidence, Feature, PersonId, Purpose, Role, Since};
+use ledger::model::{AddedField, Channel, ConsentId, Evidence, Feature, PersonId, Purpose, Role};
 use ledger::operations::{CloseConsentDispute, CountersignConsent, DisputeConsent};
 use ledger::{Operation, Rejection, View};
 use replica::Consistency;
@@ -70,14 +70,14 @@ pub(crate) fn consent_statement(
 }
 
 /// Returns the kind of evidence for a consent that this caller records.
-pub(crate) fn evidence(call: &CallContext, view: &View) -> Since<Evidence> {
+pub(crate) fn evidence(call: &CallContext, view: &View) -> AddedField<Evidence> {
     let evidence = match call.caller.authenticated() {
         _ if call.caller.credential_presented => Some(Evidence::Credential),
         Some(author) if author.role == Role::Citizen => Some(Evidence::Account),
         Some(_) => Some(Evidence::StaffStatement),
         None => None,
     };
-    Since(evidence.filter(|_| view.level().supports(Feature::ConsentEvidence)))
+    AddedField(evidence.filter(|_| view.level().supports(Feature::ConsentEvidence)))
 }
 
 pub(crate) async fn get(

@@ -46,7 +46,7 @@ pub(crate) async fn page(
         &Resource::CareParties(care.with_readers(&view, record)),
     )?;
     gateway.record_listed_people(call, page.events.iter().filter_map(|event| event.kind.person()));
-    let next = page.next.map(|token| audit::hexadecimal(&token.to_bytes()));
+    let next = page.next.map(|token| audit::to_hex(&token.to_bytes()));
     Ok(v1::ListReferralHistoryResponse {
         events: page.events.iter().map(|record_event| event_message(&view, record_event)).collect(),
         next_page_token: next.unwrap_or_default(),

@@ -50,7 +50,7 @@ pub(crate) async fn referrals(
         gateway.service_index.get(&view).await
     };
     let is_match = |record: &Referral| {
-        let here = origin.is_none_or(|id| is_at(&view, record.origin, id));
+        let here = origin.is_none_or(|id| is_same_facility(&view, record.origin, id));
         let at = match stage {
             None => record.stage.is_open(),
             Some(wanted) => referral_message::stage(record.stage) == wanted,
@@ -64,21 +64,21 @@ pub(crate) async fn referrals(
     let citizen = call.caller.authenticated().filter(|author| author.role == Role::Citizen);
     let sorted: SortedReferrals<'_> = if citizen.is_some() {
         let visible = call.caller.person.into_iter().flat_map(|person| view.referrals_of(person));
-        keyed(visible, by_number, from)
+        with_sort_keys(visible, by_number, from)
     } else if let Some(facility) = referral::facility(&view, "asked", &query.asked)? {
         let ids = referrals_involving(&view, facility).into_iter();
-        keyed(ids.filter_map(|id| Some((id, view.referral(id)?))), by_number, from)
+        with_sort_keys(ids.filter_map(|id| Some((id, view.referral(id)?))), by_number, from)
     } else if query.escalated {
         let since = |record: &Referral| record.escalated.map_or(0, Moment::micros);
-        keyed(
+        with_sort_keys(
             view.escalated(),
             move |record| [record.escalation_priority() as u64, since(record)],
             from,
         )
     } else if let Some(stage) = stage.and_then(referral::open_stage) {
-        keyed(view.referrals_at(stage), |record| [0, record.since.micros()], from)
+        with_sort_keys(view.referrals_at(stage), |record| [0, record.since.micros()], from)
     } else {
-        keyed(view.referrals_from(ReferralId(from[2])), by_number, from)
+        with_sort_keys(view.referrals_from(ReferralId(from[2])), by_number, from)
     };
     let (mut referrals, people, next) = page(&view, sorted, size, is_match);
     if query.without_people {
@@ -110,12 +110,14 @@ pub(crate) async fn returns(
     let receiver = referral::facility(&view, "parent", &query.parent)?;
     let origin = referral::facility(&view, "origin", &query.origin)?;
     let is_match = |record: &Referral| {
-        origin.is_none_or(|id| is_at(&view, record.origin, id))
-            && receiver.is_none_or(|id| is_at(&view, referral_message::receiver(&view, record), id))
+        origin.is_none_or(|id| is_same_facility(&view, record.origin, id))
+            && receiver.is_none_or(|id| {
+                is_same_facility(&view, referral_message::receiver(&view, record), id)
+            })
             && is_visible(gateway, call, &view, record)
     };
     let owed = view.referrals_at(Stage::ReturnOwed);
-    let sorted = keyed(owed, |record| [0, record.since.micros()], from);
+    let sorted = with_sort_keys(owed, |record| [0, record.since.micros()], from);
     let (referrals, people, next) = page(&view, sorted, size, is_match);
     gateway.record_listed_people(call, people);
     let (next_page_token, revision) = (next_page(&view, next, filter), view.revision().0);
@@ -141,7 +143,7 @@ pub(crate) async fn offers(
     let open = services.into_iter().flat_map(|service| {
         let offered = view.offered_to(service);
         offered.flat_map(move |(id, record)| {
-            let here = unanswered(record, service);
+            let here = unanswered_offers(record, service);
             here.map(move |offer| {
                 ([service.0.into(), id.0, offer.number.into()], id, record, offer)
             })
@@ -182,13 +184,13 @@ fn is_in_state(view: &View, index: &ServiceIndex, record: &Referral, state: &str
 }
 
 /// Returns whether `facility` is `here`, or has been merged into `here`.
-fn is_at(view: &View, facility: Option<FacilityId>, here: FacilityId) -> bool {
+fn is_same_facility(view: &View, facility: Option<FacilityId>, here: FacilityId) -> bool {
     facility.is_some_and(|id| view.surviving_facility(id) == here)
 }
 
 /// Returns a referral's offers to `service` that are still unanswered. An accepted offer needs no
 /// further action, even if its place was already gone when it was accepted.
-fn unanswered(record: &Referral, service: ServiceId) -> impl Iterator<Item = &Offer> {
+fn unanswered_offers(record: &Referral, service: ServiceId) -> impl Iterator<Item = &Offer> {
     let open = record.open_offers();
     open.filter(move |offer| offer.service == service && offer.answer == OfferAnswer::Open)
 }
@@ -200,7 +202,7 @@ fn referrals_involving(view: &View, facility: FacilityId) -> BTreeSet<ReferralId
     let offered_ids = services.flat_map(|(_, service)| {
         let offered = view.offered_to(*service);
         offered
-            .filter(|(_, record)| unanswered(record, *service).next().is_some())
+            .filter(|(_, record)| unanswered_offers(record, *service).next().is_some())
             .map(|(id, _)| id)
     });
     let live = live_commitments(view, facility).into_iter();
@@ -209,7 +211,7 @@ fn referrals_involving(view: &View, facility: FacilityId) -> BTreeSet<ReferralId
 }
 
 /// Attaches sort keys to an ordered list and skips to the key `from`.
-fn keyed<'a>(
+fn with_sort_keys<'a>(
     list: impl Iterator<Item = (ReferralId, &'a Referral)> + 'a,
     key: impl Fn(&Referral) -> [u64; 2] + 'a,
     from: SortKey,

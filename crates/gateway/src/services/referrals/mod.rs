@@ -38,7 +38,7 @@ impl ReferralService for Referrals {
     ) -> Result<Response<v1::ReferralChangeResponse>, Status> {
         let (call, mut input) = self.0.begin(request)?;
         input.person = call.caller.patient(input.person);
-        let advice = self.advice(&call, &input).await;
+        let advice = self.plan_initial_offers(&call, &input).await;
         let operation = |view: &View, input: &_| {
             let initial_offering = advice.clone();
             Ok(Operation::RequestReferral(RequestReferral {
@@ -48,10 +48,10 @@ impl ReferralService for Referrals {
         };
         let changed = self.0.change(&call, &input, operation).await;
         let response = changed.and_then(|changed| state_response(&changed));
-        let suggestion = suggested(input.findings.as_ref());
+        let suggestion = triage_suggestion(input.findings.as_ref());
         let response =
             response.map(|response| v1::ReferralChangeResponse { suggestion, ..response });
-        call.respond(self.with_others(&call, response).await)
+        call.respond(self.with_related_referrals(&call, response).await)
     }
 
     async fn triage_referral(
@@ -59,7 +59,7 @@ impl ReferralService for Referrals {
         request: Request<v1::TriageReferralRequest>,
     ) -> Result<Response<v1::ReferralChangeResponse>, Status> {
         let (call, input) = self.0.begin(request)?;
-        let advice = self.nearer_advice(&call, &input).await;
+        let advice = self.plan_nearer_bed(&call, &input).await;
         let operation = |_: &View, input: &_| {
             let initial_offering = advice.clone();
             Ok(Operation::TriageReferral(TriageReferral {
@@ -69,10 +69,10 @@ impl ReferralService for Referrals {
         };
         let changed = self.0.change(&call, &input, operation).await;
         let response = changed.and_then(|changed| state_response(&changed));
-        let suggestion = suggested(input.findings.as_ref());
+        let suggestion = triage_suggestion(input.findings.as_ref());
         let response =
             response.map(|response| v1::ReferralChangeResponse { suggestion, ..response });
-        call.respond(self.with_others(&call, response).await)
+        call.respond(self.with_related_referrals(&call, response).await)
     }
 
     async fn suggest_triage(
@@ -82,9 +82,9 @@ impl ReferralService for Referrals {
         let (call, input) = self.0.begin(request)?;
         let missing = || FieldError::new("findings", Problem::Missing);
         let record = input.findings.as_ref().ok_or_else(missing);
-        let suggested = record.and_then(|record| findings::suggest(Some(record)));
-        let response = suggested.map(|suggested| v1::SuggestTriageResponse {
-            suggestion: suggested.map(findings::explained_message),
+        let triage_suggestion = record.and_then(|record| findings::suggest(Some(record)));
+        let response = triage_suggestion.map(|triage_suggestion| v1::SuggestTriageResponse {
+            suggestion: triage_suggestion.map(findings::explained_message),
             rules_version: findings::rules_version(),
         });
         call.respond(response.map_err(|error| InputError::from(error).into()))
@@ -164,7 +164,7 @@ impl Referrals {
     /// Finds a place for a new referral, so that the response can include one. It finds none if the
     /// referral has no triage level yet, or if the request is invalid. An invalid request's error
     /// is reported later, when the command is built.
-    async fn advice(
+    async fn plan_initial_offers(
         &self,
         call: &CallContext,
         input: &v1::CreateReferralRequest,
@@ -183,12 +183,12 @@ impl Referrals {
         }
         let Ok(operation) = built else { return InitialOffering::default() };
         let index = self.0.service_index.get(&view).await;
-        router::advise(&index, &view, &operation, author, self.0.now(&view))
+        router::plan_initial_offers(&index, &view, &operation, author, self.0.now(&view))
     }
 
     /// For a patient whose triage has become urgent, finds a bed that is nearer than the bed
     /// currently held.
-    async fn nearer_advice(
+    async fn plan_nearer_bed(
         &self,
         call: &CallContext,
         input: &v1::TriageReferralRequest,
@@ -199,7 +199,7 @@ impl Referrals {
         };
         let view = self.0.replica.view();
         let index = self.0.service_index.get(&view).await;
-        router::nearer(&index, &view, &triage, author, self.0.now(&view))
+        router::plan_nearer_bed(&index, &view, &triage, author, self.0.now(&view))
     }
 
     /// Applies a change to a referral and responds with its new state.
@@ -225,7 +225,7 @@ fn referral_request(
 
 /// Returns the triage suggestion for the findings. Invalid findings are rejected when the request
 /// is parsed.
-fn suggested(record: Option<&v1::Findings>) -> Option<v1::Suggestion> {
+fn triage_suggestion(record: Option<&v1::Findings>) -> Option<v1::Suggestion> {
     findings::suggest(record).ok().flatten().map(findings::explained_message)
 }
 
@@ -249,7 +249,7 @@ fn state_response(changed: &AppliedChange) -> Result<v1::ReferralChangeResponse,
 impl Referrals {
     /// Adds the patient's other open referrals and conflicting commitments to the response, because
     /// one of them may already meet the patient's need.
-    async fn with_others(
+    async fn with_related_referrals(
         &self,
         call: &CallContext,
         response: Result<v1::ReferralChangeResponse, ApiError>,

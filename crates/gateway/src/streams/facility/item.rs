@@ -2,7 +2,8 @@
 
 use super::StreamSender;
 use ledger::model::{
-    AgendaId, CallerContext, CommitmentId, FacilityId, Feature, Moment, RequestId, ServiceId, Since,
+    AddedField, AgendaId, CallerContext, CommitmentId, FacilityId, Feature, Moment, RequestId,
+    ServiceId,
 };
 use ledger::operations::{
     Arrive, Discharge, Dispute, Fulfil, Heartbeat, NoShow, PublishAgenda, WithdrawAgenda,
@@ -41,7 +42,7 @@ impl StreamSender {
         };
         // The stream acts for its facility.
         let facility = self.facility.filter(|_| view.level().supports(Feature::OwnershipChecks));
-        let caller = CallerContext { facility: Since(facility), ..CallerContext::NONE };
+        let caller = CallerContext { facility: AddedField(facility), ..CallerContext::NONE };
         let Self { author, policy, .. } = *self;
         Ok(Command { request, not_after, author, caller, policy, operation })
     }

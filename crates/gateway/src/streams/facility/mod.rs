@@ -39,7 +39,7 @@ pub(crate) fn open(
 ) -> Result<FacilityStream, ApiError> {
     let permit = gateway.admission.stream_permit()?;
     let shared = Arc::clone(gateway);
-    let opened = stream::once(async move {
+    let opened_message = stream::once(async move {
         let language = call.language;
         let first = messages.message().await;
         let first = first.map_err(|status| receive_error(status, language, CAPACITY_BYTES_MAX))?;
@@ -50,7 +50,7 @@ pub(crate) fn open(
         let start = start.map_err(|error| error.status(language))?;
         Ok::<_, Status>(start.run(first, messages, language).right_stream())
     });
-    let responses = opened.try_flatten().map(move |message| {
+    let responses = opened_message.try_flatten().map(move |message| {
         let _permit = &permit;
         Ok(v1::StreamCapacityResponse { message: Some(message?) })
     });
@@ -97,7 +97,7 @@ impl StreamStart {
         let sender =
             StreamSender { facility, stream, author, policy, rate_limit_key, caller: call.caller };
         let gateway = Arc::clone(gateway);
-        let mut head = vec![Down::Opened(opened(&gateway, &view, facility))];
+        let mut head = vec![Down::Opened(opened_message(&gateway, &view, facility))];
         let Some(facility) = facility else {
             return Ok(Self { gateway, sender, head, changes: None });
         };
@@ -119,7 +119,7 @@ impl StreamStart {
                     facility,
                     people.filter_map(|id| view.commitment(id)?.person),
                 );
-                head.extend(live(&view, facility).into_iter().map(Down::Live));
+                head.extend(live_commitment_messages(&view, facility).into_iter().map(Down::Live));
                 (gateway.replica.watch(view.revision())?, view.revision())
             }
         };
@@ -197,7 +197,11 @@ async fn find(
     }
 }
 
-fn opened(gateway: &GatewayState, view: &View, facility: Option<FacilityId>) -> v1::StreamOpened {
+fn opened_message(
+    gateway: &GatewayState,
+    view: &View,
+    facility: Option<FacilityId>,
+) -> v1::StreamOpened {
     let now = gateway.now(view);
     let services =
         facility.and_then(|id| view.facility(id)).map(|record| record.services.as_slice());
@@ -212,7 +216,7 @@ fn opened(gateway: &GatewayState, view: &View, facility: Option<FacilityId>) -> 
 }
 
 /// Returns a facility's live commitments, split into messages.
-fn live(view: &View, facility: FacilityId) -> Vec<v1::LiveCommitments> {
+fn live_commitment_messages(view: &View, facility: FacilityId) -> Vec<v1::LiveCommitments> {
     let ids = live_commitments(view, facility);
     let part = |ids: &[_]| v1::LiveCommitments {
         commitments: ids

@@ -114,7 +114,7 @@ impl RevocationList {
         count_max: usize,
     ) -> Result<Self, ListError> {
         if next_update_seconds <= issued_at_seconds || i64::try_from(next_update_seconds).is_err() {
-            return Err(ListError::Moments { issued_at_seconds, next_update_seconds });
+            return Err(ListError::TimesOutOfOrder { issued_at_seconds, next_update_seconds });
         }
         // Read at most one entry more than the limit: that is enough to detect a list that is too
         // long.

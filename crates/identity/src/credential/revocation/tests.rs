@@ -81,7 +81,7 @@ fn list_size_is_near_the_theoretical_minimum() {
 fn new_rejects_bad_times_and_too_many_entries() {
     let check_times = |issued_at_seconds, next_update_seconds| {
         let actual = RevocationList::new(issued_at_seconds, next_update_seconds, []);
-        let expected = ListError::Moments { issued_at_seconds, next_update_seconds };
+        let expected = ListError::TimesOutOfOrder { issued_at_seconds, next_update_seconds };
         assert_eq!(actual, Err(expected));
     };
     check_times(ISSUED, ISSUED);
@@ -123,8 +123,8 @@ fn an_older_list_does_not_replace_a_newer() {
         RevocationList::new(ISSUED + 1, NEXT, [(person(1), 1)]).expect("times are in order");
     verifier.set_revocation_list(&newer.sign(&issuer(1))).expect("signed by a published key");
     let older = list(0).sign(&issuer(1));
-    let (issued_at_seconds, held_seconds) = (ISSUED, ISSUED + 1);
-    let expected = ListError::Older { issued_at_seconds, held_seconds };
+    let (issued_at_seconds, current_issued_seconds) = (ISSUED, ISSUED + 1);
+    let expected = ListError::OlderThanCurrent { issued_at_seconds, current_issued_seconds };
     assert_eq!(verifier.set_revocation_list(&older).map(drop), Err(expected));
     assert_eq!(verifier.list(), Some(&newer));
 }

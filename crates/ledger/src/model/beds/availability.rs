@@ -15,7 +15,7 @@ pub enum AvailabilitySummary {
     Available {
         /// The share of beds that are occupied, in whole twelfths (0 to 11). Always 0 for an
         /// appointment service.
-        twelfths: u8,
+        load_twelfths: u8,
     },
 }
 
@@ -34,7 +34,7 @@ impl AvailabilitySummary {
     #[must_use]
     pub const fn least_load_permille(self) -> u16 {
         match self {
-            Self::Available { twelfths } => twelfths as u16 * 1_000 / 12,
+            Self::Available { load_twelfths } => load_twelfths as u16 * 1_000 / 12,
             _ => 0,
         }
     }
@@ -46,7 +46,7 @@ impl AvailabilitySummary {
             Self::Unavailable => 0,
             Self::Unreported => 1,
             Self::Full => 2,
-            Self::Available { twelfths } => AVAILABLE_BASE + twelfths as u64,
+            Self::Available { load_twelfths } => AVAILABLE_BASE + load_twelfths as u64,
         }
     }
 
@@ -57,7 +57,7 @@ impl AvailabilitySummary {
             1 => Self::Unreported,
             2 => Self::Full,
             code @ AVAILABLE_BASE..=15 => {
-                Self::Available { twelfths: (code - AVAILABLE_BASE) as u8 }
+                Self::Available { load_twelfths: (code - AVAILABLE_BASE) as u8 }
             }
             _ => Self::Unavailable,
         }

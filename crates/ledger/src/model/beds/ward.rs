@@ -9,7 +9,7 @@ use crate::collections::derived::Derived;
 use crate::model::commitment::{Commitment, Status};
 use crate::model::ids::CommitmentId;
 use crate::model::moment::Moment;
-use crate::model::since::Since;
+use crate::model::since::AddedField;
 use alloc::collections::BTreeMap;
 use alloc::collections::BTreeSet;
 use alloc::sync::Arc;
@@ -85,13 +85,13 @@ pub struct WardReport {
     pub exceptions: BTreeSet<u64>,
     /// Set only for a manual count, which carries no commitment numbers. It holds
     /// `accounted_through` of the last full report, from which the next full report may continue.
-    pub reported_through: Since<u64>,
+    pub reported_through: AddedField<u64>,
 }
 
 impl WardReport {
     /// Whether another report has the same figures, regardless of whether they were recounted.
     #[must_use]
-    pub fn has_same_figures(&self, other: &Self) -> bool {
+    pub fn has_same_counts(&self, other: &Self) -> bool {
         self.beds == other.beds
             && self.available == other.available
             && self.accounted_through == other.accounted_through
@@ -128,7 +128,7 @@ pub struct ExcessClaim {
 pub struct Ward {
     /// The registered number of beds.
     pub registered: Registered,
-    /// The latest report. Beds beyond the confirmed number are not offered: see [`Ward::offered`].
+    /// The latest report. Beds beyond the confirmed number are not offered: see [`Ward::gross_available`].
     pub report: Option<WardReport>,
     /// The latest report's bed total, if it exceeded the registered number.
     pub claim: Option<ExcessClaim>,
@@ -138,7 +138,7 @@ pub struct Ward {
     pub last_heard: Moment,
     /// The time at which the beds were last counted. If the report gave no such time, the time at
     /// which the report arrived.
-    pub counted: Since<Moment>,
+    pub counted: AddedField<Moment>,
     /// The number of beds that the ward has acknowledged as free again since the latest report.
     pub returned: u32,
     /// Commitments included in the report that have since ended, and whose beds the ward has not
@@ -148,9 +148,9 @@ pub struct Ward {
     pub last_number: u64,
     /// The value of `last_number` when a fresh report last showed spare capacity. All commitments
     /// up to this number have a bed, including those granted over capacity.
-    pub placed_through: Since<u64>,
+    pub placed_through: AddedField<u64>,
     /// The number of patients whose recorded arrival contradicts the latest report; unset if zero.
-    pub contradicted: Since<u32>,
+    pub contradicted: AddedField<u32>,
     /// The live commitments, keyed by their number in this ward.
     pub live: Derived<Arc<BTreeMap<u64, CommitmentId>>>,
     /// The number of live commitments that the report does not include.
@@ -182,7 +182,7 @@ impl Ward {
     /// plus those returned since, minus those beyond the confirmed total. Unconfirmed beds are
     /// conservatively assumed to be among the free ones.
     #[must_use]
-    pub fn offered(&self) -> u32 {
+    pub fn gross_available(&self) -> u32 {
         let (Registered::Confirmed(beds), Some(report)) = (self.registered, self.current_report())
         else {
             return 0;
@@ -195,7 +195,7 @@ impl Ward {
     /// Places that may be granted now.
     #[must_use]
     pub fn available(&self) -> u32 {
-        self.offered().saturating_sub(*self.unaccounted)
+        self.gross_available().saturating_sub(*self.unaccounted)
     }
 
     /// Returns the occupancy in thousandths of the confirmed beds.
@@ -210,7 +210,7 @@ impl Ward {
     /// zero.
     #[must_use]
     pub fn overcommitted(&self) -> u32 {
-        self.unaccounted.saturating_sub(self.offered())
+        self.unaccounted.saturating_sub(self.gross_available())
     }
 
     /// Sets the number of beds confirmed by an operator.
@@ -223,7 +223,7 @@ impl Ward {
     /// but are not included or have no occupied bed, and those who appear to occupy a bed without a
     /// recorded arrival. A bed set aside for a late patient is free but not available, which is no
     /// contradiction.
-    pub(crate) fn contradictions<'a>(
+    pub(crate) fn count_contradictions<'a>(
         &self,
         lookup: impl Fn(CommitmentId) -> Option<&'a Commitment>,
     ) -> u32 {

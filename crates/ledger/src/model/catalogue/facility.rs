@@ -8,7 +8,7 @@ use crate::model::ids::ServiceId;
 use crate::model::moment::Moment;
 use crate::model::numbered::numbered;
 use crate::model::people::envelope::{EnvelopeKey, EnvelopeKeys};
-use crate::model::since::Since;
+use crate::model::since::AddedField;
 use crate::model::text::Text;
 use alloc::vec::Vec;
 
@@ -30,10 +30,10 @@ pub struct FacilityProfile {
     pub zone: Text<ZONE_BYTES_MAX>,
     /// Its switchboard number, for use during network outages. An import that omits it keeps the
     /// stored value.
-    pub telephone: Since<Text<TELEPHONE_BYTES_MAX>>,
+    pub telephone: AddedField<Text<TELEPHONE_BYTES_MAX>>,
     /// Its street address, printed on appointment slips. An import that omits it keeps the stored
     /// value.
-    pub address: Since<Text<ADDRESS_BYTES_MAX>>,
+    pub address: AddedField<Text<ADDRESS_BYTES_MAX>>,
 }
 
 impl FacilityProfile {
@@ -122,7 +122,7 @@ pub struct Facility {
     /// Its services, ordered by code.
     pub services: Vec<(ServiceCode, ServiceId)>,
     /// The public keys for encrypting its envelopes.
-    pub envelope_keys: Since<EnvelopeKeys>,
+    pub envelope_keys: AddedField<EnvelopeKeys>,
 }
 
 impl Facility {

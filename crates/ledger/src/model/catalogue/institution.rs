@@ -1,7 +1,7 @@
 //! The institutions of the health sector.
 
 use crate::limits::NAME_BYTES_MAX;
-use crate::model::{Day, Since, Text};
+use crate::model::{AddedField, Day, Text};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::fmt;
@@ -45,14 +45,14 @@ pub struct Institution {
     /// Its display name, e.g. "IMSS-Bienestar".
     pub name: Text<NAME_BYTES_MAX>,
     /// Its own holidays. An update that omits them keeps the stored ones.
-    pub holidays: Since<Arc<Holidays>>,
+    pub holidays: AddedField<Arc<Holidays>>,
 }
 
 impl Institution {
     /// Creates an institution with only a name.
     #[must_use]
-    pub const fn named(name: Text<NAME_BYTES_MAX>) -> Self {
-        Self { name, holidays: Since(None) }
+    pub const fn with_name(name: Text<NAME_BYTES_MAX>) -> Self {
+        Self { name, holidays: AddedField(None) }
     }
 
     /// Returns the institution's own holidays.

@@ -10,7 +10,7 @@ use crate::model::numbered::numbered;
 use crate::model::schedules::attendance::Attendance;
 use crate::model::schedules::schedule::Timetable;
 use crate::model::schedules::waiting::{WaitingEntry, WaitingList};
-use crate::model::since::Since;
+use crate::model::since::AddedField;
 use crate::model::text::Text;
 use alloc::collections::BTreeSet;
 use alloc::sync::Arc;
@@ -26,9 +26,9 @@ impl ServiceCode {
     /// contains anything but lower-case letters, digits and hyphens.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
-        let fits = |b: u8| b.is_ascii_lowercase() || b.is_ascii_digit() || b == b'-';
-        let framed = !text.is_empty() && !text.starts_with('-') && !text.ends_with('-');
-        if !framed || !text.bytes().all(fits) {
+        let is_allowed = |b: u8| b.is_ascii_lowercase() || b.is_ascii_digit() || b == b'-';
+        let has_valid_ends = !text.is_empty() && !text.starts_with('-') && !text.ends_with('-');
+        if !has_valid_ends || !text.bytes().all(is_allowed) {
             return None;
         }
         Text::new(text).ok().map(Self)
@@ -89,7 +89,7 @@ impl ServiceKind {
 }
 
 /// The descriptive part of a service record, which a catalogue import replaces and queries return
-/// whole. New fields must be wrapped in [`Since`].
+/// whole. New fields must be wrapped in [`AddedField`].
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct ServiceProfile {
     /// The kind of service, which is immutable.
@@ -280,11 +280,11 @@ pub struct Service {
     /// Its bed state, if it is a bed service.
     pub ward: Option<Ward>,
     /// Its schedule, if it has one.
-    pub timetable: Since<Arc<Timetable>>,
+    pub timetable: AddedField<Arc<Timetable>>,
     /// Its waiting list, if not empty.
-    pub waiting: Since<Arc<WaitingList>>,
+    pub waiting: AddedField<Arc<WaitingList>>,
     /// Its attendance statistics, if any were recorded.
-    pub attendance: Since<Attendance>,
+    pub attendance: AddedField<Attendance>,
     /// Its published agendas that have not ended, if it is an appointment service.
     pub agendas: Derived<Arc<BTreeSet<AgendaId>>>,
 }
@@ -304,7 +304,7 @@ impl Service {
         }
         match &self.ward {
             None if self.agendas.is_empty() => AvailabilitySummary::Unavailable,
-            None => AvailabilitySummary::Available { twelfths: 0 },
+            None => AvailabilitySummary::Available { load_twelfths: 0 },
             Some(ward) => match (ward.registered, ward.current_report()) {
                 (Registered::Unknown | Registered::Proposed(_), _) => {
                     AvailabilitySummary::Unavailable
@@ -315,7 +315,7 @@ impl Service {
                 }
                 (Registered::Confirmed(_), Some(_)) => {
                     let twelfths = u32::from(ward.load_permille()) * 12 / 1_000;
-                    AvailabilitySummary::Available { twelfths: twelfths.min(11) as u8 }
+                    AvailabilitySummary::Available { load_twelfths: twelfths.min(11) as u8 }
                 }
             },
         }

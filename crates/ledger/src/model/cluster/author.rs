@@ -3,7 +3,7 @@
 use crate::model::ids::FacilityId;
 use crate::model::numbered::numbered;
 use crate::model::people::person::PersonId;
-use crate::model::since::Since;
+use crate::model::since::AddedField;
 use core::fmt;
 
 /// An authenticated caller: the ID assigned by the gateway, and the role in which the caller acts.
@@ -35,18 +35,21 @@ impl Author {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct CallerContext {
     /// The facility where the caller works.
-    pub facility: Since<FacilityId>,
+    pub facility: AddedField<FacilityId>,
     /// The person on whose behalf the call is made: the caller, or a patient who is present with
     /// the caller.
-    pub person: Since<PersonId>,
+    pub person: AddedField<PersonId>,
     /// The caller's own person ID, when a citizen acts on behalf of another person.
-    pub representative: Since<PersonId>,
+    pub representative: AddedField<PersonId>,
 }
 
 impl CallerContext {
     /// A context with no field set.
-    pub const NONE: Self =
-        Self { facility: Since(None), person: Since(None), representative: Since(None) };
+    pub const NONE: Self = Self {
+        facility: AddedField(None),
+        person: AddedField(None),
+        representative: AddedField(None),
+    };
 
     /// Whether no field is set.
     #[must_use]

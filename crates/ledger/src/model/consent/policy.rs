@@ -10,7 +10,7 @@ use crate::model::cluster::author::{Author, Roles};
 use crate::model::moment::Moment;
 use crate::model::referrals::routing::Routing;
 use crate::model::referrals::times::ReferralTimes;
-use crate::model::since::Since;
+use crate::model::since::AddedField;
 use crate::model::text::Text;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -53,12 +53,12 @@ pub struct Policy {
     /// Seconds for which an overdue patient's bed stays booked before it ends as a no-show. For
     /// bookings already overdue when this is set, the period starts then. If unset, the bed stays
     /// booked until a no-show is reported.
-    pub overdue_seconds: Since<u32>,
+    pub overdue_seconds: AddedField<u32>,
     /// The evidence that a consent needs for each purpose; [`EvidenceRules::DEFAULT`] if unset.
-    pub evidence: Since<EvidenceRules>,
+    pub evidence: AddedField<EvidenceRules>,
     /// The staff logins that may send their institution's affiliation feed (the updates on who is
     /// affiliated with it).
-    pub feeders: Since<Arc<Feeders>>,
+    pub feeders: AddedField<Arc<Feeders>>,
 }
 
 impl Policy {

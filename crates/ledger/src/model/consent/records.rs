@@ -8,7 +8,7 @@ use crate::model::cluster::author::Author;
 use crate::model::moment::Moment;
 use crate::model::numbered::numbered;
 use crate::model::people::person::PersonId;
-use crate::model::since::Since;
+use crate::model::since::AddedField;
 use crate::model::text::Text;
 use alloc::vec::Vec;
 
@@ -84,9 +84,9 @@ pub struct Consent {
     pub revoked: Moment,
     /// Its evidence. Absent if the caller was not authenticated or the feature level was lower;
     /// such a consent suffices for every purpose in its scope.
-    pub attestation: Since<Attestation>,
+    pub attestation: AddedField<Attestation>,
     /// The person's report that they did not give it.
-    pub dispute: Since<ConsentDispute>,
+    pub dispute: AddedField<ConsentDispute>,
 }
 
 impl Consent {

@@ -6,7 +6,7 @@ use crate::model::catalogue::institution::InstitutionCode;
 use crate::model::day::Day;
 use crate::model::moment::Moment;
 use crate::model::numbered::numbered;
-use crate::model::since::Since;
+use crate::model::since::AddedField;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::num::{NonZeroU8, NonZeroU128};
@@ -150,9 +150,9 @@ pub struct PersonExtras {
     /// The duplicates that were merged into this person.
     pub merged_from: Vec<PersonId>,
     /// The time at which the death was recorded.
-    pub died: Since<Moment>,
+    pub died: AddedField<Moment>,
     /// The people who may act on this person's behalf.
-    pub representatives: Since<Representatives>,
+    pub representatives: AddedField<Representatives>,
 }
 
 impl Person {
@@ -193,7 +193,7 @@ impl Person {
 
     /// Sets or clears the death record.
     pub fn set_death(&mut self, died: Option<Moment>) {
-        self.extras_mut().died = Since(died);
+        self.extras_mut().died = AddedField(died);
         self.extras = self.extras.take().filter(|extras| **extras != PersonExtras::default());
     }
 
@@ -207,7 +207,7 @@ impl Person {
     /// Replaces the representatives.
     pub(crate) fn set_representatives(&mut self, all: Vec<Representation>) {
         self.extras_mut().representatives =
-            Since((!all.is_empty()).then_some(Representatives { all }));
+            AddedField((!all.is_empty()).then_some(Representatives { all }));
         self.extras = self.extras.take().filter(|extras| **extras != PersonExtras::default());
     }
 

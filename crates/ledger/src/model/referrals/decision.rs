@@ -3,7 +3,7 @@
 use crate::limits::{DECISION_EXCLUDED_MAX, DECISION_ROWS_MAX};
 use crate::model::ids::{PolicyVersion, ServiceId};
 use crate::model::moment::{Moment, Revision};
-use crate::model::since::Since;
+use crate::model::since::AddedField;
 use alloc::vec::Vec;
 
 /// The inputs and results of a ranking, as integers and without patient identity, so that the costs
@@ -23,7 +23,7 @@ pub struct Decision {
     /// The number of excluded services per reason, sorted by reason code.
     pub excluded: Vec<Excluded>,
     /// The search radius in seconds of road travel; unset for the whole country.
-    pub radius_seconds: Since<u32>,
+    pub radius_seconds: AddedField<u32>,
 }
 
 /// One ranked candidate and the components of its cost.

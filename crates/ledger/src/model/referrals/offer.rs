@@ -5,7 +5,7 @@ use crate::model::consent::basis::Basis;
 use crate::model::ids::{CommitmentId, ServiceId};
 use crate::model::moment::Moment;
 use crate::model::numbered::numbered;
-use crate::model::since::Since;
+use crate::model::since::AddedField;
 
 /// A place that is offered for a referral.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
@@ -27,7 +27,7 @@ pub struct Offer {
     /// For a cross-institution offer, the legal basis at the time of the offer. For an invitation,
     /// the consent request or justification is created only on acceptance, so the basis may have no
     /// `reference` yet. The basis is checked again on acceptance.
-    pub basis: Since<Basis>,
+    pub basis: AddedField<Basis>,
 }
 
 /// Whether an offered place is reserved until the facility answers.

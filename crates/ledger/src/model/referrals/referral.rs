@@ -33,14 +33,16 @@ use super::offer::{Offer, OfferAnswer, OfferKind};
 use super::queue_priority::QueuePriority;
 use super::stage::Stage;
 use super::times::ByTriage;
-use crate::limits::{ARRIVED_SECONDS, CLOSED_SECONDS, SEARCH_SECONDS_MIN};
+use crate::limits::{
+    ADMISSION_TIMEOUT_SECONDS, CLOSED_REFERRAL_RETENTION_SECONDS, SEARCH_SECONDS_MIN,
+};
 use crate::model::beds::need::Need;
 use crate::model::cluster::author::Author;
 use crate::model::consent::basis::Triage;
 use crate::model::ids::{CommitmentId, FacilityId, ServiceId};
 use crate::model::moment::Moment;
 use crate::model::people::person::PersonId;
-use crate::model::since::Since;
+use crate::model::since::AddedField;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
@@ -89,9 +91,9 @@ pub struct Referral {
     /// The routing decision that led to the latest offers, or that found no place to offer.
     pub decision: Option<Arc<Decision>>,
     /// The facility where the patient is already known, if specified.
-    pub known_at: Since<FacilityId>,
+    pub known_at: AddedField<FacilityId>,
     /// The caller who assigned the triage level, if that happened after the request.
-    pub triaged_by: Since<Author>,
+    pub triaged_by: AddedField<Author>,
 }
 
 /// The triage level that a rule set derives from a questionnaire. It can raise the urgency assigned
@@ -215,10 +217,10 @@ impl Referral {
             Stage::Accepted | Stage::TransportArranged | Stage::Departed | Stage::Returned => {
                 self.expected_arrival
             }
-            Stage::Arrived => self.since.plus_seconds(ARRIVED_SECONDS),
+            Stage::Arrived => self.since.plus_seconds(ADMISSION_TIMEOUT_SECONDS),
             Stage::Admitted => self.since.plus_seconds(timeouts.expire_seconds),
             Stage::ReturnOwed => self.since.plus_seconds(timeouts.return_seconds),
-            Stage::Closed(_) => self.since.plus_seconds(CLOSED_SECONDS),
+            Stage::Closed(_) => self.since.plus_seconds(CLOSED_REFERRAL_RETENTION_SECONDS),
         }
     }
 }

@@ -7,7 +7,7 @@ use crate::limits::{
 };
 use crate::model::catalogue::institution::InstitutionCode;
 use crate::model::consent::basis::Triage;
-use crate::model::since::Since;
+use crate::model::since::AddedField;
 use crate::model::text::Text;
 use alloc::vec::Vec;
 
@@ -52,9 +52,9 @@ pub struct ReferralTimes {
     /// Seconds after an escalation until an open referral expires or its owner is reminded again.
     pub expire_seconds: u32,
     /// The search radius settings. If unset, searches cover the whole country from the start.
-    pub search_radius: Since<SearchRadius>,
+    pub search_radius: AddedField<SearchRadius>,
     /// The rule for sending emergency patients to a full ward. If unset, that never happens.
-    pub overcapacity: Since<Overcapacity>,
+    pub overcapacity: AddedField<Overcapacity>,
 }
 
 /// The rule that keeps emergency patients from being turned away or driven past capable hospitals.
@@ -85,8 +85,8 @@ impl ReferralTimes {
             triage_seconds: 300,
             return_seconds: 7 * 86_400,
             expire_seconds: 30 * 86_400,
-            search_radius: Since(None),
-            overcapacity: Since(None),
+            search_radius: AddedField(None),
+            overcapacity: AddedField(None),
         }
     }
 

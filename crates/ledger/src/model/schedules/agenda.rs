@@ -8,7 +8,7 @@ use crate::collections::derived::Derived;
 use crate::limits::UNREPORTED_AFTER_SECONDS;
 use crate::model::ids::{FacilityId, ServiceId, SlotId};
 use crate::model::moment::Moment;
-use crate::model::since::Since;
+use crate::model::since::AddedField;
 use alloc::collections::BTreeSet;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -136,20 +136,20 @@ pub struct Agenda {
     pub blocked: BTreeSet<u16>,
     /// The *dropped* slots: those that are blocked because they were removed from the service's
     /// schedule.
-    pub dropped: Since<Arc<DroppedSlots>>,
+    pub dropped: AddedField<Arc<DroppedSlots>>,
     /// Slots that had been blocked manually before they were removed from the schedule. If the
     /// schedule includes their time again, that time stays blocked.
-    pub closed: Since<Arc<SlotList>>,
+    pub closed: AddedField<Arc<SlotList>>,
     /// The quotas and the overbooking of its slots.
-    pub sessions: Since<Arc<Sessions>>,
+    pub sessions: AddedField<Arc<Sessions>>,
     /// The slot index of each completed visit.
-    pub served: Since<Arc<SlotList>>,
+    pub served: AddedField<Arc<SlotList>>,
     /// Number of rows already evicted; set only for a *weekly* agenda. A weekly agenda is generated
     /// from a schedule, has one row per week, gains rows as the booking horizon advances, and
     /// evicts past rows one at a time.
-    pub evicted_weeks: Since<u16>,
+    pub evicted_weeks: AddedField<u16>,
     /// The practitioners of its slots.
-    pub staffing: Since<Arc<Staffing>>,
+    pub staffing: AddedField<Arc<Staffing>>,
     /// The commitments in each slot.
     pub taken: Derived<Occupancy>,
 }

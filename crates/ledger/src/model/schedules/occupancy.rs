@@ -6,10 +6,10 @@ use alloc::vec::Vec;
 
 /// The live commitments of an agenda, and their count per slot.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Occupancy(Option<Arc<Lists>>);
+pub struct Occupancy(Option<Arc<OccupancyLists>>);
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-struct Lists {
+struct OccupancyLists {
     /// Each commitment and its slot index, in grant order.
     live: Vec<(CommitmentId, u16)>,
     /// The index and commitment count of each occupied slot, sorted by index.
@@ -44,7 +44,7 @@ impl Occupancy {
 
     /// Adds a commitment. Returns `false` if the slot's counter is at its maximum.
     pub(crate) fn add(&mut self, id: CommitmentId, index: u16) -> bool {
-        let Lists { live, counts } = Arc::make_mut(self.0.get_or_insert_default());
+        let OccupancyLists { live, counts } = Arc::make_mut(self.0.get_or_insert_default());
         match counts.binary_search_by_key(&index, |(slot, _)| *slot) {
             Ok(at) if counts[at].1 == u8::MAX => return false,
             Ok(at) => counts[at].1 += 1,
@@ -59,7 +59,9 @@ impl Occupancy {
 
     /// Removes a commitment. Returns whether it was present.
     pub(crate) fn remove(&mut self, id: CommitmentId, index: u16) -> bool {
-        let Some(Lists { live, counts }) = self.0.as_mut().map(Arc::make_mut) else { return false };
+        let Some(OccupancyLists { live, counts }) = self.0.as_mut().map(Arc::make_mut) else {
+            return false;
+        };
         let slot = counts.binary_search_by_key(&index, |(slot, _)| *slot);
         let (Ok(at), Ok(slot)) = (live.binary_search(&(id, index)), slot) else { return false };
         live.remove(at);

@@ -7,7 +7,7 @@ use core::ops::Range;
 
 /// A slot that is not part of an agenda yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Opening {
+pub struct PlannedSlot {
     /// The start time.
     pub start: Moment,
     /// The end time.
@@ -19,14 +19,14 @@ pub struct Opening {
 impl AgendaShape {
     /// Returns the slot with this index.
     #[must_use]
-    pub fn opening(&self, index: u16) -> Opening {
+    pub fn opening(&self, index: u16) -> PlannedSlot {
         let start = self.slot_start(index);
         let end = start.plus_seconds(self.length_seconds.into());
-        Opening { start, end, capacity: self.capacity }
+        PlannedSlot { start, end, capacity: self.capacity }
     }
 
     /// Returns all slots, in time order.
-    pub fn openings(self) -> impl Iterator<Item = Opening> {
+    pub fn openings(self) -> impl Iterator<Item = PlannedSlot> {
         (0..u16::try_from(self.slots()).unwrap_or(u16::MAX)).map(move |index| self.opening(index))
     }
 
@@ -53,10 +53,10 @@ impl AgendaShape {
 
     /// Groups consecutive slots into single-row grids, one for each run of identical, evenly spaced
     /// slots.
-    pub fn from_openings(openings: impl IntoIterator<Item = Opening>) -> Vec<Self> {
+    pub fn from_openings(openings: impl IntoIterator<Item = PlannedSlot>) -> Vec<Self> {
         let seconds = |to: Moment, from| u32::try_from(to.seconds_since(from)).unwrap_or(u32::MAX);
         let mut shapes: Vec<Self> = Vec::new();
-        for Opening { start, end, capacity } in openings {
+        for PlannedSlot { start, end, capacity } in openings {
             let length_seconds = seconds(end, start);
             if let Some(last) = shapes.last_mut() {
                 let step_seconds =

@@ -3,7 +3,7 @@
 use crate::limits::{
     COUNTER_LATE_SECONDS_MAX, COUNTER_OPENS_SECONDS, SESSION_PAUSE_SECONDS, WEEK_SECONDS,
 };
-use crate::model::{Agenda, FacilityId, Moment, Since};
+use crate::model::{AddedField, Agenda, FacilityId, Moment};
 use alloc::vec::Vec;
 
 /// The kind of booking for which a slot is reserved.
@@ -66,10 +66,10 @@ pub struct Session {
     /// Its slot quotas.
     pub quotas: Quotas,
     /// Recurrence data, set only in a weekly agenda.
-    pub weekly: Since<Weekly>,
+    pub weekly: AddedField<Weekly>,
     /// The staff number of the practitioner whose slots this session covers. It is set only in
     /// commands; agendas do not store it.
-    pub practitioner: Since<u32>,
+    pub practitioner: AddedField<u32>,
 }
 
 /// A session's recurrence in a weekly agenda, whose weeks are opened one at a time.
@@ -85,7 +85,7 @@ impl Session {
     /// Returns the single occurrence `weeks` weeks later.
     fn weeks_later(&self, weeks: u64) -> Self {
         let later = |moment: Moment| moment.plus_seconds(weeks * u64::from(WEEK_SECONDS));
-        let weekly = Since(self.weekly.0.map(|weekly| Weekly { repeats: 0, ..weekly }));
+        let weekly = AddedField(self.weekly.0.map(|weekly| Weekly { repeats: 0, ..weekly }));
         Self { from: later(self.from), until: later(self.until), weekly, ..*self }
     }
 
@@ -168,11 +168,12 @@ impl Agenda {
     #[inline]
     pub fn capacity(&self, index: u16) -> u8 {
         let overbooked = self.sessions.0.as_ref().filter(|sessions| sessions.overbooking > 0);
-        let extra = overbooked.and_then(|sessions| self.extra(index, sessions.overbooking));
+        let extra =
+            overbooked.and_then(|sessions| self.overbooking_allowance(index, sessions.overbooking));
         self.shape.capacity.saturating_add(extra.unwrap_or(0))
     }
 
-    fn extra(&self, index: u16, percent: u8) -> Option<u8> {
+    fn overbooking_allowance(&self, index: u16, percent: u8) -> Option<u8> {
         let (session, seconds) = self.session(index)?;
         let percent = session.weekly.0.map_or(percent, |weekly| weekly.overbooking);
         let step = u64::from(session.step_seconds);
@@ -222,11 +223,11 @@ impl Agenda {
     /// still count as used.
     #[must_use]
     pub fn remaining(&self, index: u16, now: Moment) -> u8 {
-        if self.is_busy(index) { 0 } else { self.unused(index, now) }
+        if self.is_busy(index) { 0 } else { self.remaining_ignoring_practitioner(index, now) }
     }
 
     /// Like `remaining`, but ignores whether the practitioner is busy.
-    pub(crate) fn unused(&self, index: u16, now: Moment) -> u8 {
+    pub(crate) fn remaining_ignoring_practitioner(&self, index: u16, now: Moment) -> u8 {
         let served = self.served.0.as_ref().filter(|_| self.shape.slot_start(index) <= now);
         let used =
             served.map_or(0, |served| served.slots.iter().filter(|slot| **slot == index).count());

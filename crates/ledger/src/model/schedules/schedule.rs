@@ -5,7 +5,7 @@
 //! local time.
 
 use crate::limits::{EXCEPTIONS_PER_SCHEDULE_MAX, SHIFTS_MAX, ZONE_BYTES_MAX};
-use crate::model::{Contact, Day, Moment, Quotas, Revision, Since, Text};
+use crate::model::{AddedField, Contact, Day, Moment, Quotas, Revision, Text};
 use alloc::vec::Vec;
 
 /// A recurring block of working hours.
@@ -36,9 +36,9 @@ pub struct Shift {
     /// Whether it is held on official holidays too.
     pub on_holidays: bool,
     /// Its slot quotas.
-    pub quotas: Since<Quotas>,
+    pub quotas: AddedField<Quotas>,
     /// The staff number of the practitioner who works it.
-    pub practitioner: Since<u32>,
+    pub practitioner: AddedField<u32>,
 }
 
 /// A range of days that is closed, entirely or for the same hours of each day.
@@ -54,7 +54,7 @@ pub struct Closure {
     /// closure ends on the next day.
     pub until_minute: u16,
     /// The absent practitioner. If set, only their shifts lose slots.
-    pub practitioner: Since<u32>,
+    pub practitioner: AddedField<u32>,
 }
 
 /// A service's schedule, as specified by the clinic.
@@ -71,9 +71,9 @@ pub struct Schedule {
     /// The minute of the day at which one more day opens for booking.
     pub release_minute: u16,
     /// The maximum overbooking percentage that the clinic accepts to offset no-shows.
-    pub overbooking: Since<u8>,
+    pub overbooking: AddedField<u8>,
     /// The contact details for its teleconsultations.
-    pub contact: Since<Contact>,
+    pub contact: AddedField<Contact>,
 }
 
 impl Schedule {
@@ -135,5 +135,5 @@ pub struct Timetable {
     /// The revision of its last change.
     pub version: Revision,
     /// Set if all its slots were assigned to the practitioners of their shifts.
-    pub staffed: Since<bool>,
+    pub staffed: AddedField<bool>,
 }

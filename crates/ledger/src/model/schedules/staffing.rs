@@ -1,7 +1,7 @@
 //! Which practitioner sees the patients of each slot.
 
 use crate::collections::derived::Derived;
-use crate::model::{Agenda, Moment, Opening};
+use crate::model::{Agenda, Moment, PlannedSlot};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 
@@ -57,7 +57,7 @@ impl Agenda {
     pub(crate) fn slots_of(
         &self,
         practitioner: u32,
-        time: Opening,
+        time: PlannedSlot,
     ) -> impl Iterator<Item = u16> + use<'_> {
         let length = u64::from(self.shape.length_seconds) * 1_000_000;
         let earliest = Moment::from_micros((time.start.micros() + 1).saturating_sub(length));

@@ -1,6 +1,6 @@
 //! Waiting lists for appointments.
 
-use crate::limits::{WAITING_NOTICE_SECONDS, WAITING_OFFERS_MAX};
+use crate::limits::{WAITING_LEAD_TIME_SECONDS, WAITING_OFFERS_MAX};
 use crate::model::{Author, CommitmentId, Moment, PersonId, Place};
 use alloc::vec::Vec;
 
@@ -34,7 +34,7 @@ impl WaitingEntry {
     /// Returns the earliest start of a slot that can be offered at `now`.
     #[must_use]
     pub fn earliest_offer(&self, now: Moment) -> Moment {
-        self.earliest.max(now.plus_seconds(WAITING_NOTICE_SECONDS))
+        self.earliest.max(now.plus_seconds(WAITING_LEAD_TIME_SECONDS))
     }
 
     /// Whether the entry's time window has passed or it has used all its offers.

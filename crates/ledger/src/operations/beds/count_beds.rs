@@ -2,7 +2,7 @@
 
 use super::report::{Report, check_count_time};
 use crate::limits::EXCEPTIONS_MAX;
-use crate::model::{BedCount, Moment, ServiceId, Since, Ward, WardReport};
+use crate::model::{AddedField, BedCount, Moment, ServiceId, Ward, WardReport};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::{ApplyContext, State};
@@ -37,7 +37,7 @@ impl CountBeds {
             ward.current_report().ok_or(Rejection::NeverReported)?;
             self.write(context, |ward| {
                 ward.last_heard = ward.last_heard.max(counted);
-                ward.counted = Since(Some(counted));
+                ward.counted = AddedField(Some(counted));
             });
             return Ok(Done::Plain);
         };
@@ -53,14 +53,14 @@ impl CountBeds {
             available: self.available,
             accounted_through,
             exceptions,
-            counted: Since(Some(counted)),
+            counted: AddedField(Some(counted)),
         };
         let watermark = last_report.map_or(0, WardReport::watermark);
         let beds = report.validate_counts()?;
         let done = report.store(context, beds);
         self.write(context, |ward| {
             if let Some(last_report) = &mut ward.report {
-                last_report.reported_through = Since(Some(watermark));
+                last_report.reported_through = AddedField(Some(watermark));
             }
         });
         Ok(done)

@@ -6,7 +6,7 @@ use crate::limits::{
     BEDS_PER_SERVICE_MAX, COUNTED_SKEW_SECONDS, EXCEPTIONS_MAX, REPORT_SEQUENCE_MAX,
 };
 use crate::model::{
-    BedCount, ExcessClaim, FacilityId, Feature, Moment, Registered, ServiceId, Since, Ward,
+    AddedField, BedCount, ExcessClaim, FacilityId, Feature, Moment, Registered, ServiceId, Ward,
     WardReport,
 };
 use crate::outcome::Done;
@@ -34,7 +34,7 @@ pub struct Report {
     pub exceptions: Vec<u64>,
     /// The time of the count, which determines the report's age. If unset, a report that repeats
     /// the previous numbers does not count as fresh.
-    pub counted: Since<Moment>,
+    pub counted: AddedField<Moment>,
 }
 
 impl Report {
@@ -88,7 +88,7 @@ impl Report {
     /// Checks that the report is self-consistent, and returns its total number of beds.
     pub(crate) fn validate_counts(&self) -> Result<u32, Rejection> {
         let total = self.beds.physical_total();
-        let bound = if let Some(bound) = self.beds.contradiction(self.available) {
+        let bound = if let Some(bound) = self.beds.failed_check(self.available) {
             bound
         } else if self.exceptions.len() > EXCEPTIONS_MAX
             || self.exceptions.iter().any(|n| *n == 0 || *n > self.accounted_through)
@@ -129,21 +129,21 @@ impl Report {
             let report = self.to_ward_report();
             // A report that repeats the previous numbers is fresh only if the beds were recounted,
             // because 45 % of hospitals' daily reports repeat the previous day's.
-            let repeats = ward.current_report().is_some_and(|last| last.has_same_figures(&report));
+            let repeats = ward.current_report().is_some_and(|last| last.has_same_counts(&report));
             let default_time = if repeats { ward.last_counted() } else { moment };
             let counted = self.counted.0.map_or(default_time, |counted| counted.min(moment));
             ward.last_heard = if repeats { ward.last_heard.max(counted) } else { counted };
-            ward.counted = Since(records_count_time.then_some(counted));
+            ward.counted = AddedField(records_count_time.then_some(counted));
             ward.report = Some(report);
             ward.claim = ward.claim.filter(|_| has_excess);
             ward.returned = 0;
             ward.awaiting_return.clear();
             ward.unaccounted.0 = ward.count_unaccounted();
-            let contradicted = ward.contradictions(|id| commitments.get(id.0));
-            ward.contradicted = Since((contradicted > 0).then_some(contradicted));
+            let contradicted = ward.count_contradictions(|id| commitments.get(id.0));
+            ward.contradicted = AddedField((contradicted > 0).then_some(contradicted));
             let now = (ward.available(), ward.overcommitted());
             if now != before && now.0 > 0 {
-                ward.placed_through = Since(Some(ward.last_number));
+                ward.placed_through = AddedField(Some(ward.last_number));
             }
             (before, now)
         });
@@ -164,7 +164,7 @@ impl Report {
             available: self.available,
             accounted_through: self.accounted_through,
             exceptions: self.exceptions.iter().copied().collect(),
-            reported_through: Since(None),
+            reported_through: AddedField(None),
         }
     }
 
@@ -205,7 +205,7 @@ impl Report {
 impl BedCount {
     /// Returns the check that these counts fail, given the number of free and usable beds.
     #[must_use]
-    pub fn contradiction(&self, available: u32) -> Option<Limit> {
+    pub fn failed_check(&self, available: u32) -> Option<Limit> {
         let total = self.physical_total();
         if total != self.usable_total() {
             Some(Limit::BedTotals)

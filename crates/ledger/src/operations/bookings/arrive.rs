@@ -1,7 +1,7 @@
 //! Record a patient's arrival.
 
 use crate::events::EventKind;
-use crate::model::{Action, CommitmentId, Feature, Moment, Place, Since, Status};
+use crate::model::{Action, AddedField, CommitmentId, Feature, Moment, Place, Status};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
@@ -36,7 +36,7 @@ impl Arrive {
             booking.status = Status::Arrived;
             booking.overdue = false;
             if records_arrival_time && matches!(booking.place, Place::Bed(_)) {
-                booking.extras_mut().arrived = Since(Some(moment));
+                booking.extras_mut().arrived = AddedField(Some(moment));
             }
         });
         let facility = context.locate(booking.place).1;

@@ -13,9 +13,9 @@ pub struct Attend {
 }
 
 impl Attend {
-    /// Idempotent. Rejections: those of [`ApplyContext::upcoming`].
+    /// Idempotent. Rejections: those of [`ApplyContext::upcoming_appointment`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let booking = context.upcoming(self.commitment)?;
+        let booking = context.upcoming_appointment(self.commitment)?;
 
         if booking.extras.is_none_or(|rare| rare.attendance_confirmed_at.0.is_none()) {
             context.apply_schedule_event(ScheduleEvent::Attending { commitment: self.commitment });
@@ -29,7 +29,7 @@ impl ApplyContext<'_> {
     /// [`ApplyContext::active_booking`], [`Rejection::WrongKind`] for a bed,
     /// [`Rejection::AlreadyArrived`], [`Rejection::SlotBegun`], and [`Rejection::Blocked`], so that
     /// a patient does not travel to a closed slot.
-    pub(crate) fn upcoming(&self, id: CommitmentId) -> Result<Commitment, Rejection> {
+    pub(crate) fn upcoming_appointment(&self, id: CommitmentId) -> Result<Commitment, Rejection> {
         let booking = self.active_booking(id)?;
         let Place::Slot(slot) = booking.place else { return Err(Rejection::WrongKind) };
         if booking.status == Status::Arrived {

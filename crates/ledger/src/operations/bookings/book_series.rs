@@ -2,7 +2,7 @@
 
 use crate::limits::{CANDIDATES_MAX, SERIES_VISITS_MAX};
 use crate::model::{
-    Booker, CommitmentId, Feature, Moment, PersonId, Place, Service, ServiceId, Since, SlotId,
+    AddedField, Booker, CommitmentId, Feature, Moment, PersonId, Place, Service, ServiceId, SlotId,
 };
 use crate::operations::{Hold, Terms};
 use crate::state::{ApplyContext, State};
@@ -22,15 +22,15 @@ pub struct BookSeries {
     /// Whether to skip unavailable visits. Otherwise all are booked or none.
     pub best_effort: bool,
     /// The preferred practitioner, where several have a slot at the time of a visit.
-    pub practitioner: Since<u32>,
+    pub practitioner: AddedField<u32>,
 }
 
 impl BookSeries {
-    /// Rejections, in order: those of [`State::open_clinic`], [`Rejection::OutOfBounds`]; then, for
+    /// Rejections, in order: those of [`State::require_open_clinic`], [`Rejection::OutOfBounds`]; then, for
     /// the first failing visit, [`Rejection::SeriesBroken`] if it has no free slot or conflicts
     /// with another booking, or any other rejection of a [`Hold`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        context.state.open_clinic(self.service)?;
+        context.state.require_open_clinic(self.service)?;
         if !(1..=SERIES_VISITS_MAX).contains(&self.starts.len()) {
             return Err(Rejection::OutOfBounds { bound: Limit::Visits });
         }
@@ -43,7 +43,7 @@ impl BookSeries {
         let (first, mut booked) = (CommitmentId(context.state.next_commitment), 0_u64);
         for (index, &starts) in self.starts.iter().enumerate() {
             let booker = Booker { is_follow_up: index > 0, ..context.booker() };
-            let service = context.state.open_clinic(self.service)?;
+            let service = context.state.require_open_clinic(self.service)?;
             let mut candidates = free_slots_at(context.state, service, starts, self.practitioner.0);
             candidates.retain(|at| {
                 context.state.check_capacity_for(booker, *at, context.moment, 0, false).is_ok()

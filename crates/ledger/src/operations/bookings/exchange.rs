@@ -49,17 +49,18 @@ impl Exchange {
         context.swap_beds((self.one, &one), (self.other, &other));
         for (id, basis) in [self.one, self.other].into_iter().zip(bases) {
             context.set_basis(id, basis);
-            context.accepted_by_exchange(id);
+            context.reassign_accepted_offer(id);
             context.on_bed_occupied(id);
         }
         Ok(Done::Plain)
     }
 
-    /// Swaps two appointments. Rejections: those of [`ApplyContext::movable`] for each booking,
+    /// Swaps two appointments. Rejections: those of [`ApplyContext::movable_appointment`] for each booking,
     /// [`Rejection::NotExchangeable`], then for each booking the lack of a legal basis and
     /// [`Rejection::SlotTwice`].
     fn exchange_appointments(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let (one, other) = (context.movable(self.one)?, context.movable(self.other)?);
+        let (one, other) =
+            (context.movable_appointment(self.one)?, context.movable_appointment(self.other)?);
         let [(here, _, start), (there, _, other_start)] =
             [one.place, other.place].map(|place| context.locate(place));
         if here != there || start == other_start {
@@ -107,10 +108,10 @@ impl Exchange {
 }
 
 impl ApplyContext<'_> {
-    /// Returns an [upcoming](ApplyContext::upcoming) appointment, or [`Rejection::GrantedTogether`]
+    /// Returns an [upcoming](ApplyContext::upcoming_appointment) appointment, or [`Rejection::GrantedTogether`]
     /// if it is part of a group.
-    fn movable(&self, id: CommitmentId) -> Result<Commitment, Rejection> {
-        let booking = self.upcoming(id)?;
+    fn movable_appointment(&self, id: CommitmentId) -> Result<Commitment, Rejection> {
+        let booking = self.upcoming_appointment(id)?;
         if booking.group.count > 1 { Err(Rejection::GrantedTogether) } else { Ok(booking) }
     }
 

@@ -7,9 +7,9 @@ use crate::limits::{
     HOLD_SECONDS_MIN, ITEMS_MAX,
 };
 use crate::model::{
-    Action, Author, Basis, BasisKind, Booker, Commitment, CommitmentExtras, CommitmentId, Feature,
-    GroupPosition, Moment, PersonId, Place, QueuePriority, Referral, ReferralId, Since, Status,
-    Text, Triage,
+    Action, AddedField, Author, Basis, BasisKind, Booker, Commitment, CommitmentExtras,
+    CommitmentId, Feature, GroupPosition, Moment, PersonId, Place, QueuePriority, Referral,
+    ReferralId, Status, Text, Triage,
 };
 use crate::outcome::{Done, Granted};
 use crate::rejection::Rejection;
@@ -48,7 +48,7 @@ pub struct Hold {
     /// legal basis.
     pub request_consent: bool,
     /// Whether to allow a conflict with the patient's existing bookings.
-    pub allow_conflict: Since<bool>,
+    pub allow_conflict: AddedField<bool>,
     /// The reason for allowing the grant over capacity.
     pub overcapacity: Option<Text<REASON_BYTES_MAX>>,
 }
@@ -95,7 +95,7 @@ impl Hold {
             person,
             triage: None,
             request_consent: false,
-            allow_conflict: Since(None),
+            allow_conflict: AddedField(None),
             overcapacity: None,
         }
     }
@@ -151,7 +151,7 @@ impl Hold {
         if context.state.commitments.len().saturating_add(items) > COMMITMENTS_MAX {
             return Err(Rejection::TooManyCommitments);
         }
-        let Chosen { person, choices, mut bases } = self.choose(booker, context, referral)?;
+        let Selection { person, choices, mut bases } = self.choose(booker, context, referral)?;
 
         let first = CommitmentId(context.state.next_commitment);
         let consent_deadline = match person {
@@ -202,7 +202,7 @@ impl Hold {
         booker: Booker,
         context: &ApplyContext<'_>,
         referral: Option<ReferralId>,
-    ) -> Result<Chosen, Rejection> {
+    ) -> Result<Selection, Rejection> {
         let (mut choices, mut bases) = ([0; ITEMS_MAX], [None; ITEMS_MAX]);
         let patient = context.state.patient(self.person, context.moment)?;
         context.state.check_alive(self.person)?;
@@ -236,7 +236,7 @@ impl Hold {
                 requester,
                 held: &held,
                 booked: &booked,
-                leaving: None,
+                moving_booking: None,
                 access: |place| {
                     let access = context.state.access_request(
                         place,
@@ -264,7 +264,7 @@ impl Hold {
             }
         }
         let person = patient.map_or(self.person, |patient| Some(patient.id));
-        Ok(Chosen { person, choices, bases })
+        Ok(Selection { person, choices, bases })
     }
 
     /// The action that needs a legal basis.
@@ -378,7 +378,7 @@ impl Hold {
 
 /// The selection for a hold: the patient's current ID, and each item's chosen candidate and legal
 /// basis.
-struct Chosen {
+struct Selection {
     person: Option<PersonId>,
     choices: [u8; ITEMS_MAX],
     bases: [Option<Basis>; ITEMS_MAX],
@@ -409,7 +409,7 @@ pub(crate) struct Search<'a, W, T> {
     pub booked: &'a [BookedPlace],
     /// The booking that is being moved, if any. It is ignored when checking whether a practitioner
     /// is busy.
-    pub leaving: Option<CommitmentId>,
+    pub moving_booking: Option<CommitmentId>,
     /// Builds the access request for a place.
     pub access: W,
     /// Returns how many of the same command's earlier items already take a given place.
@@ -423,12 +423,12 @@ impl<W: Fn(Place) -> Result<AccessRequest, Rejection>, T: Fn(&Place) -> usize> S
         for (at, place) in candidates.iter().enumerate() {
             match self.check_candidate(*place) {
                 Ok(basis) => return Ok((at as u8, basis)),
-                Err(refusal) => {
+                Err(rejection) => {
                     let more_actionable = best_rejection
                         .as_ref()
-                        .is_none_or(|best| actionability(&refusal) > actionability(best));
+                        .is_none_or(|best| actionability(&rejection) > actionability(best));
                     if more_actionable {
-                        best_rejection = Some(refusal);
+                        best_rejection = Some(rejection);
                     }
                 }
             }
@@ -448,7 +448,7 @@ impl<W: Fn(Place) -> Result<AccessRequest, Rejection>, T: Fn(&Place) -> usize> S
             self.now,
         )?;
         self.state.check_no_conflict(place, self.booked)?;
-        self.state.within_daily_limit(place, self.booked)?;
+        self.state.check_daily_limit(place, self.booked)?;
         Ok(basis)
     }
 
@@ -459,7 +459,9 @@ impl<W: Fn(Place) -> Result<AccessRequest, Rejection>, T: Fn(&Place) -> usize> S
             place,
         ) {
             (Err(Rejection::PractitionerBusy), Place::Slot(slot))
-                if self.leaving.is_some_and(|id| !self.state.is_busy_without(slot, &[id])) => {}
+                if self
+                    .moving_booking
+                    .is_some_and(|id| !self.state.is_busy_without(slot, &[id])) => {}
             (result, _) => result?,
         }
         if let Some(requester) = self.requester.as_ref().filter(|_| !self.overcapacity) {
@@ -479,9 +481,9 @@ impl<W: Fn(Place) -> Result<AccessRequest, Rejection>, T: Fn(&Place) -> usize> S
 
 /// Ranks rejections by how actionable they are: consent can be requested, a hold can be released,
 /// and a full place may be free soon.
-const fn actionability(refusal: &Rejection) -> u8 {
-    match refusal {
-        _ if refusal.denial().is_some() => 5,
+const fn actionability(rejection: &Rejection) -> u8 {
+    match rejection {
+        _ if rejection.denial().is_some() => 5,
         Rejection::HoldsAnother { .. }
         | Rejection::SlotTwice { .. }
         | Rejection::HasAnother { .. }

@@ -51,7 +51,7 @@ impl Transfer {
             return context.move_group(self.commitment, &self.candidates);
         }
         let (vacated, is_single) = (booking.place, booking.series().is_none());
-        let granted = self.move_alone(context, booking, context.booker())?;
+        let granted = self.move_single(context, booking, context.booker())?;
         if is_single {
             context.on_direct_booking(granted.first);
         }
@@ -60,7 +60,7 @@ impl Transfer {
     }
 
     /// Moves one booking. The caller offers the freed place to the waiting list.
-    pub(crate) fn move_alone(
+    pub(crate) fn move_single(
         &self,
         context: &mut ApplyContext<'_>,
         booking: Commitment,
@@ -83,7 +83,7 @@ impl Transfer {
             requester,
             held: &[],
             booked: &[],
-            leaving: Some(self.commitment),
+            moving_booking: Some(self.commitment),
             access: |place| {
                 let arrival_seconds = self.arrival_seconds;
                 let request = context.state.access_request(

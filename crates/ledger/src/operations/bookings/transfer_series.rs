@@ -20,13 +20,13 @@ pub struct TransferSeries {
 
 impl TransferSeries {
     /// Rejections, in order: those of [`ApplyContext::rest_of_series`], those for an unknown place,
-    /// those of [`State::open_clinic`]; then [`Rejection::SeriesBroken`] for a visit whose new time
+    /// those of [`State::require_open_clinic`]; then [`Rejection::SeriesBroken`] for a visit whose new time
     /// is unavailable, or any other rejection of a [`Transfer`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let visits = context.rest_of_series(self.commitment)?;
         let to = self.place;
         let service = context.state.service_at(to)?;
-        let clinic = context.state.open_clinic(service)?;
+        let clinic = context.state.require_open_clinic(service)?;
         let horizon = clinic.timetable.0.as_ref().map(|timetable| timetable.horizon.clone());
         let clock = LocalTime(horizon.unwrap_or_default());
         let places = visits.iter().map(|id| Ok(context.state.find_commitment(*id)?.place));
@@ -46,15 +46,17 @@ impl TransferSeries {
                 let starts = clock.moment(local(context.state, places[index]) + shift);
                 let mut candidates = vec![to];
                 if index > 0 {
-                    let (clinic, wanted) =
-                        (context.state.open_clinic(service)?, context.state.practitioner(to));
+                    let (clinic, wanted) = (
+                        context.state.require_open_clinic(service)?,
+                        context.state.practitioner(to),
+                    );
                     candidates = free_slots_at(context.state, clinic, starts, wanted);
                 }
                 let booker = Booker { is_follow_up: index > 0, ..context.booker() };
                 let transfer =
                     Transfer { commitment: visits[index], candidates, arrival_seconds: 0 };
                 let booking = context.state.find_commitment(visits[index])?.clone();
-                transfer.move_alone(context, booking, booker).map_err(
+                transfer.move_single(context, booking, booker).map_err(
                     |rejection| match rejection {
                         rejection if is_unavailable(&rejection) => {
                             Rejection::SeriesBroken { starts }

@@ -24,7 +24,7 @@ impl CloseFacility {
         let services: Vec<_> = facility.services.iter().map(|(_, id)| *id).collect();
         context.state.check_no_commitments(services.iter().copied())?;
 
-        services.into_iter().for_each(|service| context.close(service));
+        services.into_iter().for_each(|service| context.close_service(service));
         context.state.facilities.update(u64::from(self.facility.0), |facility| {
             facility.status = FacilityStatus::Closed;
         });

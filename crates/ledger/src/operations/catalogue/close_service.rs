@@ -20,7 +20,7 @@ impl CloseService {
         let facility = context.state.open_service(self.service)?.facility;
         context.state.check_no_commitments([self.service].into_iter())?;
 
-        context.close(self.service);
+        context.close_service(self.service);
         context.state.catalogue_revision = context.revision;
         context.emit(Some(facility), EventKind::ServiceClosed { service: self.service });
         Ok(Done::Plain)

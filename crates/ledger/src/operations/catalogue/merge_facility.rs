@@ -39,7 +39,7 @@ impl MergeFacility {
         let services: Vec<_> = duplicate.services.iter().map(|(_, id)| *id).collect();
         context.state.check_no_commitments(services.iter().copied())?;
 
-        services.into_iter().for_each(|service| context.close(service));
+        services.into_iter().for_each(|service| context.close_service(service));
         for alias in &codes {
             context.state.directory.insert(alias.clues, self.into);
         }

@@ -7,9 +7,9 @@ use crate::limits::{
     ALIASES_PER_FACILITY_MAX, BEDS_PER_SERVICE_MAX, FACILITIES_MAX, SERVICES_PER_FACILITY_MAX,
 };
 use crate::model::{
-    Alias, Clues, Facility, FacilityId, FacilityProfile, FacilityStatus, InstitutionCode, Intake,
-    Level, Moment, Position, Registered, Service, ServiceCode, ServiceId, ServiceKind,
-    ServiceProfile, ServiceStatus, Since, Text, Unreliability, Ward,
+    AddedField, Alias, Clues, Facility, FacilityId, FacilityProfile, FacilityStatus,
+    InstitutionCode, Intake, Level, Moment, Position, Registered, Service, ServiceCode, ServiceId,
+    ServiceKind, ServiceProfile, ServiceStatus, Text, Unreliability, Ward,
 };
 use crate::outcome::Done;
 use crate::rejection::Rejection;
@@ -66,8 +66,8 @@ impl PutFacility {
             position: Position { latitude_e6: 17_000_000, longitude_e6: -96_000_000 },
             municipality: 20_067,
             zone: Text::new("America/Mexico_City").expect(text),
-            telephone: Since(None),
-            address: Since(None),
+            telephone: AddedField(None),
+            address: AddedField(None),
         };
         Self { clues, aliases: Vec::new(), profile, services }
     }
@@ -153,7 +153,7 @@ impl PutFacility {
             status: FacilityStatus::Open,
             aliases: Vec::new(),
             services: Vec::new(),
-            envelope_keys: Since(None),
+            envelope_keys: AddedField(None),
         }
     }
 
@@ -188,7 +188,7 @@ impl PutFacility {
             let existing =
                 renamed.aliases.iter_mut().find(|existing| existing.clues == alias.clues);
             match existing {
-                Some(existing) => existing.since = earlier(existing.since, alias.since),
+                Some(existing) => existing.since = earlier_alias_date(existing.since, alias.since),
                 None if alias.clues == renamed.clues => {}
                 None => renamed.aliases.push(*alias),
             }
@@ -299,7 +299,7 @@ impl PutService {
 
 /// Returns the earlier of two alias dates, ignoring [`Moment::ZERO`]. A monthly import knows only
 /// its own date and must not move the alias date forward.
-fn earlier(one: Moment, other: Moment) -> Moment {
+fn earlier_alias_date(one: Moment, other: Moment) -> Moment {
     if one.min(other) == Moment::ZERO { one.max(other) } else { one.min(other) }
 }
 

@@ -30,7 +30,7 @@ impl ReopenFacility {
         let services: Vec<_> = facility.services.iter().map(|(_, id)| *id).collect();
 
         context.state.facilities.update(number, |facility| facility.status = FacilityStatus::Open);
-        services.into_iter().for_each(|service| context.open(service));
+        services.into_iter().for_each(|service| context.reopen_service(service));
         context.state.catalogue_revision = context.revision;
         context.emit(Some(self.facility), EventKind::FacilityReopened { clues });
         Ok(Done::Plain)

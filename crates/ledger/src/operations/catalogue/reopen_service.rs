@@ -23,7 +23,7 @@ impl ReopenService {
         context.state.open_facility(facility)?;
 
         if status == ServiceStatus::Closed {
-            context.open(self.service);
+            context.reopen_service(self.service);
             context.state.catalogue_revision = context.revision;
             context.emit(Some(facility), EventKind::ServiceReopened { service: self.service });
         }

@@ -3,8 +3,8 @@
 use crate::events::EventKind;
 use crate::limit_kind::Limit;
 use crate::model::{
-    Action, Basis, BasisKind, Channel, CommitmentId, Consent, ConsentRequestId, Evidence, Moment,
-    Scope, Since, Status,
+    Action, AddedField, Basis, BasisKind, Channel, CommitmentId, Consent, ConsentRequestId,
+    Evidence, Moment, Scope, Status,
 };
 use crate::outcome::Done;
 use crate::rejection::Rejection;
@@ -24,7 +24,7 @@ pub struct AnswerConsentRequest {
     /// The witness's caller ID.
     pub witness: Option<u64>,
     /// The evidence that the person agreed; unset for an unauthenticated caller.
-    pub evidence: Since<Evidence>,
+    pub evidence: AddedField<Evidence>,
 }
 
 /// An answer to a consent request.
@@ -47,10 +47,10 @@ impl AnswerConsentRequest {
     /// for an end before the visit or too many consents.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         context.check_channel(self.channel, self.witness)?;
-        let request = context.state.permissions.requests.get(self.request.0);
+        let request = context.state.legal_bases.requests.get(self.request.0);
         let request = request.filter(|request| context.moment < request.deadline);
         let request = request.ok_or(Rejection::UnknownConsentRequest)?.clone();
-        let dependents = &context.state.permissions.dependents;
+        let dependents = &context.state.legal_bases.dependents;
         let dependents = dependents.of(BasisKind::ConsentRequest, self.request.0);
         let dependents: Vec<CommitmentId> = dependents.collect();
         context.check_may_answer_for(Some(request.person), dependents.iter().copied())?;
@@ -80,7 +80,7 @@ impl AnswerConsentRequest {
             granted: context.moment,
             revoked: Moment::ZERO,
             attestation: context.attest(self.evidence),
-            dispute: Since(None),
+            dispute: AddedField(None),
         })?;
 
         context.close_request(self.request);
@@ -98,7 +98,7 @@ impl AnswerConsentRequest {
             // The hold may just have ended with its group.
             let held = context.state.find_commitment(id).is_ok_and(|c| c.status == Status::Held);
             let permitted = match statement {
-                Some(_) => context.basis_given(id, Action::Hold, statement),
+                Some(_) => context.basis_with_current(id, Action::Hold, statement),
                 None => context.basis_for(id, Action::Hold),
             };
             match permitted {

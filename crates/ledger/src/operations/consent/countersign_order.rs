@@ -18,8 +18,8 @@ impl CountersignOrder {
     /// Rejections, in order: [`Rejection::RoleMissing`], [`Rejection::UnknownOrder`],
     /// [`Rejection::OrderOver`], [`Rejection::SameOfficer`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let officer = context.officer()?;
-        let order = context.state.permissions.orders.get(self.order.0);
+        let officer = context.require_officer()?;
+        let order = context.state.legal_bases.orders.get(self.order.0);
         let order = order.ok_or(Rejection::UnknownOrder)?;
         if has_ended(order, context.moment) {
             return Err(Rejection::OrderOver);
@@ -32,7 +32,7 @@ impl CountersignOrder {
         }
 
         let person = order.person;
-        context.state.permissions.orders.update(self.order.0, |order| {
+        context.state.legal_bases.orders.update(self.order.0, |order| {
             order.countersigned_by = Some(officer);
         });
         context.emit(None, EventKind::OrderCountersigned { order: self.order, person });

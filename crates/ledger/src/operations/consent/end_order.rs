@@ -20,8 +20,8 @@ impl EndOrder {
     /// Returns [`Done::Withdrawn`]. Rejections, in order: [`Rejection::RoleMissing`],
     /// [`Rejection::UnknownOrder`], [`Rejection::OrderOver`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        context.officer()?;
-        let order = context.state.permissions.orders.get(self.order.0);
+        context.require_officer()?;
+        let order = context.state.legal_bases.orders.get(self.order.0);
         let order = order.ok_or(Rejection::UnknownOrder)?;
         let (person, moment) = (order.person, context.moment);
         let erased = context.state.people.person(person) == Err(Rejection::PersonErased);
@@ -30,7 +30,7 @@ impl EndOrder {
             return Err(Rejection::OrderOver);
         }
 
-        context.state.permissions.orders.update(self.order.0, |order| {
+        context.state.legal_bases.orders.update(self.order.0, |order| {
             order.ended = moment;
             if erased {
                 order.redact();

@@ -3,7 +3,7 @@
 use crate::events::EventKind;
 use crate::limit_kind::Limit;
 use crate::limits::{
-    ORDERS_KEPT_PER_PERSON_MAX, ORDERS_MAX, ORDERS_PER_PERSON_MAX, REFERENCE_BYTES_MAX,
+    ORDERS_MAX, ORDERS_PER_PERSON_MAX, ORDERS_RETAINED_PER_PERSON_MAX, REFERENCE_BYTES_MAX,
 };
 use crate::model::{Author, Moment, Order, OrderId, PersonId, Scope, Text};
 use crate::outcome::Done;
@@ -30,16 +30,16 @@ impl EnterOrder {
     /// [`Rejection::PersonErased`], [`Rejection::OutOfBounds`], [`Rejection::UnknownInstitution`],
     /// [`Rejection::CatalogueFull`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let entered_by = context.officer()?;
+        let entered_by = context.require_officer()?;
         if self.issuer.is_empty() || self.case.is_empty() {
             return Err(Rejection::ReasonMissing);
         }
         let (person, _) = context.state.people.person(self.person)?;
         context.validate_scope(&self.scope)?;
-        let permissions = &context.state.permissions;
+        let permissions = &context.state.legal_bases;
         let live = permissions.orders_of(person).filter(|(_, o)| !has_ended(o, context.moment));
         if live.count() >= ORDERS_PER_PERSON_MAX
-            || permissions.orders_of(person).count() >= ORDERS_KEPT_PER_PERSON_MAX
+            || permissions.orders_of(person).count() >= ORDERS_RETAINED_PER_PERSON_MAX
         {
             return Err(Rejection::OutOfBounds { bound: Limit::Orders });
         }
@@ -48,8 +48,8 @@ impl EnterOrder {
         }
 
         let id = OrderId(permissions.next_order);
-        context.state.permissions.next_order += 1;
-        context.state.permissions.by_person.insert(person, BasisRecord::Order(id));
+        context.state.legal_bases.next_order += 1;
+        context.state.legal_bases.by_person.insert(person, BasisRecord::Order(id));
         let order = Order {
             person,
             scope: self.scope.clone(),
@@ -59,7 +59,7 @@ impl EnterOrder {
             countersigned_by: None,
             ended: Moment::ZERO,
         };
-        context.state.permissions.orders.insert(id.0, order);
+        context.state.legal_bases.orders.insert(id.0, order);
         context.emit(None, EventKind::OrderEntered { order: id, person });
         Ok(Done::Order(id))
     }
@@ -67,8 +67,8 @@ impl EnterOrder {
 
 impl ApplyContext<'_> {
     /// Returns the caller if the policy lets their role enter and countersign judicial orders.
-    pub(crate) fn officer(&self) -> Result<Author, Rejection> {
-        let policy = self.state.permissions.policy();
+    pub(crate) fn require_officer(&self) -> Result<Author, Rejection> {
+        let policy = self.state.legal_bases.policy();
         let is_officer =
             |author: &Author| policy.is_some_and(|(_, policy)| policy.order_roles.has(author.role));
         self.author.filter(is_officer).ok_or(Rejection::RoleMissing)

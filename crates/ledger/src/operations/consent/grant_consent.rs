@@ -4,8 +4,8 @@ use crate::events::EventKind;
 use crate::limit_kind::Limit;
 use crate::limits::{CONSENTS_MAX, CONSENTS_PER_PERSON_MAX, SCOPE_INSTITUTIONS_MAX};
 use crate::model::{
-    Attestation, BasisKind, Channel, Consent, ConsentId, Evidence, Moment, PersonId, Role, Scope,
-    Since,
+    AddedField, Attestation, BasisKind, Channel, Consent, ConsentId, Evidence, Moment, PersonId,
+    Role, Scope,
 };
 use crate::outcome::Done;
 use crate::rejection::Rejection;
@@ -23,7 +23,7 @@ pub struct GrantConsent {
     /// The witness's caller ID.
     pub witness: Option<u64>,
     /// The evidence that the person agreed; unset for an unauthenticated caller.
-    pub evidence: Since<Evidence>,
+    pub evidence: AddedField<Evidence>,
 }
 
 impl GrantConsent {
@@ -44,7 +44,7 @@ impl GrantConsent {
                 granted: context.moment,
                 revoked: Moment::ZERO,
                 attestation: context.attest(self.evidence),
-                dispute: Since(None),
+                dispute: AddedField(None),
             })
             .map(Done::Consent)
     }
@@ -69,8 +69,8 @@ impl ApplyContext<'_> {
     }
 
     /// Records the caller and their facility together with a consent's evidence.
-    pub(crate) fn attest(&self, evidence: Since<Evidence>) -> Since<Attestation> {
-        Since(evidence.0.zip(self.author).map(|(evidence, recorded_by)| Attestation {
+    pub(crate) fn attest(&self, evidence: AddedField<Evidence>) -> AddedField<Attestation> {
+        AddedField(evidence.0.zip(self.author).map(|(evidence, recorded_by)| Attestation {
             evidence,
             recorded_by,
             facility: self.caller.facility.0,
@@ -98,17 +98,17 @@ impl ApplyContext<'_> {
     /// Stores a consent, evicting an old one if the person has too many.
     pub(crate) fn grant_consent(&mut self, consent: Consent) -> Result<ConsentId, Rejection> {
         let person = consent.person;
-        if self.state.permissions.consents_of(person).count() >= CONSENTS_PER_PERSON_MAX {
-            let oldest = self.evictable(person);
+        if self.state.legal_bases.consents_of(person).count() >= CONSENTS_PER_PERSON_MAX {
+            let oldest = self.consent_to_evict(person);
             let oldest = oldest.ok_or(Rejection::OutOfBounds { bound: Limit::Consents })?;
-            self.state.permissions.consents.remove(oldest.0);
-            self.state.permissions.by_person.remove(person, BasisRecord::Consent(oldest));
+            self.state.legal_bases.consents.remove(oldest.0);
+            self.state.legal_bases.by_person.remove(person, BasisRecord::Consent(oldest));
         }
-        if self.state.permissions.consents.len() >= CONSENTS_MAX {
+        if self.state.legal_bases.consents.len() >= CONSENTS_MAX {
             return Err(Rejection::CatalogueFull { bound: Limit::Consents });
         }
 
-        let id = ConsentId(self.state.permissions.next_consent);
+        let id = ConsentId(self.state.legal_bases.next_consent);
         let scope = &consent.scope;
         let granted = EventKind::ConsentGranted {
             consent: id,
@@ -117,11 +117,11 @@ impl ApplyContext<'_> {
             institutions: scope.institutions.len() as u8,
             until: scope.until,
             channel: consent.channel,
-            evidence: Since(consent.attestation.0.map(|attestation| attestation.evidence)),
+            evidence: AddedField(consent.attestation.0.map(|attestation| attestation.evidence)),
         };
-        self.state.permissions.next_consent += 1;
-        self.state.permissions.by_person.insert(person, BasisRecord::Consent(id));
-        self.state.permissions.consents.insert(id.0, consent);
+        self.state.legal_bases.next_consent += 1;
+        self.state.legal_bases.by_person.insert(person, BasisRecord::Consent(id));
+        self.state.legal_bases.consents.insert(id.0, consent);
         self.emit(None, granted);
         Ok(id)
     }
@@ -130,8 +130,8 @@ impl ApplyContext<'_> {
     /// the oldest that rests only on one staff member's statement, so that staff cannot crowd out
     /// the person's own consents. A consent is never evicted while a commitment depends on it or
     /// its dispute is open.
-    fn evictable(&self, person: PersonId) -> Option<ConsentId> {
-        let permissions = &self.state.permissions;
+    fn consent_to_evict(&self, person: PersonId) -> Option<ConsentId> {
+        let permissions = &self.state.legal_bases;
         let oldest = |matches: &dyn Fn(&Consent) -> bool| {
             let mut consents = permissions.consents_of(person);
             let candidate = consents.find(|(id, consent)| {
@@ -152,7 +152,7 @@ impl ApplyContext<'_> {
     /// Marks a consent as revoked.
     pub(crate) fn revoke_consent(&mut self, id: ConsentId) {
         let moment = self.moment;
-        let person = self.state.permissions.consents.update(id.0, |consent| {
+        let person = self.state.legal_bases.consents.update(id.0, |consent| {
             consent.revoked = moment;
             consent.person
         });

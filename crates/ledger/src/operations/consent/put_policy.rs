@@ -32,7 +32,7 @@ impl PutPolicy {
         if !named.all(|code| context.state.institutions.contains_key(&code)) {
             return Err(Rejection::UnknownInstitution);
         }
-        let current = context.state.permissions.version();
+        let current = context.state.legal_bases.version();
         if current != self.replaces {
             let current = current.unwrap_or(PolicyVersion(0));
             return Err(Rejection::PolicyMoved { current });
@@ -42,7 +42,7 @@ impl PutPolicy {
             return Err(Rejection::CatalogueFull { bound: Limit::Policies });
         }
 
-        context.state.permissions.policies.insert(u64::from(number), self.policy.clone());
+        context.state.legal_bases.policies.insert(u64::from(number), self.policy.clone());
         let version = PolicyVersion(number);
         context.policy = Some(version);
         context.emit(None, EventKind::PolicyPut { version });

@@ -19,7 +19,7 @@ impl CountersignConsent {
     /// [`Rejection::SameOfficer`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let signer = context.author.ok_or(Rejection::RoleMissing)?;
-        let consent = context.state.permissions.consents.get(self.consent.0);
+        let consent = context.state.legal_bases.consents.get(self.consent.0);
         let consent = consent.ok_or(Rejection::UnknownConsent)?;
         if consent.revoked > Moment::ZERO || consent.scope.until <= context.moment {
             return Err(Rejection::ConsentOver);
@@ -51,7 +51,7 @@ impl DisputeConsent {
     /// in order: [`Rejection::RoleMissing`], [`Rejection::UnknownConsent`],
     /// [`Rejection::OtherPerson`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let consent = context.state.permissions.consents.get(self.consent.0);
+        let consent = context.state.legal_bases.consents.get(self.consent.0);
         let consent = consent.ok_or(Rejection::UnknownConsent)?;
         context.check_may_answer_for(Some(consent.person), core::iter::empty())?;
         let (is_new, is_revoked) = (consent.dispute.0.is_none(), consent.revoked > Moment::ZERO);
@@ -78,7 +78,7 @@ impl CloseConsentDispute {
     /// Closing a dispute again changes nothing. Rejections, in order: [`Rejection::RoleMissing`];
     /// [`Rejection::UnknownConsent`] if the consent does not exist or was never disputed.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let consent = context.state.permissions.consents.get(self.consent.0);
+        let consent = context.state.legal_bases.consents.get(self.consent.0);
         let dispute = consent.and_then(|consent| consent.dispute.0);
         if dispute.ok_or(Rejection::UnknownConsent)?.closed.is_none() {
             context.review_consent(self.consent, ConsentReview::DisputeClosed);
@@ -91,7 +91,7 @@ impl ApplyContext<'_> {
     /// Records a review step on a consent, and emits its event. Returns whether the consent exists.
     pub(crate) fn review_consent(&mut self, id: ConsentId, review: ConsentReview) -> bool {
         let (author, now) = (self.author, self.moment);
-        let permissions = &mut self.state.permissions;
+        let permissions = &mut self.state.legal_bases;
         let updated = permissions.consents.update(id.0, |consent| {
             match (review, &mut consent.attestation.0, &mut consent.dispute.0) {
                 (ConsentReview::Countersigned, Some(statement), _) => {

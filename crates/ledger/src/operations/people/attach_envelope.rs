@@ -4,7 +4,8 @@ use crate::events::EventKind;
 use crate::limit_kind::Limit;
 use crate::limits::{ENVELOPES_BYTES_MAX, ENVELOPES_MAX};
 use crate::model::{
-    Action, Basis, BasisKind, CommitmentId, Envelope, Feature, Fingerprint, Purpose, Sealed, Since,
+    Action, AddedField, Basis, BasisKind, CommitmentId, Envelope, Feature, Fingerprint, Purpose,
+    Sealed,
 };
 use crate::outcome::Done;
 use crate::rejection::Rejection;
@@ -22,7 +23,7 @@ pub struct AttachEnvelope {
     /// The encrypted contents.
     pub sealed: Sealed,
     /// The fingerprint of the key named in the envelope; unset in older commands.
-    pub sealed_to: Since<Fingerprint>,
+    pub sealed_to: AddedField<Fingerprint>,
 }
 
 impl AttachEnvelope {

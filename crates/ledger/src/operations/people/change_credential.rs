@@ -49,14 +49,14 @@ impl ChangeCredential {
         let (current, today) = (person.credential, Day::of(context.moment));
         let next = self.next(context, current, today)?;
 
-        context.state.people.evict_voided(today);
+        context.state.people.evict_expired_revocations(today);
         if let Some(current) = current.filter(|current| today < current.until) {
             let stays_valid =
                 next.generation == current.generation && next.status == CredentialStatus::Active;
             if stays_valid {
-                context.state.people.unvoid(id, current.generation, current.until);
+                context.state.people.remove_revocation(id, current.generation, current.until);
             } else {
-                context.state.people.void(id, current.generation, current.until);
+                context.state.people.add_revocation(id, current.generation, current.until);
             }
         }
         context.put_credential(id, next);
@@ -77,7 +77,7 @@ impl ChangeCredential {
         let status = current.map(|current| current.status);
         match (self.change, status) {
             (CredentialChange::Issue { born }, None | Some(Revoked)) => {
-                let policy = context.state.permissions.policy().map(|(_, policy)| policy);
+                let policy = context.state.legal_bases.policy().map(|(_, policy)| policy);
                 check_cohort(policy, born, context.moment)?;
                 issue_next(context, current, today)
             }
@@ -104,7 +104,7 @@ fn issue_next(
 ) -> Result<Credential, Rejection> {
     let generation = current.map_or(0, |current| current.generation).checked_add(1);
     let generation = generation.ok_or(Rejection::OutOfBounds { bound: Limit::Generations })?;
-    let policy = context.state.permissions.policy();
+    let policy = context.state.legal_bases.policy();
     let days = policy.map_or(0, |(_, policy)| policy.credential_days);
     let until = Day(today.0.saturating_add(days).min(Day::MAX.0 - 1));
     Ok(Credential { generation, until, status: CredentialStatus::Active })

@@ -42,7 +42,7 @@ impl Disclose {
 
     /// Whether the caller's role may read only on behalf of an institution.
     fn needs_institution(&self, context: &ApplyContext<'_>) -> bool {
-        let has_policy = context.state.permissions.policy().is_some();
+        let has_policy = context.state.legal_bases.policy().is_some();
         has_policy && !context.author.is_some_and(|author| author.role.reads_without_institution())
     }
 }

@@ -47,21 +47,21 @@ impl ErasePerson {
         context.state.people.retain_representations(id, Day::of(context.moment), |_| false);
         context.destroy_envelopes_of(id);
         context.state.calendars.put(CalendarOwner::OfPerson { person: id }, None);
-        context.void_credential(id);
-        let permissions = &context.state.permissions;
+        context.revoke_credential(id);
+        let permissions = &context.state.legal_bases;
         let active = permissions.consents_of(id).filter(|(_, c)| c.revoked == Moment::ZERO);
         let active: Vec<ConsentId> = active.map(|(consent, _)| consent).collect();
         for consent in active {
             context.revoke_consent(consent);
         }
         let orders =
-            context.state.permissions.orders_of(id).filter(|(_, o)| has_ended(o, context.moment));
+            context.state.legal_bases.orders_of(id).filter(|(_, o)| has_ended(o, context.moment));
         let orders: Vec<OrderId> = orders.map(|(order, _)| order).collect();
         for order in orders {
-            context.state.permissions.orders.update(order.0, Order::redact);
+            context.state.legal_bases.orders.update(order.0, Order::redact);
         }
         let pending_requests: Vec<_> =
-            context.state.permissions.requests_of(id).map(|(id, _)| id).collect();
+            context.state.legal_bases.requests_of(id).map(|(id, _)| id).collect();
         for request in pending_requests {
             context.expire_request(request);
         }
@@ -83,7 +83,7 @@ impl ErasePerson {
 
 /// Returns the live commitments that depend on this person's consents, consent requests or orders.
 fn dependents(context: &ApplyContext<'_>, id: PersonId) -> Vec<CommitmentId> {
-    let permissions = &context.state.permissions;
+    let permissions = &context.state.legal_bases;
     let consents = permissions.consents_of(id).map(|(id, _)| (BasisKind::Consent, id.0));
     let orders = permissions.orders_of(id).map(|(id, _)| (BasisKind::JudicialOrder, id.0));
     let requests = permissions.requests_of(id).map(|(id, _)| (BasisKind::ConsentRequest, id.0));

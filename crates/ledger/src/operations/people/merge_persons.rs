@@ -4,9 +4,9 @@ use crate::events::EventKind;
 use crate::limit_kind::Limit;
 use crate::limits::{
     AFFILIATIONS_PER_PERSON_MAX, CONSENTS_PER_PERSON_MAX, MERGED_PER_PERSON_MAX,
-    ORDERS_KEPT_PER_PERSON_MAX,
+    ORDERS_RETAINED_PER_PERSON_MAX,
 };
-use crate::model::{Credential, CredentialStatus, Day, Person, PersonId, PersonStatus, Since};
+use crate::model::{AddedField, Credential, CredentialStatus, Day, Person, PersonId, PersonStatus};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::{ApplyContext, People};
@@ -55,10 +55,10 @@ impl MergePersons {
             merged_from.extend(&earlier);
             if duplicate.has_died() && !person.has_died() {
                 person.extras_mut().died =
-                    duplicate.extras.as_ref().map_or(Since(None), |r| r.died);
+                    duplicate.extras.as_ref().map_or(AddedField(None), |r| r.died);
             }
         });
-        context.void_credential(from);
+        context.revoke_credential(from);
         context.state.people.update(from, |person| {
             person.status = PersonStatus::Merged;
             person.affiliation = None;
@@ -73,7 +73,7 @@ impl MergePersons {
                 .people
                 .update(merged, |person| person.extras_mut().merged_into = Some(into));
         }
-        context.state.permissions.reassign(from, into);
+        context.state.legal_bases.reassign(from, into);
         context.state.reassign_referrals(from, into);
         debug_assert_eq!(context.state.people.record(into).and_then(|p| p.credential), credential);
         context.emit(None, EventKind::PersonsMerged { person: from, into });
@@ -93,17 +93,17 @@ fn check_limits(
     People::check_link_capacity(person, duplicate.links().count())?;
     let affiliations = person.affiliations().count() + duplicate.affiliations().count();
     let merged = person.merged_from().len() + duplicate.merged_from().len();
-    let consents = context.state.permissions.consents_of(from).count()
-        + context.state.permissions.consents_of(into).count();
-    let orders = context.state.permissions.orders_of(from).count()
-        + context.state.permissions.orders_of(into).count();
+    let consents = context.state.legal_bases.consents_of(from).count()
+        + context.state.legal_bases.consents_of(into).count();
+    let orders = context.state.legal_bases.orders_of(from).count()
+        + context.state.legal_bases.orders_of(into).count();
     let bound = if affiliations > AFFILIATIONS_PER_PERSON_MAX {
         Limit::Affiliations
     } else if merged >= MERGED_PER_PERSON_MAX {
         Limit::Merges
     } else if consents > CONSENTS_PER_PERSON_MAX {
         Limit::Consents
-    } else if orders > ORDERS_KEPT_PER_PERSON_MAX {
+    } else if orders > ORDERS_RETAINED_PER_PERSON_MAX {
         Limit::Orders
     } else {
         return Ok(());
@@ -113,7 +113,7 @@ fn check_limits(
 
 impl ApplyContext<'_> {
     /// Revokes a person's credential, if they have one.
-    pub(crate) fn void_credential(&mut self, id: PersonId) {
+    pub(crate) fn revoke_credential(&mut self, id: PersonId) {
         let credential = self.state.people.record(id).and_then(|person| person.credential);
         let Some(credential) =
             credential.filter(|credential| credential.status != CredentialStatus::Revoked)
@@ -122,7 +122,7 @@ impl ApplyContext<'_> {
         };
         // An expired credential does not need to be on the revocation list.
         if Day::of(self.moment) < credential.until {
-            self.state.people.void(id, credential.generation, credential.until);
+            self.state.people.add_revocation(id, credential.generation, credential.until);
         }
         self.put_credential(id, Credential { status: CredentialStatus::Revoked, ..credential });
     }

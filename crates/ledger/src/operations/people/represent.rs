@@ -33,7 +33,7 @@ impl Representation {
             context.state.people.retain_representations(one, today, is_other);
         }
         let recorded = Self { person, representative, ..*self };
-        context.state.people.represent(recorded);
+        context.state.people.add_representation(recorded);
         context.emit(None, EventKind::Represented(recorded));
         Ok(Done::Person(person))
     }

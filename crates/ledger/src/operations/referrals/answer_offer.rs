@@ -52,11 +52,11 @@ impl AnswerOffer {
                 return context.referral_result(self.referral);
             }
         };
-        if let Err(refusal) = context.accept(self.referral, self.offer, overcapacity_reason) {
-            if refusal != Rejection::ReasonMissing {
+        if let Err(rejection) = context.accept(self.referral, self.offer, overcapacity_reason) {
+            if rejection != Rejection::ReasonMissing {
                 context.record_agreement(self.referral, self.offer);
             }
-            return Err(refusal);
+            return Err(rejection);
         }
         context.referral_result(self.referral)
     }
@@ -101,7 +101,7 @@ impl ApplyContext<'_> {
                     Err(Rejection::AwaitingAnswer { .. }) if offer.answer == OfferAnswer::Open => {
                         self.on_offer_agreed(id, number, hold, offer.deadline);
                     }
-                    Err(refusal) => return Err(refusal),
+                    Err(rejection) => return Err(rejection),
                 }
             }
             OfferKind::Invited => {
@@ -134,7 +134,7 @@ impl ApplyContext<'_> {
             Err(cause) if cause.denial().is_some() => cause,
             Err(cause) => return Err(cause),
         };
-        let answer = self.state.permissions.policy().map_or(0, |(_, policy)| policy.answer_seconds);
+        let answer = self.state.legal_bases.policy().map_or(0, |(_, policy)| policy.answer_seconds);
         let seconds = answer.clamp(HOLD_SECONDS_MIN, HOLD_SECONDS_MAX);
         let pending_hold = hold(Terms::Hold { seconds });
         let granted = self.grant_for_referral(id, referral, &pending_hold).map_err(|_| cause)?;

@@ -22,14 +22,14 @@ impl MakeOffers {
     /// Rejections, in order: [`Rejection::RoleMissing`] for a citizen, a facility or an auditor (an
     /// anonymous caller is the cluster's own worker); [`Rejection::OutOfBounds`];
     /// [`Rejection::UnknownReferral`], [`Rejection::Forgotten`], [`Rejection::ReferralClosed`],
-    /// [`Rejection::ReferralMoved`]; then those of [`Offering::make`].
+    /// [`Rejection::ReferralMoved`]; then those of [`Offering::make_offers`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         self.offering.check_limits(context)?;
         let round = context.state.referrals.open(self.referral)?.round;
         if round != self.round {
             return Err(Rejection::ReferralMoved { round });
         }
-        self.offering.make(context, self.referral, self.round)?;
+        self.offering.make_offers(context, self.referral, self.round)?;
         context.referral_result(self.referral)
     }
 

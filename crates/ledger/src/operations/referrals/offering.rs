@@ -10,8 +10,8 @@ use crate::limits::{
 };
 use crate::model::numbered::numbered;
 use crate::model::{
-    Acceptance, Action, Decision, Offer, OfferAnswer, OfferKind, Place, Referral, ReferralId,
-    ServiceId, Since, Stage, Text, Triage,
+    Acceptance, Action, AddedField, Decision, Offer, OfferAnswer, OfferKind, Place, Referral,
+    ReferralId, ServiceId, Stage, Text, Triage,
 };
 use crate::operations::bookings::hold::{Hold, Terms};
 use crate::rejection::Rejection;
@@ -70,7 +70,7 @@ impl Offering {
     /// [`Rejection::AlreadyHeld`]; then those of a [`Hold`](super::Hold) if a place is taken, or
     /// the first candidate's rejection for lack of a legal basis if no invitation could be
     /// accepted.
-    pub(crate) fn make(
+    pub(crate) fn make_offers(
         &self,
         context: &mut ApplyContext<'_>,
         id: ReferralId,
@@ -95,7 +95,7 @@ impl Offering {
             _ if self.candidates.is_empty() => Vec::new(),
             OfferMode::Invited => self.invite(context, &referral, &services, triage)?,
             OfferMode::Held | OfferMode::Notified => {
-                vec![self.take(context, id, &referral, &services, triage)?]
+                vec![self.reserve_first_available(context, id, &referral, &services, triage)?]
             }
         };
 
@@ -175,7 +175,7 @@ impl Offering {
                     deadline,
                     arrival_seconds: self.arrival_seconds,
                     answer: OfferAnswer::Open,
-                    basis: Since(basis),
+                    basis: AddedField(basis),
                 }),
                 Err(refusal) => left_out.push(refusal),
             }
@@ -190,7 +190,7 @@ impl Offering {
     }
 
     /// Holds or, in an emergency, books the first candidate that has capacity and a legal basis.
-    fn take(
+    fn reserve_first_available(
         &self,
         context: &mut ApplyContext<'_>,
         id: ReferralId,
@@ -233,7 +233,7 @@ impl Offering {
             _ => (OfferKind::Held(taken), OfferAnswer::Open),
         };
         let arrival_seconds = self.arrival_seconds;
-        let basis = Since(context.crossing(taken).map(|crossing| crossing.basis));
+        let basis = AddedField(context.crossing(taken).map(|crossing| crossing.basis));
         Ok(Offer { number: 0, service, place, kind, deadline, arrival_seconds, answer, basis })
     }
 
@@ -271,7 +271,7 @@ impl ApplyContext<'_> {
     pub(crate) fn emit_offer(&mut self, id: ReferralId, number: u32) {
         let record = self.state.referrals.records.get(id.0);
         let Some(offer) = record.and_then(|record| record.offer(number)).copied() else { return };
-        let Offer { service, place, kind, deadline, basis: Since(basis), .. } = offer;
+        let Offer { service, place, kind, deadline, basis: AddedField(basis), .. } = offer;
         let facility = self.facility_of_service(service);
         let offered =
             ReferralEvent::Offered { offer: number, service, place, kind, deadline, basis };

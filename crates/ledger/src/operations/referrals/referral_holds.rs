@@ -3,8 +3,8 @@
 
 use crate::events::referral::ReferralEvent;
 use crate::model::{
-    Action, Basis, CommitmentId, Moment, OfferAnswer, OfferKind, Place, Referral, ReferralId,
-    Since, Stage,
+    Action, AddedField, Basis, CommitmentId, Moment, OfferAnswer, OfferKind, Place, Referral,
+    ReferralId, Stage,
 };
 use crate::operations::bookings::hold::{Hold, HoldItem, Terms};
 use crate::outcome::Granted;
@@ -27,7 +27,7 @@ pub(crate) fn hold_for(
         person: referral.person,
         triage: referral.urgency(),
         request_consent: matches!(terms, Terms::Hold { .. }),
-        allow_conflict: Since(None),
+        allow_conflict: AddedField(None),
         overcapacity: None,
     }
 }
@@ -93,9 +93,9 @@ impl ApplyContext<'_> {
         let basis = self.crossing(booking).map(|crossing| crossing.basis);
         if let Some(service) = service {
             let facility = self.facility_of_service(service);
-            let on_offer_accepted =
+            let accepted_event =
                 ReferralEvent::Accepted { offer: number, service, commitment: booking, basis };
-            self.emit_referral_event(id, facility, on_offer_accepted);
+            self.emit_referral_event(id, facility, accepted_event);
         }
         self.release_superseded_places(id);
     }
@@ -122,9 +122,8 @@ impl ApplyContext<'_> {
         self.end_other_offers(id, Some(number), OfferAnswer::Lost);
         if let Some(service) = service {
             let facility = self.facility_of_service(service);
-            let on_offer_agreed =
-                ReferralEvent::Agreed { offer: number, service, commitment: hold };
-            self.emit_referral_event(id, facility, on_offer_agreed);
+            let agreed_event = ReferralEvent::Agreed { offer: number, service, commitment: hold };
+            self.emit_referral_event(id, facility, agreed_event);
         }
     }
 }

@@ -5,7 +5,7 @@ use crate::events::referral::ReferralEvent;
 use crate::limit_kind::Limit;
 use crate::limits::{REFERRALS_MAX, REFERRALS_PER_PERSON_MAX, URGENT_REFERRALS_PER_PERSON_MAX};
 use crate::model::{
-    Author, FacilityId, Moment, Need, PersonId, Referral, ReferralId, Role, Since, Stage,
+    AddedField, Author, FacilityId, Moment, Need, PersonId, Referral, ReferralId, Role, Stage,
     Suggestion, Triage,
 };
 use crate::outcome::Done;
@@ -28,7 +28,7 @@ pub struct RequestReferral {
     /// The triage level suggested by a rule set.
     pub suggested: Option<Suggestion>,
     /// The facility where the patient is already known; the origin by default.
-    pub known_at: Since<FacilityId>,
+    pub known_at: AddedField<FacilityId>,
     /// A search result computed in advance.
     pub initial_offering: InitialOffering,
 }
@@ -112,7 +112,7 @@ impl RequestReferral {
             skipped_services: Vec::new(),
             decision: None,
             known_at: self.known_at,
-            triaged_by: Since(None),
+            triaged_by: AddedField(None),
         }
     }
 }
@@ -133,7 +133,7 @@ impl ApplyContext<'_> {
         if offering.check_limits(self).is_ok() {
             let author = self.author.take();
             let caller = core::mem::take(&mut self.caller);
-            offering.make(self, id, round).ok();
+            offering.make_offers(self, id, round).ok();
             (self.author, self.caller) = (author, caller);
         }
     }

@@ -4,8 +4,8 @@ use super::offering::InitialOffering;
 use crate::events::EventKind;
 use crate::events::referral::ReferralEvent;
 use crate::model::{
-    Author, CommitmentId, OfferAnswer, OfferKind, Referral, ReferralId, Since, Stage, Suggestion,
-    Triage,
+    AddedField, Author, CommitmentId, OfferAnswer, OfferKind, Referral, ReferralId, Stage,
+    Suggestion, Triage,
 };
 use crate::outcome::Done;
 use crate::rejection::Rejection;
@@ -43,7 +43,8 @@ impl TriageReferral {
             return Err(Rejection::WrongStage { stage });
         }
 
-        let changed = self.applied_to(current, author, |triage| context.state.is_emergency(triage));
+        let changed =
+            self.triaged_referral(current, author, |triage| context.state.is_emergency(triage));
         let raised_to = changed.urgency().filter(|_| changed.is_more_urgent_than(current));
         let (triage, suggested) = (changed.triage, changed.suggested);
         // Notify the facility that expects the patient, so that it can prepare.
@@ -67,7 +68,7 @@ impl TriageReferral {
 
     /// Returns the referral after this triage, without updating its offers or deadline.
     #[must_use]
-    pub fn applied_to(
+    pub fn triaged_referral(
         &self,
         referral: &Referral,
         author: Author,
@@ -81,7 +82,7 @@ impl TriageReferral {
         }
         // Invalidate proposals made for the previous urgency.
         changed.round += 1;
-        changed.triaged_by = Since(Some(author));
+        changed.triaged_by = AddedField(Some(author));
         if referral.stage == Stage::Requested {
             changed.stage = Stage::Searching;
             changed.escalated = None;
@@ -185,7 +186,7 @@ impl ApplyContext<'_> {
             let offer = referral.offers.iter_mut().find(|offer| offer.number == number);
             if let Some(offer) = offer {
                 (offer.kind, offer.answer) = (OfferKind::Notified(hold), OfferAnswer::Accepted);
-                (offer.deadline, offer.basis) = (deadline, Since(basis));
+                (offer.deadline, offer.basis) = (deadline, AddedField(basis));
             }
         });
         self.emit_offer(id, number);

@@ -21,16 +21,16 @@ pub struct JoinWaiting {
 }
 
 impl JoinWaiting {
-    /// Rejections, in order: those of [`State::open_clinic`](crate::state::State::open_clinic),
+    /// Rejections, in order: those of [`State::require_open_clinic`](crate::state::State::require_open_clinic),
     /// [`Rejection::OtherPerson`], [`Rejection::UnknownPerson`], [`Rejection::PersonErased`],
     /// [`Rejection::PersonDied`], lack of a legal basis for booking there now,
     /// [`Rejection::NotYours`], [`Rejection::OutOfBounds`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let (Self { service, person, earliest, latest }, now) = (self.clone(), context.moment);
         let author = context.author.ok_or(Rejection::RoleMissing)?;
-        let record = context.state.open_clinic(service)?;
+        let record = context.state.require_open_clinic(service)?;
         context.check_named_person(Some(person))?;
-        context.state.may_wait(service, person, now)?;
+        context.state.check_may_wait(service, person, now)?;
         let latest = latest.min(now.plus_seconds(WAITING_SECONDS_MAX));
         let entry = match context.state.waiting_entry(record, person) {
             Some(entry) => {

@@ -2,7 +2,7 @@
 //! slots of one lane never overlap; those of different lanes may.
 
 use crate::limits::{OFFSETS_MAX, SLOTS_PER_SCHEDULE_MAX};
-use crate::model::{AgendaShape, Horizon, Moment, Opening, Practitioners, ServiceId, Sessions};
+use crate::model::{AgendaShape, Horizon, Moment, PlannedSlot, Practitioners, ServiceId, Sessions};
 use crate::operations::PublishAgenda;
 use crate::{Limit, Rejection};
 use alloc::collections::BTreeMap;
@@ -28,12 +28,12 @@ pub(crate) struct Lane {
     /// How many of the first `rows` may overlap a slot of an existing agenda.
     pub near: usize,
     /// The individual slots of the first `near` rows.
-    pub wanted: Vec<Wanted>,
+    pub desired: Vec<DesiredSlot>,
 }
 
-pub(crate) struct Wanted {
+pub(crate) struct DesiredSlot {
     /// The slot. Its capacity is only the part that no existing agenda provides.
-    pub slot: Opening,
+    pub slot: PlannedSlot,
     /// Whether its time was blocked manually.
     pub closed: bool,
 }
@@ -78,8 +78,8 @@ impl Layout<'_> {
             }
             let near = rows.partition_point(&is_near);
             let slots = rows[..near].iter().flat_map(|row| row.openings());
-            let wanted = slots.map(|slot| Wanted { slot, closed: false }).collect();
-            Ok(Lane { practitioner, rows, near, wanted })
+            let desired = slots.map(|slot| DesiredSlot { slot, closed: false }).collect();
+            Ok(Lane { practitioner, rows, near, desired })
         };
         all.into_iter().map(lane).collect()
     }
@@ -99,20 +99,20 @@ impl Layout<'_> {
 
 impl Lane {
     /// Returns the index in `wanted` of the slot with exactly this start and end.
-    pub fn find(&self, slot: Opening) -> Option<usize> {
-        let time = |wanted: &Wanted| (wanted.slot.start, wanted.slot.end);
-        self.wanted.binary_search_by_key(&(slot.start, slot.end), time).ok()
+    pub fn find(&self, slot: PlannedSlot) -> Option<usize> {
+        let time = |wanted: &DesiredSlot| (wanted.slot.start, wanted.slot.end);
+        self.desired.binary_search_by_key(&(slot.start, slot.end), time).ok()
     }
 
     /// Returns the slots in `wanted` that overlap this time.
-    pub fn overlapping(&mut self, slot: Opening) -> impl Iterator<Item = &mut Wanted> {
-        let first = self.wanted.partition_point(|wanted| wanted.slot.end <= slot.start);
-        self.wanted[first..].iter_mut().take_while(move |item| item.slot.start < slot.end)
+    pub fn overlapping(&mut self, slot: PlannedSlot) -> impl Iterator<Item = &mut DesiredSlot> {
+        let first = self.desired.partition_point(|wanted| wanted.slot.end <= slot.start);
+        self.desired[first..].iter_mut().take_while(move |item| item.slot.start < slot.end)
     }
 
     /// Returns the slots of this lane that no existing agenda provides, as single-row grids.
     pub fn missing(&self) -> Vec<AgendaShape> {
-        let (mut parts, mut rest) = (Vec::new(), &self.wanted[..]);
+        let (mut parts, mut rest) = (Vec::new(), &self.desired[..]);
         for row in &self.rows[..self.near] {
             let (own, later) = rest.split_at(row.columns.into());
             let mut first = 0;

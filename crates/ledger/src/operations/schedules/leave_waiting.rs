@@ -27,7 +27,7 @@ impl LeaveWaiting {
         if !context.state.is_entry_exhausted(service, entry, context.moment) {
             context.check_entry_access(record, entry)?;
         }
-        let (person, hold) = (entry.person, context.state.held_for(entry, context.moment));
+        let (person, hold) = (entry.person, context.state.offered_hold(entry, context.moment));
 
         if let Some(hold) = hold {
             context.end(hold, Ending::Released);

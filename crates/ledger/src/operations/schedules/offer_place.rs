@@ -29,7 +29,7 @@ impl OfferPlace {
         let entry = context
             .state
             .waiting_entry(record, person)
-            .filter(|candidate| context.entry_wants(candidate, place));
+            .filter(|candidate| context.entry_accepts_place(candidate, place));
         let mut entry = entry.ok_or(Rejection::NotWaiting)?.clone();
         let hold =
             Hold::plain(vec![place], Terms::Hold { seconds: WAITING_HOLD_SECONDS }, Some(person));
@@ -46,13 +46,13 @@ impl OfferPlace {
 }
 
 impl ApplyContext<'_> {
-    fn entry_wants(&self, entry: &WaitingEntry, place: Place) -> bool {
+    fn entry_accepts_place(&self, entry: &WaitingEntry, place: Place) -> bool {
         let start = self.state.start_of(place);
-        let is_sooner = |service| start < self.state.wanted_until(service, entry);
+        let is_sooner = |service| start < self.state.latest_useful_start(service, entry);
         (entry.earliest_offer(self.moment)..entry.latest).contains(&start)
             && !entry.offered.contains(&place)
             && !entry.is_exhausted(self.moment)
-            && self.state.held_for(entry, self.moment).is_none()
+            && self.state.offered_hold(entry, self.moment).is_none()
             && self.state.service_at(place).is_ok_and(is_sooner)
     }
 
@@ -64,8 +64,10 @@ impl ApplyContext<'_> {
             return;
         }
         let Ok((_, service)) = self.state.service_of(place) else { return };
-        let suited =
-            service.waiting_entries().iter().filter(|candidate| self.entry_wants(candidate, place));
+        let suited = service
+            .waiting_entries()
+            .iter()
+            .filter(|candidate| self.entry_accepts_place(candidate, place));
         let responsive = suited
             .filter(|candidate| !self.state.ignored_last_offer(candidate))
             .take(WAITING_ENTRIES_TRIED_MAX);

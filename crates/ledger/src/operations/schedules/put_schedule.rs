@@ -5,7 +5,7 @@ use super::reconcile::ReconcilePlan;
 use crate::digest::{Digester, Digestible};
 use crate::limits::LISTED_CONFLICTS_MAX;
 use crate::model::{
-    AgendaShape, CommitmentId, Practitioners, Revision, ServiceId, Sessions, Since, Timetable,
+    AddedField, AgendaShape, CommitmentId, Practitioners, Revision, ServiceId, Sessions, Timetable,
 };
 use crate::state::ApplyContext;
 use crate::{Done, Limit, Rejection, ScheduleEvent};
@@ -23,10 +23,10 @@ pub struct PutSchedule {
     /// The schedule's slots, in time order.
     pub shapes: Vec<AgendaShape>,
     /// The quotas of these slots, and the most overbooking that the clinic accepts.
-    pub sessions: Since<Sessions>,
+    pub sessions: AddedField<Sessions>,
     /// The practitioner of each entry in `shapes`. If set, `shapes` needs to be in time order only
     /// per practitioner.
-    pub practitioners: Since<Practitioners>,
+    pub practitioners: AddedField<Practitioners>,
     /// Whether existing bookings may lose their slots.
     pub allow_stranding: bool,
 }
@@ -48,12 +48,12 @@ impl PutSchedule {
         }
     }
 
-    /// Rejections, in order: those of [`State::open_clinic`](crate::state::State::open_clinic),
+    /// Rejections, in order: those of [`State::require_open_clinic`](crate::state::State::require_open_clinic),
     /// [`Rejection::ScheduleMoved`], [`Rejection::OutOfBounds`], [`Rejection::CatalogueFull`],
     /// [`Rejection::WouldStrand`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let (service, requested) = (self.service, &*self.timetable);
-        let existing = context.state.open_clinic(service)?.timetable.0.as_ref();
+        let existing = context.state.require_open_clinic(service)?.timetable.0.as_ref();
         if existing.map_or(Revision::ZERO, |existing| existing.version) != requested.version {
             return Err(Rejection::ScheduleMoved);
         }
@@ -74,12 +74,12 @@ impl PutSchedule {
     ///
     /// # Errors
     /// [`Rejection::WouldStrand`] if there are any and the request does not allow it.
-    pub fn check_stranded(&self, mut named: Vec<CommitmentId>) -> Result<(), Rejection> {
-        if self.allow_stranding || named.is_empty() {
+    pub fn check_stranded(&self, mut stranded: Vec<CommitmentId>) -> Result<(), Rejection> {
+        if self.allow_stranding || stranded.is_empty() {
             return Ok(());
         }
-        let count = u32::try_from(named.len()).unwrap_or(u32::MAX);
-        named.truncate(LISTED_CONFLICTS_MAX);
-        Err(Rejection::WouldStrand { count, named })
+        let count = u32::try_from(stranded.len()).unwrap_or(u32::MAX);
+        stranded.truncate(LISTED_CONFLICTS_MAX);
+        Err(Rejection::WouldStrand { count, named: stranded })
     }
 }

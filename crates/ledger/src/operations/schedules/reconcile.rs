@@ -9,11 +9,11 @@
 
 use super::block_slots::runs;
 use super::lanes::{Lane, Layout};
-use super::weekly::{Growth, pack};
+use super::weekly::{AgendaExtension, pack};
 use crate::limits::AGENDAS_PER_SERVICE_MAX;
 use crate::model::{
-    Agenda, AgendaId, AgendaShape, Assignment, CommitmentId, FacilityId, Feature, Moment, Opening,
-    ServiceId, SlotId, Status,
+    Agenda, AgendaId, AgendaShape, Assignment, CommitmentId, FacilityId, Feature, Moment,
+    PlannedSlot, ServiceId, SlotId, Status,
 };
 use crate::state::{ApplyContext, State};
 use crate::{EventKind, Limit, Rejection, ScheduleEvent};
@@ -29,7 +29,7 @@ pub(crate) struct ReconcilePlan {
     lanes: Vec<Lane>,
     changes: BTreeMap<AgendaId, Change>,
     /// The agendas to create or extend for the new slots, each with its index in `lanes`.
-    new: Vec<(usize, Growth)>,
+    new: Vec<(usize, AgendaExtension)>,
 }
 
 /// The planned changes to one existing agenda.
@@ -77,7 +77,7 @@ impl ReconcilePlan {
         layout: Layout<'_>,
         replaced: Moment,
     ) -> Result<Self, Rejection> {
-        let record = context.state.open_clinic(service)?;
+        let record = context.state.require_open_clinic(service)?;
         let agenda = |id: &AgendaId| Some((*id, context.state.agendas.get(u64::from(id.0))?));
         let agendas: Vec<_> = record.agendas.iter().filter_map(agenda).collect();
         let is_weekly = context.state.level.supports(Feature::WeeklyAgendas);
@@ -121,8 +121,8 @@ impl ReconcilePlan {
                 pack(own.map(|(id, shape, ..)| (id, shape)), lane.missing().into_iter())
             } else {
                 let slots =
-                    lane.wanted.iter().map(|item| item.slot).filter(|slot| slot.capacity > 0);
-                let new = |shape| Growth { agenda: None, previous_slots: 0, shape };
+                    lane.desired.iter().map(|item| item.slot).filter(|slot| slot.capacity > 0);
+                let new = |shape| AgendaExtension { agenda: None, previous_slots: 0, shape };
                 AgendaShape::from_openings(slots).into_iter().map(new).collect()
             };
             self.new.extend(growths.into_iter().map(|growth| (at, growth)));
@@ -151,7 +151,7 @@ impl ReconcilePlan {
                 let was_closed = agenda.closed().binary_search(&index).is_ok();
                 let closed = was_closed || (in_use && agenda.blocked.contains(&index));
                 let has_successor =
-                    self.note_overlap(slot, agenda.practitioner(index), stays && in_use, closed);
+                    self.apply_overlap(slot, agenda.practitioner(index), stays && in_use, closed);
                 let stays_closed = if stays { was_closed } else { closed && !has_successor };
                 still_closed.extend(stays_closed.then_some(index));
                 replaceable.extend((!stays).then_some((*id, *agenda, index, slot)));
@@ -196,9 +196,9 @@ impl ReconcilePlan {
     /// Updates the schedule's required slots that overlap an existing slot. They inherit its manual
     /// block, and are not created if the existing slot stays (unless the two have different
     /// practitioners). Returns whether any required slot overlaps.
-    fn note_overlap(
+    fn apply_overlap(
         &mut self,
-        slot: Opening,
+        slot: PlannedSlot,
         practitioner: Option<u32>,
         stays: bool,
         closed: bool,
@@ -252,7 +252,7 @@ impl ReconcilePlan {
         capacity_min: u8,
     ) -> bool {
         let (slot, lane) = (agenda.shape.opening(index), &mut self.lanes[lane]);
-        let Some(wanted) = lane.find(slot).map(|at| &mut lane.wanted[at]) else { return false };
+        let Some(wanted) = lane.find(slot).map(|at| &mut lane.desired[at]) else { return false };
         let (booked, was_dropped) = (agenda.taken.count_at(index) > 0, agenda.is_dropped(index));
         if wanted.slot.capacity < capacity_min || !(booked || wanted.slot.capacity == slot.capacity)
         {
@@ -320,8 +320,8 @@ impl ReconcilePlan {
                 context.assign(agenda, |index| change.reassigned.get(&index).copied());
             }
         }
-        let any_closed = self.lanes.iter().flat_map(|lane| &lane.wanted).any(|item| item.closed);
-        for &(lane, Growth { agenda, previous_slots, shape }) in &self.new {
+        let any_closed = self.lanes.iter().flat_map(|lane| &lane.desired).any(|item| item.closed);
+        for &(lane, AgendaExtension { agenda, previous_slots, shape }) in &self.new {
             let lane = &self.lanes[lane];
             let grown = agenda.is_none_or(|id| context.set_rows(id, shape.rows));
             assert!(grown, "the planned agenda must still exist");
@@ -329,7 +329,7 @@ impl ReconcilePlan {
             let agenda = agenda.unwrap_or_else(|| context.publish(owner, shape, self.is_weekly));
             context.assign(agenda, |index| (index >= previous_slots).then_some(lane.practitioner));
             if any_closed {
-                let is_closed = |slot| lane.find(slot).is_some_and(|at| lane.wanted[at].closed);
+                let is_closed = |slot| lane.find(slot).is_some_and(|at| lane.desired[at].closed);
                 let new = (0..).zip(shape.openings()).skip(previous_slots.into());
                 let closed = new.filter_map(|(index, slot)| is_closed(slot).then_some(index));
                 context.block(agenda, &closed.collect::<Vec<_>>(), true);

@@ -3,7 +3,8 @@
 use super::lanes::Layout;
 use super::reconcile::ReconcilePlan;
 use crate::model::{
-    AgendaId, AgendaShape, Horizon, Moment, Practitioners, Revision, ServiceId, Sessions, Since,
+    AddedField, AgendaId, AgendaShape, Horizon, Moment, Practitioners, Revision, ServiceId,
+    Sessions,
 };
 use crate::state::ApplyContext;
 use crate::{Done, Rejection, ScheduleEvent};
@@ -23,10 +24,10 @@ pub struct RollSchedule {
     /// The slots between the old and the new horizon, in time order.
     pub shapes: Vec<AgendaShape>,
     /// The quotas of these slots, and the most overbooking that the clinic accepts.
-    pub sessions: Since<Sessions>,
+    pub sessions: AddedField<Sessions>,
     /// The practitioner of each entry in `shapes`. If set, `shapes` needs to be in time order only
     /// per practitioner.
-    pub practitioners: Since<Practitioners>,
+    pub practitioners: AddedField<Practitioners>,
 }
 
 impl RollSchedule {
@@ -39,14 +40,14 @@ impl RollSchedule {
         }
     }
 
-    /// Rejections, in order: those of [`State::open_clinic`](crate::state::State::open_clinic),
+    /// Rejections, in order: those of [`State::require_open_clinic`](crate::state::State::require_open_clinic),
     /// [`Rejection::NoSchedule`], [`Rejection::ScheduleMoved`] (also if the horizon is not yet due
     /// to advance), [`Rejection::OutOfBounds`], [`Rejection::CatalogueFull`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let service = self.service;
         let timetable = context
             .state
-            .open_clinic(service)?
+            .require_open_clinic(service)?
             .timetable
             .0
             .as_ref()

@@ -8,7 +8,7 @@ use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
 /// A new or extended agenda.
-pub(crate) struct Growth {
+pub(crate) struct AgendaExtension {
     /// The agenda's ID, if it already exists.
     pub agenda: Option<AgendaId>,
     /// Its previous number of slots.
@@ -19,7 +19,7 @@ pub(crate) struct Growth {
 
 /// What a row of slots must match to become an agenda's next week: start, step in seconds, slot
 /// length in seconds, number of slots and capacity.
-type Row = (Moment, u32, u32, u16, u8);
+type RowKey = (Moment, u32, u32, u16, u8);
 
 /// Appends each row of slots, in time order, to the agenda that has the same row a week earlier, or
 /// else starts a new agenda. If several agendas match, the last is used. Returns the agendas that
@@ -27,15 +27,15 @@ type Row = (Moment, u32, u32, u16, u8);
 pub(crate) fn pack(
     existing: impl Iterator<Item = (AgendaId, AgendaShape)>,
     rows: impl Iterator<Item = AgendaShape>,
-) -> Vec<Growth> {
-    let mut all: Vec<Growth> = existing
-        .map(|(id, shape)| Growth {
+) -> Vec<AgendaExtension> {
+    let mut all: Vec<AgendaExtension> = existing
+        .map(|(id, shape)| AgendaExtension {
             agenda: Some(id),
             previous_slots: shape.rows * shape.columns,
             shape,
         })
         .collect();
-    let mut awaited: BTreeMap<Row, usize> = all
+    let mut awaited: BTreeMap<RowKey, usize> = all
         .iter()
         .enumerate()
         .filter_map(|(at, growth)| Some((next(&growth.shape)?, at)))
@@ -43,7 +43,7 @@ pub(crate) fn pack(
     for row in rows {
         let at = awaited.remove(&key(row.start, &row)).unwrap_or_else(|| {
             let shape = AgendaShape { row_seconds: WEEK_SECONDS, rows: 0, ..row };
-            all.push(Growth { agenda: None, previous_slots: 0, shape });
+            all.push(AgendaExtension { agenda: None, previous_slots: 0, shape });
             all.len() - 1
         });
         all[at].shape.rows += 1;
@@ -55,12 +55,12 @@ pub(crate) fn pack(
     all
 }
 
-const fn key(start: Moment, shape: &AgendaShape) -> Row {
+const fn key(start: Moment, shape: &AgendaShape) -> RowKey {
     (start, shape.step_seconds, shape.length_seconds, shape.columns, shape.capacity)
 }
 
 /// Returns the row that would continue an agenda, if one fits.
-fn next(shape: &AgendaShape) -> Option<Row> {
+fn next(shape: &AgendaShape) -> Option<RowKey> {
     let week = u64::from(WEEK_SECONDS);
     let fits = u64::from(shape.columns) * u64::from(shape.step_seconds) <= week
         && shape.slots() + u32::from(shape.columns) <= SLOTS_PER_AGENDA_MAX;

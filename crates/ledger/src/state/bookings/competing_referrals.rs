@@ -10,7 +10,7 @@ impl State {
     /// Whether this triage level counts as an emergency, in which facilities are notified of the
     /// patient instead of being asked.
     pub fn is_emergency(&self, triage: Triage) -> bool {
-        triage <= self.permissions.policy().map_or(Triage::Orange, |(_, policy)| policy.emergency)
+        triage <= self.legal_bases.policy().map_or(Triage::Orange, |(_, policy)| policy.emergency)
     }
 
     fn is_emergency_referral(&self, referral: &Referral) -> bool {
@@ -20,7 +20,7 @@ impl State {
     /// Returns another referral of the same patient that has a place of the same kind and so blocks
     /// this one. An emergency referral is blocked only by the place of another emergency referral,
     /// and only until that other referral is escalated.
-    pub fn held_elsewhere(&self, id: ReferralId, referral: &Referral) -> Option<ReferralId> {
+    pub fn blocking_referral(&self, id: ReferralId, referral: &Referral) -> Option<ReferralId> {
         let urgent = self.is_emergency_referral(referral);
         let blocks = |other: &Referral| {
             !urgent
@@ -28,12 +28,12 @@ impl State {
                     && self.is_emergency_referral(other)
                     && other.was_notified()
         };
-        self.placed_elsewhere(id, referral).find(|(_, other)| blocks(other)).map(|(id, _)| id)
+        self.other_placed_referrals(id, referral).find(|(_, other)| blocks(other)).map(|(id, _)| id)
     }
 
     /// Returns the patient's other referrals that have a place of the same kind, and where the
     /// patient has not arrived yet.
-    pub fn placed_elsewhere<'a>(
+    pub fn other_placed_referrals<'a>(
         &'a self,
         id: ReferralId,
         referral: &Referral,
@@ -58,7 +58,7 @@ impl ApplyContext<'_> {
         id: ReferralId,
         referral: &Referral,
     ) -> Result<(), Rejection> {
-        match self.state.held_elsewhere(id, referral) {
+        match self.state.blocking_referral(id, referral) {
             Some(referral) => Err(Rejection::AlreadyHeld { referral }),
             None => Ok(()),
         }
@@ -73,7 +73,7 @@ impl ApplyContext<'_> {
         if !self.state.is_emergency_referral(referral) {
             return;
         }
-        let others = self.state.placed_elsewhere(id, referral);
+        let others = self.state.other_placed_referrals(id, referral);
         let others = others.filter_map(|(other, record)| {
             let overdue = record.stage.is_on_the_way() && record.escalated.is_some();
             let duplicate =

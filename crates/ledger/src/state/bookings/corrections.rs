@@ -1,14 +1,14 @@
 //! Undoing a booking status that was entered by mistake, together with its side effects.
 
 use crate::events::referral::ReferralEvent;
-use crate::limits::CLOSED_SECONDS;
+use crate::limits::CLOSED_REFERRAL_RETENTION_SECONDS;
 use crate::model::{
-    AgendaId, CloseReason, Commitment, CommitmentId, Ending, Feature, Moment, Offer, OfferAnswer,
-    Place, ReferralId, Since, SlotId, Stage, Status,
+    AddedField, AgendaId, CloseReason, Commitment, CommitmentId, Ending, Feature, Moment, Offer,
+    OfferAnswer, Place, ReferralId, SlotId, Stage, Status,
 };
 use crate::rejection::Rejection;
 use crate::state::rejection_for_ending;
-use crate::state::{ApplyContext, Due, State};
+use crate::state::{ApplyContext, State, Timer};
 use alloc::collections::BTreeSet;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -140,7 +140,7 @@ impl ApplyContext<'_> {
             let closed_at = booking.extras.as_deref().and_then(|rare| rare.referrals_closed_at.0);
             let closed_at = closed_at.filter(|_| previous_status == Status::Booked);
             if closed_at.is_some() {
-                booking.extras_mut().referrals_closed_at = Since(None);
+                booking.extras_mut().referrals_closed_at = AddedField(None);
             }
             closed_at
         });
@@ -161,7 +161,7 @@ impl ApplyContext<'_> {
             self.state.ended.remove(position);
         }
         if let Some(basis) = booking.basis() {
-            self.state.permissions.dependents.insert(id, basis);
+            self.state.legal_bases.dependents.insert(id, basis);
         }
         match booking.place {
             Place::Bed(service) => {
@@ -223,7 +223,7 @@ impl ApplyContext<'_> {
         if self.state.level.supports(Feature::Corrections)
             && !self.referrals_closed_by(booking, self.moment).is_empty()
         {
-            let at = Since(Some(self.moment));
+            let at = AddedField(Some(self.moment));
             self.state
                 .commitments
                 .update(booking.0, |booking| booking.extras_mut().referrals_closed_at = at);
@@ -239,11 +239,11 @@ impl ApplyContext<'_> {
         let person = self.state.commitments.get(booking.0).and_then(|booking| booking.person);
         let Some(person) = person else { return Vec::new() };
         let now = |id| self.state.people.person(id).map_or(id, |(now, _)| now);
-        let evict_at = at.plus_seconds(CLOSED_SECONDS);
-        let due = self.state.deadlines.range((evict_at, Due::Referral(ReferralId(0)))..);
+        let evict_at = at.plus_seconds(CLOSED_REFERRAL_RETENTION_SECONDS);
+        let due = self.state.deadlines.range((evict_at, Timer::Referral(ReferralId(0)))..);
         let due = due.take_while(|(moment, _)| *moment == evict_at);
         let closed = due.filter_map(|(_, due)| {
-            let Due::Referral(id) = due else { return None };
+            let Timer::Referral(id) = due else { return None };
             let referral = self.state.referrals.records.get(id.0)?;
             let same_person = referral.person.map(now) == Some(now(person));
             match referral.stage {

@@ -48,7 +48,7 @@ impl ApplyContext<'_> {
                 && Some(id) != own_referral
                 && state.meets_need(service, &record.need)
         };
-        self.close_needs(person, CloseReason::TakenElsewhere, met, holds);
+        self.close_referrals_and_holds(person, CloseReason::TakenElsewhere, met, holds);
     }
 
     /// Records a death. Closes the person's referrals, releases their holds and cancels their
@@ -71,7 +71,7 @@ impl ApplyContext<'_> {
         let mut upcoming: Vec<_> = upcoming.collect();
         let held = self.state.held_classes(person, self.moment).into_iter();
         let holds = held.filter_map(|(_, hold)| hold).collect();
-        self.close_needs(person, CloseReason::Died, |_, _, _| true, holds);
+        self.close_referrals_and_holds(person, CloseReason::Died, |_, _, _| true, holds);
         if !self.state.level.supports(Feature::CancelOnDeath) {
             return;
         }
@@ -86,7 +86,7 @@ impl ApplyContext<'_> {
 
     /// Closes the person's open referrals that match `should_close`, and releases these holds with
     /// their groups.
-    fn close_needs(
+    fn close_referrals_and_holds(
         &mut self,
         person: PersonId,
         reason: CloseReason,

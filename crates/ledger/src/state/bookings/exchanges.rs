@@ -1,7 +1,7 @@
 //! Exchanging the beds of two patients. Each bed keeps its number in its ward.
 
 use crate::events::EventKind;
-use crate::model::{Commitment, CommitmentId, Place, ServiceId, Since};
+use crate::model::{AddedField, Commitment, CommitmentId, Place, ServiceId};
 use crate::state::ApplyContext;
 use alloc::sync::Arc;
 
@@ -45,7 +45,7 @@ impl ApplyContext<'_> {
 
     /// After a bed exchange, records the patient's new service as the one that accepted the
     /// referral, so that this service must refer the patient back.
-    pub fn accepted_by_exchange(&mut self, id: CommitmentId) {
+    pub fn reassign_accepted_offer(&mut self, id: CommitmentId) {
         let record = self.state.commitments.get(id.0);
         let Some((place, referral)) =
             record.and_then(|first| Some((first.place, first.referral()?)))
@@ -53,7 +53,7 @@ impl ApplyContext<'_> {
             return;
         };
         let (service, ..) = self.locate(place);
-        let basis = Since(self.crossing(id).map(|crossing| crossing.basis));
+        let basis = AddedField(self.crossing(id).map(|crossing| crossing.basis));
         self.state.update_referral(referral, |referral| {
             if let Some(offer) = referral.accepted_offer() {
                 (offer.service, offer.place, offer.basis) = (service, place, basis);

@@ -32,7 +32,7 @@ impl State {
         if matches!(to, Place::Bed(_)) || self.is_remote(to)? != self.is_remote(commitment.place)? {
             return Err(Rejection::WrongKind);
         }
-        let vacated = self.without(&group, now);
+        let vacated = self.without_bookings(&group, now);
         vacated.check_capacity_for(booker, to, now, 0, false)?;
         let [from, until] = [commitment.place, to].map(|place| self.start_of(place).micros());
         let mut places = alloc::vec![(id, to)];
@@ -62,7 +62,7 @@ impl State {
     }
 
     /// Returns a scratch copy of the state in which these bookings use no capacity.
-    fn without(&self, group: &[(CommitmentId, SlotId)], now: Moment) -> Self {
+    fn without_bookings(&self, group: &[(CommitmentId, SlotId)], now: Moment) -> Self {
         let mut copy = self.clone();
         for &(id, slot) in group {
             let agenda = u64::from(slot.agenda.0);

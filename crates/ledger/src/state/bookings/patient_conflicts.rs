@@ -68,11 +68,7 @@ impl State {
 
     /// Rejects a slot if these bookings already include the maximum number of visits to its service
     /// on that day. Slots that were booked together are one visit.
-    pub fn within_daily_limit(
-        &self,
-        place: Place,
-        booked: &[BookedPlace],
-    ) -> Result<(), Rejection> {
+    pub fn check_daily_limit(&self, place: Place, booked: &[BookedPlace]) -> Result<(), Rejection> {
         if booked.len() < DAILY_VISITS_MAX
             || matches!(place, Place::Bed(_))
             || !self.level.supports(Feature::DailyVisitLimit)
@@ -140,16 +136,16 @@ impl State {
             return;
         };
         if commitment.status.is_live() {
-            self.owned.insert((person, id));
+            self.commitments_by_person.insert((person, id));
         } else {
-            self.owned.remove(&(person, id));
+            self.commitments_by_person.remove(&(person, id));
         }
     }
 
     /// Returns a person's live holds and bookings, under all of their IDs.
     pub fn owned_by(&self, person: PersonId) -> impl Iterator<Item = CommitmentId> + use<'_> {
         self.ids_of(person).flat_map(|number| {
-            let from = self.owned.range((number, CommitmentId(0))..);
+            let from = self.commitments_by_person.range((number, CommitmentId(0))..);
             from.take_while(move |(other, _)| *other == number).map(|(_, id)| *id)
         })
     }

@@ -16,7 +16,7 @@ impl State {
         if !rules.accepts(attestation, request.purpose) {
             return false;
         }
-        if !attestation.is_lone_statement() || request.continues(id) {
+        if !attestation.is_lone_statement() || request.continues_under_consent(id) {
             return true;
         }
         let reserves_place = matches!(request.action, Action::Hold | Action::Book);
@@ -26,7 +26,7 @@ impl State {
     /// Whether a live commitment of an earlier command depends on a consent. Places that one
     /// command grants, such as a series, count as one booking.
     fn is_in_use(&self, id: ConsentId) -> bool {
-        let dependents = self.permissions.dependents.of(BasisKind::Consent, id.0);
+        let dependents = self.legal_bases.dependents.of(BasisKind::Consent, id.0);
         let mut dependents = dependents.filter_map(|id| self.commitments.get(id.0));
         dependents.any(|commitment| commitment.fencing <= self.revision)
     }
@@ -34,8 +34,8 @@ impl State {
     /// Marks a consent that rests only on one staff member's statement as used, once its visit has
     /// taken place or was missed. A booking that was cancelled or moved can be replaced under the
     /// same consent.
-    pub(crate) fn use_up(&mut self, basis: &Basis, ending: Ending) {
-        let consents = &mut self.permissions.consents;
+    pub(crate) fn mark_statement_used(&mut self, basis: &Basis, ending: Ending) {
+        let consents = &mut self.legal_bases.consents;
         if basis.kind == BasisKind::Consent
             && matches!(ending, Ending::Fulfilled | Ending::NoShow | Ending::Unreported)
             && consents.get(basis.reference).is_some_and(Consent::is_lone_statement)
@@ -49,7 +49,7 @@ impl State {
 
 impl AccessRequest {
     /// Whether the action continues or replaces a commitment that depends on this consent.
-    pub(crate) fn continues(&self, id: ConsentId) -> bool {
+    pub(crate) fn continues_under_consent(&self, id: ConsentId) -> bool {
         let current = self.current.filter(|basis| basis.kind == BasisKind::Consent);
         current.is_some_and(|basis| basis.reference == id.0)
     }

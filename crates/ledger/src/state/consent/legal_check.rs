@@ -21,10 +21,10 @@ pub(crate) struct AccessRequest {
     /// The action.
     pub action: Action,
     /// The start of the visit; the current time for a bed.
-    pub begins: Moment,
+    pub starts_at: Moment,
     /// The legal basis must be valid beyond this time: the visit's start, or a bed's arrival
     /// deadline.
-    pub through: Moment,
+    pub valid_beyond: Moment,
     /// The commitment's current legal basis.
     pub current: Option<Basis>,
     /// The triage level, if an identified caller assigned one.
@@ -38,8 +38,12 @@ impl AccessRequest {
     /// confirmed. For a bed, this adds the longest hold duration, because the time allowed for
     /// arrival starts only at confirmation.
     pub fn required_until(&self) -> Moment {
-        let has_arrival_period = self.through > self.begins;
-        self.through.plus_seconds(if has_arrival_period { u64::from(HOLD_SECONDS_MAX) } else { 0 })
+        let has_arrival_period = self.valid_beyond > self.starts_at;
+        self.valid_beyond.plus_seconds(if has_arrival_period {
+            u64::from(HOLD_SECONDS_MAX)
+        } else {
+            0
+        })
     }
 }
 
@@ -76,7 +80,7 @@ impl State {
         id: Option<PersonId>,
         now: Moment,
     ) -> Result<Option<Patient<'_>>, Rejection> {
-        let policy = self.permissions.policy();
+        let policy = self.legal_bases.policy();
         let Some(id) = id else {
             let required = policy.is_some_and(|(_, policy)| policy.person_required <= now);
             return if required { Err(Rejection::PersonMissing) } else { Ok(None) };
@@ -112,8 +116,8 @@ impl State {
             institution,
             purpose,
             action,
-            begins: now,
-            through: now,
+            starts_at: now,
+            valid_beyond: now,
             current: None,
             triage: None,
             request_consent: false,
@@ -126,7 +130,7 @@ impl State {
         if !matches!(basis.kind, BasisKind::Consent | BasisKind::JudicialOrder) {
             return Ok(());
         }
-        let dependents = self.permissions.dependents.of(basis.kind, basis.reference);
+        let dependents = self.legal_bases.dependents.of(basis.kind, basis.reference);
         if dependents.take(COMMITMENTS_PER_BASIS_MAX).count() + more > COMMITMENTS_PER_BASIS_MAX {
             return Err(Rejection::OutOfBounds { bound: Limit::PerBasis });
         }
@@ -177,20 +181,20 @@ impl State {
             ServiceKind::Teleconsultation(_) => Purpose::Teleconsultation,
             _ => Purpose::Booking,
         };
-        let begins = self.start_of(place).max(now);
-        let through = match (place, action) {
+        let starts_at = self.start_of(place).max(now);
+        let valid_beyond = match (place, action) {
             // The basis must still be valid when a patient arrives on time.
             (Place::Bed(_), Action::Hold | Action::Book) => {
                 self.booking_deadline(place, now, arrival_seconds)
             }
-            _ => begins,
+            _ => starts_at,
         };
         Ok(AccessRequest {
             institution: facility.profile.institution,
             purpose,
             action,
-            begins,
-            through,
+            starts_at,
+            valid_beyond,
             current: None,
             triage: None,
             request_consent: false,
@@ -217,12 +221,16 @@ impl State {
 impl ApplyContext<'_> {
     /// Returns the legal basis on which a commitment may proceed to this action now.
     pub fn basis_for(&self, id: CommitmentId, action: Action) -> Result<Option<Basis>, Rejection> {
-        self.basis_given(id, action, self.state.find_commitment(id)?.effective_basis().copied())
+        self.basis_with_current(
+            id,
+            action,
+            self.state.find_commitment(id)?.effective_basis().copied(),
+        )
     }
 
     /// Returns the legal basis on which a commitment may proceed to this action now, taking
     /// `current` as its basis so far.
-    pub fn basis_given(
+    pub fn basis_with_current(
         &self,
         id: CommitmentId,
         action: Action,
@@ -368,7 +376,7 @@ impl<'a> Patient<'a> {
             (BasisKind::Consent, _) => self.consent(request, policy),
             (BasisKind::JudicialOrder, _) => self.order(request),
             (BasisKind::Emergency, _)
-                if request.begins > self.now.plus_seconds(EMERGENCY_SECONDS_MAX) =>
+                if request.starts_at > self.now.plus_seconds(EMERGENCY_SECONDS_MAX) =>
             {
                 BasisLookup::Missing(None)
             }
@@ -388,7 +396,7 @@ impl<'a> Patient<'a> {
     /// commitment already uses is preferred.
     fn consent(&self, request: &AccessRequest, policy: &Policy) -> BasisLookup {
         let newest = |matches: &dyn Fn(ConsentId, &Consent) -> bool| {
-            let usable = self.state.permissions.consents_of(self.id).filter(|&(id, consent)| {
+            let usable = self.state.legal_bases.consents_of(self.id).filter(|&(id, consent)| {
                 consent.revoked == Moment::ZERO
                     && matches(id, consent)
                     && self.state.has_evidence_for((id, consent), request, policy.evidence_rules())
@@ -396,13 +404,13 @@ impl<'a> Patient<'a> {
             best_scope(usable.map(|(id, consent)| (id.0, &consent.scope)), request, self.now)
         };
         newest(&|_, consent| !consent.is_lone_statement())
-            .or_else(|| newest(&|id, _| request.continues(id)))
+            .or_else(|| newest(&|id, _| request.continues_under_consent(id)))
             .or_else(|| newest(&|_, _| true))
     }
 
     fn order(&self, request: &AccessRequest) -> BasisLookup {
         let active = || {
-            let orders = self.state.permissions.orders_of(self.id);
+            let orders = self.state.legal_bases.orders_of(self.id);
             orders.filter(|(_, order)| order.ended == Moment::ZERO)
         };
         let signed = active().filter(|(_, order)| order.countersigned_by.is_some());
@@ -436,7 +444,7 @@ fn best_scope<'a>(
         if !scope.is_valid_at(now) {
             continue;
         }
-        if scope.until > request.through {
+        if scope.until > request.valid_beyond {
             newest = Some(number);
         } else {
             ends = ends.max(Some(scope.until));

@@ -15,13 +15,13 @@ use crate::model::{
 };
 use crate::outcome::Done;
 use crate::rejection::Rejection;
-use crate::state::{AccessRequest, ApplyContext, Due, State};
+use crate::state::{AccessRequest, ApplyContext, State, Timer};
 use alloc::vec::Vec;
 use imbl::OrdSet;
 
 /// All legal-basis records and their indexes.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Permissions {
+pub(crate) struct LegalBases {
     /// Every version of the policy, by its number from 1.
     pub policies: PersistentArray<Policy, 1>,
     pub consents: PersistentArray<Consent, 4>,
@@ -44,7 +44,7 @@ pub(crate) struct Permissions {
     pub disputed: OrdSet<ConsentId>,
 }
 
-impl Permissions {
+impl LegalBases {
     /// The policy in force.
     pub fn policy(&self) -> Option<(PolicyVersion, &Policy)> {
         let version = self.version()?;
@@ -104,7 +104,7 @@ impl Permissions {
     }
 
     pub fn digest(&self) -> Digest {
-        self.sum([
+        self.combine_digests([
             self.policies.digest(),
             self.consents.digest(),
             self.orders.digest(),
@@ -114,7 +114,7 @@ impl Permissions {
     }
 
     pub fn recomputed_digest(&self) -> Digest {
-        self.sum([
+        self.combine_digests([
             self.policies.recomputed_digest(),
             self.consents.recomputed_digest(),
             self.orders.recomputed_digest(),
@@ -123,7 +123,7 @@ impl Permissions {
         ])
     }
 
-    fn sum(&self, tables: [Digest; 5]) -> Digest {
+    fn combine_digests(&self, tables: [Digest; 5]) -> Digest {
         let numbers =
             (self.next_consent, self.next_order, self.next_request, self.next_justification);
         let mut sum = Digest(record_hash(0, &numbers));
@@ -138,7 +138,7 @@ impl State {
     /// Returns the live bookings that await this person's decision.
     pub fn undecided_of(&self, person: PersonId) -> impl Iterator<Item = CommitmentId> + use<'_> {
         let numbers = self.people.ids_of(person);
-        numbers.flat_map(|number| commitments_under(&self.permissions.undecided, number))
+        numbers.flat_map(|number| commitments_under(&self.legal_bases.undecided, number))
     }
 }
 
@@ -156,10 +156,10 @@ impl ApplyContext<'_> {
             return;
         }
         if let Some(before) = &before {
-            self.state.permissions.dependents.remove(id, before);
+            self.state.legal_bases.dependents.remove(id, before);
         }
         if let Some(basis) = &basis {
-            self.state.permissions.dependents.insert(id, basis);
+            self.state.legal_bases.dependents.insert(id, basis);
         }
         self.state.commitments.update(id.0, |commitment| {
             commitment.extras_mut().basis = basis;
@@ -180,14 +180,14 @@ impl ApplyContext<'_> {
             Some((deadline?, commitment.person?))
         });
         let Some((deadline, person)) = undecided.flatten() else { return false };
-        self.state.deadlines.remove(&(deadline, Due::Undecided(id)));
-        self.state.permissions.undecided.remove(&(person, id));
+        self.state.deadlines.remove(&(deadline, Timer::Undecided(id)));
+        self.state.legal_bases.undecided.remove(&(person, id));
         true
     }
 
     /// Starts the policy's period for the patient to keep or release a booking.
     pub fn request_decision(&mut self, id: CommitmentId) {
-        let policy = self.state.permissions.policy();
+        let policy = self.state.legal_bases.policy();
         let seconds = policy.map_or(0, |(_, policy)| policy.decide_seconds);
         self.await_decision(id, self.moment.plus_seconds(u64::from(seconds)));
     }
@@ -199,9 +199,9 @@ impl ApplyContext<'_> {
             commitment.extras_mut().decision_deadline = Some(deadline);
             commitment.person
         });
-        self.state.deadlines.insert((deadline, Due::Undecided(id)));
+        self.state.deadlines.insert((deadline, Timer::Undecided(id)));
         if let Some(person) = person.flatten() {
-            self.state.permissions.undecided.insert((person, id));
+            self.state.legal_bases.undecided.insert((person, id));
             let facility = self.facility_of(id);
             let undecided = EventKind::Undecided { commitment: id, person, deadline };
             self.emit(facility, undecided);
@@ -233,7 +233,7 @@ impl ApplyContext<'_> {
         disposition: Option<Disposition>,
     ) -> Done {
         let dependents: Vec<CommitmentId> =
-            self.state.permissions.dependents.of(kind, reference).collect();
+            self.state.legal_bases.dependents.of(kind, reference).collect();
         let mut released = 0;
         for id in &dependents {
             let id = *id;
@@ -253,7 +253,7 @@ impl ApplyContext<'_> {
                 // The commitment may just have ended with its group.
                 (Status::Arrived | Status::Ended(_), _) => continue,
             };
-            if let Ok(other) = self.basis_given(id, action, None) {
+            if let Ok(other) = self.basis_with_current(id, action, None) {
                 self.set_basis(id, other);
                 continue;
             }
@@ -319,14 +319,14 @@ impl ApplyContext<'_> {
     /// `None` if the booking relied on coverage by the patient's own institution.
     pub fn kept_basis(&self, lost: Option<&Basis>) -> Basis {
         let (policy, reference) =
-            (self.state.permissions.version(), lost.map_or(0, |lost| lost.reference));
+            (self.state.legal_bases.version(), lost.map_or(0, |lost| lost.reference));
         Basis { kind: BasisKind::Kept, reference, policy }
     }
 
     /// Returns the policy's disposition for a patient who does not decide.
     pub fn default_disposition(&self) -> Disposition {
         self.state
-            .permissions
+            .legal_bases
             .policy()
             .map_or(Disposition::Release, |(_, policy)| policy.default_disposition)
     }
@@ -338,7 +338,7 @@ impl ApplyContext<'_> {
         access_requests: &[AccessRequest],
     ) -> Result<(ConsentRequestId, Moment), Rejection> {
         self.make_room_for_request(person)?;
-        let permissions = &self.state.permissions;
+        let permissions = &self.state.legal_bases;
         let seconds = permissions.policy().map_or(0, |(_, policy)| policy.answer_seconds);
         let deadline = self.moment.plus_seconds(u64::from(seconds));
         let mut institutions: Vec<InstitutionCode> =
@@ -359,10 +359,10 @@ impl ApplyContext<'_> {
             deadline,
         };
         let id = ConsentRequestId(permissions.next_request);
-        self.state.permissions.next_request += 1;
-        self.state.permissions.by_person.insert(person, BasisRecord::Request(id));
-        self.state.permissions.requests.insert(id.0, request);
-        self.state.deadlines.insert((deadline, Due::ConsentRequest(id)));
+        self.state.legal_bases.next_request += 1;
+        self.state.legal_bases.by_person.insert(person, BasisRecord::Request(id));
+        self.state.legal_bases.requests.insert(id.0, request);
+        self.state.deadlines.insert((deadline, Timer::ConsentRequest(id)));
         self.emit(None, EventKind::ConsentRequested { request: id, person, deadline });
         Ok((id, deadline))
     }
@@ -370,7 +370,7 @@ impl ApplyContext<'_> {
     /// Ensures that another consent request fits within the limits. Evicts the person's oldest
     /// request that has no hold, so that abandoned requests do not block new ones.
     fn make_room_for_request(&mut self, person: PersonId) -> Result<(), Rejection> {
-        let permissions = &self.state.permissions;
+        let permissions = &self.state.legal_bases;
         if permissions.requests_of(person).count() < CONSENT_REQUESTS_PER_PERSON_MAX {
             let has_capacity = permissions.requests.len() < CONSENT_REQUESTS_MAX;
             return has_capacity
@@ -401,21 +401,21 @@ impl ApplyContext<'_> {
         commitment: CommitmentId,
         author: Author,
     ) -> JustificationId {
-        let permissions = &self.state.permissions;
+        let permissions = &self.state.legal_bases;
         let oldest = permissions.justifications.iter_from(0).next().map(|(number, _)| number);
         if let Some(oldest) =
             oldest.filter(|_| permissions.justifications.len() >= JUSTIFICATIONS_MAX)
         {
             self.close_justification(JustificationId(oldest));
         }
-        let permissions = &self.state.permissions;
+        let permissions = &self.state.legal_bases;
         let seconds = permissions.policy().map_or(0, |(_, policy)| policy.justify_seconds);
         let due = self.moment.plus_seconds(u64::from(seconds));
         let id = JustificationId(permissions.next_justification);
         let owed = Justification { person, commitment, author, due, overdue: false };
-        self.state.permissions.next_justification += 1;
-        self.state.permissions.justifications.insert(id.0, owed);
-        self.state.deadlines.insert((due, Due::Justification(id)));
+        self.state.legal_bases.next_justification += 1;
+        self.state.legal_bases.justifications.insert(id.0, owed);
+        self.state.deadlines.insert((due, Timer::Justification(id)));
         let owed = EventKind::JustificationOwed { justification: id, commitment, person, due };
         self.emit(None, owed);
         id
@@ -423,16 +423,16 @@ impl ApplyContext<'_> {
 
     /// Removes an answered or expired consent request.
     pub fn close_request(&mut self, id: ConsentRequestId) -> Option<ConsentRequest> {
-        let request = self.state.permissions.requests.remove(id.0)?;
-        self.state.permissions.by_person.remove(request.person, BasisRecord::Request(id));
-        self.state.deadlines.remove(&(request.deadline, Due::ConsentRequest(id)));
+        let request = self.state.legal_bases.requests.remove(id.0)?;
+        self.state.legal_bases.by_person.remove(request.person, BasisRecord::Request(id));
+        self.state.deadlines.remove(&(request.deadline, Timer::ConsentRequest(id)));
         Some(request)
     }
 
     /// Removes a pending justification.
     pub fn close_justification(&mut self, id: JustificationId) -> Option<Justification> {
-        let owed = self.state.permissions.justifications.remove(id.0)?;
-        self.state.deadlines.remove(&(owed.due, Due::Justification(id)));
+        let owed = self.state.legal_bases.justifications.remove(id.0)?;
+        self.state.deadlines.remove(&(owed.due, Timer::Justification(id)));
         Some(owed)
     }
 }

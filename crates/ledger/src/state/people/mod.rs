@@ -24,13 +24,13 @@ pub(crate) struct People {
     /// against the person's record.
     index: PersistentMap<()>,
     /// Pairs of (representative, represented person). Derived from `records`.
-    pub(super) representing: OrdSet<(PersonId, PersonId)>,
+    pub(super) by_representative: OrdSet<(PersonId, PersonId)>,
     /// How far each institution's affiliation feed has been applied.
     pub feeds: OrdMap<InstitutionCode, Feed>,
     /// The revocation list: credentials invalidated early, sorted by the day on which they expire
     /// anyway.
-    voided: OrdSet<(Day, PersonId, u16)>,
-    voided_digest: Digest,
+    revoked_credentials: OrdSet<(Day, PersonId, u16)>,
+    revoked_digest: Digest,
 }
 
 /// How far an institution's affiliation feed (its updates on who is affiliated) has been applied.
@@ -85,11 +85,12 @@ impl People {
 
     /// Returns the person that an identifier token belongs to.
     pub fn find(&self, link: &Link) -> Option<PersonId> {
-        let (first, half) = (half(&link.token), u128::from(u64::MAX));
-        let index = self.index.iter_from(first).take_while(|(key, ())| key & !half == first);
+        let (first, index_key_prefix) = (index_key_prefix(&link.token), u128::from(u64::MAX));
+        let index =
+            self.index.iter_from(first).take_while(|(key, ())| key & !index_key_prefix == first);
         for (key, ()) in index {
             let person = key << 64;
-            let same = |key: u128| key & !half == person;
+            let same = |key: u128| key & !index_key_prefix == person;
             let people = self.records.iter_from(person).take_while(|(key, _)| same(*key));
             for (key, record) in people {
                 if record.links().any(|existing| existing == link) {
@@ -113,7 +114,8 @@ impl People {
         for link in person.links() {
             self.add_index_key(index_key(link, id));
         }
-        self.representing.extend(person.representatives().iter().map(|r| (r.representative, id)));
+        self.by_representative
+            .extend(person.representatives().iter().map(|r| (r.representative, id)));
         self.records.insert(id.key(), person);
     }
 
@@ -142,7 +144,7 @@ impl People {
         let people = self.records.iter_from(first).take_while(|(key, _)| key >> 64 == first >> 64);
         people
             .flat_map(|(_, person)| person.links())
-            .any(|link| half(&link.token) >> 64 == entry >> 64)
+            .any(|link| index_key_prefix(&link.token) >> 64 == entry >> 64)
     }
 
     /// Checks that a person can have `more` additional identifier tokens.
@@ -189,32 +191,32 @@ impl People {
     }
 
     /// Returns the credentials that were invalidated early, sorted by expiry day.
-    pub fn voided(&self) -> impl Iterator<Item = (Day, PersonId, u16)> {
-        self.voided.iter().copied()
+    pub fn revoked_credentials(&self) -> impl Iterator<Item = (Day, PersonId, u16)> {
+        self.revoked_credentials.iter().copied()
     }
 
     /// Adds a credential to the revocation list until its expiry day.
-    pub fn void(&mut self, id: PersonId, generation: u16, until: Day) {
+    pub fn add_revocation(&mut self, id: PersonId, generation: u16, until: Day) {
         let entry = (until, id, generation);
-        if self.voided.insert(entry).is_none() {
-            self.voided_digest = self.voided_digest.plus(record_hash(0, &entry));
+        if self.revoked_credentials.insert(entry).is_none() {
+            self.revoked_digest = self.revoked_digest.plus(record_hash(0, &entry));
         }
     }
 
     /// Removes a credential from the revocation list.
-    pub fn unvoid(&mut self, id: PersonId, generation: u16, until: Day) {
+    pub fn remove_revocation(&mut self, id: PersonId, generation: u16, until: Day) {
         let entry = (until, id, generation);
-        if self.voided.remove(&entry).is_some() {
-            self.voided_digest = self.voided_digest.minus(record_hash(0, &entry));
+        if self.revoked_credentials.remove(&entry).is_some() {
+            self.revoked_digest = self.revoked_digest.minus(record_hash(0, &entry));
         }
     }
 
     /// Evicts a few expired credentials from the revocation list.
-    pub fn evict_voided(&mut self, today: Day) {
+    pub fn evict_expired_revocations(&mut self, today: Day) {
         for _ in 0..4 {
-            match self.voided.get_min().copied() {
+            match self.revoked_credentials.get_min().copied() {
                 Some((until, id, generation)) if until <= today => {
-                    self.unvoid(id, generation, until);
+                    self.remove_revocation(id, generation, until);
                 }
                 _ => return,
             }
@@ -222,16 +224,16 @@ impl People {
     }
 
     pub fn digest(&self) -> Digest {
-        self.sum(self.records.digest(), self.voided_digest)
+        self.combine_digests(self.records.digest(), self.revoked_digest)
     }
 
     pub fn recomputed_digest(&self) -> Digest {
-        let voided = self.voided.iter().map(|entry| record_hash(0, entry));
+        let voided = self.revoked_credentials.iter().map(|entry| record_hash(0, entry));
         let voided = voided.fold(Digest::default(), Digest::plus);
-        self.sum(self.records.recomputed_digest(), voided)
+        self.combine_digests(self.records.recomputed_digest(), voided)
     }
 
-    fn sum(&self, records: Digest, voided: Digest) -> Digest {
+    fn combine_digests(&self, records: Digest, voided: Digest) -> Digest {
         let feeds = self.feeds.iter().map(|feed| record_hash(1, &feed));
         feeds.chain([record_hash(2, &voided)]).fold(records, Digest::plus)
     }
@@ -266,11 +268,11 @@ impl Person {
 }
 
 /// Returns the smallest index key that starts with the first half of `token`.
-const fn half(token: &[u8; 16]) -> u128 {
+const fn index_key_prefix(token: &[u8; 16]) -> u128 {
     u128::from_be_bytes(*token) & !(u64::MAX as u128)
 }
 
 /// Returns the index key for a token and its person.
 const fn index_key(link: &Link, person: PersonId) -> u128 {
-    half(&link.token) | (person.key() >> 64)
+    index_key_prefix(&link.token) | (person.key() >> 64)
 }

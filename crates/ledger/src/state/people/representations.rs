@@ -9,12 +9,13 @@ use core::num::NonZeroU128;
 impl People {
     /// Returns a person's representatives on `day`.
     pub fn representatives(&self, id: PersonId, day: Day) -> impl Iterator<Item = Representation> {
-        self.stored_for_person(id).filter_map(move |entry| self.in_force(entry, day))
+        self.stored_for_person(id).filter_map(move |entry| self.active_representation(entry, day))
     }
 
     /// Returns the people that a person represents on `day`.
     pub fn represented(&self, id: PersonId, day: Day) -> impl Iterator<Item = Representation> {
-        self.stored_for_representative(id).filter_map(move |entry| self.in_force(entry, day))
+        self.stored_for_representative(id)
+            .filter_map(move |entry| self.active_representation(entry, day))
     }
 
     /// Returns the representation between two people on `day`. If a merge left two, returns the one
@@ -32,8 +33,8 @@ impl People {
     }
 
     /// Adds a representation. None may exist yet for the same pair.
-    pub fn represent(&mut self, new: Representation) {
-        self.representing.insert((new.representative, new.person));
+    pub fn add_representation(&mut self, new: Representation) {
+        self.by_representative.insert((new.representative, new.person));
         self.update(new.person, |person| {
             person.set_representatives([person.representatives(), &[new]].concat());
         });
@@ -48,10 +49,11 @@ impl People {
         keep: impl Fn(&Representation) -> bool,
     ) {
         let all = self.stored_for_person(id).chain(self.stored_for_representative(id));
-        let stale =
-            all.filter(|entry| !self.in_force(entry, day).is_some_and(|entry| keep(&entry)));
+        let stale = all.filter(|entry| {
+            !self.active_representation(entry, day).is_some_and(|entry| keep(&entry))
+        });
         for stale in stale.copied().collect::<Vec<_>>() {
-            self.representing.remove(&(stale.representative, stale.person));
+            self.by_representative.remove(&(stale.representative, stale.person));
             self.update(stale.person, |person| {
                 let others = person.representatives().iter().filter(|entry| **entry != stale);
                 person.set_representatives(others.copied().collect());
@@ -73,7 +75,7 @@ impl People {
     ) -> impl Iterator<Item = &Representation> {
         let [first, last] = [NonZeroU128::MIN, NonZeroU128::MAX].map(PersonId);
         let ids = self.ids(representative);
-        let pairs = ids.flat_map(move |id| self.representing.range((id, first)..=(id, last)));
+        let pairs = ids.flat_map(move |id| self.by_representative.range((id, first)..=(id, last)));
         pairs.filter_map(|(id, person)| {
             self.record(*person)?.representatives().iter().find(|entry| entry.representative == *id)
         })
@@ -81,7 +83,7 @@ impl People {
 
     /// Returns the representation with current IDs, or `None` if it has expired or either person
     /// has died.
-    fn in_force(&self, recorded: &Representation, day: Day) -> Option<Representation> {
+    fn active_representation(&self, recorded: &Representation, day: Day) -> Option<Representation> {
         let alive =
             |id| self.person(id).ok().filter(|(_, entry)| !entry.has_died()).map(|(id, _)| id);
         let (person, representative) = (alive(recorded.person)?, alive(recorded.representative)?);

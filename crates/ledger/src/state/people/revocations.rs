@@ -2,7 +2,7 @@
 
 use crate::digest::{Digest, record_hash};
 use crate::limit_kind::Limit;
-use crate::limits::{REVOCATION_SECONDS, REVOCATIONS_MAX};
+use crate::limits::{REVOCATION_RETENTION_SECONDS, REVOCATIONS_MAX};
 use crate::model::{Author, Moment};
 use crate::rejection::Rejection;
 use imbl::{OrdMap, OrdSet};
@@ -34,7 +34,7 @@ impl Revocations {
 
     /// Revokes all tokens issued to `author` before `now`.
     pub fn revoke(&mut self, author: Author, now: Moment) -> Result<(), Rejection> {
-        let is_expired = |at: Moment| now.seconds_since(at) >= REVOCATION_SECONDS;
+        let is_expired = |at: Moment| now.seconds_since(at) >= REVOCATION_RETENTION_SECONDS;
         let full =
             self.revoked_at.len() >= REVOCATIONS_MAX && !self.revoked_at.contains_key(&author);
         if full && !self.order.get_min().is_some_and(|(at, _)| is_expired(*at)) {

@@ -45,11 +45,13 @@ impl State {
     /// requester. Returns zero if the requester's referral is invited too, because the ward then
     /// chooses among the invited patients.
     fn invitations_ahead(&self, place: Place, now: Moment, requester: &QueuedRequester) -> usize {
-        if !self.level.supports(Feature::PlaceProtection) || self.referrals.offered.is_empty() {
+        if !self.level.supports(Feature::PlaceProtection)
+            || self.referrals.by_offered_service.is_empty()
+        {
             return 0;
         }
         let Ok(service) = self.service_at(place) else { return 0 };
-        let from = self.referrals.offered.range((service, ReferralId(0))..);
+        let from = self.referrals.by_offered_service.range((service, ReferralId(0))..);
         let offered = from.take_while(|(other, _)| *other == service);
         let offered = offered.filter_map(|(_, id)| Some((*id, self.referrals.records.get(id.0)?)));
         let open = |offer: &Offer| {

@@ -4,7 +4,7 @@ pub(crate) mod invitations;
 pub(crate) mod offers;
 pub(crate) mod transitions;
 
-use super::{ApplyContext, Due, State};
+use super::{ApplyContext, State, Timer};
 use crate::collections::persistent_array::PersistentArray;
 use crate::events::EventKind;
 use crate::events::referral::ReferralEvent;
@@ -25,7 +25,7 @@ pub(crate) struct Referrals {
     pub next: u64,
     /// The ranges of referral IDs that were lost in restorations. Derived from
     /// `State::restorations`.
-    pub lost: Vec<Range<u64>>,
+    pub lost_id_ranges: Vec<Range<u64>>,
     /// Searching referrals, by service class and priority.
     pub queue: OrdSet<(ServiceClass, QueuePriority, ReferralId)>,
     /// Open referrals by person.
@@ -35,7 +35,7 @@ pub(crate) struct Referrals {
     /// Escalated referrals, by urgency and escalation time.
     pub worklist: OrdSet<(Triage, Moment, ReferralId)>,
     /// Services with open offers.
-    pub offered: OrdSet<(ServiceId, ReferralId)>,
+    pub by_offered_service: OrdSet<(ServiceId, ReferralId)>,
 }
 
 impl Referrals {
@@ -43,7 +43,7 @@ impl Referrals {
     pub fn find(&self, id: ReferralId) -> Result<&Referral, Rejection> {
         match self.records.get(id.0) {
             Some(referral) => Ok(referral),
-            None if self.lost.iter().any(|lost| lost.contains(&id.0)) => {
+            None if self.lost_id_ranges.iter().any(|lost| lost.contains(&id.0)) => {
                 Err(Rejection::UnknownReferral)
             }
             None if id.0 < self.next => Err(Rejection::Forgotten),
@@ -104,7 +104,7 @@ impl Referrals {
             );
         }
         for offer in referral.open_offers() {
-            set_member(&mut self.offered, (offer.service, id), indexed);
+            set_member(&mut self.by_offered_service, (offer.service, id), indexed);
         }
     }
 
@@ -118,7 +118,7 @@ impl Referrals {
             && fresh.by_person == self.by_person
             && fresh.by_stage == self.by_stage
             && fresh.worklist == self.worklist
-            && fresh.offered == self.offered
+            && fresh.by_offered_service == self.by_offered_service
     }
 }
 
@@ -133,7 +133,7 @@ fn set_member<K: Ord + Clone>(index: &mut OrdSet<K>, key: K, indexed: bool) {
 impl State {
     /// Returns the current policy's time limits, or the defaults.
     pub fn referral_times(&self) -> Arc<ReferralTimes> {
-        let policy = self.permissions.policy();
+        let policy = self.legal_bases.policy();
         policy.map_or_else(
             || Arc::new(ReferralTimes::standard()),
             |(_, current)| current.referral.clone(),
@@ -154,7 +154,7 @@ impl State {
 
     /// Inserts a new or restored referral and starts its timer.
     pub fn insert_referral(&mut self, id: ReferralId, referral: Referral) {
-        self.deadlines.insert((referral.deadline, Due::Referral(id)));
+        self.deadlines.insert((referral.deadline, Timer::Referral(id)));
         self.referrals.insert(id, referral);
     }
 
@@ -169,14 +169,14 @@ impl State {
         };
         let (before, timeouts) = (before.clone(), self.stage_timeouts(before.origin));
         self.referrals.set_indexed(id, &before, false);
-        self.deadlines.remove(&(before.deadline, Due::Referral(id)));
+        self.deadlines.remove(&(before.deadline, Timer::Referral(id)));
         let changed = self.referrals.records.update(id.0, |referral| {
             let result = change(referral);
             referral.deadline = referral.next_deadline(&timeouts);
             (result, referral.clone())
         });
         let Some((result, after)) = changed else { unreachable!("the referral was just read") };
-        self.deadlines.insert((after.deadline, Due::Referral(id)));
+        self.deadlines.insert((after.deadline, Timer::Referral(id)));
         self.referrals.set_indexed(id, &after, true);
         result
     }
@@ -220,7 +220,7 @@ impl ApplyContext<'_> {
     /// Evicts a closed referral.
     pub fn evict_referral(&mut self, id: ReferralId) {
         if let Some(referral) = self.state.referrals.records.get(id.0) {
-            self.state.deadlines.remove(&(referral.deadline, Due::Referral(id)));
+            self.state.deadlines.remove(&(referral.deadline, Timer::Referral(id)));
         }
         self.state.referrals.remove(id);
     }

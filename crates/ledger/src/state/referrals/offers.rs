@@ -36,7 +36,7 @@ impl Referral {
 
 impl ApplyContext<'_> {
     /// Handles an offer's timeout. A held place is released with it.
-    pub fn offer_due(&mut self, id: ReferralId, offer: &Offer) {
+    pub fn on_offer_timer(&mut self, id: ReferralId, offer: &Offer) {
         match offer.kind {
             OfferKind::Held(hold) => self.end(hold, Ending::Expired),
             // A service that accepted but got no patient may be invited again immediately.

@@ -3,8 +3,8 @@
 use crate::events::referral::ReferralEvent;
 use crate::limits::ARRIVAL_MARGIN_SECONDS;
 use crate::model::{
-    BasisKind, CloseReason, Commitment, CommitmentId, Ending, Feature, Moment, Offer, OfferAnswer,
-    Place, Referral, ReferralId, Role, Since, Stage, Status,
+    AddedField, BasisKind, CloseReason, Commitment, CommitmentId, Ending, Feature, Moment, Offer,
+    OfferAnswer, Place, Referral, ReferralId, Role, Stage, Status,
 };
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
@@ -28,7 +28,7 @@ impl Referral {
 impl ApplyContext<'_> {
     /// Handles a referral's timer. It implements the last column of the table in the module
     /// documentation of [`crate::model::Referral`].
-    pub fn referral_due(&mut self, id: ReferralId) {
+    pub fn on_referral_timer(&mut self, id: ReferralId) {
         let Some(referral) = self.state.referrals.records.get(id.0) else {
             unreachable!("a referral with a timer must exist")
         };
@@ -38,7 +38,7 @@ impl ApplyContext<'_> {
         match (referral.stage, referral.escalated) {
             (Stage::Closed(_), _) => self.evict_referral(id),
             (Stage::Offered, _) if !due.is_empty() => {
-                due.into_iter().for_each(|offer| self.offer_due(id, &offer));
+                due.into_iter().for_each(|offer| self.on_offer_timer(id, &offer));
             }
             // An arrived patient's referral never expires; its owner is reminded until they act.
             (Stage::Arrived | Stage::Admitted, _) | (_, None) => self.escalate(id),
@@ -154,7 +154,7 @@ impl ApplyContext<'_> {
 
     /// Handles a discharge. A patient referred from another facility must be referred back.
     fn on_discharged(&mut self, id: ReferralId, booking: CommitmentId) {
-        if self.came_from_elsewhere(id, booking) {
+        if self.has_other_origin(id, booking) {
             self.require_return(id);
         } else {
             self.close_referral(id, CloseReason::Discharged);
@@ -165,7 +165,7 @@ impl ApplyContext<'_> {
     /// another facility must be referred back, and the referral is escalated to the worklist. Any
     /// other referral is closed as expired. The search does not resume.
     fn on_unreported(&mut self, id: ReferralId, booking: CommitmentId) {
-        if self.came_from_elsewhere(id, booking) {
+        if self.has_other_origin(id, booking) {
             self.require_return(id);
             self.escalate(id);
         } else {
@@ -174,7 +174,7 @@ impl ApplyContext<'_> {
     }
 
     /// Whether the referral has an origin that differs from the booking's facility.
-    fn came_from_elsewhere(&self, id: ReferralId, booking: CommitmentId) -> bool {
+    fn has_other_origin(&self, id: ReferralId, booking: CommitmentId) -> bool {
         let origin = self.state.referrals.records.get(id.0).and_then(|record| record.origin);
         let surviving = |facility| self.state.surviving_facility(facility);
         origin.is_some() && origin.map(surviving) != self.facility_of(booking).map(surviving)
@@ -260,7 +260,7 @@ impl ApplyContext<'_> {
         self.link_referral(to, Some(id));
         let Some(booking) = self.state.commitments.get(to.0) else { return };
         let (now, expected, place) = (self.moment, self.expected_arrival(booking), booking.place);
-        let basis = Since(booking.basis().copied());
+        let basis = AddedField(booking.basis().copied());
         let (service, ..) = self.locate(place);
         let stage = self.state.update_referral(id, |referral| {
             if referral.stage != Stage::Returned {

@@ -2,8 +2,8 @@
 
 use crate::collections::derived::Derived;
 use crate::events::EventKind;
-use crate::model::{Agenda, AgendaId, AgendaShape, Ending, FacilityId, ServiceId, Since};
-use crate::state::{ApplyContext, Due, State};
+use crate::model::{AddedField, Agenda, AgendaId, AgendaShape, Ending, FacilityId, ServiceId};
+use crate::state::{ApplyContext, State, Timer};
 use alloc::collections::BTreeSet;
 use alloc::sync::Arc;
 
@@ -12,7 +12,7 @@ impl State {
     pub fn withdraw(&mut self, id: AgendaId) {
         let Some(agenda) = self.agendas.remove(u64::from(id.0)) else { return };
         assert!(agenda.taken.live().is_empty(), "a withdrawn agenda must have no live commitments");
-        self.deadlines.remove(&(agenda.next_eviction().1, Due::Agenda(id)));
+        self.deadlines.remove(&(agenda.next_eviction().1, Timer::Agenda(id)));
         self.unindex_practitioners(id, &agenda);
         self.services.update_derived(u64::from(agenda.service.0), |service| {
             Arc::make_mut(&mut service.agendas).remove(&id);
@@ -36,22 +36,22 @@ impl ApplyContext<'_> {
             facility,
             shape,
             blocked: BTreeSet::new(),
-            dropped: Since(None),
-            closed: Since(None),
-            sessions: Since(None),
-            served: Since(None),
-            evicted_weeks: Since(is_weekly.then_some(0)),
-            staffing: Since(None),
+            dropped: AddedField(None),
+            closed: AddedField(None),
+            sessions: AddedField(None),
+            served: AddedField(None),
+            evicted_weeks: AddedField(is_weekly.then_some(0)),
+            staffing: AddedField(None),
             taken: Derived::default(),
         };
-        self.state.deadlines.insert((agenda.next_eviction().1, Due::Agenda(id)));
+        self.state.deadlines.insert((agenda.next_eviction().1, Timer::Agenda(id)));
         self.state.agendas.insert(u64::from(id.0), agenda);
         self.state.services.update_derived(u64::from(service.0), |service| {
             Arc::make_mut(&mut service.agendas).insert(id);
         });
         self.state.refresh_availability(service);
         self.state.on_agenda_added(service, shape.start, self.moment);
-        let weekly = Since(is_weekly.then_some(true));
+        let weekly = AddedField(is_weekly.then_some(true));
         self.emit(
             Some(facility),
             EventKind::AgendaPublished { service, agenda: id, shape, weekly },
@@ -74,7 +74,7 @@ impl ApplyContext<'_> {
         let Some((service, facility, shape, before)) = changed.flatten() else { return false };
         self.state.refresh_busy(id);
         self.state.on_agenda_added(service, shape.slot_start(before), self.moment);
-        let weekly = Since(Some(true));
+        let weekly = AddedField(Some(true));
         self.emit(
             Some(facility),
             EventKind::AgendaPublished { service, agenda: id, shape, weekly },
@@ -85,7 +85,7 @@ impl ApplyContext<'_> {
     /// Handles an agenda's eviction timer. Each call ends one past booking whose outcome was never
     /// reported or, once there are none, evicts the past slots. Any holds on those slots expired
     /// long before.
-    pub(crate) fn agenda_due(&mut self, id: AgendaId) {
+    pub(crate) fn on_agenda_timer(&mut self, id: AgendaId) {
         let Some(agenda) = self.state.agendas.get(u64::from(id.0)) else {
             unreachable!("an agenda with a timer must exist")
         };
@@ -98,11 +98,11 @@ impl ApplyContext<'_> {
         if evicted == agenda.slots() {
             return self.state.withdraw(id);
         }
-        self.state.deadlines.remove(&(due_at, Due::Agenda(id)));
+        self.state.deadlines.remove(&(due_at, Timer::Agenda(id)));
         let next = self.state.agendas.update(u64::from(id.0), |agenda| {
             *agenda.evicted_weeks.0.get_or_insert(0) += 1;
             agenda.trim();
-            (agenda.next_eviction().1, Due::Agenda(id))
+            (agenda.next_eviction().1, Timer::Agenda(id))
         });
         self.state.deadlines.extend(next);
     }

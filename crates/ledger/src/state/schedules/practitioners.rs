@@ -4,7 +4,9 @@
 //! Each agenda stores its busy slots as derived state, so a search needs to read only one agenda to
 //! get the same answer as the ledger. Agendas without practitioners never reach this code.
 
-use crate::model::{Agenda, AgendaId, Assignment, CommitmentId, Moment, Opening, SlotId, Staffing};
+use crate::model::{
+    Agenda, AgendaId, Assignment, CommitmentId, Moment, PlannedSlot, SlotId, Staffing,
+};
 use crate::state::State;
 use alloc::collections::BTreeSet;
 use alloc::sync::Arc;
@@ -18,7 +20,7 @@ impl State {
         practitioner: u32,
     ) -> impl Iterator<Item = (AgendaId, &'a Agenda)> {
         let key = |id| (own.facility, practitioner, AgendaId(id));
-        let ids = self.staffed.range(key(0)..=key(u32::MAX)).map(|(.., id)| *id);
+        let ids = self.agendas_by_practitioner.range(key(0)..=key(u32::MAX)).map(|(.., id)| *id);
         let agendas = ids.filter_map(|id| Some((id, self.agendas.get(u64::from(id.0))?)));
         agendas.filter(|(_, other)| other.service != own.service)
     }
@@ -71,11 +73,11 @@ impl State {
         let staffed =
             self.agendas.get(u64::from(id.0)).filter(|candidate| candidate.staffing.0.is_some());
         if let Some(busy) = staffed.map(|agenda| self.busy_slots(agenda)) {
-            self.change_busy(id, |busy_set| *busy_set = busy);
+            self.update_busy_slots(id, |busy_set| *busy_set = busy);
         }
     }
 
-    fn change_busy(&mut self, id: AgendaId, change: impl FnOnce(&mut BTreeSet<u16>)) {
+    fn update_busy_slots(&mut self, id: AgendaId, change: impl FnOnce(&mut BTreeSet<u16>)) {
         self.agendas.update_derived(u64::from(id.0), |agenda| {
             if let Some(staffing) = &mut agenda.staffing.0 {
                 change(&mut Arc::make_mut(staffing).busy);
@@ -88,12 +90,23 @@ impl State {
     pub fn update_practitioner_busy(&mut self, slot: SlotId, now: Moment) {
         let Ok(agenda) = self.agenda_of(slot) else { return };
         if let Some(practitioner) = agenda.practitioner(slot.index) {
-            self.refresh_others(slot.agenda, practitioner, agenda.shape.opening(slot.index), now);
+            self.refresh_busy_in_other_services(
+                slot.agenda,
+                practitioner,
+                agenda.shape.opening(slot.index),
+                now,
+            );
         }
     }
 
     /// Recomputes whether a practitioner is busy at this time, outside this agenda's service.
-    fn refresh_others(&mut self, id: AgendaId, practitioner: u32, time: Opening, now: Moment) {
+    fn refresh_busy_in_other_services(
+        &mut self,
+        id: AgendaId,
+        practitioner: u32,
+        time: PlannedSlot,
+        now: Moment,
+    ) {
         let Some(own) = self.agendas.get(u64::from(id.0)) else { return };
         let mut changed = Vec::new();
         for (id, other) in self.other_agendas(own, practitioner) {
@@ -105,7 +118,7 @@ impl State {
             }
         }
         for (id, index, busy, service, start) in changed {
-            self.change_busy(id, |busy_set| {
+            self.update_busy_slots(id, |busy_set| {
                 if busy {
                     busy_set.insert(index);
                 } else {
@@ -131,18 +144,24 @@ impl State {
         for &(index, _) in after.taken.counts_from(0) {
             let both = [&before, &after].map(|agenda| agenda.practitioner(index));
             for practitioner in both.into_iter().flatten().filter(|_| both[0] != both[1]) {
-                self.refresh_others(id, practitioner, after.shape.opening(index), now);
+                self.refresh_busy_in_other_services(
+                    id,
+                    practitioner,
+                    after.shape.opening(index),
+                    now,
+                );
             }
         }
     }
 
     pub(crate) fn index_practitioners(&mut self, id: AgendaId, agenda: &Agenda) {
-        self.staffed.extend(agenda.practitioners().map(|number| (agenda.facility, number, id)));
+        self.agendas_by_practitioner
+            .extend(agenda.practitioners().map(|number| (agenda.facility, number, id)));
     }
 
     pub(crate) fn unindex_practitioners(&mut self, id: AgendaId, agenda: &Agenda) {
         for number in agenda.practitioners() {
-            self.staffed.remove(&(agenda.facility, number, id));
+            self.agendas_by_practitioner.remove(&(agenda.facility, number, id));
         }
     }
 }

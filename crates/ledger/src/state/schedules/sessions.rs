@@ -70,7 +70,7 @@ impl ApplyContext<'_> {
         first_new: Option<AgendaId>,
         specified: Option<&Sessions>,
     ) {
-        let Ok(service) = self.state.open_clinic(id) else { return };
+        let Ok(service) = self.state.require_open_clinic(id) else { return };
         let (all, declared) =
             specified.map_or((&[][..], 0), |specified| (&specified.list, specified.overbooking));
         let overbooking = service.attendance.0.unwrap_or_default().overbooking(declared);

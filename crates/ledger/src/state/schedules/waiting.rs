@@ -25,7 +25,7 @@ impl State {
     }
 
     /// Returns the hold that a waiting patient can accept now.
-    pub fn held_for(&self, entry: &WaitingEntry, now: Moment) -> Option<CommitmentId> {
+    pub fn offered_hold(&self, entry: &WaitingEntry, now: Moment) -> Option<CommitmentId> {
         let hold = self.commitments.get(entry.hold?.0)?;
         entry.hold.filter(|_| hold.status == Status::Held && hold.deadline > now)
     }
@@ -37,7 +37,12 @@ impl State {
     }
 
     /// Checks that the person could book at this service, which is required to wait for it.
-    pub fn may_wait(&self, id: ServiceId, person: PersonId, now: Moment) -> Result<(), Rejection> {
+    pub fn check_may_wait(
+        &self,
+        id: ServiceId,
+        person: PersonId,
+        now: Moment,
+    ) -> Result<(), Rejection> {
         let patient = self.patient(Some(person), now)?;
         self.check_alive(Some(person))?;
         let Some(patient) = patient else { return Ok(()) };
@@ -55,11 +60,11 @@ impl State {
         let closed = service.is_none_or(|service| service.status != ServiceStatus::Open);
         let unlawful = self.level.supports(Feature::Quotas)
             && self
-                .may_wait(id, entry.person, now)
+                .check_may_wait(id, entry.person, now)
                 .is_err_and(|rejection| rejection.denial().is_some());
-        let is_exhausted =
-            entry.is_exhausted(now) || self.wanted_until(id, entry) <= entry.earliest_offer(now);
-        (gone || closed || unlawful || is_exhausted) && self.held_for(entry, now).is_none()
+        let is_exhausted = entry.is_exhausted(now)
+            || self.latest_useful_start(id, entry) <= entry.earliest_offer(now);
+        (gone || closed || unlawful || is_exhausted) && self.offered_hold(entry, now).is_none()
     }
 }
 

@@ -5,7 +5,7 @@
 //! again when the visit is cancelled or its slot is closed.
 
 use crate::ScheduleEvent;
-use crate::limits::WAITING_NOTICE_SECONDS;
+use crate::limits::WAITING_LEAD_TIME_SECONDS;
 use crate::model::{
     CommitmentId, Ending, Feature, Moment, Place, ServiceId, SlotId, Status, WaitingEntry,
 };
@@ -30,7 +30,7 @@ impl State {
             let agenda = self.agenda_of(slot).ok().filter(|agenda| agenda.service == service)?;
             let start = agenda.shape.slot_start(slot.index);
             let is_related = visit.granted > entry.since
-                || start > entry.since.plus_seconds(WAITING_NOTICE_SECONDS);
+                || start > entry.since.plus_seconds(WAITING_LEAD_TIME_SECONDS);
             let is_single = visit.group.count == 1 && visit.series().is_none();
             (is_single && is_related && start >= entry.earliest)
                 .then(|| (start, id, agenda.blocked.contains(&slot.index)))
@@ -38,14 +38,14 @@ impl State {
     }
 
     /// Returns the time before which a slot must start to be useful to a waiting patient.
-    pub fn wanted_until(&self, service: ServiceId, entry: &WaitingEntry) -> Moment {
+    pub fn latest_useful_start(&self, service: ServiceId, entry: &WaitingEntry) -> Moment {
         let open = self.visits_of_entry(service, entry).filter(|(.., is_closed)| !is_closed);
         open.map(|(start, ..)| start).fold(entry.latest, Moment::min)
     }
 
     /// Returns the booking that an offer starting at `offered` would replace: the patient's
     /// earliest booking that starts later than the offer or is stranded.
-    pub fn replaceable(
+    pub fn booking_to_replace(
         &self,
         service: ServiceId,
         entry: &WaitingEntry,
@@ -67,7 +67,7 @@ impl State {
         let is_enabled = self.level.supports(Feature::LinkedWaitingLists);
         let record = self.services.get(u64::from(service.0)).filter(|_| is_enabled);
         record.into_iter().flat_map(|record| record.waiting_entries()).filter_map(move |entry| {
-            let hold = self.held_for(entry, now)?;
+            let hold = self.offered_hold(entry, now)?;
             let Place::Slot(slot) = self.commitments.get(hold.0)?.place else { return None };
             Some((entry, hold, slot))
         })
@@ -97,7 +97,7 @@ impl ApplyContext<'_> {
         let ends = booking.group.count > 1
             || booking.series().is_some()
             || start <= entry.earliest_offer(self.moment);
-        let hold = self.state.held_for(entry, self.moment);
+        let hold = self.state.offered_hold(entry, self.moment);
         let offer =
             hold.and_then(|hold| Some((hold, self.state.find_commitment(hold).ok()?.place)));
         let useless = offer.filter(|(_, place)| ends || start <= self.state.start_of(*place));
@@ -118,7 +118,7 @@ impl ApplyContext<'_> {
         entry: &WaitingEntry,
         (offer, place): (CommitmentId, Place),
     ) {
-        let later = self.state.replaceable(service, entry, self.state.start_of(place));
+        let later = self.state.booking_to_replace(service, entry, self.state.start_of(place));
         let Some((old, freed)) =
             later.and_then(|id| Some((id, self.accessible_commitment(id).ok()?.place)))
         else {

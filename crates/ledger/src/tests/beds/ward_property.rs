@@ -97,7 +97,7 @@ impl Scenario {
             events: Vec::new(),
         };
         let code = InstitutionCode::parse("IMB").unwrap();
-        let institution = Institution::named(Text::new("IMSS-Bienestar").unwrap());
+        let institution = Institution::with_name(Text::new("IMSS-Bienestar").unwrap());
         scenario.apply(Operation::PutInstitution(PutInstitution { code, institution }));
         let bed =
             BedType { ventilator: true, censable: false, ..BedType::standard(BedArea::Intensive) };
@@ -181,7 +181,7 @@ impl Scenario {
             person: None,
             triage: None,
             request_consent: false,
-            allow_conflict: Since(None),
+            allow_conflict: AddedField(None),
             overcapacity: None,
         }));
         if outcome.granted().is_some() {
@@ -324,7 +324,7 @@ fn report(
         available: free,
         accounted_through,
         exceptions,
-        counted: Since(None),
+        counted: AddedField(None),
     }
 }
 

@@ -44,7 +44,7 @@ fn emergency_ends_a_less_urgent_booking() {
         "
     ));
     assert_eq!(event_names(&script, 0), "Requested Triaged Decided Offered Accepted Reopened");
-    assert_eq!(script.ledger.held_elsewhere(ReferralId(0)), Some(ReferralId(1)));
+    assert_eq!(script.ledger.blocking_referral(ReferralId(0)), Some(ReferralId(1)));
     let booking = script.ledger.commitment(CommitmentId(0)).map(|booking| booking.status);
     assert_eq!(booking, Some(Status::Ended(Ending::Transferred)));
 }

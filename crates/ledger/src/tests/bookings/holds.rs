@@ -56,7 +56,7 @@ fn rejection_names_the_oldest_hold() {
         person: script.ledger.commitment(CommitmentId(0)).and_then(|hold| hold.person),
         triage: None,
         request_consent: false,
-        allow_conflict: crate::model::Since(None),
+        allow_conflict: crate::model::AddedField(None),
         overcapacity: None,
     };
     let now = script.ledger.moment();

@@ -349,7 +349,7 @@ fn mass_expiry_is_spread_over_several_entries() {
             person: None,
             triage: None,
             request_consent: false,
-            allow_conflict: crate::model::Since(None),
+            allow_conflict: crate::model::AddedField(None),
             overcapacity: None,
         }))
     };

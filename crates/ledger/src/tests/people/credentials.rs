@@ -70,7 +70,7 @@ fn national_identifier_upgrades_a_temporary_record() {
 #[track_caller]
 fn check_revocation_list(table: &str, expected: &[u16]) {
     let script = check(&[SETUP, table].concat());
-    let listed: Vec<u16> = script.ledger.voided_credentials().map(|(.., g)| g).collect();
+    let listed: Vec<u16> = script.ledger.revoked_credentials().map(|(.., g)| g).collect();
     assert_eq!(listed, expected);
 }
 

@@ -1,6 +1,6 @@
 //! Token revocation: who may revoke, how long it is retained, and its effect on the digest.
 
-use crate::limits::REVOCATION_SECONDS;
+use crate::limits::REVOCATION_RETENTION_SECONDS;
 use crate::model::{Author, Moment, Role};
 use crate::tests::check;
 use crate::tests::recovery::restoring::check_restored;
@@ -41,7 +41,7 @@ fn callers_revoke_own_tokens_and_operators_any() {
 
 #[test]
 fn revocation_is_evicted_after_max_token_lifetime() {
-    let later = REVOCATION_SECONDS + 10;
+    let later = REVOCATION_RETENTION_SECONDS + 10;
     let script = check(&format!(
         "
         0 o1 level 4 => ok

@@ -33,7 +33,9 @@ pub fn restored(ledger: &Ledger) -> Ledger {
         records.person(id, person.clone()).expect(invariant);
     }
     ledger.feeds().for_each(|(code, feed)| records.feed(code, feed));
-    ledger.voided_credentials().for_each(|(until, id, number)| records.voided(until, id, number));
+    ledger
+        .revoked_credentials()
+        .for_each(|(until, id, number)| records.revoked_credential(until, id, number));
     for (version, policy) in ledger.policies() {
         records.policy(version, policy.clone()).expect(invariant);
     }
@@ -46,7 +48,7 @@ pub fn restored(ledger: &Ledger) -> Ledger {
             "a duplicate referral must be rejected"
         );
     }
-    Ledger::restored(records).expect("the restored digest must match")
+    Ledger::from_restorer(records).expect("the restored digest must match")
 }
 
 fn restore_legal_records(ledger: &Ledger, records: &mut Restorer) {

@@ -2,8 +2,8 @@
 
 use crate::limits::REFERRALS_MAX;
 use crate::model::{
-    Author, CloseReason, CommitmentId, Ending, Level, Moment, Need, NeedKind, OfferKind, Position,
-    ReferralId, Role, ServiceId, Sex, Since, Specialty, Stage, Status, Triage,
+    AddedField, Author, CloseReason, CommitmentId, Ending, Level, Moment, Need, NeedKind,
+    OfferKind, Position, ReferralId, Role, ServiceId, Sex, Specialty, Stage, Status, Triage,
 };
 use crate::operations::{InitialOffering, RequestReferral};
 use crate::tests::check;
@@ -130,7 +130,7 @@ fn total_number_of_referrals_is_limited() {
             need,
             triage: None,
             suggested: None,
-            known_at: Since(None),
+            known_at: AddedField(None),
             initial_offering: InitialOffering::default(),
         };
         let author = Some(Author { principal: 1, role: Role::Desk });

@@ -63,7 +63,7 @@ fn service_operation(
     let starts = words[2..].iter().map(|word| hour(number(word)));
     let shapes = || {
         let (length, capacity) = (option("length", 3_600), option("cap", 1) as u8);
-        let slots = starts.clone().map(|start| Opening {
+        let slots = starts.clone().map(|start| PlannedSlot {
             start,
             end: start.plus_seconds(length),
             capacity,
@@ -79,12 +79,12 @@ fn service_operation(
     let (until, next) = (hour(option("until", 24)), hour(option("next", 1)));
     let horizon = Horizon { until, next, ..Horizon::default() };
     let rows = shapes();
-    let sessions = Since(options.get("quotas").map(|digits| Sessions {
+    let sessions = AddedField(options.get("quotas").map(|digits| Sessions {
         list: sessions(&rows, digits, staff.first().copied()),
         overbooking: option("overbook", 0) as u8,
     }));
     let numbers = staff.iter().flat_map(|item| rows.iter().map(|_| *item)).collect();
-    let practitioners = Since((!staff.is_empty()).then_some(Practitioners { numbers }));
+    let practitioners = AddedField((!staff.is_empty()).then_some(Practitioners { numbers }));
     let shapes = rows.repeat(staff.len().max(1));
     Some(match words[0] {
         "hours" => Operation::PutSchedule(PutSchedule {
@@ -115,7 +115,7 @@ fn service_operation(
             person,
             starts: starts.collect(),
             best_effort: options.contains_key("some"),
-            practitioner: Since(staff.first().copied()),
+            practitioner: AddedField(staff.first().copied()),
         }),
         _ => return None,
     })
@@ -132,8 +132,8 @@ fn sessions(rows: &[AgendaShape], digits: &str, practitioner: Option<u32>) -> Ve
         until: of.end(),
         step_seconds: of.step_seconds,
         quotas: Quotas { walk_in, desk, app, first_visit, follow_up },
-        weekly: Since(None),
-        practitioner: Since(practitioner),
+        weekly: AddedField(None),
+        practitioner: AddedField(practitioner),
     };
     rows.iter().map(session).collect()
 }

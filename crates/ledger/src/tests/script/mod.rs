@@ -90,9 +90,9 @@ impl Script {
                 .map_or(Moment::ZERO, |by| Moment::from_seconds(START_SECONDS + number(by))),
             author,
             caller: CallerContext {
-                facility: Since(options.get("office").map(|office| self.facility(office))),
-                person: Since(options.get("named").map(|named| people::person(named))),
-                representative: Since(options.get("agent").map(|text| people::person(text))),
+                facility: AddedField(options.get("office").map(|office| self.facility(office))),
+                person: AddedField(options.get("named").map(|named| people::person(named))),
+                representative: AddedField(options.get("agent").map(|text| people::person(text))),
             },
             policy: None,
             operation,
@@ -152,7 +152,7 @@ impl Script {
             "end-logins" => Operation::EndLogins(EndLogins { author: author(words[1]).unwrap() }),
             "institution" => Operation::PutInstitution(PutInstitution {
                 code: InstitutionCode::parse(words[1]).unwrap(),
-                institution: Institution::named(Text::new(words[1]).unwrap()),
+                institution: Institution::with_name(Text::new(words[1]).unwrap()),
             }),
             "facility" => Operation::PutFacility(facility(words, options)),
             "close-facility" => {
@@ -186,7 +186,7 @@ impl Script {
                     .get("except")
                     .map(|list| list.split(',').map(number).collect())
                     .unwrap_or_default(),
-                counted: Since(counted),
+                counted: AddedField(counted),
             }),
             "count" | "as-before" => Operation::CountBeds(CountBeds {
                 service: self.service(words[1]),
@@ -235,7 +235,7 @@ impl Script {
                 person: options.get("person").map(|text| people::person(text)),
                 triage: options.get("triage").map(|text| people::triage(text)),
                 request_consent: options.contains_key("ask"),
-                allow_conflict: Since(options.contains_key("another").then_some(true)),
+                allow_conflict: AddedField(options.contains_key("another").then_some(true)),
                 overcapacity: options.get("over").map(|reason| Text::new(reason).unwrap()),
             }),
             "confirm" => {
@@ -406,11 +406,11 @@ fn table_digests(ledger: &Ledger, referrals: bool) -> Vec<u64> {
     let state = ledger.state();
     sums.extend([
         state.people.digest().0,
-        state.permissions.digest().0,
+        state.legal_bases.digest().0,
         state.revocations.digest().0,
         state.envelopes.digest().0,
         state.deadlines.len() as u64,
-        state.permissions.dependents.len(),
+        state.legal_bases.dependents.len(),
         state.referrals.next,
     ]);
     sums.extend(referrals.then(|| state.referrals.records.digest().0));

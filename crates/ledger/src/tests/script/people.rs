@@ -18,7 +18,7 @@ pub type Options<'a> = BTreeMap<&'a str, &'a str>;
 pub fn operation(words: &[&str], options: &Options<'_>) -> Option<Operation> {
     let numbered = || number(words[1]);
     let (channel, witness) = channel(options);
-    let evidence = Since(options.get("evidence").map(|text| match *text {
+    let evidence = AddedField(options.get("evidence").map(|text| match *text {
         "account" => Evidence::Account,
         "credential" => Evidence::Credential,
         "statement" => Evidence::StaffStatement,
@@ -145,7 +145,7 @@ pub fn operation(words: &[&str], options: &Options<'_>) -> Option<Operation> {
             commitment: CommitmentId(numbered()),
             hash: [7; 32],
             sealed: Sealed::new(options.get("sealed").unwrap_or(&"sealed").as_bytes()).unwrap(),
-            sealed_to: Since(options.get("to").map(|key| fingerprint(key))),
+            sealed_to: AddedField(options.get("to").map(|key| fingerprint(key))),
         }),
         "key" => Operation::PublishEnvelopeKey(PublishEnvelopeKey {
             facility: FacilityId(u32::try_from(numbered()).unwrap()),
@@ -331,12 +331,12 @@ fn policy(words: &[&str], options: &Options<'_>) -> Policy {
             ..Routing::standard()
         },
         journal_days: JournalDays(u16::try_from(small("journal", 0)).unwrap()),
-        overdue_seconds: Since(options.contains_key("overdue").then(|| small("overdue", 0))),
-        evidence: Since(options.get("statement").map(|text| EvidenceRules {
+        overdue_seconds: AddedField(options.contains_key("overdue").then(|| small("overdue", 0))),
+        evidence: AddedField(options.get("statement").map(|text| EvidenceRules {
             staff_statement: purposes(text),
             countersigned: purposes(options["countersigned"]),
         })),
-        feeders: Since(None),
+        feeders: AddedField(None),
         referral: Arc::new(referrals::times(options)),
     }
 }

@@ -41,7 +41,7 @@ pub fn operation(script: &Script, words: &[&str], options: &Options<'_>) -> Opti
             need: need(words[1], options),
             triage: level("triage"),
             suggested,
-            known_at: Since(options.get("known").map(|text| script.facility(text))),
+            known_at: AddedField(options.get("known").map(|text| script.facility(text))),
             initial_offering: initial_offering(),
         }),
         "triage" => Operation::TriageReferral(TriageReferral {
@@ -164,7 +164,7 @@ pub fn decision(rows: usize) -> Decision {
         policy: None,
         rows: (0..rows).map(row).collect(),
         excluded: Vec::from([Excluded { reason: 2, count: 37 }, Excluded { reason: 5, count: 12 }]),
-        radius_seconds: Since(None),
+        radius_seconds: AddedField(None),
     }
 }
 
@@ -195,13 +195,13 @@ pub fn times(options: &Options<'_>) -> ReferralTimes {
         triage_seconds: small("triages", defaults.triage_seconds),
         return_seconds: small("returns", defaults.return_seconds),
         expire_seconds: small("expires", defaults.expire_seconds),
-        search_radius: Since(options.get("reach").map(|text| {
+        search_radius: AddedField(options.get("reach").map(|text| {
             let growth = u8::try_from(small("growth", 2)).unwrap();
             let radius = levels("reach", defaults.within);
             assert!(text.contains('/'), "`reach` needs one radius per triage level");
             SearchRadius { radius, widen_after: levels("stay", ByTriage([0; 5])), growth }
         })),
-        overcapacity: Since(options.get("beyond").map(|reason| {
+        overcapacity: AddedField(options.get("beyond").map(|reason| {
             let reason = Text::new(reason).unwrap();
             Overcapacity {
                 extra_travel_seconds: small("past", 3_600),

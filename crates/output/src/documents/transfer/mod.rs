@@ -68,7 +68,7 @@ pub(super) fn field<'a>(label: &'a str, value: &'a str, columns: u32) -> Field<'
 
 /// Returns a cell's Spanish display text, or an empty string if it has no value.
 pub(super) fn cell_text(cell: &Cell) -> String {
-    if *cell == Cell::Empty { String::new() } else { cell.human(Language::Es) }
+    if *cell == Cell::Empty { String::new() } else { cell.to_display_text(Language::Es) }
 }
 
 /// Formats a local time with its zone.

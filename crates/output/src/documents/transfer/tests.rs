@@ -58,7 +58,7 @@ fn texts(pages: &[Drawing]) -> String {
     let shapes = pages.iter().flat_map(Drawing::shapes);
     let text = |shape: &Shape| match shape {
         Shape::Text { text, .. } => Some(text.clone()),
-        Shape::Fill { .. } | Shape::Cut { .. } => None,
+        Shape::Fill { .. } | Shape::CutLine { .. } => None,
     };
     shapes.filter_map(text).collect::<Vec<_>>().join("\n")
 }
@@ -69,7 +69,7 @@ fn rectangle(shape: &Shape) -> [u32; 4] {
         Shape::Text { x, y, size, is_bold, text } => {
             [*x, y - size * 3 / 4, x + text_width_um(text, *size, *is_bold), *y]
         }
-        Shape::Fill { x, y, width, height } | Shape::Cut { x, y, width, height } => {
+        Shape::Fill { x, y, width, height } | Shape::CutLine { x, y, width, height } => {
             [*x, *y, x + width, y + height]
         }
     }
@@ -83,7 +83,7 @@ fn nothing_overlaps_or_leaves_the_page() {
             let texts: Vec<_> =
                 page.shapes().iter().filter(|s| matches!(s, Shape::Text { .. })).collect();
             let boxes: Vec<_> =
-                page.shapes().iter().filter(|s| matches!(s, Shape::Cut { .. })).collect();
+                page.shapes().iter().filter(|s| matches!(s, Shape::CutLine { .. })).collect();
             for shape in page.shapes() {
                 let [left, top, right, bottom] = rectangle(shape);
                 assert!(left >= 15_000 && top >= 15_000, "{shape:?}");
@@ -140,7 +140,7 @@ fn missing_note_leaves_space_for_handwriting() {
     let content = texts(&rendered);
     assert!(content.contains("Motivo de envío (6.3.3.1)") && !content.contains("Negados."));
     let boxes = rendered.iter().flat_map(Drawing::shapes).filter_map(|shape| match shape {
-        Shape::Cut { width, height, .. } if *width > 180_000 => Some(*height),
+        Shape::CutLine { width, height, .. } if *width > 180_000 => Some(*height),
         _ => None,
     });
     assert_eq!(boxes.filter(|height| *height > 15_000).count(), 8 + 3, "boxes for handwriting");

@@ -4,10 +4,10 @@
 use super::{restored, written};
 use crate::fixture::SyntheticCountry;
 use ledger::model::{
-    Actions, Author, BasisKind, Channel, Cohort, CommitmentId, ConsentId, Coverage, Day,
-    Disposition, Institution, InstitutionCode, JournalDays, Link, Moment, OrderId, PersonId,
+    Actions, AddedField, Author, BasisKind, Channel, Cohort, CommitmentId, ConsentId, Coverage,
+    Day, Disposition, Institution, InstitutionCode, JournalDays, Link, Moment, OrderId, PersonId,
     PersonStatus, Place, Policy, Purposes, ReferralTimes, Role, Roles, Routing, Rule, Scope,
-    Sealed, ServiceId, Since, Text, Triage,
+    Sealed, ServiceId, Text, Triage,
 };
 use ledger::operations::{
     AffiliationLine, AttachEnvelope, ChangeCredential, CountersignOrder, CredentialChange,
@@ -24,7 +24,7 @@ fn country() -> SyntheticCountry {
     let until = Moment::from_seconds(country.seconds + 900_000);
     let scope =
         |institutions| Scope { purposes: Purposes::ALL, institutions, from: Moment::ZERO, until };
-    let institution = Institution::named(text("IMSS"));
+    let institution = Institution::with_name(text("IMSS"));
     let line = |n| AffiliationLine {
         person: person(n),
         link: Some(link(n)),
@@ -39,7 +39,7 @@ fn country() -> SyntheticCountry {
             scope,
             channel,
             witness,
-            evidence: Since(None),
+            evidence: AddedField(None),
         })
     };
     let hold = |n, terms, triage, request_consent| {
@@ -50,7 +50,7 @@ fn country() -> SyntheticCountry {
             person: Some(person(n)),
             triage,
             request_consent,
-            allow_conflict: Since(None),
+            allow_conflict: AddedField(None),
             overcapacity: None,
         })
     };
@@ -96,7 +96,7 @@ fn country() -> SyntheticCountry {
                 commitment: CommitmentId(4),
                 hash: [9; 32],
                 sealed: Sealed::new(&[1, 2, 3]).expect("within the length limit"),
-                sealed_to: Since(None),
+                sealed_to: AddedField(None),
             }),
         ),
         (
@@ -185,9 +185,9 @@ fn policy() -> Policy {
         order_roles: Roles(0b11_0000),
         credential_days: 3_652,
         journal_days: JournalDays(0),
-        overdue_seconds: Since(None),
-        evidence: Since(None),
-        feeders: Since(None),
+        overdue_seconds: AddedField(None),
+        evidence: AddedField(None),
+        feeders: AddedField(None),
         cohorts: vec![Cohort { born_from: 1_900, born_through: 1_945, opens: Moment::ZERO }],
         routing: Routing::standard(),
         referral: ReferralTimes::standard().into(),

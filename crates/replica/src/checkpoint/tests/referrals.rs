@@ -4,9 +4,9 @@
 use super::{restored, written};
 use crate::fixture::SyntheticCountry;
 use ledger::model::{
-    AgeGroup, AgendaId, Author, BedArea, CloseReason, Decision, DeclineReason, Excluded,
-    FacilityId, Level, Moment, Need, NeedKind, PersonId, PersonStatus, Place, Position, Referral,
-    ReferralId, Revision, Role, ServiceId, Sex, Since, SlotId, Stage, Triage,
+    AddedField, AgeGroup, AgendaId, Author, BedArea, CloseReason, Decision, DeclineReason,
+    Excluded, FacilityId, Level, Moment, Need, NeedKind, PersonId, PersonStatus, Place, Position,
+    Referral, ReferralId, Revision, Role, ServiceId, Sex, SlotId, Stage, Triage,
 };
 use ledger::operations::{
     AdvanceReferral, AnswerOffer, Arrive, CloseReferral, Discharge, EarlyCloseReason,
@@ -57,7 +57,7 @@ fn request(number: u64) -> RequestReferral {
     };
     let triage = (number > 0).then_some(Triage::Yellow);
     let (origin, person) = (Some(ORIGIN), Some(person(number)));
-    let known_at = Since(number.is_multiple_of(2).then_some(ORIGIN));
+    let known_at = AddedField(number.is_multiple_of(2).then_some(ORIGIN));
     let (suggested, initial_offering) = (None, InitialOffering::default());
     RequestReferral { origin, person, need, triage, suggested, known_at, initial_offering }
 }
@@ -82,7 +82,7 @@ fn offer(country: &mut SyntheticCountry, number: u64, mode: OfferMode, services:
         policy: None,
         rows: Vec::new(),
         excluded: vec![Excluded { reason: 2, count: 37 }],
-        radius_seconds: Since(Some(3_600)),
+        radius_seconds: AddedField(Some(3_600)),
     });
     let round = referral(country, number).round;
     let make = MakeOffers {

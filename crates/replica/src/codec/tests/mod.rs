@@ -12,7 +12,7 @@ pub(super) use generator::Generator;
 pub(super) use schema::{MessageBuilder, Schema};
 pub(super) use test_value::{TestFields, TestValue, number};
 
-use super::message::Choice;
+use super::message::Oneof;
 use super::record::{ChunkWriter, Record, decode_meta, encode_meta, read_chunk};
 use super::{
     DecodeError, FORMAT, assemble_entry, decode_applied, decode_command, decode_entry,
@@ -21,8 +21,8 @@ use super::{
 use bytes::Bytes;
 use goldens::decode_with_schema;
 use ledger::model::{
-    AgendaId, Author, ByTriage, CallerContext, FeatureLevel, Fingerprint, GroupPosition, Moment,
-    PersonId, Place, RequestId, Role, ServiceId, Since, SlotId,
+    AddedField, AgendaId, Author, ByTriage, CallerContext, FeatureLevel, Fingerprint,
+    GroupPosition, Moment, PersonId, Place, RequestId, Role, ServiceId, SlotId,
 };
 use ledger::operations::{Hold, HoldItem, Terms};
 use ledger::{Applied, Command, Event, Meta, Operation};
@@ -138,7 +138,7 @@ fn booking() -> Command {
             overcapacity: None,
             triage: None,
             request_consent: false,
-            allow_conflict: Since(None),
+            allow_conflict: AddedField(None),
         }),
     }
 }

@@ -46,19 +46,19 @@ pub mod maybe {
 
 pub mod added {
     use super::{Field, Generator, MessageBuilder, TestValue, maybe};
-    use ledger::model::Since;
+    use ledger::model::AddedField;
 
     pub fn publish<T, V: TestValue>(
         fields: &mut MessageBuilder<'_>,
         number: u32,
         path: &str,
-        _: Field<T, Since<V>>,
+        _: Field<T, AddedField<V>>,
     ) {
         maybe::publish(fields, number, path, |_: &T| None::<&Option<V>>);
     }
 
-    pub fn draw<V: TestValue>(draw: &mut Generator) -> Since<V> {
-        Since(maybe::draw(draw))
+    pub fn draw<V: TestValue>(draw: &mut Generator) -> AddedField<V> {
+        AddedField(maybe::draw(draw))
     }
 }
 

@@ -37,12 +37,8 @@ syntax = \"proto3\";
 package cupo.internal.v1;
 ";
 
-/// Types whose schema name differs from their Rust name.
-const NAMES: [(&str, &str); 3] = [
-    ("(ServiceCode, ServiceId)", "FacilityService"),
-    ("Meta", "CheckpointMeta"),
-    ("Status", "CommitmentStatus"),
-];
+/// Rust paths whose name differs from the published one.
+const PUBLISHED_NAMES: &str = include_str!("published_names.txt");
 
 /// Oneofs that are not named after the last word of their type's name.
 const CHOICES: [(&str, &str); 5] = [
@@ -52,9 +48,6 @@ const CHOICES: [(&str, &str); 5] = [
     ("Return", "how"),
     ("Record", ""),
 ];
-
-/// Fields whose schema name differs from their Rust name.
-const FIELDS: [(&str, &str); 1] = [("Meta.level", "format")];
 
 /// The schema being built: the text of each type, by name.
 pub struct Schema {
@@ -93,7 +86,7 @@ impl Schema {
 
     /// Adds a message if it is not in the schema yet, and returns its name.
     pub fn message(&mut self, of: &str, publish: impl FnOnce(&mut MessageBuilder<'_>)) -> String {
-        let name = name_override(&NAMES, of).unwrap_or(of).to_owned();
+        let name = published_name(of).to_owned();
         if !self.is_message(&name) {
             self.messages.insert(name.clone(), String::new());
             let body = self.body(publish);
@@ -105,20 +98,17 @@ impl Schema {
 
     /// Adds an enum if it is not in the schema yet, and returns its name.
     pub fn list<T: Debug>(&mut self, of: &str, from: impl Fn(u8) -> Option<T>) -> String {
-        let name = name_override(&NAMES, of).unwrap_or(of).to_owned();
+        let name = published_name(of).to_owned();
         if !self.enums.contains_key(&name) {
             let mut values = String::new();
             for number in 0..=u8::MAX {
                 let word = from(number).map(|word| format!("{word:?}"));
-                // A variant that wraps a reason is named in the schema after that reason alone.
-                let inner = word
-                    .as_deref()
-                    .map(|word| word.trim_start_matches("Refused(").trim_start_matches("Ended("));
+                let inner = word.as_deref().map(|word| enum_value_name(of, word));
                 let comment = word.as_ref().map(|word| {
                     let outer = word.split('(').next().unwrap_or_default();
                     self.comment(&format!("{of}.{outer}"))
                 });
-                let (comment, value) = match (number, comment, inner) {
+                let (comment, value) = match (number, comment, inner.as_deref()) {
                     (0, comment, _) => {
                         (comment.unwrap_or("// Never written.\n".to_owned()), "unspecified")
                     }
@@ -163,8 +153,7 @@ impl Schema {
 impl MessageBuilder<'_> {
     /// Adds a field, with the doc comment found at `path`.
     pub fn field(&mut self, number: u32, path: &str, kind: &str) {
-        let own = path.rsplit('.').next().unwrap_or(path);
-        let name = snake(name_override(&FIELDS, path).unwrap_or(own));
+        let name = snake(published_name(path));
         self.fields += &format!("{}{kind} {name} = {number};\n", self.types.comment(path));
     }
 
@@ -179,8 +168,9 @@ impl MessageBuilder<'_> {
             MessageBuilder { types: self.types, fields: String::new(), inner: String::new() };
         publish(&mut choice);
         let MessageBuilder { fields, inner, .. } = choice;
+        let of = published_name(of);
         let last = of.rfind(char::is_uppercase).map_or(of, |last| &of[last..]);
-        match name_override(&CHOICES, of).unwrap_or(last) {
+        match CHOICES.iter().find(|(name, _)| *name == of).map_or(last, |(_, oneof)| *oneof) {
             "" => self.fields += &fields,
             name => {
                 let name = snake(name);
@@ -199,8 +189,7 @@ impl MessageBuilder<'_> {
         publish: impl FnOnce(&mut MessageBuilder<'_>),
     ) {
         let body = self.types.body(publish);
-        let (of, name) = path.split_once('.').unwrap_or(("", path));
-        let is_record = of == "Record";
+        let (name, is_record) = (published_name(path), path.starts_with("Record."));
         let kind = if body == "{}\n" {
             self.types.message("Nothing", |_| {})
         } else {
@@ -213,8 +202,26 @@ impl MessageBuilder<'_> {
     }
 }
 
-fn name_override(names: &[(&str, &'static str)], of: &str) -> Option<&'static str> {
-    names.iter().find(|(word, _)| *word == of).map(|(_, name)| *name)
+/// Returns the schema's name for `Type`, `Type.field`, `Type.Variant` or `Type.Variant.field`.
+fn published_name(path: &str) -> &str {
+    if path == "(ServiceCode, ServiceId)" {
+        return "FacilityService";
+    }
+    let mut rows = PUBLISHED_NAMES.lines().filter_map(|line| line.split_once(' '));
+    let last = path.rsplit('.').next().unwrap_or(path);
+    rows.find(|(rust, _)| *rust == path).map_or(last, |(_, published)| published)
+}
+
+/// Returns the schema's name for an enum value, given its `Debug` output.
+fn enum_value_name(of: &str, debug: &str) -> String {
+    let names = debug.trim_end_matches(')').split('(');
+    let mut names: Vec<_> =
+        names.map(|name| published_name(&format!("{of}.{name}")).to_owned()).collect();
+    // These variants wrap a reason, and are named after that reason alone.
+    if names.len() > 1 && ["Refused", "Ended"].contains(&names[0].as_str()) {
+        names.remove(0);
+    }
+    names.concat()
 }
 
 fn indented(text: &str) -> String {

@@ -49,7 +49,7 @@ impl History {
         after: Option<&HistoryToken>,
         limit: usize,
     ) -> Result<EventPage, HistoryError> {
-        self.events(key::of_referral(referral), None, &[], after, limit)
+        self.events(key::referral_prefix(referral), None, &[], after, limit)
     }
 
     pub(super) fn events(

@@ -122,7 +122,7 @@ fn trails_are_newest_first_and_backfilled_if_missing() {
         let index = history.index();
         let index = index.as_deref().unwrap();
         let keys =
-            index.range(&key::of_trail(at), None, 500).unwrap().into_iter().map(|pair| pair.0);
+            index.range(&key::trail_prefix(at), None, 500).unwrap().into_iter().map(|pair| pair.0);
         let removals: Vec<_> =
             keys.chain([key::trails_complete()]).map(|key| Change::Remove { key }).collect();
         index.apply_batch(&removals, index.mark().unwrap()).unwrap();

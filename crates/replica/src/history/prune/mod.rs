@@ -30,7 +30,7 @@ pub enum PruneResult {
     Nothing,
     /// Part of the oldest segment was pruned from the index. The value is the number of events plus
     /// batches removed.
-    Part(usize),
+    Partial(usize),
     /// The index has nothing left of the oldest segment, so the journal may delete it.
     Segment {
         /// The segment's last revision.
@@ -78,7 +78,7 @@ impl JournalFollower {
         if count > 0 {
             changes.push(pruned.to_change());
             index.apply_batch(&changes, mark)?;
-            return Ok(PruneResult::Part(count));
+            return Ok(PruneResult::Partial(count));
         }
         if pruned.mark.revision != segment.last {
             return Ok(PruneResult::Nothing);

@@ -74,7 +74,7 @@ fn prune_oldest(
     loop {
         match follower.prune(&world.reader(), retention).expect("the journal is readable") {
             PruneResult::Nothing => return None,
-            PruneResult::Part(count) => assert!(count > 0),
+            PruneResult::Partial(count) => assert!(count > 0),
             PruneResult::Segment { through, note } => return Some((through.0, note)),
         }
     }

@@ -266,7 +266,7 @@ impl Gossip {
                 (self.core.fatal)(Fatal::Diverged { revision: revision.0 });
             }
         }
-        run.held_before
+        run.previous_last_entry
     }
 
     /// Stops this node if a majority of the voters has different identity keys from it, because one
@@ -307,15 +307,15 @@ impl Gossip {
     }
 
     /// Returns what this node remembers of a member's process runs.
-    fn run_of(&self, id: NodeId) -> Option<ProcessRun> {
+    fn process_run(&self, id: NodeId) -> Option<ProcessRun> {
         self.peers.lock().unwrap_or_else(PoisonError::into_inner).get(&id).map(|status| status.run)
     }
 
     /// Exchanges gossip with a member. Returns false if this node must stop.
     async fn exchange(&self, member: &Member) -> bool {
-        let run = self.run_of(member.id);
+        let run = self.process_run(member.id);
         let (held_before, held_before_start) =
-            (run.map_or(0, |entry| entry.held_before), run.map(|entry| entry.started));
+            (run.map_or(0, |entry| entry.previous_last_entry), run.map(|entry| entry.started));
         let request = GossipMessage { held_before, held_before_start, ..self.local_status() };
         let response =
             self.core.peers.call(member, PeerCall::Gossip, &request, self.interval).await;
@@ -329,10 +329,14 @@ impl Gossip {
     /// that a peer knows it held earlier, so its disk must have been rolled back. Returns false in
     /// that case.
     fn check_not_rolled_back(&self, held_before: u64) -> bool {
-        let (node, holds) = (self.core.node, self.run.held);
-        let may_continue = held_before <= holds;
+        let (node, actual_last_entry) = (self.core.node, self.run.last_entry);
+        let may_continue = held_before <= actual_last_entry;
         if !may_continue {
-            (self.core.fatal)(Fatal::DiskRolledBack { node, had: held_before, holds });
+            (self.core.fatal)(Fatal::DiskRolledBack {
+                node,
+                expected_last_entry: held_before,
+                actual_last_entry,
+            });
         }
         may_continue
     }

@@ -36,10 +36,10 @@ pub(crate) struct ProcessRun {
     /// The node's clock at startup.
     pub started: u64,
     /// The index of the last log entry that the node is known to hold.
-    pub held: u64,
+    pub last_entry: u64,
     /// The index of the last log entry that the node is known to have held in earlier runs with the
     /// same store.
-    pub held_before: u64,
+    pub previous_last_entry: u64,
     /// The start time of the previous run, whose late messages are ignored.
     pub previous_started: u64,
 }
@@ -58,14 +58,27 @@ impl ProcessRun {
         let ProcessRunMessage { started, applied, .. } = *message;
         let store = decode_store_id(&message.store);
         if store != self.store {
-            Self { store, started, held: applied, held_before: 0, previous_started: 0 }
+            Self {
+                store,
+                started,
+                last_entry: applied,
+                previous_last_entry: 0,
+                previous_started: 0,
+            }
         } else if started == self.started {
-            Self { held: self.held.max(applied), ..self }
+            Self { last_entry: self.last_entry.max(applied), ..self }
         } else if started == self.previous_started {
             self
         } else {
-            let held_before = self.held_before.max(self.held).max(acknowledged);
-            Self { store, started, held: applied, held_before, previous_started: self.started }
+            let previous_last_entry =
+                self.previous_last_entry.max(self.last_entry).max(acknowledged);
+            Self {
+                store,
+                started,
+                last_entry: applied,
+                previous_last_entry,
+                previous_started: self.started,
+            }
         }
     }
 }
@@ -76,9 +89,9 @@ mod tests {
 
     #[test]
     fn held_entries_are_remembered_while_store_is_the_same() {
-        let run = |store, started, held, held_before| {
-            let previous_started = if held_before > 5 { 1 } else { 0 };
-            ProcessRun { store, started, held, held_before, previous_started }
+        let run = |store, started, last_entry, previous_last_entry| {
+            let previous_started = if previous_last_entry > 5 { 1 } else { 0 };
+            ProcessRun { store, started, last_entry, previous_last_entry, previous_started }
         };
         let rows = [
             // The same run continues.

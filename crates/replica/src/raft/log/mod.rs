@@ -35,7 +35,7 @@ pub(crate) struct LogStore {
     pending: Arc<PendingProposals>,
     early_send: Arc<EarlySend>,
     /// The last entry that a durable checkpoint covers, or 0 if there is none.
-    covered: watch::Receiver<u64>,
+    checkpointed_index: watch::Receiver<u64>,
     /// The commit position that has not been written yet. It is written together with the next
     /// entries, because a separate request would wake the writer once more for each commit. If a
     /// crash loses it, the node applies those entries again once a leader sends its commit index. A
@@ -56,9 +56,9 @@ impl LogStore {
         requests: mpsc::Sender<Request>,
         pending: Arc<PendingProposals>,
         early_send: Arc<EarlySend>,
-        covered: watch::Receiver<u64>,
+        checkpointed_index: watch::Receiver<u64>,
     ) -> Self {
-        Self { node, reader, requests, pending, early_send, covered, committed: None }
+        Self { node, reader, requests, pending, early_send, checkpointed_index, committed: None }
     }
 
     async fn call_writer(
@@ -291,7 +291,7 @@ impl RaftLogStorage<RaftTypes> for LogStore {
     async fn purge(&mut self, upto: LogId) -> Result<(), RaftStorageError> {
         // Guard G2: wait until a durable checkpoint covers these entries. Another task is
         // installing that checkpoint, or has already finished.
-        let covers = self.covered.wait_for(|covered| *covered >= upto.index).await;
+        let covers = self.checkpointed_index.wait_for(|covered| *covered >= upto.index).await;
         covers
             .map_err(|_| write_error("the checkpoint that covers the purge was never completed"))?;
         let bytes = mark(&upto);

@@ -46,7 +46,7 @@ impl Country {
             .establishments()
             .map(|establishment| establishment.record.profile.institution);
         for code in codes.collect::<BTreeSet<_>>() {
-            let institution = Institution::named(Text::new(code.as_str()).expect("short"));
+            let institution = Institution::with_name(Text::new(code.as_str()).expect("short"));
             country.world.apply_ok(Operation::PutInstitution(PutInstitution { code, institution }));
             country.institutions.push(code);
         }

@@ -44,7 +44,7 @@ fn other_institution_needs_consent_and_is_suggested() {
     let permitted = relaxations_for(&world, &bed_query_for(person))
         .with_consent
         .expect("the other institution's ward is nearer");
-    assert_eq!((permitted.service, permitted.facts.crossing), (other, true));
+    assert_eq!((permitted.service, permitted.cost_inputs.crossing), (other, true));
 
     world.consent(person, 86_400);
     let ranking = world.rank(&bed_query_for(person));
@@ -159,7 +159,7 @@ fn relaxations_suggest_farther_and_later_places() {
     let later = relaxations_for(&world, &Query::new(need(kind), 4))
         .later
         .expect("a slot starts in an hour");
-    assert_eq!(later.facts.wait_seconds, 3_600);
+    assert_eq!(later.cost_inputs.wait_seconds, 3_600);
     assert!(matches!(later.place, Place::Slot(slot) if slot.index == 0));
 }
 

@@ -2,11 +2,11 @@
 
 use crate::{Query, Ranking, ServiceIndex, rank};
 use ledger::model::{
-    Action, Actions, AgeGroup, AgendaShape, Author, BasisKind, BedArea, BedCount, BedType, Channel,
-    Coverage, Day, Disposition, Institution, InstitutionCode, JournalDays, Level, Link, Moment,
-    Need, NeedKind, Overcapacity, PersonId, PersonStatus, Place, Policy, PolicyVersion, Position,
-    Purposes, ReferralTimes, Role, Roles, Routing, Rule, Scope, SearchRadius, ServiceId,
-    ServiceKind, Sex, Since, Text, Triage,
+    Action, Actions, AddedField, AgeGroup, AgendaShape, Author, BasisKind, BedArea, BedCount,
+    BedType, Channel, Coverage, Day, Disposition, Institution, InstitutionCode, JournalDays, Level,
+    Link, Moment, Need, NeedKind, Overcapacity, PersonId, PersonStatus, Place, Policy,
+    PolicyVersion, Position, Purposes, ReferralTimes, Role, Roles, Routing, Rule, Scope,
+    SearchRadius, ServiceId, ServiceKind, Sex, Text, Triage,
 };
 use ledger::operations::{
     AffiliationLine, ConfirmCapacity, FeedAffiliations, GrantConsent, Hold, HoldItem,
@@ -39,7 +39,7 @@ impl World {
         let mut world = Self { ledger: Ledger::new(1), now: START };
         for code in ["IMB", "SSA"] {
             let code = InstitutionCode::parse(code).expect("valid institution code");
-            let institution = Institution::named(Text::new("institution").expect("short"));
+            let institution = Institution::with_name(Text::new("institution").expect("short"));
             world.apply_ok(Operation::PutInstitution(PutInstitution { code, institution }));
         }
         world
@@ -90,7 +90,7 @@ impl World {
             available,
             accounted_through: 0,
             exceptions: Vec::new(),
-            counted: Since(None),
+            counted: AddedField(None),
         }));
     }
 
@@ -119,7 +119,7 @@ impl World {
             person: None,
             triage: None,
             request_consent: false,
-            allow_conflict: Since(None),
+            allow_conflict: AddedField(None),
             overcapacity: None,
         }));
     }
@@ -138,7 +138,7 @@ impl World {
     /// radius for referrals.
     pub fn policy_with_reach(&mut self, reach: SearchRadius) {
         let times =
-            ReferralTimes { search_radius: Since(Some(reach)), ..ReferralTimes::standard() };
+            ReferralTimes { search_radius: AddedField(Some(reach)), ..ReferralTimes::standard() };
         self.put_policy(None, Routing::standard(), times);
     }
 
@@ -146,7 +146,7 @@ impl World {
     /// a full ward if the nearest free bed is more than `extra_travel_seconds` farther away.
     pub fn policy_with_overcapacity(&mut self, extra_travel_seconds: u32) {
         let reason = Text::new("full").expect("short");
-        let overcapacity = Since(Some(Overcapacity { extra_travel_seconds, beds: 2, reason }));
+        let overcapacity = AddedField(Some(Overcapacity { extra_travel_seconds, beds: 2, reason }));
         let times = ReferralTimes { overcapacity, ..ReferralTimes::standard() };
         let current = self.ledger.policy().map(|(version, _)| version);
         self.put_policy(current, Routing::standard(), times);
@@ -189,9 +189,9 @@ impl World {
             credential_days: 3_652,
             cohorts: Vec::new(),
             journal_days: JournalDays(0),
-            overdue_seconds: Since(None),
-            evidence: Since(None),
-            feeders: Since(None),
+            overdue_seconds: AddedField(None),
+            evidence: AddedField(None),
+            feeders: AddedField(None),
             routing,
             referral: referral.into(),
         };
@@ -248,7 +248,7 @@ impl World {
             scope,
             channel,
             witness,
-            evidence: Since(None),
+            evidence: AddedField(None),
         }));
     }
 }

@@ -13,7 +13,7 @@ const COMPETING_MAX: usize = 256;
 /// Returns whether a referral ahead of this one in the queue could use a place at this service.
 /// Also true if there are too many to check.
 pub(crate) fn has_competing_referral(
-    atlas: &ServiceIndex,
+    index: &ServiceIndex,
     view: &View,
     referral: &Referral,
     service: ServiceId,
@@ -22,22 +22,22 @@ pub(crate) fn has_competing_referral(
     let queue = view.queue(referral.need.kind.class());
     let mut ahead =
         queue.take_while(|(_, other)| other.queue_priority() <= referral.queue_priority());
-    let competes = |(id, other)| could_take(atlas, view, id, other, service, now);
+    let competes = |(id, other)| could_get_place(index, view, id, other, service, now);
     ahead.by_ref().take(COMPETING_MAX).any(competes) || ahead.next().is_some()
 }
 
 /// Returns whether a searching referral could get a place at this service now.
-pub(crate) fn could_take(
-    atlas: &ServiceIndex,
+pub(crate) fn could_get_place(
+    index: &ServiceIndex,
     view: &View,
     id: ReferralId,
     referral: &Referral,
     service: ServiceId,
     now: Moment,
 ) -> bool {
-    view.held_elsewhere(id).is_none()
+    view.blocking_referral(id).is_none()
         && current_query(view, referral, now)
-            .is_some_and(|query| is_suitable(atlas, view, &query, service, now))
+            .is_some_and(|query| is_suitable(index, view, &query, service, now))
 }
 
 #[cfg(test)]

@@ -1,10 +1,10 @@
 //! Tests that a new referral does not overtake waiting ones.
 
 use crate::ranking::tests::world::{World, bed, need};
-use crate::{ServiceIndex, advise};
+use crate::{ServiceIndex, plan_initial_offers};
 use ledger::Operation;
 use ledger::model::{
-    AgeGroup, Author, ByTriage, Need, Position, Role, SearchRadius, Sex, Since, Triage,
+    AddedField, AgeGroup, Author, ByTriage, Need, Position, Role, SearchRadius, Sex, Triage,
 };
 use ledger::operations::{InitialOffering, RequestReferral};
 
@@ -18,7 +18,7 @@ fn request(triage: Triage, kilometres: i32, sex: Sex) -> RequestReferral {
         need,
         triage: Some(triage),
         suggested: None,
-        known_at: Since(None),
+        known_at: AddedField(None),
         initial_offering: InitialOffering::default(),
     }
 }
@@ -40,8 +40,13 @@ fn check(waiting: &[RequestReferral], expected: bool) {
     world.beds(1, 1);
     let author = Author { principal: 1, role: Role::Desk };
     let request = request(Triage::Green, 0, Sex::Any);
-    let advice =
-        advise(&ServiceIndex::build(&world.ledger), &world.ledger, &request, author, world.now);
+    let advice = plan_initial_offers(
+        &ServiceIndex::build(&world.ledger),
+        &world.ledger,
+        &request,
+        author,
+        world.now,
+    );
     assert_eq!(advice.0.is_some(), expected);
 }
 

@@ -5,7 +5,7 @@
 //! duplicates.
 
 use crate::geo::service_index::ServiceIndex;
-use crate::limits::{PLANNED_MAX, REFERRALS_SCANNED_MAX, REMEMBERED_MAX};
+use crate::limits::{PLANNED_MAX, REFERRALS_SCANNED_MAX, SCANNED_REFERRALS_CACHED_MAX};
 use crate::referrals::freed::FreedPlaces;
 use crate::referrals::plan::plan;
 use ledger::View;
@@ -57,25 +57,25 @@ impl DispatchQueue {
     /// time.
     pub fn plan(
         &mut self,
-        atlas: &ServiceIndex,
+        index: &ServiceIndex,
         view: &View,
         now: Moment,
         clock: Duration,
     ) -> PlannedOffers {
-        self.plan_with(atlas, view, now, clock, &mut |id| plan(atlas, view, id, now))
+        self.plan_with(index, view, now, clock, &mut |id| plan(index, view, id, now))
     }
 
     /// Like [`DispatchQueue::plan`], but the caller plans each referral, so it can isolate one that
     /// fails.
     pub fn plan_with(
         &mut self,
-        atlas: &ServiceIndex,
+        index: &ServiceIndex,
         view: &View,
         now: Moment,
         clock: Duration,
         plan_one: &mut dyn FnMut(ReferralId) -> Option<MakeOffers>,
     ) -> PlannedOffers {
-        for id in self.freed.next_referrals(atlas, view, now, &self.last_proposed) {
+        for id in self.freed.next_referrals(index, view, now, &self.last_proposed) {
             self.attempts.remove(&id);
         }
         let due = queued_referrals(view).into_iter().filter(|id| self.is_due(view, *id, clock));
@@ -83,7 +83,7 @@ impl DispatchQueue {
         // Evict stale entries when idle, or when there are too many.
         if due.is_empty() {
             self.attempts.retain(|_, last| last.retry_at > clock);
-        } else if self.attempts.len() > REMEMBERED_MAX {
+        } else if self.attempts.len() > SCANNED_REFERRALS_CACHED_MAX {
             let is_searching = |id: &ReferralId| {
                 view.referral(*id).is_some_and(|referral| referral.stage == Stage::Searching)
             };

@@ -5,8 +5,8 @@ use crate::ranking::tests::world::{World, bed, need};
 use crate::referrals::dispatch_queue::queued_referrals;
 use crate::{DispatchQueue, ServiceIndex};
 use ledger::model::{
-    AgeGroup, AgendaId, Author, CommitmentId, Moment, NeedKind, Place, ReferralId, Role,
-    ServiceKind, Since, SlotId, Specialty, Triage,
+    AddedField, AgeGroup, AgendaId, Author, CommitmentId, Moment, NeedKind, Place, ReferralId,
+    Role, ServiceKind, SlotId, Specialty, Triage,
 };
 use ledger::operations::{Cancel, InitialOffering, MakeOffers, RequestReferral};
 use ledger::{Command, Operation};
@@ -20,7 +20,7 @@ impl World {
     fn request(&mut self, kind: NeedKind, triage: Triage) -> ReferralId {
         let (id, need) = (ReferralId(self.ledger.referral_count()), need(kind));
         let (triage, suggested) = (Some(triage), None);
-        let known_at = Since(None);
+        let known_at = AddedField(None);
         let (origin, person, initial_offering) = (None, None, InitialOffering::default());
         let request =
             RequestReferral { origin, person, need, triage, suggested, known_at, initial_offering };

@@ -22,7 +22,7 @@ impl OvercapacityRule<'_> {
     /// full wards and returns the overcapacity reason.
     pub fn apply(
         &self,
-        atlas: &ServiceIndex,
+        index: &ServiceIndex,
         view: &View,
         query: &Query,
         now: Moment,
@@ -32,7 +32,7 @@ impl OvercapacityRule<'_> {
         let mut reason = None;
         if nearest_free.is_none_or(|nearest_free| nearest_free > self.policy.extra_travel_seconds) {
             let including_full =
-                rank(atlas, view, &Query { include_full: true, ..query.clone() }, now);
+                rank(index, view, &Query { include_full: true, ..query.clone() }, now);
             let full =
                 including_full.candidates.into_iter().take_while(|candidate| candidate.free == 0);
             let full = full.filter(|candidate| Some(candidate.facility) != self.origin);
@@ -68,7 +68,7 @@ impl OvercapacityRule<'_> {
 }
 
 const fn travel_seconds(candidate: &Candidate) -> u32 {
-    candidate.facts.travel_seconds
+    candidate.cost_inputs.travel_seconds
 }
 
 #[cfg(test)]

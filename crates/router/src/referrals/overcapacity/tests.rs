@@ -2,7 +2,7 @@
 
 use crate::ranking::tests::world::{World, bed, need};
 use ledger::model::{
-    AgeGroup, FacilityId, ReferralId, Role, Routing, ServiceId, Since, Stage, Triage,
+    AddedField, AgeGroup, FacilityId, ReferralId, Role, Routing, ServiceId, Stage, Triage,
 };
 use ledger::operations::{Cancel, InitialOffering, RequestReferral};
 use ledger::{Operation, Outcome};
@@ -17,7 +17,7 @@ impl World {
             need: need(bed(AgeGroup::Any, false, false)),
             triage: Some(Triage::Red),
             suggested: None,
-            known_at: Since(None),
+            known_at: AddedField(None),
             initial_offering: InitialOffering::default(),
         };
         self.apply_as(Role::Desk, Operation::RequestReferral(request));

@@ -20,14 +20,14 @@ use ledger::operations::{InitialOffering, MakeOffers, RequestReferral};
 /// search radius depends on the policy and the elapsed time. An empty result is recorded too, and
 /// is recorded again after a delay or when the search widens.
 #[must_use]
-pub fn plan(atlas: &ServiceIndex, view: &View, id: ReferralId, now: Moment) -> Option<MakeOffers> {
+pub fn plan(index: &ServiceIndex, view: &View, id: ReferralId, now: Moment) -> Option<MakeOffers> {
     let referral = view.referral(id)?;
     // The ledger would reject the offers until the patient's other referral ends.
-    if view.held_elsewhere(id).is_some() {
+    if view.blocking_referral(id).is_some() {
         return None;
     }
-    let unfiltered = search(atlas, view, referral, now)?;
-    let offering = retain_nearer(atlas, view, id, referral, unfiltered, now)?;
+    let unfiltered = search(index, view, referral, now)?;
+    let offering = retain_nearer(index, view, id, referral, unfiltered, now)?;
     Some(MakeOffers { referral: id, round: referral.round, offering })
 }
 
@@ -35,27 +35,27 @@ pub fn plan(atlas: &ServiceIndex, view: &View, id: ReferralId, now: Moment) -> O
 /// right afterwards. The offering is empty if another patient who could use the place has waited
 /// longer.
 #[must_use]
-pub fn advise(
-    atlas: &ServiceIndex,
+pub fn plan_initial_offers(
+    index: &ServiceIndex,
     view: &View,
     request: &RequestReferral,
     author: Author,
     now: Moment,
 ) -> InitialOffering {
     let referral = request.referral(author, now);
-    let result = search(atlas, view, &referral, now);
+    let result = search(index, view, &referral, now);
     let id = ReferralId(view.meta().next_referral);
-    let result = result.and_then(|result| retain_nearer(atlas, view, id, &referral, result, now));
+    let result = result.and_then(|result| retain_nearer(index, view, id, &referral, result, now));
     InitialOffering(result.filter(|offering| {
         let first = offering.decision.rows.first();
-        first.is_none_or(|row| !has_competing_referral(atlas, view, &referral, row.service, now))
+        first.is_none_or(|row| !has_competing_referral(index, view, &referral, row.service, now))
     }))
 }
 
 /// One ranked candidate of a recorded decision, with its cost recomputed from the recorded cost
 /// inputs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Recomputed {
+pub struct RecomputedRow {
     /// The recorded row.
     pub row: RankedCandidate,
     /// The components of the recomputed cost.
@@ -67,16 +67,16 @@ pub struct Recomputed {
 /// Recomputes the costs of a decision from its recorded cost inputs, with the weights of its policy
 /// version. Returns `None` if that version is not in the view.
 #[must_use]
-pub fn recompute(view: &View, decision: &Decision) -> Option<Vec<Recomputed>> {
+pub fn recompute(view: &View, decision: &Decision) -> Option<Vec<RecomputedRow>> {
     let routing = match decision.policy {
         None => Routing::standard(),
         Some(version) => weights(view, version)?.clone(),
     };
     let rows = decision.rows.iter().map(|row| {
-        let cost = Cost::of(&facts(row), &routing, decision.emergency);
-        Recomputed { row: *row, cost, matches: cost.total() == row.cost }
+        let cost = Cost::of(&cost_inputs(row), &routing, decision.emergency);
+        RecomputedRow { row: *row, cost, matches: cost.total() == row.cost }
     });
-    let rows: Vec<Recomputed> = rows.collect();
+    let rows: Vec<RecomputedRow> = rows.collect();
     Some(rows)
 }
 
@@ -91,7 +91,7 @@ fn weights(view: &View, version: PolicyVersion) -> Option<&Routing> {
     entry.map(|(_, policy)| &policy.routing)
 }
 
-const fn facts(row: &RankedCandidate) -> CostInputs {
+const fn cost_inputs(row: &RankedCandidate) -> CostInputs {
     CostInputs {
         metres: row.metres,
         travel_seconds: row.travel_seconds,

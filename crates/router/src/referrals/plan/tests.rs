@@ -1,10 +1,12 @@
 //! Tests the planner's offers and how the ledger applies them.
 
 use crate::ranking::tests::world::{WARD, World, bed, need};
-use crate::{Exclusion, ServiceIndex, advise, is_ordered, nearer, plan, recompute};
+use crate::{
+    Exclusion, ServiceIndex, is_ordered, plan, plan_initial_offers, plan_nearer_bed, recompute,
+};
 use ledger::model::{
-    AgeGroup, Author, Channel, ConsentRequestId, DeclineReason, FacilityId, Feature, PersonId,
-    Place, ReferralId, ReferralTimes, Role, Routing, ServiceKind, Since, Stage, Triage,
+    AddedField, AgeGroup, Author, Channel, ConsentRequestId, DeclineReason, FacilityId, Feature,
+    PersonId, Place, ReferralId, ReferralTimes, Role, Routing, ServiceKind, Stage, Triage,
 };
 use ledger::operations::{
     AnswerConsentRequest, AnswerOffer, ConfirmCapacity, ConsentAnswer, InitialOffering, MakeOffers,
@@ -44,7 +46,7 @@ impl World {
                 need,
                 triage: Some(triage),
                 suggested: None,
-                known_at: Since(known_at),
+                known_at: AddedField(known_at),
                 initial_offering: InitialOffering::default(),
             }),
         );
@@ -140,11 +142,16 @@ fn advice_equals_the_plan_made_right_afterwards() {
             need: need(bed(AgeGroup::Any, false, false)),
             triage,
             suggested: None,
-            known_at: Since(None),
+            known_at: AddedField(None),
             initial_offering: InitialOffering::default(),
         };
-        let advice =
-            advise(&ServiceIndex::build(&world.ledger), &world.ledger, &request, author, world.now);
+        let advice = plan_initial_offers(
+            &ServiceIndex::build(&world.ledger),
+            &world.ledger,
+            &request,
+            author,
+            world.now,
+        );
         world.apply_as(Role::Desk, Operation::RequestReferral(request));
         let mut planned = world.plan(ReferralId(0));
         if let (Some(advised), Some(planned)) = (&advice.0, &mut planned) {
@@ -220,7 +227,7 @@ fn institution_is_skipped_after_consent_is_not_given() {
                     answer,
                     channel,
                     witness,
-                    evidence: Since(None),
+                    evidence: AddedField(None),
                 };
                 world.apply_as(Role::Citizen, Operation::AnswerConsentRequest(no));
             }
@@ -340,7 +347,7 @@ fn referral_without_triage_gets_no_offers() {
             need,
             triage: None,
             suggested: None,
-            known_at: Since(None),
+            known_at: AddedField(None),
             initial_offering: InitialOffering::default(),
         }),
     );
@@ -407,7 +414,7 @@ fn emergency_is_moved_to_bed_nearer_than_the_held_one() {
         let author = Author { principal: 1, role: Role::Desk };
         let request = set_triage(id, triage);
         let atlas = ServiceIndex::build(&world.ledger);
-        let initial_offering = nearer(&atlas, &world.ledger, &request, author, world.now);
+        let initial_offering = plan_nearer_bed(&atlas, &world.ledger, &request, author, world.now);
         let advised =
             initial_offering.0.as_ref().map_or(&[][..], |offering| &offering.candidates[..]);
         assert_eq!(advised, &others[..expected]);

@@ -42,7 +42,7 @@ impl SearchBoundary {
     /// searched.
     pub fn rank(
         &self,
-        atlas: &ServiceIndex,
+        index: &ServiceIndex,
         view: &View,
         query: &mut Query,
         now: Moment,
@@ -50,7 +50,7 @@ impl SearchBoundary {
         let mut previously_declined = 0;
         query.max_travel_seconds = self.travel_seconds;
         loop {
-            let ranking = rank(atlas, view, query, now);
+            let ranking = rank(index, view, query, now);
             let declined = ranking.excluded.count(Exclusion::Passed);
             let waits = self.waits_before_widening && declined <= previously_declined;
             if !ranking.candidates.is_empty() || query.max_travel_seconds == 0 || waits {

@@ -167,7 +167,7 @@ proptest! {
         }
         let cut = (disk.steps() as f64 * cut) as usize;
         let synced = confirmed.iter().rfind(|(step, _)| *step <= cut).map_or(0, |(_, n)| *n);
-        let image = disk.image(cut, seed).expect("the recording replays");
+        let image = disk.crash_image(cut, seed).expect("the recording replays");
         let (_, seen) = open(Arc::new(image)).expect("a power cut causes no corruption");
         prop_assert!(seen.len() >= usize::from(synced), "{} of {synced}", seen.len());
         for (number, payload) in (1_u8..).zip(&seen) {

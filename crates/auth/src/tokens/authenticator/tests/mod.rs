@@ -5,7 +5,7 @@ pub(crate) mod provider;
 
 use super::*;
 use crate::testing::{ISSUER, Signer, base64url, clerk_claims, header};
-use crate::{Subject, TokenClaims, TrustedIssuer, principal};
+use crate::{BuiltInIssuer, Subject, TokenClaims, principal};
 use jsonwebtoken::get_current_timestamp as now;
 use ledger::model::{Author, Clues, InstitutionCode, PersonId, Role};
 use ring::hmac;
@@ -223,7 +223,7 @@ async fn certificate_bound_token_always_needs_its_certificate() {
 
 #[tokio::test]
 async fn built_in_tokens_round_trip_and_survive_key_rotation() {
-    let issuer = TrustedIssuer::generate("three").expect("generate an issuer");
+    let issuer = BuiltInIssuer::generate("three").expect("generate an issuer");
     let config = "[[issuer]]\nissuer = 'cupo://three'\nkeys = 'KEYS'\n";
     let published: Value = serde_json::from_str(&issuer.public_keys()).expect("valid JSON");
     let keys = published["keys"].as_array().expect("a list").clone();
@@ -246,8 +246,8 @@ async fn built_in_tokens_round_trip_and_survive_key_rotation() {
     assert_eq!(caller.person, claims.person);
     assert_eq!(caller.expires_at, caller.issued_at + 3_600);
 
-    let issuer = TrustedIssuer::parse(&issuer.to_text())
-        .and_then(TrustedIssuer::rotated)
+    let issuer = BuiltInIssuer::parse(&issuer.to_text())
+        .and_then(BuiltInIssuer::rotated)
         .expect("reload and rotate the issuer");
     let newer = issuer.issue(&TokenClaims { bound_to: None, ..claims }).expect("issue a token");
     assert_eq!(authenticator.check(&newer, None).await, Err(AuthError::UnknownKey));
