@@ -6,6 +6,7 @@
 //! Invariants, checked by `i18n/tests/catalogue.rs`: every message exists in every language and is
 //! used, and each call site passes exactly the variables of its message.
 
+mod argument;
 mod bundle;
 mod embedded;
 mod language;
@@ -14,9 +15,10 @@ pub mod process;
 mod system;
 mod toml_error;
 
+pub use argument::{Argument, Arguments};
 pub use bundle::{Bundle, SyntaxError};
 pub use language::{Language, Texts};
-pub use message::{Argument, Arguments, Localize, Message};
+pub use message::{Localize, Message};
 pub use process::localize;
 pub use system::{error_chain, io_error};
 pub use toml_error::{expected_type, from_toml, unexpected_value};

@@ -1,16 +1,12 @@
 //! Message ids, their arguments, and localization.
 
-use crate::{Language, Texts, embedded};
-use std::fmt::Display;
+use crate::{Argument, Arguments, Language, Texts, embedded};
 
 /// A message of the catalogue, in no particular language yet. Created by [`t!`](crate::t).
 ///
 /// An id that is not in the catalogue is displayed as itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Message(&'static str);
-
-/// The values of a message's variables, by name.
-pub type Arguments<'a> = [(&'a str, &'a dyn Argument)];
 
 impl Message {
     /// Creates a message from its id. Use [`t!`](crate::t) instead: the catalogue's test finds the
@@ -64,35 +60,9 @@ impl From<Message> for Texts<String> {
     }
 }
 
-/// The value of a variable: anything that implements `Display`, or another localized text.
-///
-/// Values reach Fluent as strings, so numbers are printed exactly as Rust prints them.
-pub trait Argument {
-    /// The value as it appears in a text in `language`.
-    fn render(&self, language: Language) -> String;
-}
-
-impl<T: Display + ?Sized> Argument for T {
-    fn render(&self, _: Language) -> String {
-        self.to_string()
-    }
-}
-
 impl Argument for Message {
     fn render(&self, language: Language) -> String {
         self.into_language(language).to_owned()
-    }
-}
-
-impl<T: Display> Argument for Texts<T> {
-    fn render(&self, language: Language) -> String {
-        self.get(language).to_string()
-    }
-}
-
-impl<T: Display> Argument for &Texts<T> {
-    fn render(&self, language: Language) -> String {
-        (**self).render(language)
     }
 }
 
