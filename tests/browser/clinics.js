@@ -53,12 +53,12 @@ export const clinicTasks = {
     await ward.sees(/domingo.*03:00.*04:00.*4711/, "ward-schedule");
     await ward.chooses("Quitar", 'li:has-text("03:00")');
     await sends(ward, "closure", { first_date: date });
-    await ward.sees(new RegExp(`sin su hora.*Folio ${grants[3].id} `), "ward-strand");
+    await ward.sees(new RegExp(`perderían su horario.*Folio ${grants[3].id} `), "ward-strand");
     await ward.chooses("Sí, hacer el cambio");
-    await ward.chooses("Pasar al", `li:has(strong:text-is("Folio ${grants[0].id}"))`);
+    await ward.chooses("Reprogramar para el", `li:has(strong:text-is("Folio ${grants[0].id}"))`);
     assert.equal((await booking(demo, grants[0].id)).status, "COMMITMENT_STATUS_TRANSFERRED");
-    await ward.chooses("Recalcular las horas");
-    await ward.sees(new RegExp(`se quitan: 0.*Folio ${grants[1].id} `), "ward-recompute");
+    await ward.chooses("Recalcular los horarios");
+    await ward.sees(new RegExp(`Horarios retirados: 0.*Folio ${grants[1].id} `), "ward-recompute");
     await demo.call("desk", `bookings/${grants[3].id}:cancel`, {});
     await ward.chooses("Sí, hacer el cambio");
     await ward.sees("La lista cambió");
@@ -66,7 +66,7 @@ export const clinicTasks = {
     const exception = { firstDate: date };
     await demo.call("ward", `${service}/schedule:except`, { exception, remove: true });
     await ward.chooses("que tienen lugar en esta unidad");
-    await ward.sees(`Folio ${grants[1].id} · conserva su hora`);
+    await ward.sees(`Folio ${grants[1].id} · conserva su horario`);
     await demo.call("ward", `${service}/schedule:except`, { exception, strand: true });
     await ward.chooses("Volver al horario");
     await ward.chooses("que tienen lugar en esta unidad");
@@ -88,7 +88,7 @@ export const clinicTasks = {
     const date = new Date(slot.startTime).toLocaleDateString("sv", { timeZone: slot.timeZone });
 
     await ward.opens("/web/ward/day");
-    await ward.chooses("Citas por matrícula");
+    await ward.chooses("Citas por profesional");
     await ward.page.fill("[name=date]", date);
     await ward.page.fill("[name=practitioner]", "4712");
     await ward.enters();
@@ -105,7 +105,7 @@ export const clinicTasks = {
     const window = { service, startTime: slot.startTime, endTime: slot.endTime, blocked: true };
     await demo.call("ward", "slots:block", { window });
     await opensHours(ward);
-    await ward.chooses("Abrir de nuevo", 'li:has-text("03:20")');
+    await ward.chooses("Reabrir", 'li:has-text("03:20")');
     assert.equal((await demo.call("desk", early)).slots[0].name, slot.name);
     await ward.chooses("Quitar", 'li:has-text("03:00")');
   },
@@ -134,7 +134,7 @@ export const clinicTasks = {
     await ward.enters();
     await ward.sees("¿Intercambiar", "ward-exchange");
     await ward.chooses("Sí, intercambiarlas");
-    await ward.sees("avisa a las dos", "ward-exchanged");
+    await ward.sees("avisa a los dos", "ward-exchanged");
     await ward.chooses(`El folio ${both[0].id} `);
     assert.equal((await booking(demo, ward.id())).place, both[1].place);
   },
@@ -151,7 +151,7 @@ export const clinicTasks = {
     await ward.page.selectOption("[name=on_holidays]:visible", "yes");
     const rare = { first_date: date, buffer: "10", every_weeks: "2" };
     await sends(ward, "shift", { ...SUNDAYS, ...rare, capacity: "dos" });
-    await ward.sees("Personas por cita (1): debe ser un número", "ward-shift");
+    await ward.sees("Pacientes por horario (1): debe ser un número", "ward-shift");
     await sends(ward, "shift", { capacity: "2", first_date: "" });
     await ward.sees("«Primer día» falta");
     await sends(ward, "shift", { first_date: date });
@@ -172,7 +172,7 @@ export const clinicTasks = {
     await sends(ward, "closure", { first_date: date, from: "23:00" });
     await ward.unfolds("Abrir una sesión extra");
     await sends(ward, "extra", { first_date: date, from: "06:00", to: "07:00", minutes: " " });
-    await ward.sees("Minutos por cita: falta", "ward-extra");
+    await ward.sees("Minutos por cita: este dato es obligatorio", "ward-extra");
     await sends(ward, "extra", { minutes: "30" });
     const said = (await hours()).exceptions.map((/** @type {any} */ one) =>
       [one.firstDate, one.fromMinute, one.slotMinutes ?? 0].join(" "),
@@ -232,8 +232,8 @@ export const clinicTasks = {
     const day = await citizen.page.inputValue("[name=day]");
     const closes = { exception: { firstDate: day } };
     await demo.call("operator", `${services[0]}/schedule:except`, closes);
-    await citizen.chooses("Reservar esta cita");
-    await citizen.sees(/ya no está libre.*anterior sigue igual/);
+    await citizen.chooses("Agendar esta cita");
+    await citizen.sees(/ya no está disponible.*anterior sigue igual/);
     await demo.call("operator", `${services[0]}/schedule:except`, { ...closes, remove: true });
 
     await demo.call("operator", `${grants[0].name}:setModality`, { modality: 2 });
@@ -249,24 +249,24 @@ export const clinicTasks = {
     const date = await lastDay(demo, service);
     const { institutionCode } = await demo.call("ward", "caller");
     const recomputes = async () => {
-      await ward.chooses("Recalcular las horas");
+      await ward.chooses("Recalcular los horarios");
       await ward.chooses("Sí, hacer el cambio");
     };
     await operator.opens("/web/operator/");
-    await operator.chooses("Días de descanso");
+    await operator.chooses("Días festivos");
     await operator.sees("Seguro Social", "operations-institutions");
     await operator.chooses(/./, `li:has([href$="=${institutionCode}"])`);
     for (const [name, value] of Object.entries({ date, name: "<b>Feria</b>", source: " " }))
       await operator.page.fill(`[name=${name}]`, value);
     await operator.enters();
-    await operator.sees("contrato o circular: falta");
+    await operator.sees("contrato o circular: este dato es obligatorio");
     await operator.page.fill("[name=source]", "Circular 1");
     await operator.enters();
     await operator.sees(`${date} · <b>Feria</b> · Circular 1`, "operations-holidays");
     await recomputes();
     assert.ok((await lastDay(demo, service)) < date);
     await operator.chooses("Quitar");
-    await operator.sees("Días propios 0");
+    await operator.sees("Días festivos de la institución 0");
     await recomputes();
     assert.ok((await lastDay(demo, service)) >= date);
     await operator.opens("/");

@@ -92,7 +92,7 @@ export const guards = {
 
     const tap = { ...formOf((await ask(demo, "ward", "")).html, "tap"), tap: "0" };
     assert.equal((await ask(demo, "ward", "tap", tap)).status, 303);
-    assert.match((await ask(demo, "ward", "tap", tap)).html, /Los números cambiaron/);
+    assert.match((await ask(demo, "ward", "tap", tap)).html, /Los números acaban de cambiar/);
 
     const { grants } = await demo.call("desk", "bookings", {
       legs: [{ candidates: [{ name: days[2].place }] }],
@@ -108,7 +108,7 @@ export const guards = {
   ) {
     const ward = await visitor(browser, demo.address);
     await ward.opens("/web/ward/");
-    await ward.sees("Entrar", "sign-in");
+    await ward.sees("Iniciar sesión", "sign-in");
     await ward.unfolds("clave de acceso");
     await ward.page.fill("#token", demo.token("ward"));
     await ward.enters();

@@ -22,7 +22,7 @@ for (const script of [true, false]) {
       const who = await visitor(browser, demo.address, { script, viewport });
       all.after(who.leaves);
       await who.opens("/");
-      await who.sees("Hay cupo", "front");
+      await who.sees("Encuentra una cama o una cita", "front");
       await who.chooses(workplace);
       await who.opens("/");
       return who;

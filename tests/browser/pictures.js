@@ -10,7 +10,7 @@ try {
   const who = await visitor(browser, demo.address, { viewport: { width: 1200, height: 740 } });
   await who.opens("/?lang=en");
   await who.chooses("Referral desk");
-  await who.chooses("The demo's citizen");
+  await who.chooses("Demo patient");
   await who.enters("ICU adult with ventilator, red");
   await who.page.screenshot({ path: join(root, "crates/web/desk.png") });
 

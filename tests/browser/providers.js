@@ -87,19 +87,23 @@ export async function startProviders(demo) {
       assert.equal((await who.page.request.get("/web/citizen/code.png")).status(), 404);
       assert.equal(await who.page.title(), "Mi credencial · Salud de prueba");
       await who.opens("/web/citizen/");
-      await who.sees("Pedir una cita");
-      assert.doesNotMatch(await who.page.innerText("main"), /permisos/i, "it is not verified");
+      await who.sees("Agendar una cita");
+      assert.doesNotMatch(
+        await who.page.innerText("main"),
+        /consentimientos/i,
+        "it is not verified",
+      );
       await who.opens("/web/back/0?code=7&state=another");
-      await who.sees("no empezó en este navegador");
+      await who.sees("no comenzó en este navegador");
 
       await who.opens("/web/back/1?error=forged&state=another");
-      await who.sees("no empezó en este navegador");
+      await who.sees("no comenzó en este navegador");
       await who.opens("/web/desk/");
-      await who.chooses("Entrar con Hospital");
+      await who.chooses("Iniciar sesión con Hospital");
       await who.sees("access_denied: <b>No role</b> is assigned");
 
       await who.opens("/web/desk/");
-      await who.chooses("Entrar con Hospital");
+      await who.chooses("Iniciar sesión con Hospital");
       await who.enters(clues.toLowerCase());
       for (let seconds = 0; given < 2; seconds++) {
         assert.ok(seconds < 120, "the token is renewed");
@@ -107,9 +111,9 @@ export async function startProviders(demo) {
         await who.opens("/web/desk/");
         await who.sees("Credencial o CURP");
       }
-      await who.chooses("Salir");
+      await who.chooses("Cerrar sesión");
       await who.opens("/web/desk/");
-      await who.sees("Entrar con Hospital");
+      await who.sees("Iniciar sesión con Hospital");
       await who.leaves();
     },
   };

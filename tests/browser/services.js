@@ -33,7 +33,7 @@ export const serviceTasks = {
     await operator.opens("/web/operator/");
     await operator.chooses("Agregar un servicio");
     await operator.enters("OCIMB999980");
-    await operator.sees(/CLUES del establecimiento/, "operations-facility");
+    await operator.sees(/CLUES de la unidad médica/, "operations-facility");
     assert.equal(await operator.page.locator("main [role=alert]").count(), 1);
     await operator.page.fill("[name=clues]", clues);
     await operator.enters();

@@ -18,16 +18,16 @@ const LAST_DAY = "li:last-child";
 /** @param {Visitor} citizen @param {string} card */
 async function picks(citizen, card, whom = "Para mí") {
   await citizen.opens("/web/citizen/");
-  await citizen.chooses("Pedir una cita");
+  await citizen.chooses("Agendar una cita");
   await citizen.sees("¿Para quién", "citizen-whom");
   await citizen.chooses(whom);
   await citizen.sees("¿Para qué", "citizen-what");
   await citizen.chooses("Pediatría");
-  await citizen.sees("¿Cerca de dónde?", "citizen-near");
+  await citizen.sees("¿Dónde buscamos?", "citizen-near");
   await citizen.reaches("Elige una");
   await citizen.page.selectOption("select", { label: "Iztapalapa" });
-  await citizen.chooses("Seguir");
-  await citizen.sees("¿Cuándo puedes?", "citizen-when");
+  await citizen.chooses("Continuar");
+  await citizen.sees("¿Cuándo puedes asistir?", "citizen-when");
   await citizen.chooses("Lo antes posible");
   await citizen.sees("de camino", "citizen-places");
   await citizen.chooses(/lugar/, `${card} ${LAST_DAY}`);
@@ -39,7 +39,7 @@ async function picks(citizen, card, whom = "Para mí") {
 /** @param {Visitor} citizen @param {string} card @param {string} [whom] */
 async function books(citizen, card, whom) {
   await picks(citizen, card, whom);
-  await citizen.chooses("Reservar esta cita");
+  await citizen.chooses("Agendar esta cita");
 }
 
 /** @param {Visitor} who */
@@ -54,12 +54,12 @@ export async function cancels(who) {
 async function withdraws(citizen, home = "/web/citizen/") {
   await citizen.opens(`${home}permissions`);
   await citizen.sees("Reservas que dependen de él: 1", "citizen-permissions");
-  await citizen.chooses("Retirar este permiso");
-  await citizen.sees("Espera tu respuesta", "citizen-home");
+  await citizen.chooses("Revocar este consentimiento");
+  await citizen.sees("Requiere tu respuesta", "citizen-home");
   await citizen.chooses(/./, ".card");
-  await citizen.sees("Terminó el permiso", "citizen-undecided");
-  await citizen.chooses("Ya no la quiero");
-  await citizen.sees("negado o retirado");
+  await citizen.sees("Terminó el consentimiento", "citizen-undecided");
+  await citizen.chooses("Liberarla");
+  await citizen.sees("negado o revocado");
 }
 
 /** @param {Stage["demo"]} demo @param {string} id */
@@ -88,16 +88,16 @@ export const tasks = {
     );
     const receipt = await citizen.downloads("comprobante firmado");
 
-    await citizen.chooses("Avisar que sí iré");
-    await citizen.sees("Ya avisaste");
-    await citizen.chooses("Cambiar la cita");
+    await citizen.chooses("Confirmar mi asistencia");
+    await citizen.sees("Ya confirmaste");
+    await citizen.chooses("Reprogramar la cita");
     await citizen.chooses("Lo antes posible");
-    await citizen.chooses("Más días aquí");
+    await citizen.chooses("Ver más días en esta unidad");
     await citizen.sees("¿Qué día?", "citizen-days");
     await citizen.chooses(/lugar/, LAST_DAY);
     await citizen.chooses(HOUR, ".hours li:nth-child(4)");
     await citizen.sees("Sustituye a tu cita");
-    await citizen.chooses("Reservar esta cita");
+    await citizen.chooses("Agendar esta cita");
     assert.equal((await booking(demo, citizen.id())).transferredFrom, `bookings/${id}`);
     const moved = citizen.id();
     await citizen.opens(`/web/citizen/booking?id=${id}`);
@@ -124,8 +124,8 @@ export const tasks = {
 
   async "a citizen permits another institution, and withdraws it"({ citizen, demo }) {
     await books(citizen, '.card:has-text("otra institución")');
-    await citizen.sees("Falta tu permiso", "citizen-asked");
-    await citizen.chooses("Sí, lo permito");
+    await citizen.sees("Necesitamos tu consentimiento", "citizen-asked");
+    await citizen.chooses("Sí, autorizo");
     await citizen.sees("Cita confirmada");
     assert.equal((await booking(demo, citizen.id())).basis.kind, "BASIS_KIND_CONSENT");
     await withdraws(citizen);
@@ -133,7 +133,7 @@ export const tasks = {
 
   async "a parent books and permits for their child"({ citizen, demo }) {
     await books(citizen, '.card:has-text("otra institución")', "Tu hija o hijo");
-    await citizen.chooses("Sí, lo permito");
+    await citizen.chooses("Sí, autorizo");
     await citizen.sees(/hasta 20\d8.*Cita confirmada/, "citizen-child");
     const { represents } = await demo.call("citizen", "caller");
     assert.equal((await booking(demo, citizen.id())).person, represents[0].person);
@@ -160,8 +160,8 @@ export const tasks = {
     await desk.sees("18 años");
     await desk.page.selectOption("#kind", { index: 3 });
     await desk.chooses("Registrar");
-    await desk.sees("Ayudante (clave", "desk-representatives");
-    await books(citizen, OWN, "a quien ayudas");
+    await desk.sees("Persona de apoyo (clave", "desk-representatives");
+    await books(citizen, OWN, "a la que apoyas");
     await citizen.sees("Cita confirmada");
     const booked = citizen.page.url();
     await desk.opens(her);
@@ -174,8 +174,8 @@ export const tasks = {
     assert.equal((await booking(demo, desk.id())).transferredFrom, `bookings/${before}`);
     await cancels(desk);
     await citizen.opens("/web/citizen/family");
-    await citizen.unfolds("Terminar", '.card:has-text("ayudas")');
-    await citizen.sees("Por quién actúas", "citizen-family");
+    await citizen.unfolds("Terminar", '.card:has-text("apoyas")');
+    await citizen.sees("Personas a las que representas", "citizen-family");
     await citizen.chooses("Sí, terminarla");
     await citizen.opens(booked);
     await citizen.sees("No representas a esa persona");
@@ -187,14 +187,14 @@ export const tasks = {
     await citizen.chooses("Estomatología");
     await citizen.sees("Elegir estas dos", "citizen-same-day");
     await citizen.chooses("Elegir estas dos");
-    await citizen.chooses("Reservar esta cita");
+    await citizen.chooses("Agendar esta cita");
     await citizen.sees("Tu primera cita ya está");
-    await citizen.chooses("Reservar esta cita");
+    await citizen.chooses("Agendar esta cita");
     const both = [];
     while (both.length < 2) {
       await citizen.chooses(/./, ".card");
       both.push(await booking(demo, citizen.id()));
-      await citizen.chooses("más pronto");
+      await citizen.chooses("fecha más próxima");
       await citizen.sees("¿Dónde y qué día?");
       await citizen.page.goBack();
       await cancels(citizen);
@@ -206,7 +206,7 @@ export const tasks = {
 
   async "nothing free is no dead end"({ citizen }) {
     await citizen.opens("/web/citizen/book?for=48&near=17.06,-96.72&part=3&lang=en");
-    await citizen.sees("There is no place", "citizen-nothing");
+    await citizen.sees("No appointments are available", "citizen-nothing");
     await citizen.chooses("Español");
     await citizen.sees("Buscar cerca de otra ciudad");
     assert.doesNotMatch(await citizen.page.innerText("main"), /lista de espera/, "nobody has it");
@@ -216,14 +216,14 @@ export const tasks = {
     await citizen.sees("Anotarme aquí", "citizen-wait");
     await citizen.chooses("Anotarme aquí");
     await citizen.opens("/web/citizen/waiting");
-    await citizen.sees("Tu turno: 1", "citizen-waiting");
-    await citizen.chooses("Ya no la necesito");
+    await citizen.sees("Tu lugar en la lista: 1", "citizen-waiting");
+    await citizen.chooses("Salir de la lista");
     await citizen.sees("No estás en ninguna");
   },
 
   async "who finds nothing at the weekend is shown other days"({ citizen }) {
     await citizen.opens("/web/citizen/book?for=7&near=19.36,-99.09&part=3");
-    await citizen.sees("A esa hora no hay lugar", "citizen-other-hours");
+    await citizen.sees("No hay citas en ese horario", "citizen-other-hours");
     await citizen.chooses(/lugar/, `.card ${LAST_DAY}`);
     await citizen.chooses(HOUR, ".hours");
     await citizen.sees("Revisa tu cita");
@@ -239,10 +239,10 @@ export const tasks = {
       if (!answer) break;
       taken.push(answer.grants[0].name);
     }
-    await citizen.chooses("Reservar esta cita");
-    await citizen.sees(/¿A qué hora\?.*ya no está libre/, "citizen-taken");
+    await citizen.chooses("Agendar esta cita");
+    await citizen.sees(/¿A qué hora\?.*ya no está disponible/, "citizen-taken");
     await citizen.opens(page);
-    await citizen.sees("ya no está libre");
+    await citizen.sees("ya no está disponible");
     for (const name of taken) await demo.call("operator", `${name}:cancel`, {});
   },
 
@@ -250,10 +250,10 @@ export const tasks = {
     await desk.opens("/web/desk/");
     await desk.enters("XEXA400101HDFBBB02");
     await desk.sees("dígito", "desk-wrong-card");
-    await desk.chooses("Persona sin identificar");
-    await desk.sees("¿Qué necesita?", "desk-need");
+    await desk.chooses("Paciente sin identificar");
+    await desk.sees("¿Qué necesita el paciente?", "desk-need");
     await desk.enters("UCI adulto con ventilador, rojo");
-    await desk.sees("Reservar ya", "desk-emergency");
+    await desk.sees("Reservar ahora", "desk-emergency");
     await desk.enters();
     await desk.sees(/Cama reservada.*Hospital.*Calle del Ejemplo.*Teléfono/, "desk-booked");
     const id = desk.id();
@@ -262,8 +262,8 @@ export const tasks = {
     await auditor.sees(`Folio ${id}`, "auditor-owed");
     await desk.enters();
     await desk.chooses(`Folio ${id}: justificar`);
-    await desk.sees("¿por qué no se pidió permiso?", "desk-justify");
-    await desk.chooses("Peligraba la vida");
+    await desk.sees("¿por qué no se pidió el consentimiento?", "desk-justify");
+    await desk.chooses("La vida del paciente estaba en peligro");
     await desk.learns("Urgencias por justificar 0");
     await desk.chooses("UCI adulto");
     await cancels(desk);
@@ -286,21 +286,21 @@ export const tasks = {
     }
     await desk.page.fill("#need", "cama adulto amarillo");
     await desk.enters();
-    await desk.sees("falta su permiso", "desk-places");
+    await desk.sees("requiere su consentimiento", "desk-places");
     if (script) {
       const places = desk.page.url();
       await desk.page.keyboard.type("XEXA40");
       await desk.enters();
-      await desk.sees("No entiendo");
+      await desk.sees("No se reconoce");
       await desk.opens(places);
     }
-    await desk.chooses("Apartar y preguntar");
-    await desk.sees("Pregúntale a la persona", "desk-asks");
+    await desk.chooses("Apartar y pedir consentimiento");
+    await desk.sees("Pregúntale al paciente", "desk-asks");
     await desk.page.keyboard.press("Enter");
     await citizen.opens("/web/citizen/");
     await citizen.chooses(`Folio ${desk.id()}`);
-    await citizen.chooses("Sí, lo permito");
-    await desk.learns("Consentimiento");
+    await citizen.chooses("Sí, autorizo");
+    await desk.learns(/Fundamento\s*Consentimiento/i);
     await desk.enters();
     await desk.sees("Cama reservada");
     await withdraws(citizen);
@@ -341,41 +341,41 @@ export const tasks = {
     await ward.enters();
 
     await desk.opens("/web/desk/");
-    await desk.chooses("Persona sin identificar");
+    await desk.chooses("Paciente sin identificar");
     await desk.enters("cama adulto verde");
     await desk.chooses("Referir");
-    await desk.learns("Sin respuesta aún", "desk-referral");
+    await desk.learns("En espera de respuesta", "desk-referral");
     const referral = desk.page.url();
-    await desk.chooses("Pedir el permiso");
-    await desk.chooses("Dice que sí");
+    await desk.chooses("Pedir el consentimiento");
+    await desk.chooses("El paciente acepta");
     const row = `li:has(strong:text-is("Folio ${desk.id()}"))`;
     await desk.opens("/web/desk/");
-    await desk.sees(/Buscan lugar 1.*Persona sin identificar · /, "desk-home");
+    await desk.sees(/En búsqueda de lugar 1.*Paciente sin identificar · /, "desk-home");
     if (script) {
       await desk.page.keyboard.press("ArrowRight");
       assert.equal(await desk.page.locator("#lists a:focus").count(), 1, "→ leads to the lists");
       await desk.opens("/web/desk/");
     }
     await desk.enters(new URL(referral).searchParams.get("id") ?? "");
-    await desk.sees("A quién se preguntó");
+    await desk.sees("Unidades consultadas");
     await desk.opens("/web/desk/");
-    await ward.learns(/Piden lugar 1.*Referencia/, "ward-home");
+    await ward.learns(/Solicitudes de lugar 1.*Referencia/, "ward-home");
     await ward.chooses("Aceptar");
     await desk.learns("Por trasladar o en camino 1");
     await desk.opens(referral);
-    await desk.unfolds("Ya salió");
+    await desk.unfolds("El paciente ya salió");
     await desk.chooses("Llega en 30 min");
     await desk.sees("En camino");
 
     await ward.chooses("Llegó", row);
-    await ward.chooses("A limpieza", beds);
+    await ward.chooses("Iniciar limpieza", beds);
     assert.equal((await offered()).reportedAvailable, 11, "their bed is taken");
     await ward.chooses("Ya está lista", beds);
     await ward.chooses("Sin personal", beds);
     await ward.chooses("Todo sigue igual");
     await ward.chooses("Pacientes con reserva");
     await ward.unfolds("Egreso", row);
-    await ward.sees("su cama queda sucia", "ward-patients");
+    await ward.sees("su cama queda por limpiar", "ward-patients");
     await ward.chooses("Egresó", row);
     const {
       reportedAvailable,
@@ -388,27 +388,27 @@ export const tasks = {
 
   async "the operations room sees what is late, and whose it is"({ desk, operator }) {
     await operator.opens("/web/operator/");
-    await operator.sees("El sistema reserva");
+    await operator.sees("El sistema acepta reservas");
     await desk.opens("/web/desk/");
-    await desk.chooses("Persona sin identificar");
+    await desk.chooses("Paciente sin identificar");
     await desk.enters("UCI adulto con aislamiento y ventilador, rojo");
-    await desk.sees(/Ningún establecimiento.*Sin aislamiento/, "desk-nothing");
+    await desk.sees(/Ninguna unidad médica.*Sin aislamiento/, "desk-nothing");
     await desk.chooses("Referir");
-    await operator.learns(/fuera de tiempo 1.*Hospital/, "operations-country");
+    await operator.learns(/con plazo vencido 1.*Hospital/, "operations-country");
     await operator.chooses("Ags");
     await operator.chooses("Cuidados intensivos", "nav");
     await operator.sees("Aguascalientes · Cuidados intensivos", "operations-state");
     await desk.unfolds("Cerrar la referencia");
     await desk.chooses("Fue a otra parte");
-    await operator.learns("fuera de tiempo 0");
+    await operator.learns("con plazo vencido 0");
     await operator.opens("/");
   },
 
   async "an auditor goes from a person to a booking, a clerk and a facility"({ auditor }) {
     await auditor.opens("/web/auditor/");
-    await auditor.sees("Buscar en el registro", "auditor-home");
+    await auditor.sees("Buscar en la bitácora", "auditor-home");
     await auditor.enters(CURP);
-    await auditor.sees("Consentimiento retirado", "auditor-person");
+    await auditor.sees("Consentimiento revocado", "auditor-person");
     await auditor.chooses("Folio");
     await auditor.sees("Otorgado", "auditor-booking");
     assert.match(await auditor.downloads("↓"), /cupo-receipt-1:/);
@@ -419,11 +419,11 @@ export const tasks = {
     await auditor.sees("Oferta aceptada");
     await auditor.page.fill("#until", "2024-01-01T08:00");
     await auditor.chooses("Buscar");
-    await auditor.sees("No se encontró nada");
+    await auditor.sees("No se encontraron resultados");
     await auditor.opens("/web/auditor/");
-    await auditor.chooses("Permisos retirados");
+    await auditor.chooses("Consentimientos revocados");
     await auditor.chooses("Ver a la persona");
-    await auditor.sees("Una persona");
+    await auditor.sees(/Persona · /);
   },
 
   async "a desk books a teleconsultation with a room, falls back, and books a series"({
@@ -431,7 +431,7 @@ export const tasks = {
     demo,
   }) {
     await desk.opens("/web/desk/");
-    await desk.chooses("Persona sin identificar");
+    await desk.chooses("Paciente sin identificar");
     await desk.enters("teleconsulta medicina general");
     await desk.chooses("con consultorio aquí");
     const asked = new URL(desk.page.url()).searchParams;
@@ -453,7 +453,7 @@ export const tasks = {
     await desk.sees("Desde esta unidad", "desk-several");
     await desk.page.selectOption("#room", { index: 1 });
     await desk.chooses("Apartar todo junto");
-    await desk.chooses("Dice que sí");
+    await desk.chooses("El paciente acepta");
     await desk.sees("Entrar a la videollamada", "desk-remote");
     await desk.chooses("Hacerla por teléfono");
     await desk.sees(/La consulta es por teléfono.*951 555 0100/);
@@ -469,13 +469,13 @@ export const tasks = {
   async "a telephone subscribes to a calendar until its address is ended"({ citizen }) {
     await citizen.opens("/web/citizen/");
     await citizen.chooses("Las citas en tu calendario");
-    await citizen.chooses("Crear una dirección");
+    await citizen.chooses("Crear un enlace");
     await citizen.sees("Agregar a mi calendario", "citizen-subscribed");
     const address = (await citizen.page.textContent("pre")) ?? "";
     assert.match(await (await fetch(address)).text(), /^BEGIN:VCALENDAR\r\n/);
     await citizen.opens("/web/citizen/subscription");
-    await citizen.chooses("Desactivar la dirección");
-    await citizen.sees("ya no sirve", "citizen-subscription");
+    await citizen.chooses("Desactivar el enlace");
+    await citizen.sees("quedó desactivado", "citizen-subscription");
     assert.equal((await fetch(address)).status, 404);
   },
 };
