@@ -10,7 +10,7 @@ import { createInterface } from "node:readline";
 import { chromium } from "playwright-core";
 
 export const root = resolve(import.meta.dirname, "../..");
-export const program = resolve(process.env.CUPO ?? join(root, "target/debug/cupo"));
+export const binary = resolve(process.env.CUPO ?? join(root, "target/debug/cupo"));
 
 /** @typedef {Awaited<ReturnType<typeof startDemo>>} Demo */
 
@@ -18,21 +18,21 @@ export const program = resolve(process.env.CUPO ?? join(root, "target/debug/cupo
 export async function startDemo({ facilities = 600, rate = 1 } = {}) {
   const data = mkdtempSync(join(tmpdir(), "cupo-pages-"));
   const flags = `--lang en demo --facilities ${facilities} --rate ${rate} --for 1800s`.split(" ");
-  const child = spawn(program, [...flags, "--data", data], {
+  const child = spawn(binary, [...flags, "--data", data], {
     stdio: ["ignore", "pipe", "inherit"],
   });
-  const ended = once(child, "exit");
-  const end = () => child.kill() && child.kill("SIGCONT");
-  process.on("exit", end);
-  let said = "";
+  const exited = once(child, "exit");
+  const terminate = () => child.kill() && child.kill("SIGCONT");
+  process.on("exit", terminate);
+  let output = "";
   await new Promise((ready, failed) => {
-    ended.then(() => failed(new Error(`the demo ended: ${said}`)));
+    exited.then(() => failed(new Error(`the demo exited: ${output}`)));
     createInterface(child.stdout).on("line", (line) => {
-      said += `${line}\n`;
+      output += `${line}\n`;
       if (line.includes("kill -9")) ready(null);
     });
   });
-  const address = said.match(/Open (\S+)\//)?.[1] ?? assert.fail(said);
+  const address = output.match(/Open (\S+)\//)?.[1] ?? assert.fail(output);
   /** @param {string} role */
   const token = (role) => readFileSync(join(data, `logins/${role}.token`), "utf8");
   return {
@@ -40,16 +40,16 @@ export async function startDemo({ facilities = 600, rate = 1 } = {}) {
     data,
     token,
     /** The PIDs of the initial server processes. */
-    servers: (said.match(/PID +# (.*)/)?.[1] ?? "").split(" ").map(Number),
-    /** Calls by JSON. @param {string} role @param {string} path @param {object} [body] */
+    servers: (output.match(/PID +# (.*)/)?.[1] ?? "").split(" ").map(Number),
+    /** Calls the JSON API. @param {string} role @param {string} path @param {object} [body] */
     async call(role, path, body) {
-      const answer = await fetch(`${address}/v1/${path}`, {
+      const response = await fetch(`${address}/v1/${path}`, {
         method: body ? "POST" : "GET",
         headers: { authorization: `Bearer ${token(role)}` },
         body: body && JSON.stringify(body),
       });
-      const text = await answer.text();
-      assert.ok(answer.ok, `${path}: ${text}`);
+      const text = await response.text();
+      assert.ok(response.ok, `${path}: ${text}`);
       return JSON.parse(text);
     },
     /**
@@ -59,20 +59,20 @@ export async function startDemo({ facilities = 600, rate = 1 } = {}) {
     pause: () => child.kill("SIGSTOP"),
     resume: () => child.kill("SIGCONT"),
     async stop() {
-      end();
-      await ended;
+      terminate();
+      await exited;
       rmSync(data, { recursive: true, force: true });
     },
   };
 }
 
 export function startBrowser() {
-  const found = () =>
+  const findChromium = () =>
     execFileSync("sh", ["-c", "command -v chromium-headless-shell || command -v chromium"], {
       encoding: "utf8",
     }).trim();
   return chromium.launch({
-    executablePath: process.env.CHROMIUM ?? found(),
+    executablePath: process.env.CHROMIUM ?? findChromium(),
     args: ["--disable-gpu"],
     // Chromium spins under the libfaketime of tests/dates.sh. Pages take their time from the server.
     env: { ...process.env, LD_PRELOAD: "" },

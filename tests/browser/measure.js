@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { get } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
 import { startBrowser, startDemo } from "./demo.js";
-import { TELEPHONE, visitor, weight } from "./visitor.js";
+import { createVisitor, PHONE, pageBytes } from "./visitor.js";
 
 const screens = Number(process.argv[2] ?? 5000);
 // Half of the national booking rate at eight in the morning.
@@ -16,38 +16,38 @@ async function open(path) {
   const headers = path.startsWith("/web/")
     ? { cookie: `cupo_login=${demo.token(path.split("/")[2])}` }
     : {};
-  const [answer] = await once(get(demo.address + path, { headers }), "response");
-  if (answer.statusCode !== 200) throw new Error(`${path}: ${answer.statusCode}`);
-  return answer.resume();
+  const [response] = await once(get(demo.address + path, { headers }), "response");
+  if (response.statusCode !== 200) throw new Error(`${path}: ${response.statusCode}`);
+  return response.resume();
 }
 
-async function telephone() {
+async function measurePhone() {
   const browser = await startBrowser();
-  const who = await visitor(browser, demo.address, { viewport: TELEPHONE });
-  await who.opens("/");
-  await who.chooses("Mis citas");
-  const tools = await who.page.context().newCDPSession(who.page);
-  await tools.send("Network.enable");
-  await tools.send("Network.setCacheDisabled", { cacheDisabled: true });
-  await tools.send("Network.emulateNetworkConditions", {
+  const user = await createVisitor(browser, demo.address, { viewport: PHONE });
+  await user.open("/");
+  await user.activate("Mis citas");
+  const devtools = await user.page.context().newCDPSession(user.page);
+  await devtools.send("Network.enable");
+  await devtools.send("Network.setCacheDisabled", { cacheDisabled: true });
+  await devtools.send("Network.emulateNetworkConditions", {
     offline: false,
     latency: 150,
     downloadThroughput: 50_000,
     uploadThroughput: 50_000,
   });
   for (const path of ["/web/citizen/", "/web/citizen/book?for=4"]) {
-    await who.opens(path);
-    const painted = await who.page.waitForFunction(
+    await user.open(path);
+    const painted = await user.page.waitForFunction(
       () => performance.getEntriesByName("first-contentful-paint")[0]?.startTime,
     );
     console.log(
-      `${path}: ${await weight(who.page)} bytes, readable after ${Math.round(await painted.jsonValue())} ms`,
+      `${path}: ${await pageBytes(user.page)} bytes, readable after ${Math.round(await painted.jsonValue())} ms`,
     );
   }
   await browser.close();
 }
 
-async function answers() {
+async function measureLatency() {
   const search =
     "/v1/places:search?need.outpatient.specialty=SPECIALTY_PAEDIATRICS&limit=6&days=3&need.near.latitude=17.06&need.near.longitude=-96.72";
   const pages = [
@@ -60,45 +60,45 @@ async function answers() {
   for (const path of [search, ...pages.map((page) => `/web/${page}`)]) {
     const times = [];
     while (times.length < 201) {
-      const began = performance.now();
+      const start = performance.now();
       await once(await open(path), "end");
-      times.push(performance.now() - began);
+      times.push(performance.now() - start);
     }
     console.log(`${path.split("?")[0]}: median ${times.sort((a, b) => a - b)[100].toFixed(1)} ms`);
   }
 }
 
 /** Returns the first server's CPU use in per cent of a core over 30 s, and its memory in KiB. */
-async function load() {
+async function sampleUsage() {
   const read = (file = "") => readFileSync(`/proc/${demo.servers[0]}/${file}`, "utf8");
   const ticks = () =>
     read("stat")
       .split(" ")
       .slice(13, 15)
-      .reduce((sum, one) => sum + Number(one), 0);
+      .reduce((sum, field) => sum + Number(field), 0);
   const before = ticks();
   await sleep(30_000);
   return [(ticks() - before) / 30, Number(read("status").match(/VmRSS:\s+(\d+)/)?.[1])];
 }
 
-async function live() {
-  const [core, memory] = await load();
+async function measureIdleScreens() {
+  const [core, memory] = await sampleUsage();
   const streams = [];
   while (streams.length < screens) streams.push(await open("/web/ward/live"));
-  const [coreThen, memoryThen] = await load();
-  const each = ((memoryThen - memory) / screens).toFixed(0);
+  const [coreAfter, memoryAfter] = await sampleUsage();
+  const perScreen = ((memoryAfter - memory) / screens).toFixed(0);
   console.log(
-    `${screens} waiting screens: ${core.toFixed(1)} → ${coreThen.toFixed(1)} % of a core, ${each} KiB each`,
+    `${screens} idle screens: ${core.toFixed(1)} → ${coreAfter.toFixed(1)} % of a core, ${perScreen} KiB each`,
   );
   for (const stream of streams) stream.destroy();
 }
 
 try {
-  await telephone();
-  await answers();
+  await measurePhone();
+  await measureLatency();
   // Pause the load, whose variation exceeds the cost of idle screens.
   demo.pause();
-  await live();
+  await measureIdleScreens();
 } finally {
   await demo.stop();
 }

@@ -8,7 +8,7 @@ import { startBrowser, startDemo } from "./demo.js";
 import { guards } from "./guards.js";
 import { serviceTasks } from "./services.js";
 import { tasks } from "./tasks.js";
-import { DESK, TELEPHONE, verdict, visitor } from "./visitor.js";
+import { auditResults, createVisitor, DESKTOP, PHONE } from "./visitor.js";
 
 const browser = await startBrowser();
 const demo = await startDemo();
@@ -16,35 +16,35 @@ demo.pause();
 after(() => Promise.all([browser.close(), demo.stop()]));
 
 for (const script of [true, false]) {
-  test(script ? "with script" : "without script", async (all) => {
-    /** @param {string} workplace */
-    async function at(workplace, viewport = DESK) {
-      const who = await visitor(browser, demo.address, { script, viewport });
-      all.after(who.leaves);
-      await who.opens("/");
-      await who.sees("Encuentra una cama o una cita", "front");
-      await who.chooses(workplace);
-      await who.opens("/");
-      return who;
+  test(script ? "with JavaScript" : "without JavaScript", async (context) => {
+    /** @param {string} portal */
+    async function signIn(portal, viewport = DESKTOP) {
+      const user = await createVisitor(browser, demo.address, { script, viewport });
+      context.after(user.close);
+      await user.open("/");
+      await user.expectText("Encuentra una cama o una cita", "front");
+      await user.activate(portal);
+      await user.open("/");
+      return user;
     }
-    const stage = {
-      citizen: await at("Mis citas", TELEPHONE),
-      desk: await at("Mesa de referencia"),
-      ward: await at("Camas del hospital"),
-      operator: await at("Sala de situación"),
-      auditor: await at("Auditoría"),
+    const fixture = {
+      citizen: await signIn("Mis citas", PHONE),
+      desk: await signIn("Mesa de referencia"),
+      ward: await signIn("Camas del hospital"),
+      operator: await signIn("Sala de situación"),
+      auditor: await signIn("Auditoría"),
     };
-    const every = { ...tasks, ...clinicTasks, ...consentTasks, ...serviceTasks };
-    for (const [name, task] of Object.entries(every)) {
-      await all.test(name, () => task({ ...stage, demo, script }));
+    const allTasks = { ...tasks, ...clinicTasks, ...consentTasks, ...serviceTasks };
+    for (const [name, task] of Object.entries(allTasks)) {
+      await context.test(name, () => task({ ...fixture, demo, script }));
     }
   });
 }
 
 for (const [name, guard] of Object.entries(guards)) test(name, () => guard(demo, browser));
 
-test("every page is valid, accessible, light, and fits a telephone", () => {
-  const { pages, faults } = verdict();
-  assert.deepEqual(faults, []);
-  assert.ok(pages >= 40, `only ${pages} pages were judged`);
+test("every page is valid, accessible, small, and fits a phone", () => {
+  const { pages, problems } = auditResults();
+  assert.deepEqual(problems, []);
+  assert.ok(pages >= 40, `only ${pages} pages were audited`);
 });

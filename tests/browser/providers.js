@@ -8,8 +8,8 @@ import { appendFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { join } from "node:path";
 import Provider from "oidc-provider";
-import { program } from "./demo.js";
-import { visitor } from "./visitor.js";
+import { binary } from "./demo.js";
+import { createVisitor } from "./visitor.js";
 
 const RESOURCE = "urn:cupo:three";
 const TOKEN_SECONDS = 8;
@@ -43,22 +43,22 @@ export async function startProviders(demo) {
     extraTokenClaims: () => ({ role: "referencias" }),
     issueRefreshToken: () => true,
   });
-  let given = 0;
-  let denies = true;
-  provider.on("grant.success", () => given++);
-  const rest = provider.callback();
-  server.on("request", async (request, answer) => {
+  let tokensIssued = 0;
+  let denyNext = true;
+  provider.on("grant.success", () => tokensIssued++);
+  const handleOidc = provider.callback();
+  server.on("request", async (request, response) => {
     const { pathname, searchParams } = new URL(request.url ?? "", issuer);
     if (pathname === "/llave/login") {
       const location = `${searchParams.get("redirect_url")}?code=7&state=${searchParams.get("state")}`;
-      answer.writeHead(303, { location }).end();
+      response.writeHead(303, { location }).end();
     } else if (pathname.startsWith("/llave/")) {
-      answer.end(
+      response.end(
         JSON.stringify({ accessToken: "token", idUsuario: 1, curp: "XEXA400101HDFBBB01" }),
       );
-    } else if (pathname.startsWith("/interaction/") && denies) {
-      denies = false;
-      await provider.interactionFinished(request, answer, {
+    } else if (pathname.startsWith("/interaction/") && denyNext) {
+      denyNext = false;
+      await provider.interactionFinished(request, response, {
         error: "access_denied",
         error_description: "<b>No role</b> is assigned",
       });
@@ -66,12 +66,12 @@ export async function startProviders(demo) {
       const grant = new provider.Grant({ accountId: "night", clientId: "cupo" });
       grant.addOIDCScope("openid");
       grant.addResourceScope(RESOURCE, "cupo");
-      await provider.interactionFinished(request, answer, {
+      await provider.interactionFinished(request, response, {
         login: { accountId: "night" },
         consent: { grantId: await grant.save() },
       });
     } else {
-      rest(request, answer);
+      handleOidc(request, response);
     }
   });
   configure(demo, issuer, (await demo.call("ward", "caller")).institutionCode);
@@ -80,41 +80,41 @@ export async function startProviders(demo) {
     stop: () => server.close().closeAllConnections(),
     /** @param {import("playwright-core").Browser} browser @param {string} clues */
     async signIn(browser, clues) {
-      const who = await visitor(browser, demo.address, { script: false });
-      await who.opens("/web/citizen/credential");
-      await who.chooses("Llave MX");
-      await who.sees("verifica tu cuenta");
-      assert.equal((await who.page.request.get("/web/citizen/code.png")).status(), 404);
-      assert.equal(await who.page.title(), "Mi credencial · Salud de prueba");
-      await who.opens("/web/citizen/");
-      await who.sees("Agendar una cita");
+      const user = await createVisitor(browser, demo.address, { script: false });
+      await user.open("/web/citizen/credential");
+      await user.activate("Llave MX");
+      await user.expectText("verifica tu cuenta");
+      assert.equal((await user.page.request.get("/web/citizen/code.png")).status(), 404);
+      assert.equal(await user.page.title(), "Mi credencial · Salud de prueba");
+      await user.open("/web/citizen/");
+      await user.expectText("Agendar una cita");
       assert.doesNotMatch(
-        await who.page.innerText("main"),
+        await user.page.innerText("main"),
         /consentimientos/i,
-        "it is not verified",
+        "the account is not verified",
       );
-      await who.opens("/web/back/0?code=7&state=another");
-      await who.sees("no comenzó en este navegador");
+      await user.open("/web/back/0?code=7&state=another");
+      await user.expectText("no comenzó en este navegador");
 
-      await who.opens("/web/back/1?error=forged&state=another");
-      await who.sees("no comenzó en este navegador");
-      await who.opens("/web/desk/");
-      await who.chooses("Iniciar sesión con Hospital");
-      await who.sees("access_denied: <b>No role</b> is assigned");
+      await user.open("/web/back/1?error=forged&state=another");
+      await user.expectText("no comenzó en este navegador");
+      await user.open("/web/desk/");
+      await user.activate("Iniciar sesión con Hospital");
+      await user.expectText("access_denied: <b>No role</b> is assigned");
 
-      await who.opens("/web/desk/");
-      await who.chooses("Iniciar sesión con Hospital");
-      await who.enters(clues.toLowerCase());
-      for (let seconds = 0; given < 2; seconds++) {
+      await user.open("/web/desk/");
+      await user.activate("Iniciar sesión con Hospital");
+      await user.submit(clues.toLowerCase());
+      for (let seconds = 0; tokensIssued < 2; seconds++) {
         assert.ok(seconds < 120, "the token is renewed");
-        await who.page.waitForTimeout(1000);
-        await who.opens("/web/desk/");
-        await who.sees("Credencial o CURP");
+        await user.page.waitForTimeout(1000);
+        await user.open("/web/desk/");
+        await user.expectText("Credencial o CURP");
       }
-      await who.chooses("Cerrar sesión");
-      await who.opens("/web/desk/");
-      await who.sees("Iniciar sesión con Hospital");
-      await who.leaves();
+      await user.activate("Cerrar sesión");
+      await user.open("/web/desk/");
+      await user.expectText("Iniciar sesión con Hospital");
+      await user.close();
     },
   };
 }
@@ -122,16 +122,16 @@ export async function startProviders(demo) {
 /** @param {import("./demo.js").Demo} demo @param {string} issuer @param {string} institution */
 function configure(demo, issuer, institution) {
   const file = (name = "") => join(demo.data, "logins", name);
-  execFileSync(program, ["token", "keys", "new", "three", "--to", file("citizens.toml")], {
+  execFileSync(binary, ["token", "keys", "new", "three", "--to", file("citizens.toml")], {
     stdio: "pipe",
   });
   writeFileSync(
     file("citizens.json"),
-    execFileSync(program, ["token", "keys", "publish", file("citizens.toml")]),
+    execFileSync(binary, ["token", "keys", "publish", file("citizens.toml")]),
   );
   const llave = [
-    ...["login", "token", "person"].map((one) => `${one} = "${issuer}/llave/${one}"`),
-    ...["client", "secret", "user", "password"].map((one) => `${one} = "1"`),
+    ...["login", "token", "person"].map((key) => `${key} = "${issuer}/llave/${key}"`),
+    ...["client", "secret", "user", "password"].map((key) => `${key} = "1"`),
     `redirect = "${demo.address}/web/back/0"`,
   ];
   writeFileSync(file("llave.toml"), llave.join("\n"), { mode: 0o600 });

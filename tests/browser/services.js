@@ -2,59 +2,59 @@
 
 import assert from "node:assert/strict";
 
-/** @typedef {import("./tasks.js").Visitor} Visitor @typedef {import("./tasks.js").Stage} Stage */
+/** @typedef {import("./tasks.js").Visitor} Visitor @typedef {import("./tasks.js").Fixture} Fixture */
 
 /**
  * Fills in one of the two forms and submits it from its code field.
  * @param {Visitor} operator @param {string} form @param {string} code
  * @param {Record<string, string>} options the label to select in each list
  */
-async function adds(operator, form, code, options = {}) {
+async function addService(operator, form, code, options = {}) {
   const field = (/** @type {string} */ name) =>
     operator.page.locator(`form:has([name=form][value=${form}]) [name=${name}]`);
   for (const [name, label] of Object.entries(options)) await field(name).selectOption({ label });
   await field("code").fill(code);
-  await operator.enters();
+  await operator.submit();
 }
 
-/** @type {Record<string, (stage: Stage) => Promise<void>>} */
+/** @type {Record<string, (stage: Fixture) => Promise<void>>} */
 export const serviceTasks = {
   async "an operator adds a ward and a clinic to a facility"({ operator, demo, script }) {
     const clues = `OCIMB99998${script ? 1 : 2}`;
     const position = { latitude: 17, longitude: -96.7 };
-    const place = { position, municipality: 20067, timeZone: "America/Mexico_City" };
+    const location = { position, municipality: 20067, timeZone: "America/Mexico_City" };
     const record = { clues, institutionCode: "IMB", displayName: "Hospital <b>Ejemplo</b>" };
-    const facilities = [{ ...record, ...place, telephone: "951 000 0000" }];
+    const facilities = [{ ...record, ...location, telephone: "951 000 0000" }];
     await demo.call("operator", "facilities:import", { facilities });
     const get = (path = "") =>
       demo.call("operator", `facilities/${clues}${path}?consistency.linearizable=true`);
     const { facility: before } = await get();
 
-    await operator.opens("/web/operator/");
-    await operator.chooses("Agregar un servicio");
-    await operator.enters("OCIMB999980");
-    await operator.sees(/CLUES de la unidad médica/, "operations-facility");
+    await operator.open("/web/operator/");
+    await operator.activate("Agregar un servicio");
+    await operator.submit("OCIMB999980");
+    await operator.expectText(/CLUES de la unidad médica/, "operations-facility");
     assert.equal(await operator.page.locator("main [role=alert]").count(), 1);
     await operator.page.fill("[name=clues]", clues);
-    await operator.enters();
-    await operator.sees("Hospital <b>Ejemplo</b>");
+    await operator.submit();
+    await operator.expectText("Hospital <b>Ejemplo</b>");
 
     await operator.page.fill("[name=beds]", "6");
-    await adds(operator, "ward", "uci/2", { age: "Adultos", ventilator: "Sí" });
+    await addService(operator, "ward", "uci/2", { age: "Adultos", ventilator: "Sí" });
     assert.equal(await operator.page.locator("main [role=alert]").count(), 1);
     // The other fields keep their values after the error.
-    await adds(operator, "ward", "uci");
-    await operator.sees("Se agregó el servicio uci.", "operations-services");
+    await addService(operator, "ward", "uci");
+    await operator.expectText("Se agregó el servicio uci.", "operations-services");
     await operator.page.fill("[name=beds]", "9");
-    await adds(operator, "ward", "uci");
-    await operator.sees("Esa sala ya existe", "operations-services-error");
-    await adds(operator, "clinic", "piel", { specialty: "Dermatología", remote: "Sí" });
-    await operator.sees(/Se agregó el servicio piel.*piel · Dermatología, a distancia/);
+    await addService(operator, "ward", "uci");
+    await operator.expectText("Esa sala ya existe", "operations-services-error");
+    await addService(operator, "clinic", "piel", { specialty: "Dermatología", remote: "Sí" });
+    await operator.expectText(/Se agregó el servicio piel.*piel · Dermatología, a distancia/);
 
     const { services, ...rest } = (await get()).facility;
     assert.deepEqual({ ...rest, services: [] }, { ...before, services: [] });
     const kind = (/** @type {string} */ code) =>
-      services.find((/** @type {any} */ one) => one.name.endsWith(code)).kind;
+      services.find((/** @type {any} */ service) => service.name.endsWith(code)).kind;
     const { area, ageGroup, ventilator } = kind("uci").bed;
     assert.deepEqual([area, ageGroup, ventilator], ["BED_AREA_GENERAL", "AGE_GROUP_ADULT", true]);
     assert.deepEqual(kind("piel"), { teleconsultation: "SPECIALTY_DERMATOLOGY" });

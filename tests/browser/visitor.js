@@ -7,24 +7,24 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import axe from "axe-core";
 
-export const TELEPHONE = { width: 360, height: 740 };
-export const DESK = { width: 1280, height: 800 };
+export const PHONE = { width: 360, height: 740 };
+export const DESKTOP = { width: 1280, height: 800 };
 /** A desk's screen at 200 % zoom. */
 const ZOOMED = { width: 640, height: 400 };
 const CITIZEN_BYTES_MAX = 40_000;
 const RULES = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"];
 
-/** What the servers sent of each page that was judged. @type {Map<string, string>} */
-const judged = new Map();
-/** What was wrong with any page. @type {string[]} */
-const faults = [];
+/** The HTML of each audited page, by name. @type {Map<string, string>} */
+const audited = new Map();
+/** The problems found on all pages. @type {string[]} */
+const problems = [];
 
 /**
  * @param {import("playwright-core").Browser} browser
  * @param {string} address
- * @param {{script?: boolean, viewport?: typeof DESK}} options
+ * @param {{script?: boolean, viewport?: typeof DESKTOP}} options
  */
-export async function visitor(browser, address, { script = true, viewport = DESK } = {}) {
+export async function createVisitor(browser, address, { script = true, viewport = DESKTOP } = {}) {
   const context = await browser.newContext({
     javaScriptEnabled: script,
     viewport,
@@ -33,93 +33,94 @@ export async function visitor(browser, address, { script = true, viewport = DESK
   const page = await context.newPage();
   page.setDefaultTimeout(60_000);
   /** @type {import("playwright-core").Response | undefined} */
-  let sent;
-  page.on("response", (answer) => {
-    if (answer.request().isNavigationRequest()) sent = answer;
+  let navigation;
+  page.on("response", (response) => {
+    if (response.request().isNavigationRequest()) navigation = response;
   });
-  page.on("pageerror", (error) => faults.push(`${page.url()}: ${error}`));
+  page.on("pageerror", (error) => problems.push(`${page.url()}: ${error}`));
   page.on("console", (line) => {
-    if (line.text().includes("Content Security Policy")) faults.push(line.text());
+    if (line.text().includes("Content Security Policy")) problems.push(line.text());
   });
   page.on("request", (request) => {
     const url = request.url();
     const isForeign = url.startsWith("http") && !url.startsWith(address);
-    if (isForeign && !request.isNavigationRequest()) faults.push(`another host: ${url}`);
+    if (isForeign && !request.isNavigationRequest())
+      problems.push(`request to another host: ${url}`);
     if (
       /[0-9a-f]{8}(-?[0-9a-f]{4}){3}-?[0-9a-f]{12}|[A-Z]{4}\d{6}[HM]/.test(
         url.replace(/from=\w+/, ""),
       )
     ) {
-      faults.push(`an address names somebody: ${url}`);
+      problems.push(`URL contains a personal identifier: ${url}`);
     }
   });
 
   /** Waits until the page's autofocus has taken effect. */
-  async function settled() {
+  async function waitForAutofocus() {
     if (await page.locator("[autofocus]:visible").count()) await page.locator(":focus").waitFor();
   }
 
   const self = {
     page,
     /** @param {string} path */
-    async opens(path) {
+    async open(path) {
       await page.goto(path);
-      await settled();
+      await waitForAutofocus();
     },
     /** Types into the focused element, presses Enter, and waits for the next page. */
-    async enters(text = "") {
+    async submit(text = "") {
       if (text) await page.keyboard.insertText(text);
       await Promise.all([page.waitForEvent("load"), page.keyboard.press("Enter")]);
-      await settled();
+      await waitForAutofocus();
     },
-    /** Presses Tab until the cursor is on a control. @param {string | RegExp} label */
-    async reaches(label, within = "body") {
+    /** Presses Tab until a control has focus. @param {string | RegExp} label */
+    async tabTo(label, within = "body") {
       const controls = page.locator(within).locator("a, button, summary, select, textarea");
-      const wanted = controls.filter({ hasText: label, visible: true }).first();
+      const target = controls.filter({ hasText: label, visible: true }).first();
       for (
-        let tries = 0, keys = await wanted.evaluate(tabsTo);
+        let tries = 0, keys = await target.evaluate(tabsTo);
         keys;
-        keys = await wanted.evaluate(tabsTo)
+        keys = await target.evaluate(tabsTo)
       ) {
-        assert.ok(tries++ < 20, `no key leads to ${label}`);
+        assert.ok(tries++ < 20, `${label} is not reachable by keyboard`);
         for (let key = 0; key < Math.abs(keys); key++)
           await page.keyboard.press(keys > 0 ? "Tab" : "Shift+Tab");
       }
     },
     /** @param {string | RegExp} label @param {string} [within] */
-    async chooses(label, within) {
-      await self.reaches(label, within);
-      await self.enters();
+    async activate(label, within) {
+      await self.tabTo(label, within);
+      await self.submit();
     },
     /** @param {string} label @param {string} [within] */
-    async unfolds(label, within) {
-      await self.reaches(label, within);
+    async expand(label, within) {
+      await self.tabTo(label, within);
       await page.keyboard.press("Enter");
     },
     /** @param {string} label */
-    async downloads(label) {
-      await self.reaches(label);
+    async download(label) {
+      await self.tabTo(label);
       const [file] = await Promise.all([
         page.waitForEvent("download"),
         page.keyboard.press("Enter"),
       ]);
       return readFileSync(await file.path(), "utf8");
     },
-    /** Waits for a text. With a name, the page is judged too. @param {string | RegExp} text */
-    async sees(text, name = "") {
+    /** Waits for a text. With a name, also audits the page. @param {string | RegExp} text */
+    async expectText(text, name = "") {
       const main = page.locator("main");
       await main
         .filter({ hasText: text })
         .waitFor()
         .catch(async () => assert.fail(`no ${text} in ${await main.innerText()}`));
-      if (!name || !script || judged.has(name)) return;
-      judged.set(name, (await sent?.text()) ?? "");
-      assert.match(sent?.headers()["content-security-policy"] ?? "", /^default-src 'none'/);
-      faults.push(...(await judge(page, name)).map((fault) => `${name}: ${fault}`));
+      if (!name || !script || audited.has(name)) return;
+      audited.set(name, (await navigation?.text()) ?? "");
+      assert.match(navigation?.headers()["content-security-policy"] ?? "", /^default-src 'none'/);
+      problems.push(...(await auditPage(page, name)).map((problem) => `${name}: ${problem}`));
       await page.setViewportSize(viewport);
     },
-    /** What somebody else did shows by itself, or without script after "Actualizar". @param {string | RegExp} text */
-    async learns(text, name = "") {
+    /** Waits for a live update, or reloads if JavaScript is off. @param {string | RegExp} text */
+    async expectUpdate(text, name = "") {
       for (
         const until = Date.now() + 60_000;
         !script && Date.now() < until;
@@ -128,28 +129,28 @@ export async function visitor(browser, address, { script = true, viewport = DESK
         await page.reload();
         if (await page.locator("main").filter({ hasText: text }).count()) break;
       }
-      await settled();
-      await self.sees(text, name);
+      await waitForAutofocus();
+      await self.expectText(text, name);
     },
     /** Returns the `id` in the URL. */
     id: () => new URL(page.url()).searchParams.get("id") ?? assert.fail(page.url()),
-    leaves: () => context.close(),
+    close: () => context.close(),
   };
   return self;
 }
 
-/** About how many Tabs lead to a control, backwards if negative; 0 once there. @param {Element} to */
-function tabsTo(to) {
+/** Estimates the Tab presses to a control; negative is backwards. @param {Element} target */
+function tabsTo(target) {
   const all = document.querySelectorAll("a, button, summary, input, select, textarea, [tabindex]");
-  const stops = Array.from(all).filter((one) => one.checkVisibility());
-  const at = stops.indexOf(document.activeElement ?? document.body);
-  return at < 0 ? 1 : stops.indexOf(to) - at;
+  const stops = Array.from(all).filter((item) => item.checkVisibility());
+  const current = stops.indexOf(document.activeElement ?? document.body);
+  return current < 0 ? 1 : stops.indexOf(target) - current;
 }
 
 /** @param {import("playwright-core").Page} page @param {string} name */
-async function judge(page, name) {
+async function auditPage(page, name) {
   const found = [];
-  for (const size of [DESK, ZOOMED, TELEPHONE]) {
+  for (const size of [DESKTOP, ZOOMED, PHONE]) {
     await page.setViewportSize(size);
     const width = await page.evaluate(() => document.documentElement.scrollWidth);
     if (width > size.width) found.push(`${width} px wide on ${size.width}`);
@@ -162,30 +163,30 @@ async function judge(page, name) {
     `${axe.source}; axe.run(${JSON.stringify({ runOnly: RULES, preload: false })}).then((all) => all.violations)`,
   );
   found.push(...violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`));
-  const bytes = await weight(page);
+  const bytes = await pageBytes(page);
   if (page.url().includes("/citizen/") && bytes > CITIZEN_BYTES_MAX) found.push(`${bytes} bytes`);
   return found;
 }
 
-/** Bytes of a page with all that it loads. @param {import("playwright-core").Page} page */
-export function weight(page) {
+/** The size of a page and its resources, in bytes. @param {import("playwright-core").Page} page */
+export function pageBytes(page) {
   return page.evaluate(() =>
     performance
       .getEntries()
       .reduce(
-        (sum, one) => sum + (one instanceof PerformanceResourceTiming ? one.decodedBodySize : 0),
+        (sum, item) => sum + (item instanceof PerformanceResourceTiming ? item.decodedBodySize : 0),
         0,
       ),
   );
 }
 
-/** Returns the number of pages checked and their faults, including those from the Nu checker. */
-export function verdict() {
+/** Returns the number of pages checked and their problems, including those from the Nu checker. */
+export function auditResults() {
   const folder = mkdtempSync(join(tmpdir(), "cupo-html-"));
-  for (const [name, html] of judged) writeFileSync(join(folder, `${name}.html`), html);
+  for (const [name, html] of audited) writeFileSync(join(folder, `${name}.html`), html);
   const jar = join(import.meta.dirname, "node_modules/vnu-jar/build/dist/vnu.jar");
   const checked = spawnSync("java", ["-jar", jar, "--errors-only", folder], { encoding: "utf8" });
   rmSync(folder, { recursive: true });
-  if (checked.status !== 0) faults.push(`Nu checker: ${checked.error ?? checked.stderr}`);
-  return { pages: judged.size, faults };
+  if (checked.status !== 0) problems.push(`Nu checker: ${checked.error ?? checked.stderr}`);
+  return { pages: audited.size, problems };
 }
