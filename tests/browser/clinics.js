@@ -162,7 +162,7 @@ export const clinicTasks = {
     await submitForm(ward, "shift", { ...SUNDAYS, ...advanced, capacity: "dos" });
     await ward.expectText("Pacientes por horario (1): debe ser un número", "ward-shift");
     await submitForm(ward, "shift", { capacity: "2", first_date: "" });
-    await ward.expectText("«Primer día» falta");
+    await ward.expectText("«Primer día» es obligatorio");
     await submitForm(ward, "shift", { first_date: date });
     const added = (await getSchedule()).shifts.at(-1);
     const { firstDate, bufferMinutes, everyWeeks, capacity, onHolidays } = added;

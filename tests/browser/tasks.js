@@ -456,7 +456,7 @@ export const tasks = {
     await desk.activate("Apartar todo junto");
     await desk.activate("El paciente acepta");
     await desk.expectText("Entrar a la videollamada", "desk-remote");
-    await desk.activate("Hacerla por teléfono");
+    await desk.activate("Cambiar a consulta por teléfono");
     await desk.expectText(/La consulta es por teléfono.*951 555 0100/);
     assert.equal((await getBooking(demo, desk.id())).jointCount, 2);
 
