@@ -271,7 +271,7 @@ export const clinicTasks = {
     for (const [name, value] of Object.entries({ date, name: "<b>Feria</b>", source: " " }))
       await operator.page.fill(`[name=${name}]`, value);
     await operator.submit();
-    await operator.expectText("contrato o circular: este dato es obligatorio");
+    await operator.expectText("contrato o circular: es obligatorio");
     await operator.page.fill("[name=source]", "Circular 1");
     await operator.submit();
     await operator.expectText(`${date} · <b>Feria</b> · Circular 1`, "operations-holidays");

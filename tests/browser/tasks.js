@@ -358,7 +358,7 @@ export const tasks = {
       await desk.open("/web/desk/");
     }
     await desk.submit(new URL(referral).searchParams.get("id") ?? "");
-    await desk.expectText("Unidades consultadas");
+    await desk.expectText(/Unidades consultadas/);
     await desk.open("/web/desk/");
     await ward.expectUpdate(/Solicitudes de lugar 1.*Referencia/, "ward-home");
     await ward.activate("Aceptar");
@@ -411,7 +411,7 @@ export const tasks = {
     await auditor.submit(CURP);
     await auditor.expectText("Consentimiento revocado", "auditor-person");
     await auditor.activate("Folio");
-    await auditor.expectText("Otorgado", "auditor-booking");
+    await auditor.expectText(/Otorgado/, "auditor-booking");
     assert.match(await auditor.download("↓"), /cupo-receipt-1:/);
     await auditor.activate("Hospital");
     await auditor.expectText("Lo más reciente primero", "auditor-facility");
