@@ -62,7 +62,7 @@ export const clinicTasks = {
     assert.equal((await getBooking(demo, grants[0].id)).status, "COMMITMENT_STATUS_TRANSFERRED");
     await ward.activate("Recalcular los horarios");
     await ward.expectText(
-      new RegExp(`Horarios retirados: 0.*Folio ${grants[1].id} `),
+      new RegExp(`Horarios por retirar: 0.*Folio ${grants[1].id} `),
       "ward-recompute",
     );
     await demo.call("desk", `bookings/${grants[3].id}:cancel`, {});

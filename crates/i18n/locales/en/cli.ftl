@@ -141,7 +141,7 @@ cli-stopped-services-changed = Stopped at { $service }. Services changed: { $don
 cli-cannot-use-2 = cannot use { $directory }
 cli-check-permissions-free = check its permissions and free space, or use another directory
 cli-backup-corrupt = the backup in { $directory } is corrupt
-cli-create-another-empty = create another one in an empty directory, and check this disk
+cli-create-another-empty = create another backup in an empty directory, and check this disk
 cli-no-backup = there is no backup in { $directory }
 cli-create-cupo-snapshot = create one: cupo snapshot save --to { $directory }
 

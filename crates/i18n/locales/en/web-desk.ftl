@@ -86,7 +86,7 @@ web-desk-arrived = Arrived
 
 web-desk-referral-id = Referral { $id }
 web-desk-age = for { $age }
-web-desk-next-step = next step: { $referral_owner }
+web-desk-next-step = responsible: { $referral_owner }
 web-desk-overdue-3 = overdue
 web-desk-see-place-number = See the place, number { $place }
 web-desk-ask-patient-consent = Ask for the patient's consent

@@ -141,7 +141,7 @@ cli-stopped-services-changed = Se detuvo en { $service }. Servicios cambiados: {
 cli-cannot-use-2 = no se puede usar { $directory }
 cli-check-permissions-free = revisa los permisos y el espacio en disco, o usa otro directorio
 cli-backup-corrupt = el respaldo en { $directory } está dañado
-cli-create-another-empty = crea otro en un directorio vacío y revisa este disco
+cli-create-another-empty = crea otro respaldo en un directorio vacío y revisa este disco
 cli-no-backup = no hay ningún respaldo en { $directory }
 cli-create-cupo-snapshot = crea uno: cupo snapshot save --to { $directory }
 

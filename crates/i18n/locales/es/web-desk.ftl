@@ -86,7 +86,7 @@ web-desk-arrived = Ya llegaron
 
 web-desk-referral-id = Referencia { $id }
 web-desk-age = desde hace { $age }
-web-desk-next-step = siguiente paso: { $referral_owner }
+web-desk-next-step = a cargo de { $referral_owner }
 web-desk-overdue-3 = plazo vencido
 web-desk-see-place-number = Ver el lugar, folio { $place }
 web-desk-ask-patient-consent = Pedir el consentimiento del paciente
