@@ -41,7 +41,7 @@ async fn import_book_and_restart(files: fn(&Path) -> (Vec<PathBuf>, u64)) {
     let counts: serde_json::Value = serde_json::from_str(&again.out).expect("a summary");
     assert_eq!(counts["imported"], 0, "{}", again.err);
     assert!(counts["unchanged"].as_u64() > Some(0), "{}", again.err);
-    assert!(again.err.contains("already there"), "{}", again.err);
+    assert!(again.err.contains(" unchanged, "), "{}", again.err);
     let before = cluster.wait_until_converged().await;
     assert!(
         before[0].facility_count >= min_facilities,

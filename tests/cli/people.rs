@@ -119,7 +119,7 @@ impl Scenario {
 
         let verify = ["person", "verify", "--number", &ana, "--institution"];
         let own = self.run_ok(&[&verify[..], &["IMS"]].concat()).await;
-        assert!(own.contains("IMS may see them now"), "{own}");
+        assert!(own.contains("IMS may serve this person"), "{own}");
         let output = self.run(&[&verify[..], &["IMB", "--purpose", "booking"]].concat()).await;
         assert_eq!(output.code, Some(8), "{output:?}");
         assert!(output.out.contains("NEEDS_PERMISSION"), "{output:?}");
@@ -269,7 +269,7 @@ impl Scenario {
         self.assert_rejected(&[&countersign[..], &OPERATOR].concat(), 8, "SAME_OFFICER").await;
         self.run_ok(&[&countersign[..], &AUDITOR].concat()).await;
         let permitted = self.run_ok(&verify).await;
-        assert!(permitted.contains("by judicial order"), "{permitted}");
+        assert!(permitted.contains("under judicial order"), "{permitted}");
         let orders = self.json(&[&["order", "list", "-o", "json"], &AUDITOR[..]].concat()).await;
         assert_eq!(orders[0]["countersigned_by"], "auditor:3", "{orders}");
         self.run_ok(&[&["order", "end", &order], &AUDITOR[..]].concat()).await;

@@ -90,7 +90,7 @@ impl Scenario {
         assert_eq!(levels, ["blue", "orange", "orange"], "{referral}");
         assert_eq!(referral["reasons"][0]["source"], "NOM-027-SSA3-2013", "{referral}");
         let shown = self.run_ok(&["referral", "show", &id]).await;
-        assert!(shown.contains("chest pain that may be of the heart"), "{shown}");
+        assert!(shown.contains("chest pain of possible cardiac origin"), "{shown}");
         id
     }
 

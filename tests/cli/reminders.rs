@@ -165,7 +165,7 @@ async fn offers_and_closed_slots_are_mailed_immediately() {
     assert!(slip.contains(clues) && slip.contains("Comprobante de cita"), "{slip}");
     let day = &booked[0]["slot_start_time"].as_str().expect("the booking has a start time")[..10];
     run(format!("schedule close {clues} general-practice --day {day}")).await.expect_success();
-    expect_mail(ana, "debe cambiarse").await;
+    expect_mail(ana, "debe reprogramarse").await;
     let both = format!("remind --before 720 --quiet none --outbox {folder}/both --to {folder}/to");
     assert_eq!(run(both).await.json()["sent"], 1, "the closure notice replaces the reminder");
     let again = run(format!("booking slip {folio} --to {folder}/again.pdf")).await;
@@ -335,7 +335,7 @@ impl Appointment {
     fn assert_matches_event(&self, event: &BTreeMap<String, String>) {
         let start: Timestamp = text(&self.slot["start_time"]).parse().expect("a time");
         let start = start.to_string().replace(['-', ':'], "");
-        let words = if self.closed { "has to be moved" } else { self.modality };
+        let words = if self.closed { "must be rescheduled" } else { self.modality };
         assert!(
             event["DTSTART"] == start && event["SUMMARY"].contains(words),
             "{self:?} {event:?}"

@@ -124,7 +124,7 @@ async fn startup_failures_report_reason_and_remedy() {
     let files = copy("another-number");
     remove_members(&files.cluster);
     edit(&files.node, "node = 2", "node = 3");
-    check(&run_failing_server(&files, &[]), 5, "OTHER_NODE", "own number");
+    check(&run_failing_server(&files, &[]), 5, "OTHER_NODE", "own ID");
     let files = copy("another-cluster");
     edit(&files.cluster, "name = \"three\"", "name = \"four\"");
     check(&run_failing_server(&files, &[]), 5, "OTHER_CLUSTER", "cluster.toml");

@@ -38,7 +38,7 @@ walk() {
   local -a lines=() given=() before=()
   help=$("$program" "$@" --help)
   # Global options are listed once, for the top-level command.
-  [ $# = 0 ] || help=$(sed '/^Options of every command:/,/^$/d' <<<"$help")
+  [ $# = 0 ] || help=$(sed '/^Global options:/,/^$/d' <<<"$help")
   while read -r flag takes; do
     line=0
     if [[ $flag == -? ]]; then

@@ -136,7 +136,7 @@ async fn node_out_of_descriptors_rejects_clients_and_recovers() {
     }
     final_check(&mut cluster, &desk, load, "out of file descriptors").await;
     let log = cluster.nodes[limited_node].read_log();
-    assert!(log.contains("others are turned away"), "{log}");
+    assert!(log.contains("rejecting new connections"), "{log}");
 }
 
 /// Opens an HTTP/2 connection and waits for the server's first frame.

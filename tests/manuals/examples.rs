@@ -42,13 +42,16 @@ impl IdMap {
     /// Matches the documented output with the actual output, line by line, and records the IDs.
     fn learn(&mut self, command: &DocumentedCommand, output: &str) {
         for line in &command.documented {
+            // A label can have several words; an ID has one.
             let (title, documented) =
-                line.split_once(' ').expect("the line has a label and a value");
-            let actual =
-                output.lines().find_map(|line| line.strip_prefix(title)?.strip_prefix(' '));
+                line.rsplit_once(' ').expect("the line has a label and a value");
+            let title = title.trim_end();
+            let actual = output.lines().find_map(|line| {
+                line.strip_prefix(title)?.strip_prefix(' ')?.split_whitespace().next_back()
+            });
             let actual =
                 actual.unwrap_or_else(|| panic!("{}: no {title}: {output}", command.command));
-            self.0.insert(documented.trim().to_owned(), actual.trim().to_owned());
+            self.0.insert(documented.to_owned(), actual.to_owned());
         }
     }
 

@@ -57,7 +57,7 @@ async fn upgrade(packed: &Path) {
     let early_upgrade = cluster.cli(&UPGRADE).await;
     if new > old {
         assert_eq!(early_upgrade.code, Some(5), "{early_upgrade:?}");
-        let expected = format!("node {} knows {old}", last + 1);
+        let expected = format!("node {} supports {old}", last + 1);
         assert!(
             early_upgrade.err.contains(&expected),
             "{early_upgrade:?} does not contain {expected}"

@@ -81,7 +81,7 @@ async fn responds(client: &Client, node_index: usize) -> bool {
 
 /// Returns the smallest number of TLS file reloads among the nodes.
 fn reload_count(cluster: &Cluster) -> usize {
-    let reloads = |node: &Node| node.read_log().matches("the files of TLS have changed").count();
+    let reloads = |node: &Node| node.read_log().matches("TLS files reloaded").count();
     cluster.nodes.iter().map(reloads).min().unwrap_or_default()
 }
 
@@ -156,7 +156,7 @@ async fn web_ui_uses_https_and_certificate_selects_portal() {
     let own = format!("--cert facility-{clues}.pem --key facility-{clues}.key");
     for version in ["--http1.1", "--http2"] {
         for (shown, page, expected) in [
-            ("", "", "Hay cupo"),
+            ("", "", "Encuentra una cama o una cita"),
             ("", "ward/", "location: /web/ward/sign-in"),
             (&own, "ward/", "En camino"),
             (&own, "auditor/", "location: /web/auditor/sign-in"),
@@ -196,7 +196,7 @@ async fn only_browsers_get_the_public_certificate() {
         let mut curl = std::process::Command::new("curl");
         curl.args(["-sS", "--noproxy", "*", "--cacert", "authority.pem", "--connect-to"]);
         curl.args([format!("::{address}"), format!("https://{host}/web/")]).current_dir(&trusted.0);
-        assert!(run(curl).expect_success().contains("Hay cupo"), "{host}");
+        assert!(run(curl).expect_success().contains("Encuentra una cama o una cita"), "{host}");
     }
 }
 
@@ -279,7 +279,7 @@ async fn change_keys() {
             .run_command(&format!("node {number} --address {}", machine(number as usize - 1)));
         token("keys rotate issuer.toml");
         tokens.push(publish_and_issue());
-        let has_seen = async || node.read_log().contains("the files of TLS have changed");
+        let has_seen = async || node.read_log().contains("TLS files reloaded");
         wait_until("the node has its new key", has_seen).await;
         for token in &tokens {
             book_at_each(&cluster, &certificates, token, &ward).await;

@@ -111,8 +111,8 @@ async function checkDpop() {
     const dpop = await generateProof(keys, node + path, method, undefined, token);
     const proven = { ...call, authorization: `DPoP ${token}`, dpop };
     assert.equal(await errorOf(proven), "");
-    assert.match(await errorOf(proven), /was used before/);
-    assert.match(await errorOf({ ...call, authorization: `Bearer ${token}` }), /bound to a key/);
+    assert.match(await errorOf(proven), /was already used/);
+    assert.match(await errorOf({ ...call, authorization: `Bearer ${token}` }), /key-bound tokens/);
   }
   session.close();
   const dpop = await generateProof(keys, `${node}/v1/caller`, "GET", undefined, token);
