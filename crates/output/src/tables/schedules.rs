@@ -113,9 +113,9 @@ sheet! {
         "start_times" t!("column-connection-start-times") =>
             Cell::List(teleconsultation.sides.iter().map(start).collect());
         "open_time" t!("column-connection-open-time") =>
-            times::time(teleconsultation.open_time.as_ref(), &schedule.time_zone);
+            times::time(teleconsultation.open_time.as_ref(), &commitment.time_zone);
         "close_time" t!("column-connection-close-time") =>
-            times::time(teleconsultation.close_time.as_ref(), &schedule.time_zone);
+            times::time(teleconsultation.close_time.as_ref(), &commitment.time_zone);
         "video_link" t!("column-connection-video-link") => Cell::text(&teleconsultation.video_link);
         "telephone" t!("column-connection-telephone") => Cell::text(&teleconsultation.telephone);
     }
