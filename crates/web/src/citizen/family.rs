@@ -2,7 +2,7 @@
 //! under `for-KEY/`, where `KEY` identifies the representation.
 
 use super::credential;
-use crate::components::representatives::{self as told, key};
+use crate::components::representatives::{self as shared, key};
 use crate::components::{forms, layout};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
