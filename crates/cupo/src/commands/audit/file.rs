@@ -2,7 +2,7 @@
 
 use crate::commands::{CommandError, Context};
 use crate::messages::Notice;
-use audit::{Finding, Jurisdiction, Report, VerifyError};
+use audit::{Finding, Jurisdiction, Problem, Report, VerifyError};
 use clap::Args;
 use client::call;
 use errors::Exit;
@@ -129,9 +129,22 @@ fn verify_file(file: &Path, keys: &[[u8; 32]]) -> Result<Report, ExportError> {
 
 /// Describes the corruption in an export and its location.
 fn describe_corruption(finding: &Finding) -> Texts<String> {
-    let kind = format!("{:?}", finding.problem);
-    let kind = kind.split('(').next().unwrap_or_default();
-    let summary = problem(&format!("export.{kind}"), &[("said", &finding.problem.to_string())]);
+    let name = match finding.problem {
+        Problem::UnknownFormat => "export.Foreign",
+        Problem::Truncated => "export.Short",
+        Problem::TrailingData => "export.Long",
+        Problem::Checksum => "export.Checksum",
+        Problem::Frame => "export.Frame",
+        Problem::Text(_) => "export.Text",
+        Problem::Gap => "export.Gap",
+        Problem::Chain => "export.Chain",
+        Problem::Events(_) => "export.Events",
+        Problem::Signature => "export.Signature",
+        Problem::UntrustedKey => "export.Stranger",
+        Problem::HeadMismatch => "export.Head",
+        Problem::TrailerMismatch => "export.End",
+    };
+    let summary = problem(name, &[("said", &finding.problem.to_string())]);
     let (offset, first) = (finding.offset.to_string(), finding.first.to_string());
     let location = problem("export.where", &[("offset", &offset), ("first", &first)]);
     t!("cli-place", what = summary, place = location)
@@ -158,6 +171,34 @@ impl Explain for ExportError {
                 corruption.clone(),
                 t!("cli-not-trust-part-indicated"),
             ),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn corruption_is_described_in_both_languages() {
+        for (problem, es, en) in [
+            (Problem::UnknownFormat, "no es una exportación", "not a journal export"),
+            (Problem::Truncated, "está truncado", "is truncated"),
+            (Problem::TrailingData, "datos después del fin", "data after the end"),
+            (Problem::Checksum, "suma de verificación", "checksum does not match"),
+            (Problem::Frame, "bloque inesperado", "unexpected frame"),
+            (Problem::Gap, "faltan revisiones", "revisions are missing"),
+            (Problem::Chain, "no coincide con su hash", "does not match its hash"),
+            (Problem::Events("a detail"), "los eventos no coinciden", "batch: a detail"),
+            (Problem::Signature, "la firma no corresponde", "signature does not match"),
+            (Problem::UntrustedKey, "no es de confianza", "untrusted key"),
+            (Problem::HeadMismatch, "cabecera firmada", "signed head"),
+            (Problem::TrailerMismatch, "registro final", "end record"),
+        ] {
+            let finding = Finding { problem, offset: 9, batch: None, first: 1, last: None };
+            let text = describe_corruption(&finding);
+            assert!(text.es.contains(es) && text.es.contains("byte 9"), "{text:?}");
+            assert!(text.en.contains(en) && text.en.contains("byte 9"), "{text:?}");
         }
     }
 }
