@@ -323,16 +323,20 @@ fn out_of_range_error_states_the_range() {
             "{line}"
         );
     }
-    let hold = ["va de 5 a 7200", "it goes from 5 to 7200"];
+    let hold = ["debe estar entre 5 y 7200", "it must be between 5 and 7200"];
     check("cupo hold create a/b --seconds 0", "--seconds", hold);
     check("cupo hold extend 7 --fencing 1 --seconds 7201", "--seconds", hold);
     check("cupo hold create a/b --seconds -1", "-1 is not valid", hold);
-    let arrival = ["va de 0 a 604800", "it goes from 0 to 604800"];
+    let arrival = ["debe estar entre 0 y 604800", "it must be between 0 and 604800"];
     check("cupo booking create a/b --arrival-seconds 604801", "--arrival-seconds", arrival);
-    let beds = ["va de 1 a 10000", "it goes from 1 to 10000"];
+    let beds = ["debe estar entre 1 y 10000", "it must be between 1 and 10000"];
     check("cupo facility confirm OCIMB000123 general --beds 10001", "--beds", beds);
-    check("cupo facility list --page-size -1", "-1", ["va de 1 a 1000", "it goes from 1 to 1000"]);
-    let whole = ["se espera un número entero, 0 o mayor", "a whole number is expected, 0 or more"];
+    check(
+        "cupo facility list --page-size -1",
+        "-1",
+        ["debe estar entre 1 y 1000", "it must be between 1 and 1000"],
+    );
+    let whole = ["se espera un número entero, 0 o mayor", "expected a whole number, 0 or more"];
     check("cupo hold release 7 --fencing -1", "--fencing", whole);
     check("cupo watch --after-revision -1", "--after-revision", whole);
     let span = "cupo place find --kind outpatient --from 2026-11-23T08:00:00Z --until";

@@ -163,7 +163,7 @@ mod tests {
         check(
             &VerifyResponse { basis: Some(basis), ..own },
             false,
-            "IMS may serve this person, by permission 7 since 2026-01-01 (policy 2)",
+            "IMS may serve this person, under consent 7 since 2026-01-01 (policy 2)",
             "IMS puede atender a esta persona, por consentimiento 7 desde 2026-01-01 (política 2)",
         );
         let denied = VerifyResponse {
@@ -176,9 +176,9 @@ mod tests {
         assert_eq!(staleness_note(&old, false).en, "");
         let text = describe_response(&denied, "IMS", false);
         assert!(
-            text.en.contains("(NEEDS_PERMISSION, purpose booking): in an emergency"),
+            text.en.contains("(NEEDS_PERMISSION, purpose booking); emergencies are always treated"),
             "{text:?}"
         );
-        assert!(text.es.contains("una urgencia se atiende siempre"), "{text:?}");
+        assert!(text.es.contains("una urgencia siempre se atiende"), "{text:?}");
     }
 }

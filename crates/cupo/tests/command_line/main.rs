@@ -4,6 +4,7 @@ use assert_cmd::Command;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::{self, Stdio};
+use tokio::net::TcpSocket;
 
 mod login;
 mod startup_errors;
@@ -27,6 +28,14 @@ fn example_cluster_file(file: &str) -> PathBuf {
 
 fn text(bytes: &[u8]) -> String {
     String::from_utf8_lossy(bytes).into_owned()
+}
+
+/// Returns a socket that is bound but not listening, and its address, which refuses connections.
+fn refusing_address() -> (TcpSocket, String) {
+    let socket = TcpSocket::new_v4().expect("the system has a socket");
+    socket.bind(([127, 0, 0, 1], 0).into()).expect("the system has a port");
+    let address = socket.local_addr().expect("the socket is bound").to_string();
+    (socket, address)
 }
 
 fn help(command_line: &str) -> String {
@@ -69,8 +78,10 @@ fn help_and_version_aliases_are_equivalent() {
 
 #[test]
 fn curp_is_read_from_stdin_and_never_echoed() {
+    let (_socket, address) = refusing_address();
     let run = |curp: &str| {
-        let command_line = "--lang en --timeout 1s --cluster 127.0.0.1:9 person show --curp -";
+        let command_line =
+            format!("--lang en --timeout 1s --cluster {address} person show --curp -");
         let mut command = cupo();
         command.args(command_line.split(' ')).write_stdin(format!("{curp}\n"));
         let output = command.output().expect("the binary runs");
@@ -82,14 +93,15 @@ fn curp_is_read_from_stdin_and_never_echoed() {
     assert_eq!(code, Some(6), "the cluster is unreachable: {stderr}");
     let (code, stderr) = run("HEGG560427MVZRRL05");
     assert_eq!(code, Some(2), "a mistyped CURP is rejected locally: {stderr}");
-    assert!(stderr.contains("the last character"), "{stderr}");
+    assert!(stderr.contains("the check digit"), "{stderr}");
 }
 
 /// At a terminal, users end their input with Enter, not with EOF.
 #[test]
 fn typed_curp_ends_at_the_newline() {
+    let (_socket, address) = refusing_address();
     let mut command = process::Command::new(env!("CARGO_BIN_EXE_cupo"));
-    command.args("--timeout 1s --cluster 127.0.0.1:9 person show --curp -".split(' '));
+    command.args(format!("--timeout 1s --cluster {address} person show --curp -").split(' '));
     command.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null());
     let mut child = command.spawn().expect("the binary runs");
     let mut stdin = child.stdin.take().expect("stdin is piped");
@@ -132,9 +144,10 @@ fn language_defaults_to_spanish() {
 
 #[test]
 fn error_shows_summary_cause_and_remedy() {
+    let (_socket, address) = refusing_address();
     let id = "01890a5d-ac96-774b-bcce-b302099a8057";
     let output = cupo()
-        .args(["--cluster", "127.0.0.1:9", "--timeout", "200ms", "--request-id", id])
+        .args(["--cluster", &address, "--timeout", "200ms", "--request-id", id])
         .args(["booking", "get", "7"])
         .output()
         .expect("the binary runs");
@@ -143,8 +156,8 @@ fn error_shows_summary_cause_and_remedy() {
     let stderr = text(&output.stderr);
     for part in [
         "error: ningún servidor responde\n",
-        "por qué: 127.0.0.1:9 (",
-        "qué hacer: avisa a quien opera el clúster",
+        &format!("por qué: {address} ("),
+        "qué hacer: avisa al operador del clúster",
         "razón: UNREACHABLE\n",
         &format!("solicitud: {id}\n"),
     ] {

@@ -187,12 +187,12 @@ fn key_and_credential_errors_are_in_spanish() {
         ("token issue --keys emisor --for citizen:1", "debe identificar a la persona: --person"),
         ("token keys new three --to emisor", "ya existe"),
         ("token keys new a/b --to nuevo", "de 1 a 64 letras"),
-        ("token keys publish otro", "no se entiende la línea 1"),
+        ("token keys publish otro", "no se puede interpretar la línea 1"),
         ("token keys publish nada", "no existe el archivo"),
-        ("credential sign otro --key otro", "el archivo de la llave lleva"),
+        ("credential sign otro --key otro", "el archivo de la llave debe tener"),
         ("credential verify otro --keys otro", "de las llaves públicas"),
         ("credential picture otro --svg tarjeta", "comienza con CUPO1:"),
-        ("envelope key publish otro", "una llave secreta lleva"),
+        ("envelope key publish otro", "una llave privada debe tener"),
         ("booking compare otro", "JSON no válido en la línea 1"),
     ] {
         let stderr = run(command_line);
@@ -208,22 +208,22 @@ fn configuration_errors_are_in_spanish() {
     for (node, callers, expected) in [
         ("log = info", String::new(), "error de TOML en la línea 4, columna 7"),
         ("node = 'a'", String::new(), "el texto \"a\"\npor qué: se esperaba un número entero"),
-        ("[tls]\nkey = 'k'", String::new(), "admite un archivo (PEM)"),
-        (
-            &callers_setting,
-            "x = 1".into(),
-            "no se conoce la clave `x`, se esperaba uno de `audience`",
-        ),
+        ("[tls]\nkey = 'k'", String::new(), "valores permitidos: un archivo (PEM)"),
+        (&callers_setting, "x = 1".into(), "clave desconocida `x`, se esperaba uno de `audience`"),
         (
             &callers_setting,
             "issuer = 1".into(),
-            "no puede ser el número `1`, se esperaba una lista",
+            "tipo no válido: el número `1`, se esperaba una lista",
         ),
         (&callers_setting, issuer(""), "emisor \"a\": indica `keys`"),
         (&callers_setting, issuer("keys = 'none'"), "none: no existe el archivo o el directorio"),
         (&callers_setting, issuer("algorithms = ['HS256']"), "HS256 no se acepta"),
-        (&callers_setting, issuer("institution = 'x'"), "una institución son tres letras"),
-        (&callers_setting, issuer("roles = { a = 'b' }"), "un papel es desk"),
+        (
+            &callers_setting,
+            issuer("institution = 'x'"),
+            "la clave de institución debe tener tres letras",
+        ),
+        (&callers_setting, issuer("roles = { a = 'b' }"), "el rol debe ser desk"),
     ] {
         fixture.node(node);
         std::fs::write(fixture.path("callers.toml"), callers).expect("written");

@@ -306,10 +306,10 @@ mod tests {
     fn invalid_list_error_names_record_and_field() {
         let rows = [
             ("place\nhere\n", "no column `name`"),
-            ("name,id\n,\nbed,\n", "\"bed\" is no booking"),
+            ("name,id\n,\nbed,\n", "\"bed\" is not a booking"),
             ("{\"place\":1}", "record 1: it has none of the fields name, id and request_id"),
-            ("name\nbookings/1\nbed\ncot\n", "line 4: \"cot\" is no booking"),
-            ("[1]", "1 is no record"),
+            ("name\nbookings/1\nbed\ncot\n", "line 4: \"cot\" is not a booking"),
+            ("[1]", "1 is not a record"),
             ("{\"id\":", "EOF"),
         ];
         for (text, expected) in rows {

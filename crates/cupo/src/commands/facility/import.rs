@@ -235,8 +235,8 @@ mod tests {
         assert!(summary_line(&catalogue).en.starts_with("5 rows: 3 were imported, 0 skipped"));
         catalogue.unchanged = 2;
         let again = summary_line(&catalogue);
-        assert!(again.en.starts_with("5 rows: 1 were imported, 2 already there"), "{}", again.en);
-        assert!(again.es.contains("2 ya estaban igual"), "{}", again.es);
+        assert!(again.en.starts_with("5 rows: 1 were imported, 2 unchanged"), "{}", again.en);
+        assert!(again.es.contains("2 sin cambios"), "{}", again.es);
         let row = summary(Counts::of(&catalogue), true, Vec::new());
         assert_eq!((row[2].field(), row[3].field()), ("1".to_owned(), "2".to_owned()));
     }
