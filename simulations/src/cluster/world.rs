@@ -293,7 +293,7 @@ impl World {
             | Fatal::OtherIdentityKeys { .. } => true,
             // An assertion in the consensus library failed, which ends its task without further
             // detail.
-            Fatal::Raft { reason } => reason.contains("its task has ended"),
+            Fatal::Raft { reason } => reason.contains("the raft task has ended"),
             Fatal::Disk { .. } | Fatal::Corrupt { .. } => false,
         };
         if is_bug {
