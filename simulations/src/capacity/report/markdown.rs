@@ -33,7 +33,7 @@ pub fn report(scenario: &Scenario, results: &[ModeResult]) -> String {
     for exchange in [ExchangeMode::Alone, ExchangeMode::Consent(600)] {
         balance(&mut text, scenario, results, exchange);
     }
-    line(&mut text, "\n## Assumptions\n\n| about | | source |\n|---|---|---|");
+    line(&mut text, "\n## Assumptions\n\n| subject | value | source |\n|---|---|---|");
     for assumption in &scenario.assumptions {
         line(
             &mut text,
@@ -114,7 +114,7 @@ fn states(text: &mut String, category: Category, results: &[ModeResult]) {
 
 fn header(text: &mut String, content: &str, results: &[ModeResult]) {
     let exchanges: Vec<String> = results.iter().map(|result| result.exchange.to_string()).collect();
-    line(text, &format!("| {content} | asked | {} |", exchanges.join(" | ")));
+    line(text, &format!("| {content} | requests | {} |", exchanges.join(" | ")));
     line(text, &format!("|---|---|{}", "---|".repeat(results.len())));
 }
 
@@ -148,14 +148,9 @@ fn balance(text: &mut String, scenario: &Scenario, results: &[ModeResult], excha
     line(
         text,
         &format!(
-            "
-With {exchange}; counts below {MIN_PUBLISHED_COUNT}, and what would tell them, are"
+            "\nWith {exchange}. Counts below {MIN_PUBLISHED_COUNT}, and counts from which they \
+             could be derived, are\nsuppressed (“·”). See `balance.csv` for the counts by state.\n"
         ),
-    );
-    line(
-        text,
-        "suppressed (“·”); by state in `balance.csv`.
-",
     );
     line(text, &format!("| patients of | treated by {} | all |", names.join(" | ")));
     line(text, &format!("|---|{}", "---|".repeat(names.len() + 1)));
