@@ -56,7 +56,13 @@ fn equal_scenarios_give_equal_reports() {
     assert_eq!(reports[0], reports[1]);
     assert_eq!(reports[0].len(), 7, "{:?}", reports[0].keys());
     let report = String::from_utf8(reports[0]["report.md"].clone()).expect("text");
-    for part in ["# A drill of 1 days", "## Emergencies", "## Assumptions", "art. 55", "assumed"] {
+    for part in [
+        "# A capacity simulation of 1 days",
+        "## Emergencies",
+        "## Assumptions",
+        "art. 55",
+        "assumed",
+    ] {
         assert!(report.contains(part), "{part}: {report}");
     }
 }
@@ -147,13 +153,10 @@ fn surges_add_demand_and_closed_facilities_admit_none() {
         ..options()
     });
     let modified = modified.expect("valid options");
-    let assumption_values: Vec<_> = modified
-        .assumptions
-        .iter()
-        .map(|assumption_values| assumption_values.value.as_str())
-        .collect();
+    let assumption_values: Vec<_> =
+        modified.assumptions.iter().map(|assumption| assumption.value.as_str()).collect();
     assert!(
-        assumption_values.contains(&"5000 ‰ of what is usual in Oaxaca, from day 1 to day 1"),
+        assumption_values.contains(&"5000 ‰ of the usual demand in Oaxaca, from day 1 to day 1"),
         "{assumption_values:?}"
     );
     assert!(
@@ -241,7 +244,10 @@ fn consent_gives_access_to_the_neighbouring_hospital() {
     // patient.
     assert!(all.crossed > 10 && all.none + all.late <= 3, "{all:?}");
     let headline = report::headline(&results);
-    assert!(headline.starts_with(&format!("Of {} patients", all.requests)), "{headline}");
+    assert!(
+        headline.starts_with(&format!("Of {} non-emergency patients", all.requests)),
+        "{headline}"
+    );
 }
 
 #[test]

@@ -212,7 +212,7 @@ const OPERATIONS: &[(&str, &[&str])] = &[
     ("ErasePerson", &["Plain RoleMissing UnknownPerson PersonErased OtherPerson HasCommitments"]),
     (
         "FeedAffiliations",
-        &["Fed Stale OutOfBounds:FeedLines OutOfBounds:Days UnknownInstitution FeedGap"],
+        &["FeedApplied Stale OutOfBounds:FeedLines OutOfBounds:Days UnknownInstitution FeedGap"],
     ),
     (
         "ChangeCredential",
