@@ -243,7 +243,7 @@ mod tests {
             message.en
         );
         let drawn = lines(&dashboard, Language::En).join("\n");
-        for part in ["leader 2", "1: pid 10", "2: –", "IMB 12   IMS 30", "made 300"] {
+        for part in ["leader 2", "1: pid 10", "2: –", "IMB 12   IMS 30", "created 300"] {
             assert!(drawn.contains(part), "{drawn}");
         }
         let leaderless = Dashboard { leader: None, ..dashboard };

@@ -26,9 +26,9 @@ fn an_io_error_is_described_by_its_kind() {
 #[test]
 fn a_toml_error_has_its_position_and_kind() {
     for (text, spanish) in [
-        ("name = 'a'\nnme = 1", "no se conoce la clave `nme`, se esperaba `name` o `ports`"),
-        ("name = 1", "no puede ser el número `1`, se esperaba un texto"),
-        ("name = 'a'\nports = [70000]", "no puede ser el número `70000`"),
+        ("name = 'a'\nnme = 1", "clave desconocida `nme`, se esperaba `name` o `ports`"),
+        ("name = 1", "tipo no válido: el número `1`, se esperaba un texto"),
+        ("name = 'a'\nports = [70000]", "valor no válido: el número `70000`"),
         ("ports = []", "falta la clave `name`"),
         ("\nname = 'ñ' x", "error de TOML en la línea 2, columna 12"),
     ] {

@@ -197,7 +197,7 @@ mod tests {
         assert_eq!((days.len(), days[0].source.as_str()), (3, "descansos.csv"));
         let error =
             read(table("9999-12-31").as_bytes()).expect_err("the period is too long").to_string();
-        assert!(error.contains("line 2: there is room for 128 days"), "{error}");
+        assert!(error.contains("line 2: at most 128 days are allowed"), "{error}");
     }
 
     #[test]
@@ -216,7 +216,7 @@ mod tests {
         let error = read(format!("{text}26/03/2027;Viernes;\nmayo;x;y\n").as_bytes());
         let error = error.expect_err("two lines are invalid").to_string();
         assert!(
-            error.contains("line 4: source: is missing") && error.contains("line 5"),
+            error.contains("line 4: source: is required") && error.contains("line 5"),
             "{error}"
         );
         let error = read(format!("{text}25/03/2027;Otra vez;c. 2\n").as_bytes());

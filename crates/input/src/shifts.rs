@@ -441,7 +441,7 @@ mod tests {
         let expected = Quotas { walk_in: 4, desk: 3, app: 0, first_visit: 2, follow_up: 1 };
         assert_eq!(shift("4,3,,2,1").expect("there are ten slots")[0].quotas, Some(expected));
         let message = shift("4,3,1,2,1").expect_err("one too many").to_string();
-        assert!(message.contains("quotas: add up to 11 slots and the shift has 10"), "{message}");
+        assert!(message.contains("quotas: add up to 11 slots, but the shift has 10"), "{message}");
     }
 
     #[test]
@@ -460,9 +460,9 @@ mod tests {
         let rows = [
             ("M,8,9,20,,", "days: days are written"),
             ("mon,8,,20,,", "to: "),
-            ("mon,8,9,61,,", "slot_minutes: is 61; give 1 to 60"),
+            ("mon,8,9,61,,", "slot_minutes: is 61; it must be from 1 to 60"),
             ("mon,8,9,20,0,", "capacity: must be a whole number, 1 or more"),
-            ("mon,8,9,20,,2", "first_date: is missing"),
+            ("mon,8,9,20,,2", "first_date: is required"),
         ];
         let heading = "service,days,from,to,minutes,capacity,every_weeks\n";
         let text: String = rows.iter().map(|(row, _)| format!("dental,{row}\n")).collect();

@@ -80,7 +80,7 @@ async fn peers_verify_each_others_node_id_and_ca() {
     let other =
         check_connection(one.connect(&address, 3).await).await.expect_err("the server is node 2");
     let message = other.expect("a TLS failure").to_string();
-    assert_eq!(message, "cupo://three/node/2 is there, not node 3");
+    assert_eq!(message, "the peer is cupo://three/node/2, not node 3");
     let foreign = open(&authority(&folder, "four"), 1);
     let refused = check_connection(foreign.connect(&address, 2).await).await;
     assert_eq!(

@@ -216,7 +216,7 @@ async fn unresponsive_server_times_out_at_deadline() {
         send_with_purpose(CallKind::Read, &[&unresponsive], Duration::from_millis(200)).await;
     let explanation = error.explain();
     assert_eq!((explanation.exit, explanation.reason.as_str()), (Exit::NoQuorum, "NO_ANSWER"));
-    assert!(!explanation.cause.en.contains("whether it was done"), "{}", explanation.cause.en);
+    assert!(!explanation.cause.en.contains("outcome is unknown"), "{}", explanation.cause.en);
 }
 
 /// The unresponsive server may have applied the request before the quorum was lost.
@@ -230,7 +230,7 @@ async fn lost_quorum_is_reported_with_unknown_outcome() {
         (explanation.exit, explanation.reason.as_str()),
         (Exit::NoQuorum, "OUTCOME_UNKNOWN")
     );
-    assert!(explanation.description.en.contains("no majority"), "{}", explanation.description.en);
+    assert!(explanation.description.en.contains("no quorum"), "{}", explanation.description.en);
 }
 
 #[tokio::test]

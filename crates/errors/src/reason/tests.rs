@@ -54,18 +54,18 @@ fn metadata_is_substituted_into_messages() {
     };
     assert_eq!(
         message(29, &[("bound", "legs")], Language::En),
-        "A value is out of its bounds: give 1 to 8 places together. Correct it and repeat."
+        "A value is out of range: expected 1 to 8 places together. Correct it and try again."
     );
     assert_eq!(
         message(96, &[("hold", "holds/7")], Language::En),
-        "One place of a kind is held for a person, who has holds/7 already. Have whoever took it \
-         confirm or release it, wait until it expires, or book at once."
+        "A person can have only one hold of each kind, and already has holds/7. Ask its author to \
+         confirm or release it, wait until it expires, or book directly."
     );
     assert!(message(96, &[], Language::Es).contains("ya tiene otro en esta solicitud"));
     assert!(message(100, &[("booking", "7,9")], Language::Es).contains("a esa hora: 7,9. Cancela"));
     assert_eq!(
-        message(200, &[("field", "person"), ("problem", "is missing; give it")], Language::En),
-        "The field person is missing; give it."
+        message(200, &[("field", "person"), ("problem", "is required")], Language::En),
+        "The field person is required."
     );
 }
 
@@ -73,7 +73,7 @@ fn metadata_is_substituted_into_messages() {
 fn problem_is_formatted_in_both_languages() {
     let message =
         problem("note.long", &[("key", "reason"), ("characters", "300"), ("most", "200")]);
-    assert_eq!(message.es, "reason tiene 300 caracteres; caben 200");
-    assert_eq!(message.en, "reason has 300 characters; at most 200");
+    assert_eq!(message.es, "reason tiene 300 caracteres; se permiten 200 como máximo");
+    assert_eq!(message.en, "reason has 300 characters; at most 200 are allowed");
     assert_eq!(problem("unknown problem name", &[]).es, "unknown problem name");
 }

@@ -60,25 +60,25 @@ fn error_text_names_the_problem() {
     check(
         FieldError::new("legs[0].candidates", Problem::Missing),
         Code::InvalidArgument,
-        "El campo legs[0].candidates falta; indícalo.",
-        "The field legs[0].candidates is missing; give it.",
+        "El campo legs[0].candidates es obligatorio.",
+        "The field legs[0].candidates is required.",
     );
     check(
         InputError::unknown("name", "facilities/OCIMB000010", Rejection::UnknownFacility),
         Code::NotFound,
         "No existe facilities/OCIMB000010 (campo name). Revisa la CLUES.",
-        "There is no facilities/OCIMB000010 (field name). Check the CLUES.",
+        "Facilities/OCIMB000010 does not exist (field name). Check the CLUES.",
     );
     check(
         InputError::unknown("person", "XEXA400413MOCXXXA", Rejection::UnknownPerson),
         Code::NotFound,
-        "No existe esa persona. Revisa con qué se la nombra o regístrala primero.",
-        "There is no such person. Check what they are named by, or register them first.",
+        "No existe esa persona. Revisa su identificador o regístrala primero.",
+        "There is no such person. Check their identifier, or register them first.",
     );
     check(
         MembershipError::Unknown { id: NodeId(9) },
         Code::NotFound,
-        "Los miembros del clúster no cambian: el nodo 9 no es miembro.",
-        "The membership stays as it is: node 9 is no member.",
+        "No se pueden cambiar los miembros del clúster: el nodo 9 no es miembro.",
+        "The membership change was rejected: node 9 is not a member.",
     );
 }

@@ -91,7 +91,10 @@ async fn desk_at_its_hold_quota_can_still_book() {
     }
     let rejected = desk.create_hold(hold(1)).await.expect_err("the hold exceeds the quota");
     assert_eq!(reason(&rejected), "TOO_MANY_PLACES");
-    assert!(rejected.message().contains("desk:17 you may have 1000 places"), "{rejected:?}");
+    assert!(
+        rejected.message().contains("desk:17 you may have at most 1000 places"),
+        "{rejected:?}"
+    );
     booked(&connection, book(&ward(LARGE))).await.expect("bookings are not limited");
     let confirm = v1::ConfirmHoldRequest {
         name: last.grants.remove(0).name,

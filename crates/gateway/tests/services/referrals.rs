@@ -697,7 +697,7 @@ async fn accepted_offer_is_no_longer_listed() {
     let yes = answer(&created.name, request[0].number, v1::OfferRefusal::Unspecified);
     let late = client.clone().answer_offer(yes).await.expect_err("the bed is gone");
     assert_eq!(reason(&late), "TAKEN");
-    assert!(late.message().contains("cupo is looking for another one already"), "{late}");
+    assert!(late.message().contains("cupo is already looking for another place"), "{late}");
     assert_eq!(open().await, []);
 }
 

@@ -160,7 +160,7 @@ async fn revoked_token_is_rejected_and_a_new_one_works() {
     operator.end_logins(end(17)).await.expect("an operator may revoke tokens");
     let error = principal_of(&lost).await.expect_err("the token is revoked");
     assert_eq!((error.code(), &*reason(&error)), (Code::Unauthenticated, "LOGIN_UNPROVEN"));
-    assert!(error.message().contains("the token is revoked"), "{error:?}");
+    assert!(error.message().contains("it was revoked"), "{error:?}");
     assert_eq!(principal_of(&other).await.expect("the other token is not revoked"), Some(18));
     // Token issue times have a resolution of one second, so wait until a new token is dated after
     // the revocation.

@@ -425,7 +425,9 @@ mod tests {
         assert_eq!(row("24,14,6,3,1"), ([9, 1, 3, 6], String::new()), "here they do not");
         assert_eq!(row(",14,6,3,1").0, [5, 1, 3, 2], "without a total, the lower reading applies");
         assert_eq!(row("8,0,0,8,-").0, [8, 0, 8, 0]);
-        assert!(row(",14,6,3,1").1.contains("give the total") && !warnings.contains("give the"));
+        assert!(
+            row(",14,6,3,1").1.contains("specify the total") && !warnings.contains("specify the")
+        );
         assert!(row("24,20,10,0,0").1.contains("do not add up to the total"));
     }
 
@@ -523,7 +525,7 @@ mod tests {
         assert_eq!(rows.map(|row| keeps_old_time(row).ok()), [true, false, false, false].map(Some));
         let error =
             keeps_old_time("icu,3,7,\nicy,1,1,").expect_err("the ward is mistyped").to_string();
-        assert!(error.contains("line 3: service: that facility has no such beds"), "{error}");
+        assert!(error.contains("line 3: service: that facility has no such ward"), "{error}");
     }
 
     const WARD: &str = "OCIMS000894";
@@ -564,11 +566,11 @@ mod tests {
         let rows = [
             ("icu,3,,,", "occupied: is missing"),
             ("icu,three,1,,", "free: must be a number of beds"),
-            ("icu,igual,1,,", "stands alone"),
+            ("icu,igual,1,,", "cannot be combined with numbers"),
             ("icu,-1,1,,", "free: must be a number of beds"),
             ("¿?,1,1,,", "service: must be a service's code"),
             ("icu,3,1,#REF!,", "blocked has the formula error #REF!"),
-            ("icu,3,1,,4", "no more places available than beds free"),
+            ("icu,3,1,,4", "no more available beds than free beds"),
             ("icu,3,1,,soon", "available: must be a number"),
             ("er,1,1,,", ""),
             ("er,2,1,,", "the same service is on line 10"),

@@ -335,7 +335,7 @@ mod tests {
             assert!(text.contains("CODES_DISAGREE") && text.contains("OCSSA000120"), "{text}");
         }
         assert!(
-            message.es.contains("fusiónalos") && message.en.contains("merge them"),
+            message.es.contains("fusiónalas") && message.en.contains("merge them"),
             "{message:?}"
         );
         let message = rejection(ErrorReason::CatalogueFull, &[]).texts();

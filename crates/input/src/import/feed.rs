@@ -282,10 +282,10 @@ mod tests {
             "line 3: from: ",
             "line 4: until: ",
             "line 5: coverage: ",
-            "line 6: curp: the last character",
+            "line 6: curp: the check digit",
             "line 7: it has neither a CURP nor a number",
-            "line 8: it has 2 fields and the heading 4",
-            "line 9: until: is before from",
+            "line 8: it has 2 fields but the header has 4",
+            "line 9: until: is before `from`",
         ];
         check(&format!("{good}{}\r\n", lines.join("\r\n")), &expected);
         check("number,coverage,from\n7,active,2026-01-01\n", &["line 2: number: "]);

@@ -127,10 +127,10 @@ fn malformed_lines_are_reported() {
     let mut bytes = text.replace('\u{f3}', "!").into_bytes();
     let at = bytes.iter().position(|byte| *byte == b'!').expect("the marker byte is present");
     bytes[at] = 0xf3;
-    let damaged = "5 nombre has damaged letters, `Camar\u{fffd}n`; write it again";
+    let damaged = "5 nombre has corrupt characters, `Camar\u{fffd}n`; retype it";
     let expected = [
-        "2 it has 2 fields and the heading 3",
-        "3 it has 4 fields and the heading 3",
+        "2 it has 2 fields but the header has 3",
+        "3 it has 4 fields but the header has 3",
         "4 3/Ñandú/",
         damaged,
     ];
@@ -145,7 +145,7 @@ fn malformed_lines_are_reported() {
 fn file_without_the_table_is_rejected() {
     let missing =
         read_rows(b"Unidades\nclave;camas\n1;2\n").expect_err("the name column is missing");
-    assert_eq!(missing.to_string(), "there is no column `nombre`; the heading has: clave, camas");
+    assert_eq!(missing.to_string(), "there is no column `nombre`; the header has: clave, camas");
     assert!(matches!(read_rows(b" \r\n"), Err(TableError::Empty)));
     assert!(matches!(read_rows(b"PK\x03\x04 notes.txt"), Err(TableError::Compressed { .. })));
     assert!(matches!(

@@ -187,8 +187,8 @@ mod tests {
     fn unknown_or_contradictory_word_is_rejected() {
         let long = "cama ".repeat(25);
         for (text, expected) in [
-            ("", "di un tipo de cama"),
-            ("rojo", "di un tipo de cama"),
+            ("", "indica un tipo de cama"),
+            ("rojo", "indica un tipo de cama"),
             ("uci ventilaodr", "ventilaodr"),
             ("uci urgente", "con su color"),
             ("uci rojo verde", "un solo color"),

@@ -95,7 +95,7 @@ async fn mismatched_peer_is_rejected_before_dispatch() {
     refused(call(changed, 1, PeerCall::Gossip).await, "configuration");
     refused(call(peer_identity(2), 3, PeerCall::Gossip).await, "node 1 is at this address");
     refused(call(peer_identity(1), 1, PeerCall::Gossip).await, "own id");
-    refused(call(peer_identity(2), 1, PeerCall::Gossip).await, "cannot be read");
+    refused(call(peer_identity(2), 1, PeerCall::Gossip).await, "malformed peer call");
     call(foreign, 1, PeerCall::Handshake)
         .await
         .expect("a rejected peer still gets a handshake response");
@@ -133,7 +133,7 @@ async fn tls_peer_must_match_its_certificate() {
     let refused = call(2, 3, 1).await;
     assert_eq!(refused, "the certificate belongs to cupo://three/node/3, not to node 2");
     let elsewhere = call(2, 2, 3).await;
-    assert_eq!(elsewhere, "cupo://three/node/1 is there, not node 3");
+    assert_eq!(elsewhere, "the peer is cupo://three/node/1, not node 3");
     replica.stop().await;
 }
 

@@ -189,6 +189,6 @@ mod tests {
         assert!(!page.contains(">km<"), "no origin was given");
         assert_eq!(page.matches("<tr>").count(), 2 + 1 + BLANK_ROWS);
         let empty = RegionalBedList { areas: Vec::new(), ..list };
-        assert!(empty.html(Language::En).contains("There is no bed with room."));
+        assert!(empty.html(Language::En).contains("There are no available beds."));
     }
 }

@@ -159,7 +159,7 @@ fn service_kind_has_labels() {
     );
     assert_eq!(actual.field(), "bed intensive paediatric isolation ventilator");
     let actual = kind(v1::service_kind::Kind::Outpatient(v1::Specialty::Cardiology.into()));
-    assert_eq!(actual.to_display_text(Language::En), "visit, cardiology");
+    assert_eq!(actual.to_display_text(Language::En), "outpatient visit, cardiology");
 }
 
 #[test]

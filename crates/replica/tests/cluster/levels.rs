@@ -52,12 +52,12 @@ async fn rolling_upgrade_is_reversible_until_level_is_raised() {
     restart_at_level(&mut world, 1, OLD).await;
     restart_at_level(&mut world, 1, NEW).await;
     let rejection = raise(&world.node(1)).await.unwrap_err().to_string();
-    let expected = format!("level {NEW} needs every member, and node 3 knows 1");
+    let expected = format!("level {NEW} must be supported by every member, but node 3 supports 1");
     assert!(rejection.contains(&expected), "{rejection}");
     world.converge().await;
     world.stop(3).await;
     let rejection = raise(&world.node(2)).await.unwrap_err().to_string();
-    assert!(rejection.contains("node 3 does not answer"), "{rejection}");
+    assert!(rejection.contains("node 3 does not respond"), "{rejection}");
     let mut settings = world.settings(3);
     settings.level = NEW;
     world.start_with(3, settings).await;

@@ -65,10 +65,10 @@ async fn incompatible_nodes_cannot_join() {
     let node = world.node(leader);
     let rows = [
         (member(4), "another cluster:"),
-        (member(5), "another cluster configuration"),
-        (Member { id: NodeId(6), address: member(1).address }, "is a member already"),
+        (member(5), "a different cluster configuration"),
+        (Member { id: NodeId(6), address: member(1).address }, "is already a member"),
         (member(8), "is in US, and this cluster's data may only be in MX"),
-        (member(9), "does not answer"),
+        (member(9), "does not respond"),
     ];
     for (candidate, expected) in rows {
         let error = node.join(candidate.clone()).await.unwrap_err().to_string();

@@ -148,19 +148,25 @@ fn inconsistent_checkpoint_is_rejected() {
     check(|written| written.meta[1] = 99, "checkpoint.level 99 was written by a newer version");
     check(
         |written| drop(written.chunks.remove(chunk_index(written, "commitments"))),
-        "of ended comes",
+        "of ended is a duplicate or refers",
     );
-    check(|written| drop(written.chunks.remove(chunk_index(written, "uniques"))), "digest is");
-    check(|written| drop(written.chunks.remove(chunk_index(written, "institutions"))), "digest is");
+    check(
+        |written| drop(written.chunks.remove(chunk_index(written, "uniques"))),
+        "digest of the records is",
+    );
+    check(
+        |written| drop(written.chunks.remove(chunk_index(written, "institutions"))),
+        "digest of the records is",
+    );
     check(
         |written| drop(written.chunks.remove(chunk_index(written, "services"))),
-        "of agendas comes",
+        "of agendas is a duplicate or refers",
     );
     check(
         |written| drop(written.chunks.remove(chunk_index(written, "streams"))),
         "of stream receipts",
     );
-    check(|written| written.chunks.reverse(), "comes twice or belongs to nothing");
+    check(|written| written.chunks.reverse(), "is a duplicate or refers to a missing record");
     check(|written| written.chunks[0].1.truncate(20), "chunk.Institution");
     check(|written| written.chunks[0].1.push(0x5a), "chunk");
     check(
