@@ -211,7 +211,7 @@ fn data_from_a_newer_version_is_reported() {
     let level = with_field(vec![], 81, &[0x08, 0xff, 0x01]);
     check(decode_command(&level), &format!("command.act.RaiseLevel.to 255 {newer}"));
     let place = with_field(vec![], 40, &with_field(vec![], 1, &with_field(vec![], 1, &[3])));
-    check(decode_command(&place), &format!("command.act.Hold.legs.candidates 3 {newer}"));
+    check(decode_command(&place), &format!("command.act.Hold.items.candidates 3 {newer}"));
     let role = with_field(booking, 7, &[0x10, 6]);
     check(decode_command(&role), &format!("command.author.role 6 {newer}"));
     let outcome = with_field(vec![0x08, 1], 2, &with_field(vec![], 2, &[0x92, 0x01, 0]));
