@@ -67,7 +67,7 @@ fn error_text_names_the_problem() {
         InputError::unknown("name", "facilities/OCIMB000010", Rejection::UnknownFacility),
         Code::NotFound,
         "No existe facilities/OCIMB000010 (campo name). Revisa la CLUES.",
-        "Facilities/OCIMB000010 does not exist (field name). Check the CLUES.",
+        "There is no facilities/OCIMB000010 (field name). Check the CLUES.",
     );
     check(
         InputError::unknown("person", "XEXA400413MOCXXXA", Rejection::UnknownPerson),

@@ -570,7 +570,7 @@ column-context-certificate = certificate
 column-context-author = author
 column-context-facility = facility
 column-context-on-behalf-of = institution
-column-context-issuer = provider
+column-context-issuer = identity provider
 column-context-subject = user
 column-context-until-time = until
 
@@ -611,8 +611,8 @@ column-claim-value = value
 column-version-version = version
 column-version-time-zones = time zones
 column-version-interface = interface
-column-version-commit = commit
-column-version-newest-level = newest level
+column-version-commit = Git commit
+column-version-newest-level = highest feature level
 
 column-ward-report-clues = CLUES
 column-ward-report-service = service

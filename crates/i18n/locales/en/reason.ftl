@@ -1,6 +1,6 @@
 ### Error reasons: what happened, and a hint. Variables are keys of the error metadata.
 
-reason-unknown-resource = { $name } does not exist (field { $field })
+reason-unknown-resource = there is no { $name } (field { $field })
 
 reason-login-missing = you must sign in to do this
 reason-login-missing-hint = sign in and try again; if you have no account, call an operator

@@ -3,7 +3,7 @@
 word-cluster-change-cluster = cluster
 word-cluster-change-level-raised = level activated
 word-cluster-change-journal-exported = journal exported
-word-cluster-change-events-listed = all events listed
+word-cluster-change-events-listed = full event log read
 word-cluster-change-snapshot-copied = backup downloaded
 word-cluster-change-logins-ended = sessions ended
 word-cluster-change-list-read = list read

@@ -570,7 +570,7 @@ column-context-certificate = certificado
 column-context-author = autor
 column-context-facility = unidad médica
 column-context-on-behalf-of = institución
-column-context-issuer = proveedor
+column-context-issuer = proveedor de identidad
 column-context-subject = usuario
 column-context-until-time = hasta
 
@@ -611,8 +611,8 @@ column-claim-value = valor
 column-version-version = versión
 column-version-time-zones = zonas horarias
 column-version-interface = interfaz
-column-version-commit = commit
-column-version-newest-level = nivel más reciente
+column-version-commit = commit de Git
+column-version-newest-level = nivel de funciones máximo
 
 column-ward-report-clues = CLUES
 column-ward-report-service = servicio
