@@ -9,7 +9,8 @@ use std::{env, fs};
 
 fn main() {
     println!("cargo::rerun-if-env-changed=SOURCE_COMMIT");
-    // Only the workspace's own `.git` counts: the sources may be unpacked in another repository.
+    // Look only at the workspace's own `.git`, not at parent directories, because the sources may
+    // have been unpacked inside another repository.
     let root = Path::new("../..");
     let commit = env::var("SOURCE_COMMIT").ok().and_then(hash).or_else(|| head(root));
     if let Some(commit) = commit {
@@ -41,7 +42,8 @@ fn head(root: &Path) -> Option<String> {
     lines.find(|(_, name)| *name == branch).and_then(|(commit, _)| hash(commit.to_owned()))
 }
 
-/// The checkout's git directory and the one with its branches. They differ in a linked worktree.
+/// Returns the checkout's own git directory and the shared one that holds the branches. They differ
+/// in a linked worktree.
 fn git_directories(root: &Path) -> Option<(PathBuf, PathBuf)> {
     let link = root.join(".git");
     let own = if link.is_dir() { link } else { root.join(read(&link)?.strip_prefix("gitdir: ")?) };

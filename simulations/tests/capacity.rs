@@ -67,7 +67,8 @@ fn equal_scenarios_give_equal_reports() {
     }
 }
 
-/// Every request is counted in exactly one outcome, and every arrival appears in the balance.
+/// Every request must be counted in exactly one outcome, and every arrival must appear in the
+/// balance of which institution treated whose patients.
 #[test]
 fn counts_match_the_journal() {
     let scenario = small();

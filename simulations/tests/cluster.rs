@@ -11,8 +11,8 @@ fn assert_clean(result: &RunResult, label: &str) {
     assert!(result.violations.is_empty(), "{label}: {:#?}", result.violations);
 }
 
-/// Number of the newest regression seeds that are rerun. Older seeds no longer reproduce their bug,
-/// because the source has changed.
+/// How many of the newest regression seeds in `seeds.txt` are rerun. Older seeds no longer
+/// reproduce their bug, because the source has changed since.
 const REGRESSION_SEEDS: usize = 6;
 
 /// Runs must be deterministic, or no failure found by the other tests could be reproduced.

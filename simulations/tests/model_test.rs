@@ -8,7 +8,8 @@ use simulations::model_test::{Coverage, Failure, replay, run, shrink, significan
 /// Number of seeds: enough to run each kind of stress sequence four times. `simulations model
 /// --seeds 240` reaches all outcomes.
 const SEEDS: u64 = 4 * STRESS_KINDS;
-/// Minimum percentage of outcomes that these seeds must reach.
+/// The minimum percentage of the required (operation, outcome) pairs that the `SEEDS` scenarios
+/// must reach together.
 const REACHED_MIN: usize = 97;
 /// Number of commands in each seed's scenario.
 const COMMANDS: u64 = 4_000;
@@ -66,8 +67,8 @@ fn shrunk_scenario_is_shorter_and_still_fails() {
     assert!(replay(&shorter, mutant).is_some());
     let fault = replay(&shorter, None).map(|mismatch| mismatch.to_string());
     assert_eq!(fault, None, "the shrunk scenario passes with the correct model");
-    // Require only a halving: earlier commands that determine the IDs used by the last commands
-    // cannot be removed.
+    // Require only that shrinking halves the scenario. It cannot remove the earlier commands that
+    // determine the IDs that the failing commands refer to.
     let (after, before) = (significant_commands(&shorter), significant_commands(&failure.scenario));
     assert!(after * 2 <= before, "{after} of {before}");
 }

@@ -8,7 +8,8 @@ use std::fs;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
-/// Reading the whole journal requires an identified caller.
+/// The CLI arguments that identify the caller as an auditor. An anonymous caller may not read the
+/// whole journal.
 const AUDITOR: [&str; 2] = ["--author", "auditor:1"];
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -10,7 +10,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use tempfile::TempDir;
 
-/// RENAPO's example CURP. It belongs to no real person.
+/// The example CURP (personal ID code) published by RENAPO, Mexico's population registry. It
+/// belongs to no real person.
 const CURP: &str = "HEGG560427MVZRRL04";
 
 /// Expiry of the consents in this test, far in the future.
@@ -163,8 +164,8 @@ impl Scenario {
         let subject = ["--booking", booking, "--person", ana];
         let seal = [&["envelope", "seal", &note, "--to", &sealed], &subject[..]].concat();
         self.assert_rejected(&seal, 3, "NO_ENVELOPE_KEY").await;
-        // Sealing for the wrong person is rejected, because the facility could not open the
-        // envelope.
+        // Sealing is rejected if the given person is not the booking's patient, because the
+        // facility could not open such an envelope.
         let other = ["--booking", booking, "--person", "3f2c1a5e-7d34-4b0e-9a51-0c2f6f3f9e11"];
         let other = [&["envelope", "seal", &note, "--to", &sealed], &other[..]].concat();
         self.assert_rejected(&other, 8, "OTHER_PERSON").await;
@@ -200,7 +201,8 @@ impl Scenario {
         self.assert_rejected(&release, 3, "NO_ENVELOPE").await;
     }
 
-    /// Revokes a consent. The booking that depends on it awaits a decision and is then kept.
+    /// Revokes a consent. The booking made under that consent then waits for a decision to keep or
+    /// cancel it, and the test keeps it.
     async fn revoke_consent(&self, ana: &str, consent: &str, booking: &str) {
         let revoke = ["consent", "revoke", consent, "-o", "json"];
         let revoked = self.json(&[&revoke[..], &BY_COUNTER, &DESK].concat()).await;
@@ -278,7 +280,8 @@ impl Scenario {
         assert_eq!(self.run(&verify).await.code, Some(8), "the order has ended");
     }
 
-    /// Emergency care may cross institutions but must be justified afterwards.
+    /// Checks that an emergency booking at another institution needs no consent, and that its
+    /// author must justify it afterwards.
     async fn book_emergency(&self, newborn: &str) {
         // The newborn has no affiliation until the other institution's feed lists them.
         let heading = "number,coverage,from";

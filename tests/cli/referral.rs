@@ -94,8 +94,9 @@ impl Scenario {
         id
     }
 
-    /// Waits for the referral's booking. Orange is an emergency, so the nearest suitable ward is
-    /// booked and notified.
+    /// Waits until the referral has a booking, and returns the booking's ID. The referral's triage
+    /// level, orange, is an emergency, so the nearest suitable ward is booked and notified without
+    /// being asked.
     async fn wait_for_booking(&self, id: &str) -> String {
         let started = Instant::now();
         loop {

@@ -285,8 +285,10 @@ struct Appointment {
 }
 
 impl Appointment {
-    /// Applies the change numbered `action`, or another one if the appointment's state does not
-    /// allow it.
+    /// Changes the appointment according to `action`: 0 closes its day, 1 transfers it to the slot
+    /// `other`, 2 switches its modality, and 3 cancels it. A cancelled appointment is always
+    /// rebooked at `other`. If the appointment's day is closed, the day is always reopened, after
+    /// the transfer if `action` is 1.
     async fn change(&mut self, fixture: &Fixture, action: u64, other: Value) {
         let (name, clues) = (self.name.clone(), &fixture.clues);
         let day = text(&self.slot["start_time_local"])[..10].to_owned();

@@ -70,7 +70,8 @@ fn run_failing_server(copy: &NodeFiles, extra_args: &[&str]) -> CommandOutput {
     child.wait_with_output().expect("the process has exited").into()
 }
 
-/// Removes the member list, which is used only for bootstrap and is not part of the fingerprint.
+/// Removes the member list from a `cluster.toml`. The list is used only for bootstrap, so removing
+/// it does not change the configuration fingerprint that a node checks at startup.
 fn remove_members(cluster: &Path) {
     let text = fs::read_to_string(cluster).expect("the cluster file is readable");
     let (head, _) = text.split_once("[[members]]").expect("the file lists the initial members");

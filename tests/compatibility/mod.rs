@@ -23,7 +23,8 @@ const VOLATILE_FIELDS: [&str; 2] = ["age_seconds", "status"];
 /// Fields that may become null: events omit places that were evicted and people who were erased.
 const EVICTABLE_FIELDS: [&str; 2] = ["place", "person"];
 
-/// Events that lose their service name once their agenda has ended and been evicted.
+/// The kinds of event whose `name` field (the service) may become null once their agenda has ended
+/// and been evicted from the ledger.
 const AGENDA_EVENTS: [&str; 3] = ["quotas_set", "slots_blocked", "slots_unblocked"];
 
 /// A released data set, served by the current binary.

@@ -79,7 +79,7 @@ async fn node_with_full_disk_reports_it() {
     let country = SyntheticCountry::create(&cluster.client(), 6, 2).await;
     let desk = Desk::new(cluster.client(), country, Duration::from_secs(20));
     let load = Load::start(&desk, 4, 3);
-    // Nearly full: the node rejects writes from clients but still replicates.
+    // Leave only 96 MiB free: the node must reject writes from clients but keep replicating.
     disk.fill(96 << 20);
     assert_eq!(probe_write(&desk.client, small, true).await, Some(ErrorReason::DiskFull));
     let status = desk.client.status(small).await.expect("a full node reports its status");
@@ -87,7 +87,8 @@ async fn node_with_full_disk_reports_it() {
     assert!(!status.ready, "a full node is not ready");
     assert_booking_continues(&mut cluster, &desk).await;
     assert!(cluster.nodes[small].is_running(), "a node with some space left keeps running");
-    // Completely full: the node may exit, and must then log the reason. The others are unaffected.
+    // Fill the disk completely: the node may exit, and must then log the reason. The other nodes
+    // must keep booking.
     disk.fill(0);
     assert_booking_continues(&mut cluster, &desk).await;
     let ended = !cluster.nodes[small].is_running();
@@ -186,8 +187,9 @@ async fn assert_booking_continues(cluster: &mut Cluster, desk: &Desk) {
     assert!(alive >= 2, "only {alive} nodes are left");
 }
 
-/// Sends writes to one node until one is rejected if `expect_rejection` is set, or until one
-/// succeeds otherwise. Returns the reason if the last write was rejected.
+/// Sends writes to one node until it gets the expected result (a rejection if `expect_rejection` is
+/// set, otherwise a success) or `DETECTION_TIMEOUT` passes. Returns the error reason if the last
+/// write was rejected.
 async fn probe_write(
     client: &Client,
     node_index: usize,

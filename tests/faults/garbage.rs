@@ -25,8 +25,9 @@ const MEMORY_MAX: u64 = 96 << 20;
 /// The gRPC code UNIMPLEMENTED.
 const UNIMPLEMENTED: &str = "12";
 
-/// The name of the case whose message consists only of empty submessages. The client port parses
-/// them as the items of a booking, and the peer port as the identity headers of a stream.
+/// The name of the test case whose message consists only of empty protobuf submessages. The client
+/// port parses the submessages as the items of a booking request, and the peer port as the headers
+/// in which a peer identifies itself.
 const EMPTY_PARTS: &str = "half a million empty parts";
 
 /// The length of a long run of garbage, in bytes.

@@ -21,8 +21,8 @@ const REQUEST_TIMEOUT: Duration = Duration::from_secs(20);
 /// a busy machine.
 const FAILOVER_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// The timeout passed to a CLI command, in seconds. `COMMAND_DELAY_MAX` is how much of it one hung
-/// server may consume.
+/// The `--timeout` passed to a CLI command, in seconds. With one hung server, the command must
+/// still finish within `COMMAND_DELAY_MAX`.
 const COMMAND_SECONDS: u64 = 16;
 const COMMAND_DELAY_MAX: Duration = Duration::from_secs(6);
 
@@ -61,7 +61,8 @@ async fn hang(cluster: &mut Cluster, desk: &Desk, hung: usize, label: &str) {
     let granted_count = desk.history.granted() - before;
     assert!(granted_count > 0, "{label}: nothing was booked while it hung");
 
-    // The other nodes acknowledge this booking before any read is sent to the hung one.
+    // The running nodes acknowledge this booking before any read is sent to the hung node, so every
+    // linearizable read that it serves after resuming must include the booking.
     let place = desk.country.ward();
     let (id, person) = book_one(desk, place).await;
     desk.history.record(&person, Outcome::Booked { id, place: place.clone() });

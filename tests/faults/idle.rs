@@ -22,7 +22,8 @@ const IDLE: usize = 1_000;
 /// Maximum server memory per idle connection, in bytes: a few times the measured value.
 const BYTES_PER_CONNECTION_MAX: u64 = 64 << 10;
 
-/// File descriptor limit of the constrained node. A quarter of them are for client connections.
+/// The file descriptor limit of the node that is made to run out of them. A node uses a quarter of
+/// its descriptors for client connections.
 const LOW_DESCRIPTOR_LIMIT: u32 = 256;
 
 /// How long one request is retried.
@@ -95,7 +96,8 @@ async fn node_out_of_descriptors_rejects_clients_and_recovers() {
     let desk = Desk::new(cluster.client(), country, RETRY_TIMEOUT);
     let load = Load::start(&desk, 2, 9);
     let address = cluster.nodes[limited_node].address.clone();
-    // The load clients connect first, so they keep their connections.
+    // Let the clients of the background load connect before the node reaches its connection limit,
+    // so that they are not rejected.
     tokio::time::sleep(Duration::from_millis(300)).await;
     let (mut accepted, mut rejected) = (Vec::new(), 0);
     for _ in 0..2 * LOW_DESCRIPTOR_LIMIT {
@@ -110,8 +112,9 @@ async fn node_out_of_descriptors_rejects_clients_and_recovers() {
         "no connection was rejected with {LOW_DESCRIPTOR_LIMIT} descriptors; {} were accepted",
         accepted.len()
     );
-    // The node accepts a few excess connections only to send them an error. Retry until the earlier
-    // ones have closed and this call gets that error.
+    // Beyond its connection limit, the node accepts a few extra connections only to send them an
+    // error. Retry until the extra connections opened above have closed and this call receives that
+    // error.
     let status = loop {
         let status = book_once(&desk, &address).await.expect_err("the connection limit is reached");
         if status.code() == tonic::Code::Unavailable && reason_of(&status).is_some() {

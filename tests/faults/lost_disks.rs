@@ -135,8 +135,8 @@ async fn wait_until_ready(client: &Client, terminal: &Terminal) {
     }
 }
 
-/// Two machines are lost, and only the journal of the third is readable. That journal is ahead of
-/// the backup but behind the lost nodes.
+/// Two of the three machines are lost, and only the event journal of the third is readable. That
+/// journal has more bookings than the backup, but lacks the last ones that the lost nodes made.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn manual_recovers_from_loss_of_two_nodes() {
     let mut scenario = Scenario::start().await;
@@ -215,7 +215,8 @@ impl SingleNode {
         this
     }
 
-    /// Writes the key file: each key is a version and the seed of its secret.
+    /// Writes the identity key file. Each item of `keys` is a key's version and the seed from which
+    /// its secret is derived. The last key is the current one.
     fn set_keys(&mut self, keys: &[(u8, u8)]) {
         let mut text = format!("current = {}\n", keys.last().expect("a key").0);
         for (version, seed) in keys {

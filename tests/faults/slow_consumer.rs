@@ -63,7 +63,8 @@ async fn slow_consumer_blocks_only_itself_and_is_dropped() {
     let mut idle = TcpStream::connect(&address).await.expect("the node accepts connections");
     let (began, ward) = (Instant::now(), format!("{}/services/{WARD}", desk.country.facilities[6]));
 
-    // Fill the node's buffer for lagging watchers before measuring memory.
+    // Send enough reports to fill the node's event buffer for lagging watchers first, so that the
+    // buffer is part of the memory baseline.
     let mut reports = Reports { client: cluster.client(), ward, sequence: 1 };
     reports.send(MESSAGES).await;
     let before = cluster.nodes[node_index].memory();
@@ -79,7 +80,8 @@ async fn slow_consumer_blocks_only_itself_and_is_dropped() {
     let (sent, granted) = (sent.elapsed(), desk.history.granted());
     assert!(granted > 0, "nothing was booked while the slow consumers were connected");
     let grown = cluster.nodes[node_index].memory().saturating_sub(before);
-    // Flow-control windows, sockets and in-flight queues are full, so no more input is accepted.
+    // By now the flow-control windows, sockets and queues of the unread bulk stream are full, so
+    // its count of accepted messages must stop growing.
     tokio::time::sleep(Duration::from_secs(1)).await;
     let full = accepted.load(Ordering::Relaxed);
     tokio::time::sleep(Duration::from_secs(1)).await;
@@ -116,8 +118,9 @@ struct Reports {
 }
 
 impl Reports {
-    /// Sends report messages with alternating counts until this many are accepted. It retries
-    /// because the leader may change on a slow machine.
+    /// Sends ward reports that alternate between two bed counts, until `messages` messages' worth
+    /// are accepted. Rejected reports are made up for by retrying, because the leader may change on
+    /// a slow machine.
     async fn send(&mut self, messages: u64) {
         let mut left = messages;
         for _ in 0..20 {

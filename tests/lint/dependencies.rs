@@ -6,7 +6,8 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 use std::process::Command;
 
-/// The source of all crates, regardless of the mirror used.
+/// The crates.io source ID that every external dependency must have. Cargo reports this ID even if
+/// a mirror is used.
 const REGISTRY: &str = "registry+https://github.com/rust-lang/crates.io-index";
 
 #[test]

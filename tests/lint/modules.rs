@@ -89,7 +89,8 @@ fn re_exports(root: &Path) -> BTreeMap<String, String> {
     exports
 }
 
-/// Removes modules that use no remaining module until only cycles, and their users, are left.
+/// Repeatedly removes the modules that depend on no remaining module. What is left are the modules
+/// in dependency cycles and the modules that depend on those.
 fn cyclic_part(mut graph: Graph) -> Graph {
     loop {
         let remaining: BTreeSet<_> = graph.keys().cloned().collect();

@@ -42,7 +42,8 @@ impl IdMap {
     /// Matches the documented output with the actual output, line by line, and records the IDs.
     fn learn(&mut self, command: &DocumentedCommand, output: &str) {
         for line in &command.documented {
-            // A label can have several words; an ID has one.
+            // Split at the last space, because the label can have several words but the ID after it
+            // has only one.
             let (title, documented) =
                 line.rsplit_once(' ').expect("the line has a label and a value");
             let title = title.trim_end();
@@ -98,7 +99,8 @@ async fn tutorial_commands_succeed() {
     assert!(count > 10, "only {count} commands were found");
 }
 
-/// The guides in the order of the manual's index. Later guides use records from earlier ones.
+/// Runs the guides in the order of the manual's index, because later guides use records that
+/// earlier ones create.
 #[tokio::test]
 async fn guide_commands_succeed() {
     let index = std::fs::read_to_string(root().join("crates/cupo/README.md")).expect("an index");

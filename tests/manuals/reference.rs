@@ -63,7 +63,8 @@ fn help(path: &[&str]) -> Vec<String> {
 /// Returns the names of the subcommands that a help text lists.
 fn subcommands(help: &[String]) -> Vec<String> {
     let lines = help.iter().filter_map(|part| part.strip_prefix("Commands:")).flat_map(str::lines);
-    // A wrapped description is indented further, and so yields an empty name.
+    // The continuation line of a wrapped description is indented by more than two spaces, so it
+    // yields an empty name, which is filtered out below.
     let names = lines.filter_map(|line| line.strip_prefix("  ")?.split(' ').next());
     names.filter(|name| !["", "help"].contains(name)).map(str::to_owned).collect()
 }

@@ -37,7 +37,7 @@ async fn interrupted_bootstrap_resumes_with_a_policy() {
         output.err.contains("version 1") && output.err.contains("cupo policy put"),
         "{output:?}"
     );
-    // The feature level cannot be raised without that node, so the operator gets a warning.
+    // The feature level cannot be raised while a node is down, so `cluster init` prints a warning.
     assert!(output.err.contains("warning: the cluster is bootstrapped but"), "{output:?}");
     assert!(output.err.contains("cupo cluster upgrade"), "{output:?}");
     assert_eq!(output.expect_success().lines().count(), 4, "a heading and three members");

@@ -57,7 +57,8 @@ async fn added_ward_has_its_type_and_confirmed_beds() {
     for expected in ["intensive", "adult", "ventilator"] {
         assert!(ward.contains(expected) && !ward.contains("censable"), "{ward}");
     }
-    // Beds can be booked only if their number is confirmed.
+    // A ward's beds can be booked only if their number is confirmed, so this booking shows that
+    // `facility add` confirmed them.
     let table = cluster.directory().join("count.csv");
     std::fs::write(&table, "service,free,occupied\nuci,1,3\n").expect("a new file");
     run(&cluster, &format!("ward report {clues} --table {}", table.display()))

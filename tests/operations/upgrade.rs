@@ -29,7 +29,8 @@ async fn rolling_upgrade_from_each_release_loses_nothing() {
     }
 }
 
-/// Runs a release at its newest feature level, and replaces it with the current binary.
+/// Starts a cluster on a released binary at that binary's newest feature level, and then upgrades
+/// the nodes one by one to the current binary.
 async fn upgrade(packed: &Path) {
     let mut cluster = Cluster::configure().await;
     let released = unpack(packed, cluster.directory());
@@ -50,8 +51,8 @@ async fn upgrade(packed: &Path) {
     let (first, second) = ((last + 1) % 3, (last + 2) % 3);
     replace(&mut cluster, &desk, first, None).await;
     replace(&mut cluster, &desk, second, None).await;
-    // Right after a release, both binaries support the same newest feature level, so `new` may
-    // equal `old`.
+    // If no feature level was added since the release, both binaries support the same newest level,
+    // so `new` may equal `old`.
     let new = known_level(&cluster, first).await;
     assert!(new >= old, "the current binary supports level {new}, the release {old}");
     let early_upgrade = cluster.cli(&UPGRADE).await;

@@ -106,8 +106,8 @@ async fn certificate_changes_reject_only_revoked_callers() {
     certificates.run_command("author operator:1");
     certificates.run_command("facility OCIMB000011");
 
-    // Restart the nodes one at a time. All run on one machine, so the nodes without TLS can still
-    // connect in plaintext meanwhile.
+    // Enable TLS on one node at a time. All nodes run on one machine, so those that do not have TLS
+    // yet can still connect to the others in plaintext over loopback.
     for node_index in 0..3 {
         certificates.enable_tls(&cluster.nodes[node_index]);
         cluster.nodes[node_index].stop().await;
@@ -264,7 +264,8 @@ async fn change_keys() {
     cluster.bootstrap().await;
     assert!(!responds(&plain, 0).await, "plaintext from another machine is rejected");
 
-    // Reserve one ward for the token holders, so that each of their bookings must succeed.
+    // Keep one ward out of the background load, so that it always has free beds for the bookings
+    // made with tokens.
     let mut country = SyntheticCountry::create(&cluster.client(), 12, 4).await;
     let ward = country.ward().clone();
     country.capacities.remove(&ward);
@@ -291,7 +292,8 @@ async fn change_keys() {
         }
         wait_until("desks keep booking", async || desk.history.granted() > granted).await;
     }
-    // After reconnecting, nodes authenticate each other with their new keys.
+    // Restart a node to force new peer connections, on which the nodes must authenticate each other
+    // with their new keys.
     cluster.nodes[0].stop().await;
     cluster.nodes[0].start();
     final_check(&mut cluster, &desk, load, "keys changed between machines").await;
@@ -306,7 +308,8 @@ async fn book_at_each(cluster: &Cluster, certificates: &Certificates, token: &st
         request.metadata_mut().insert("authorization", bearer);
         BookingServiceClient::new(channel).book(request).await
     };
-    // A slow machine may hold an election meanwhile, which is not an authentication failure.
+    // Tolerate transient errors, since a slow machine may cause a leader election, but fail on any
+    // authentication or TLS error.
     let check_transient = |status: &Status| {
         assert_ne!(reason_of(status), Some(ErrorReason::LoginUnproven), "{status:?}");
         assert_eq!(auth::TlsError::find_in(status), None);

@@ -99,7 +99,7 @@ impl Cluster {
     }
 
     /// Starts the servers, bootstraps the cluster, and waits until all nodes know the leader. No
-    /// policy is set, because the tests book for unregistered person numbers.
+    /// consent policy is installed, because the tests book for people who are not registered.
     pub async fn bootstrap(&mut self) {
         self.start_nodes().await;
         let members = self.nodes.iter().map(|node| (node.id, node.address.clone()));

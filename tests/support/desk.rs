@@ -24,8 +24,8 @@ pub const HOLD_SECONDS: u32 = 5;
 /// Pause between two patients at one desk.
 const PAUSE: Duration = Duration::from_millis(5);
 
-/// Number of places that half of all requests compete for. These places fill up quickly, which
-/// tests that the resulting rejections have no effect.
+/// Half of all requests pick their candidates from only this many places. Those places fill up
+/// quickly, so the test also checks that rejected requests have no effect.
 const CONTENDED_PLACES: usize = 64;
 
 /// A client that holds and books places at the synthetic country's facilities.
@@ -104,7 +104,8 @@ impl Desk {
         }
     }
 
-    /// Picks up to four candidate places, half of the time from the contended ones.
+    /// Builds one booking item with one to four random candidate places. Half of the time they are
+    /// picked from only the first `CONTENDED_PLACES` places.
     fn random_items(&self, rng: &mut StdRng) -> Vec<Leg> {
         let all: Vec<&String> = self.country.capacities.keys().collect();
         let pool =
@@ -167,7 +168,8 @@ impl Desk {
         let confirm = |channel, request| async move {
             BookingServiceClient::new(channel).confirm_hold(request).await
         };
-        // If the hold expires during an outage, the confirmation is rejected and nothing remains.
+        // If the hold expires during an outage, the confirmation is rejected, and the person is
+        // left with neither a hold nor a booking.
         self.client
             .call_with_retry(request, self.retry_timeout, on_transient_error, confirm)
             .await?;

@@ -75,7 +75,7 @@ impl History {
         records.max_latency = records.max_latency.max(time);
     }
 
-    /// Merges the outcomes recorded by another observer of the same country.
+    /// Adds the outcomes from another history, whose desks booked at the same facilities.
     pub fn merge(&self, others: Records) {
         self.records().outcomes.extend(others.outcomes);
     }

@@ -93,7 +93,8 @@ impl Scenario {
         };
         wait_for_grants(desk.history.granted()).await;
         eprintln!("{faults} faults; bookings resumed {:?} after the last", healed.elapsed());
-        // A slow machine may not have made enough bookings yet.
+        // Wait for at least `GRANTED_MIN` granted places, which a slow machine may not have reached
+        // yet.
         wait_for_grants(GRANTED_MIN).await;
         final_check(cluster, &desk, load, &repro_command).await;
     }

@@ -81,7 +81,7 @@ impl Secrets {
             // Omit the check digit, so that a mistyped CURP is found too.
             secrets.add("a CURP", person.curp.as_bytes()[..17].into());
             secrets.add("a social security number", person.nss.as_bytes().into());
-            // Skip the header, which all fingerprints share.
+            // Skip the 8-byte header, which is the same in all fingerprint templates.
             let minutiae = &person.fingerprint[8..40];
             let hexadecimal = minutiae.iter().fold(String::new(), |mut text, byte| {
                 write!(text, "{byte:02x}").expect("writing to a String cannot fail");
@@ -96,7 +96,7 @@ impl Secrets {
         secrets
     }
 
-    /// Builds patterns for these strings, plus the shared surname.
+    /// Builds search patterns for these strings and for `SURNAME`, the surname of all test people.
     pub fn for_strings(kind: &'static str, texts: &[String]) -> Self {
         let mut secrets = Self::for_people(&[]);
         texts.iter().for_each(|text| secrets.add(kind, text.as_bytes().into()));

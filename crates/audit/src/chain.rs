@@ -33,7 +33,7 @@ mod tests {
 
     #[test]
     fn chain_hash_matches_the_store_crate() {
-        // The golden value of `store/src/journal/batch.rs`.
+        // The expected hash is the same as in the test in `store/src/journal/batch.rs`.
         let golden = "4fc466e16c62f00e9313d68689fe473017991d52e19b15cea86f2140fe4b0fc5";
         assert_eq!(to_hex(&chain(&GENESIS, 1, 2, b"payload")), golden);
     }

@@ -132,7 +132,8 @@ mod tests {
     pub fn batch(events: &[(u8, u8)]) -> Vec<u8> {
         let mut bytes = vec![8, 1, 16, 5, 25, 100, 0, 0, 0, 0, 0, 0, 0];
         for (revision, moment) in events {
-            // An unknown event kind, then the two offsets.
+            // Each event has a kind that this version does not know, followed by its revision
+            // offset and its timestamp offset.
             bytes.extend([34, 8, 0xf2, 0x07, 1, 9, 80, *revision, 88, *moment]);
         }
         bytes

@@ -22,13 +22,13 @@ use sha2::{Digest, Sha256};
 pub struct Base {
     /// The revision before the first batch.
     pub revision: u64,
-    /// The chain head at that revision.
+    /// The head of the journal's hash chain at `revision`.
     pub chain: Hash,
-    /// The number of events up to that revision.
+    /// The number of events up to `revision`.
     pub events: u64,
-    /// The timestamp of the last such event, in UTC microseconds.
+    /// The timestamp of the last event up to `revision`, in UTC microseconds.
     pub moment: u64,
-    /// The Merkle tree over the batches up to that revision.
+    /// The Merkle tree over the batches up to `revision`.
     pub tree: Frontier,
 }
 

@@ -7,7 +7,8 @@ use std::fmt;
 pub struct Finding {
     /// The problem found.
     pub problem: Problem,
-    /// The file offset of the frame in which it was found, in bytes.
+    /// The file offset, in bytes, of the frame (record of the export file) in which the problem was
+    /// found.
     pub offset: u64,
     /// The batch's number in this file, counting from 1. `None` if the frame is not a batch.
     pub batch: Option<u64>,
@@ -66,7 +67,8 @@ pub enum Problem {
     /// The signing key is not trusted.
     #[error("signed by a key that is not trusted")]
     UntrustedKey,
-    /// A signed head does not match the batches before it.
+    /// A signed head (the node's signed statement of the journal's state) does not match the
+    /// batches before it.
     #[error(
         "a signed head does not match the batches before it: they were changed together with \
          their hashes"

@@ -18,13 +18,13 @@ pub struct Head {
     pub node: u64,
     /// The jurisdiction of the signing node.
     pub jurisdiction: Jurisdiction,
-    /// The last revision of the last batch.
+    /// The last revision that this head covers, which is the end of a batch.
     pub revision: u64,
-    /// The number of batches, which are the tree's leaves.
+    /// The number of batches up to `revision`. Each is one leaf of the Merkle tree.
     pub batches: u64,
-    /// The number of events in those batches.
+    /// The number of events up to `revision`.
     pub events: u64,
-    /// The head of the chain after the last batch.
+    /// The head of the journal's hash chain at `revision`.
     pub chain: Hash,
     /// The root of the Merkle tree.
     pub root: Hash,

@@ -4,7 +4,7 @@ use std::fmt;
 use std::str::FromStr;
 
 /// An upper-case ISO 3166-1 alpha-2 country code. Whether the country exists is not checked,
-/// because a cluster lists the ones it allows.
+/// because each cluster has its own list of allowed codes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Jurisdiction([u8; 2]);
 

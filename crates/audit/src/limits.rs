@@ -11,7 +11,7 @@ pub const TEXT_BYTES_MAX: usize = 16 << 10;
 /// its 64-bit leaf count.
 pub const PEAKS_MAX: usize = 64;
 
-/// The maximum number of hashes in a proof: two for each level.
+/// The maximum number of hashes in a Merkle proof: two for each level of the tree.
 pub const PROOF_HASHES_MAX: usize = 2 * PEAKS_MAX;
 
 /// The number of batches between signed heads in an export. Tampering that also recomputes all

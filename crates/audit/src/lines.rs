@@ -3,7 +3,7 @@
 
 use std::fmt::{Display, Write};
 
-/// Writes lines.
+/// Builds a text of `key = value` lines.
 pub(crate) struct Writer(String);
 
 impl Writer {

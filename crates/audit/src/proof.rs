@@ -43,7 +43,7 @@ impl Inclusion {
     /// is out of range.
     ///
     /// # Errors
-    /// Fails if a node cannot be read.
+    /// Fails if a subtree's hash cannot be read from `nodes`.
     pub fn prove<N: Nodes>(nodes: &N, index: u64, size: u64) -> Result<Option<Self>, N::Error> {
         if index >= size {
             return Ok(None);
@@ -130,7 +130,8 @@ impl Consistency {
         self.roots(earlier) == Some((*earlier, *later))
     }
 
-    /// Computes both roots from the path.
+    /// Computes the roots of the earlier and the later tree from the proof's path. Returns `None`
+    /// if the path does not fit the two tree sizes.
     fn roots(&self, earlier: &Hash) -> Option<(Hash, Hash)> {
         let (mut at, mut last) = (self.from - 1, self.to - 1);
         while at & 1 == 1 {
@@ -163,7 +164,8 @@ const fn split_point(count: u64) -> u64 {
     1 << (63 - (count - 1).leading_zeros())
 }
 
-/// Returns the root over the leaves `low..high`. `low` must be the start of a subtree of that size.
+/// Returns the Merkle root over the leaves `low..high`. That range must be a subtree of the whole
+/// tree.
 fn subtree_root<N: Nodes>(nodes: &N, low: u64, high: u64) -> Result<Hash, N::Error> {
     let count = high - low;
     if count.is_power_of_two() {
@@ -180,7 +182,7 @@ mod tests {
     use crate::tree::{Frontier, leaf};
     use std::convert::Infallible;
 
-    /// All complete subtrees, by level.
+    /// The root hashes of all complete subtrees, held in memory and indexed by level.
     #[derive(Default)]
     struct MemoryNodes(Vec<Vec<Hash>>);
 
@@ -192,7 +194,8 @@ mod tests {
         }
     }
 
-    /// Grows a tree to `size` leaves. Returns its nodes, and its root at each size from 0.
+    /// Grows a Merkle tree to `size` leaves. Returns the hashes of its complete subtrees, and the
+    /// root that the tree had at each size from 0 to `size`.
     fn grow_tree(size: u64) -> (MemoryNodes, Vec<Hash>) {
         let (mut nodes, mut frontier) = (MemoryNodes::default(), Frontier::default());
         let mut roots = vec![frontier.root()];

@@ -8,9 +8,9 @@ use sha2::{Digest, Sha256};
 pub struct Caller {
     /// The caller's identity as recorded in the log.
     pub author: Author,
-    /// The only facility for which the caller may act.
+    /// If set, the caller may act only for this facility.
     pub facility: Option<Clues>,
-    /// The only institution on whose behalf the caller may look up people.
+    /// If set, the caller may look up people only on behalf of this institution.
     pub institution: Option<InstitutionCode>,
     /// The caller's person id, if the caller is a citizen.
     pub person: Option<PersonId>,
@@ -18,16 +18,16 @@ pub struct Caller {
     pub verified: bool,
     /// The token's issue time in Unix seconds; 0 for a certificate.
     pub issued_at: u64,
-    /// The credential's expiry in Unix seconds.
+    /// When the caller's token or certificate expires, in Unix seconds.
     pub expires_at: u64,
 }
 
-/// The lowest principal number derived from an external issuer's subject. Lower numbers are
-/// assigned manually.
+/// The lowest principal number (the numeric ID of a caller) that is derived from the subject of an
+/// external issuer's token. Lower numbers are assigned manually.
 pub(crate) const EXTERNAL_PRINCIPAL_MIN: u64 = 1 << 52;
 
-/// Derives a principal number from an issuer and subject, identically on every node. It is below
-/// 2⁵³, so that every client can represent it exactly.
+/// Derives a principal number (the numeric ID of a caller) from a token's issuer and subject,
+/// identically on every node. It is below 2⁵³, so that every client can represent it exactly.
 #[must_use]
 pub fn principal(issuer: &str, subject: &str) -> u64 {
     let digest = Sha256::new().chain_update(issuer).chain_update("\n").chain_update(subject);

@@ -13,7 +13,8 @@ use ureq::http::Uri;
 use ureq::tls::{Certificate, PemItem, RootCerts, TlsConfig, parse_pem};
 use ureq::{Agent, Body};
 
-/// An HTTP client for one issuer. Its error messages never include request data.
+/// An HTTP client for one token issuer (identity provider). Its error messages never include
+/// request data.
 #[derive(Debug)]
 pub struct HttpClient {
     agent: Agent,

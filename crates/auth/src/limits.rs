@@ -8,8 +8,8 @@ pub const TOKEN_BYTES_MAX: usize = 8 << 10;
 /// The maximum token lifetime in seconds.
 pub const TOKEN_SECONDS_MAX: u64 = 24 * 60 * 60;
 
-/// Seconds by which Microsoft Entra ID backdates `iat`, so that its one-day application tokens
-/// appear to last this much longer.
+/// The number of seconds by which Microsoft Entra ID backdates a token's issue time (`iat`). Its
+/// one-day application tokens therefore appear to last this much longer than a day.
 pub const BACKDATED_SECONDS: u64 = 5 * 60;
 
 // A revocation must be remembered for as long as the revoked token is valid.
@@ -33,7 +33,8 @@ pub const ISSUERS_MAX: usize = 32;
 /// The maximum keys that an issuer may publish.
 pub const KEYS_MAX: usize = 32;
 
-/// The maximum keys of the built-in issuer, including older ones for tokens that are still valid.
+/// The maximum number of signing keys of cupo's built-in token issuer, including older keys that
+/// are kept to verify tokens that are still valid.
 pub const BUILT_IN_KEYS_MAX: usize = 8;
 
 /// The capacity of the cache of validated tokens.
@@ -46,17 +47,20 @@ pub const SIGN_INS_MAX: usize = 64;
 /// The interval at which files are reloaded.
 pub const FILE_INTERVAL: Duration = Duration::from_secs(1);
 
-/// The minimum interval between reloads of a file triggered by unknown key ids.
+/// The minimum interval between two reloads of a key file that are triggered by tokens with an
+/// unknown key ID.
 pub const FILE_INTERVAL_MIN: Duration = Duration::from_millis(100);
 
 /// The regular refresh interval of a remote issuer's keys. It is therefore also the longest time
 /// for which a retired key is still accepted.
 pub const KEYS_INTERVAL: Duration = Duration::from_secs(15 * 60);
 
-/// The minimum interval between fetches of an issuer's keys triggered by unknown key ids.
+/// The minimum interval between two fetches of an issuer's keys that are triggered by tokens with
+/// an unknown key ID.
 pub const KEYS_INTERVAL_MIN: Duration = Duration::from_secs(10);
 
-/// How long a call waits for a key refresh that its token triggered.
+/// How long a call waits for the issuer's keys to be refreshed, when its token has an unknown key
+/// ID.
 pub const KEYS_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The timeout of a request to an issuer.
@@ -70,7 +74,8 @@ pub const DEVICE_CODE_TIMEOUT: Duration = Duration::from_secs(30 * 60);
 
 const _: () = assert!(KEYS_TIMEOUT.as_secs() < RESPONSE_TIMEOUT.as_secs());
 
-/// The maximum DPoP proofs that a node stores for replay detection, each until it expires.
+/// The maximum number of DPoP proofs (signatures by which a client shows that it holds the key
+/// bound to its token) that a node stores to detect replays. Each is kept until it expires.
 pub const PROOFS_MAX: usize = 1 << 20;
 
 /// The maximum stored DPoP proofs per caller; enough for 1,000 calls per second.

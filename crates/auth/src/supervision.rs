@@ -48,8 +48,8 @@ mod tests {
         });
         task.await.unwrap_err();
         let mut reported = REPORTED.lock().unwrap().clone();
-        // Ignore real reload tasks, which a failing test elsewhere in this process may drop while
-        // it unwinds.
+        // Ignore reports from real reload tasks. The handler is shared by the whole process, so
+        // another test that fails may trigger it by dropping such a task during its panic.
         reported.retain(|task| !task.ends_with("-reload"));
         assert_eq!(reported, ["thread", "task"]);
     }

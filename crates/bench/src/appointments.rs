@@ -31,7 +31,8 @@ enum BookingAction {
 }
 
 impl TestBed {
-    /// Runs the appointment benchmarks on a country that was loaded at `loaded_at`.
+    /// Runs the appointment benchmarks. `loaded_at` is when the synthetic country was loaded into
+    /// the cluster.
     pub(super) async fn appointments(
         &self,
         args: BenchAppointments,

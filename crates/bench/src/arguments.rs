@@ -85,7 +85,8 @@ pub struct BenchUnary {
         value_parser = clap::value_parser!(u32).range(1..=65_536),
         help = localize(t!("help-bench-calls-flight")))]
     pub in_flight: Vec<u32>,
-    /// Calls per second (open loop). If unset, each call starts when another one ends.
+    /// A fixed number of calls per second, sent without waiting for responses (open loop). If
+    /// unset, each call starts when another one ends.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=1_000_000),
         help = localize(t!("help-bench-calls-per-second-whether")))]
     pub rate: Option<u32>,
@@ -131,7 +132,8 @@ pub struct BenchPeople {
         value_parser = clap::value_parser!(u32).range(1..=65_536),
         help = localize(t!("help-bench-calls-flight")))]
     pub in_flight: Vec<u32>,
-    /// Calls per second (open loop). If unset, each call starts when another one ends.
+    /// A fixed number of calls per second, sent without waiting for responses (open loop). If
+    /// unset, each call starts when another one ends.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=1_000_000),
         help = localize(t!("help-bench-calls-per-second-whether")))]
     pub rate: Option<u32>,

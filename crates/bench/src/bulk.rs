@@ -194,7 +194,8 @@ async fn drive(
         let response = responses.next().await;
         let response = response.ok_or_else(|| Status::unavailable("the stream ended"))??;
         if let Some(millis) = response.retry_after_millis {
-            // The whole message was deferred. Resend it with the same sequence numbers.
+            // The server asked to retry the whole message later. Wait, then resend it with the same
+            // sequence numbers.
             measurement.failed += u64::try_from(oldest.message.operations.len()).unwrap_or(0);
             tokio::time::sleep(Duration::from_millis(u64::from(millis))).await;
             let Some(deferred) = in_flight.pop_front() else { break };

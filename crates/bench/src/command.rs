@@ -35,14 +35,15 @@ pub(super) const SEED: u64 = 1;
 /// Number of connections to each server.
 const CONNECTIONS: usize = 4;
 
-/// Maximum duration of the bulk measurement against the echo server, whose rate is stable by then.
+/// Maximum duration of the bulk measurement against the echo server (the baseline that does no
+/// work). Its throughput is stable within this time.
 const ECHO_MAX: Duration = Duration::from_secs(30);
 
 /// Pause before a killed server is restarted: longer than an election.
 const RESTART_PAUSE: Duration = Duration::from_secs(3);
 
-/// Operations per message in the large-message run. It matches the largest batch of the systems
-/// that cupo is compared with.
+/// Operations per message in the bulk benchmark with large messages. The value equals the largest
+/// batch size of the other systems that cupo is benchmarked against.
 const LARGE_MESSAGE_OPERATIONS: u32 = 8_189;
 
 /// Runs the benchmark selected on the command line.

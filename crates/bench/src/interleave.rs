@@ -4,7 +4,7 @@
 use super::measurement::Measurement;
 use std::time::Duration;
 
-/// Duration of one measurement's slice.
+/// How long one measurement runs before `interleave` switches to the other.
 const SLICE: Duration = Duration::from_secs(1);
 
 /// Alternates between two measurements until each has run for `seconds`. Each call receives the

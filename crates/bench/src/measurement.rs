@@ -20,7 +20,7 @@ pub struct Measurement {
     pub counted: u64,
     /// Number of operations that the ledger rejected.
     pub rejected: u64,
-    /// Number of operations that got no response or were deferred.
+    /// Number of operations that got no response, or that the server asked to retry later.
     pub failed: u64,
     /// Number of failed calls, by error reason or status code.
     failures: BTreeMap<String, u64>,
@@ -79,14 +79,15 @@ impl Measurement {
         }
     }
 
-    /// Adds a later measurement. The durations are summed.
+    /// Adds the counts of a measurement that ran after this one, and sums the two durations.
     pub fn append(&mut self, later: &Self) {
         let elapsed = self.elapsed + later.elapsed;
         self.merge(later);
         self.elapsed = elapsed;
     }
 
-    /// Adds a concurrent measurement. The longer duration is kept.
+    /// Adds the counts of a measurement that ran at the same time as this one, and keeps the longer
+    /// of the two durations.
     pub fn merge(&mut self, other: &Self) {
         self.operations += other.operations;
         self.counted += other.counted;

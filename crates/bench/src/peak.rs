@@ -35,7 +35,8 @@ const SPECIALTIES: [Specialty; 4] = [
 ];
 
 impl TestBed {
-    /// Measures the peak on a cluster that already has `booked` bookings.
+    /// Benchmarks the 8:00 peak of searches and bookings. `booked` is the number of bookings that
+    /// the cluster already has.
     pub(super) async fn peak(
         &self,
         args: BenchAppointments,
@@ -68,8 +69,8 @@ impl TestBed {
         Ok(())
     }
 
-    /// Waits up to a minute for the servers to finish indexing and checkpointing. The setup wrote
-    /// days' worth of events in seconds.
+    /// Waits up to a minute for the servers' CPU use to drop. They may still be indexing and
+    /// checkpointing, because the setup wrote days' worth of events within seconds.
     async fn wait_until_idle(&self) {
         for _ in 0..12 {
             let before = self.cpu_seconds();

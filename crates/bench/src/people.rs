@@ -12,7 +12,7 @@ use wire::v1::person_reference::Person;
 /// The institution that all benchmark people are affiliated with.
 pub const INSTITUTION: &str = "IMS";
 
-/// Number of lines per feed part.
+/// Number of affiliation lines (one per person) sent in each `FeedAffiliations` request.
 const LINES_PER_PART: usize = 256;
 
 /// Registers `people` people through an affiliation feed, and returns their CURPs.

@@ -1,5 +1,6 @@
-//! Measures the cost of the legal-basis check: the same people, with the same consents, book the
-//! same places with and without a policy.
+//! Measures the cost of checking that a booking has a legal basis, such as the patient's consent.
+//! The same people, with the same consents, book the same places on a cluster with a policy and on
+//! one without.
 
 use super::command::{TestBed, print_line};
 use super::interleave::interleave;
@@ -26,8 +27,8 @@ const VERIFY_BATCH: usize = 256;
 const CALLERS: usize = 64;
 
 /// Measures bookings for registered people who have given consent, alternately on a cluster without
-/// a policy and on one with it. Most facilities belong to other institutions, so most bookings
-/// depend on consent.
+/// a policy and on one with a policy. Most facilities belong to an institution other than the
+/// patients' own, so under the policy most bookings need that consent.
 pub async fn measure(
     without_policy: &TestBed,
     with_policy: &TestBed,

@@ -35,8 +35,8 @@ impl Pool {
         self.places.get(self.next.fetch_add(1, Ordering::Relaxed)).copied()
     }
 
-    /// Like `take`, but wraps around, for callers that soon cancel their bookings. Returns `None`
-    /// only if the pool is empty.
+    /// Like `take`, but starts over when the pool is exhausted. This suits callers that soon cancel
+    /// their bookings, which frees the places again. Returns `None` only if the pool is empty.
     pub fn cycle(&self) -> Option<u64> {
         let next = self.next.fetch_add(1, Ordering::Relaxed);
         self.places.get(next.checked_rem(self.places.len())?).copied()

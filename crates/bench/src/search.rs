@@ -20,8 +20,8 @@ use wire::v1;
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::need::Kind;
 
-/// Number of results requested. It matches the number of rows that the SQL query returns in the
-/// systems that cupo is compared with.
+/// Number of results requested per search. It equals the row limit of the equivalent SQL query in
+/// the other systems that cupo is benchmarked against.
 const LIMIT: i32 = 8;
 
 impl TestBed {
@@ -61,8 +61,9 @@ impl TestBed {
     }
 }
 
-/// Runs a measurement on one thread, which leaves the other cores to the servers. `pgbench` does
-/// the same for the systems that cupo is compared with.
+/// Runs a measurement on one thread, which leaves the other cores to the servers. This keeps
+/// results comparable with the other benchmarked systems, whose load generator `pgbench` also runs
+/// on one thread.
 pub(super) async fn on_one_thread<T: Send + 'static>(
     measure: impl AsyncFnOnce() -> Result<T, DemoError> + Send + 'static,
 ) -> Result<T, DemoError> {
@@ -120,8 +121,8 @@ fn search_request(near: v1::Position, kind: Kind) -> v1::SearchPlacesRequest {
     v1::SearchPlacesRequest {
         need: Some(v1::Need { kind: Some(kind), near: Some(near), ..Default::default() }),
         limit: LIMIT,
-        // Request only the basic fields, to match the columns that the SQL query returns in the
-        // systems that cupo is compared with.
+        // Request only the basic fields, to match the columns of the equivalent SQL query in the
+        // other systems that cupo is benchmarked against.
         view: v1::CandidateView::Basic.into(),
         ..Default::default()
     }

@@ -110,8 +110,9 @@ async fn run_worker(
     (measurement, live.into())
 }
 
-/// Runs an open loop at `rate` calls per second. Latency is measured from when a call was due,
-/// which avoids coordinated omission when the server stalls.
+/// Sends `rate` calls per second without waiting for responses (an open loop). Latency is measured
+/// from when a call was due, not from when it was sent, so that a stalled server's delay to later
+/// calls is counted too (avoiding coordinated omission).
 pub async fn open_loop(
     connections: &Connections,
     pool: &Arc<Pool>,

@@ -1,4 +1,6 @@
-//! Lanes: groups of shifts whose slots are generated together. Slots can overlap only across lanes.
+//! Splits a schedule's shifts into lanes. A lane is a group of shifts whose slots are generated
+//! together, such as one practitioner's shifts. Two slots can overlap only if they are in different
+//! lanes.
 
 use crate::DAY_MINUTES;
 use ledger::model::{Schedule, Shift};
@@ -28,10 +30,11 @@ impl Lane {
         self == Self::All || self == Self::Practitioner(shift.practitioner.0)
     }
 
-    /// Returns whether an extra session replaces this lane's regular slots at that time. It always
-    /// does if it belongs to this lane, or if either has no practitioner. Another practitioner's
-    /// session counts as a substitution and replaces them too, unless the day's `regular` shifts
-    /// overlap each other (practitioners work in parallel).
+    /// Returns whether the `extra` session replaces the regular slots that this lane (a group of
+    /// shifts) has at the same time. It does if the session belongs to this lane, or if the lane or
+    /// the session has no practitioner. A session of another practitioner counts as a substitution
+    /// and also replaces the slots, unless the day's `regular` shifts overlap each other, which
+    /// means that practitioners work in parallel.
     pub fn is_replaced_by<'a>(
         self,
         extra: &Shift,

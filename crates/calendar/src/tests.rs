@@ -28,8 +28,8 @@ fn from_jiff(civil: jiff::civil::DateTime) -> (LocalDate, LocalTime) {
     )
 }
 
-/// Checks both conversions against jiff: `second` as a timestamp to local time, and `second` read
-/// as a local time to a timestamp.
+/// Checks both directions of conversion against the jiff crate: reads `second` as a timestamp and
+/// converts it to local time, then reads it as a local time and converts it to a timestamp.
 fn check(zone: Zone, jiff_zone: &TimeZone, second: i64) {
     let at = Timestamp::from_second(second).unwrap();
     let local = zone.local(moment(at));

@@ -2,7 +2,7 @@
 
 /// Builds the closure that a [`Session`](crate::Session) runs on each server: the RPC with a clone
 /// of the request. The request must be a variable, so that every attempt has the same request ID.
-/// Pass `endless` for a stream, which has no deadline.
+/// For a stream, which has no deadline, pass `streaming_request` as a third argument.
 ///
 /// ```text
 /// session.read(call!(CatalogueServiceClient::get_facility, request)).await

@@ -42,8 +42,9 @@ pub fn with_service(facility: &Facility, service: ServiceRecord) -> FacilityReco
     }
 }
 
-/// Returns why a service cannot be added, in the cases where an import would succeed without
-/// effect: an import neither reopens a service nor changes a confirmed number of beds.
+/// Returns an error message if the service already exists and importing it would succeed without
+/// any effect: an import neither reopens a closed service nor changes a ward's confirmed number of
+/// beds.
 #[must_use]
 pub fn conflict(facility: &Facility, service: &str, is_ward: bool) -> Option<Texts<String>> {
     let existing = facility.services.iter().find(|entry| code(&entry.name) == service)?;

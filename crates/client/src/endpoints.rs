@@ -7,7 +7,8 @@ use tonic::codegen::http::Uri;
 /// The servers of `cluster/three`, the local demo cluster.
 pub const DEFAULT_ENDPOINTS: &str = "127.0.0.1:7401,127.0.0.1:7402,127.0.0.1:7403";
 
-/// Returns whether every server in the setting `requested` is also in the setting `allowed`.
+/// Returns whether every server in the server list `requested` is also in the server list
+/// `allowed`.
 #[must_use]
 pub fn is_subset(requested: &str, allowed: &str) -> bool {
     let (requested, allowed) = (endpoints(requested), endpoints(allowed));
@@ -19,7 +20,7 @@ pub fn is_subset(requested: &str, allowed: &str) -> bool {
 /// The prefix of an address that requires TLS.
 const TLS_PREFIX: &str = "https://";
 
-/// Returns whether a setting requires TLS.
+/// Returns whether any address in the comma-separated server list `setting` requires TLS.
 pub fn uses_tls(setting: &str) -> bool {
     setting.split(',').any(|part| part.trim().starts_with(TLS_PREFIX))
 }

@@ -84,7 +84,7 @@ pub enum ClientError {
     /// A server rejected the request.
     #[error("{}", status.message())]
     Rejected {
-        /// The gRPC status that it returned.
+        /// The gRPC status that the server returned.
         status: Box<Status>,
         /// The request ID.
         request: Uuid,
@@ -112,7 +112,7 @@ pub enum ClientError {
 pub struct UnresponsiveServer {
     /// The server's address.
     pub address: String,
-    /// The last error seen from it.
+    /// The last error from trying to reach the server.
     pub last_error: Texts<String>,
 }
 
@@ -356,7 +356,8 @@ fn rejected(status: &Status, request: Uuid) -> Explanation {
         }
     }
     let resource_name = details.resource_info().map(|resource| resource.resource_name.clone());
-    // A nested problem is already part of the message, in the caller's language.
+    // Leave out `problem`, because the message already includes it in the caller's language.
+    // `timeZone` is used only to format times.
     let shown_metadata =
         metadata.iter().filter(|(key, _)| !["problem", "timeZone"].contains(&key.as_str()));
     let zone = metadata.get("timeZone").and_then(|name| Zone::parse(name).ok());
@@ -368,7 +369,8 @@ fn rejected(status: &Status, request: Uuid) -> Explanation {
     let why = Texts::from_fn(|language| [&why.get(language)[..], &further].concat().join("; "));
     let (exit, code) = match (reason, info) {
         (Some(_), _) => (entry.exit, entry.name.to_owned()),
-        // Proxies send no reason, and newer servers may send an unknown one.
+        // Derive the exit status from the gRPC code, because proxies send no error reason and newer
+        // servers may send one that this client does not know.
         (None, Some(info)) => (Code::exit(status.code().into()), info.reason.clone()),
         (None, None) => {
             (Code::exit(status.code().into()), format!("{:?}", status.code()).to_uppercase())

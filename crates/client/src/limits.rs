@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
-/// The minimum pause between two rounds of attempts on all servers. A leader election lasts several
-/// such pauses.
+/// The minimum pause after every server has been tried, before trying them all again. A leader
+/// election takes several times this long.
 pub const RETRY_PAUSE: Duration = Duration::from_millis(50);
 
-/// The maximum retry delay, whatever a server advises. An election ends sooner than most advised
-/// delays.
+/// The maximum retry delay, even if a server advises a longer one. A leader election usually ends
+/// before the advised delay would.
 pub const RETRY_PAUSE_MAX: Duration = Duration::from_millis(500);
 
 const _: () = assert!(RETRY_PAUSE.as_millis() <= RETRY_PAUSE_MAX.as_millis());
@@ -29,7 +29,7 @@ const _: () = assert!(CONNECTION_REFUSED_TIMEOUT.as_millis() >= RETRY_PAUSE_MAX.
 /// The largest page size that a server allows for lists.
 pub const PAGE_SIZE_MAX: i32 = 1_000;
 
-// All services of a facility fit on one page.
+// Check that all services of a facility fit on one page.
 const _: () = assert!(ledger::limits::SERVICES_PER_FACILITY_MAX <= PAGE_SIZE_MAX as usize);
 
 /// The most ward counts that a server accepts in one request.

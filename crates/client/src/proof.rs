@@ -18,7 +18,8 @@ pub fn verified_head(message: &v1::SignedHead) -> Option<SignedHead> {
     (fields_match && signed.is_valid()).then_some(signed)
 }
 
-/// Verifies a proof for `revision` and, if set, `since`, relying only on the head's signature.
+/// Verifies the proof that the journal includes `revision` and, if `since` is set, that the journal
+/// extends the earlier signed head in the proof. Only the signatures of the heads are trusted.
 #[must_use]
 pub fn verify(proof: &v1::ProveResponse, revision: u64, since: Option<u64>) -> bool {
     let Some(head) = proof.head.as_ref().and_then(verified_head) else { return false };

@@ -1,4 +1,4 @@
-//! One command's session with the cluster.
+//! The connections and settings that one CLI command uses to call the cluster.
 
 use super::call_kind::CallKind;
 use super::endpoints::{endpoints, uses_tls};
@@ -290,8 +290,8 @@ impl Session {
         for turn in 0.. {
             let index = (first + turn) % self.servers.len();
             let remaining = until.saturating_duration_since(Instant::now());
-            // Send the server the full remaining deadline, so that a merely slow call is not
-            // rejected as too late.
+            // Give the server the call's full remaining deadline, not the shorter timeout of this
+            // attempt, so that it does not reject a call that is merely slow as too late.
             let current = self.new_attempt(index, remaining);
             let address = current.address.clone();
             let attempt_timeout = self.attempt_timeout(purpose, turn).min(remaining);
@@ -419,7 +419,7 @@ impl Session {
         Attempt {
             channel: channel.clone(),
             address: address.clone(),
-            // Servers reject longer deadlines.
+            // Cap the deadline, because servers reject any deadline longer than `DEADLINE_MAX`.
             remaining: remaining.min(wire::DEADLINE_MAX),
             language: self.language,
             request: self.request,

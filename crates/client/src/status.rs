@@ -59,12 +59,12 @@ pub(super) fn is_membership_rejected(status: &Status) -> bool {
     reason_of(status) == Some(ErrorReason::MembershipRefused)
 }
 
-/// Returns the delay before the next attempt, or `None` if a retry would not help. There is no
-/// delay within a round of the servers, since the next one may respond.
+/// Returns the delay before the next attempt, or `None` if a retry would not help. The delay is
+/// zero until every server has been tried in this round, since the next server may respond.
 pub(super) fn retry_delay(status: &Status, attempts: usize, servers: usize) -> Option<Duration> {
     if status.code() == Code::Unimplemented || TlsError::find_in(status).is_some() {
-        // During an upgrade, another server may already have the newer version or the newer
-        // certificates.
+        // Try each of the other servers once: during an upgrade, one of them may already have the
+        // newer version or the newer certificates.
         return (attempts < servers).then_some(Duration::ZERO);
     }
     let transient = is_transport(status) || status.code() == Code::Unavailable;

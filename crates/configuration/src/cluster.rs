@@ -32,7 +32,8 @@ pub struct Cluster {
     pub members: Vec<InitialMember>,
 }
 
-/// Consensus timing. Nodes with different values would depose each other's leaders.
+/// The timing of raft heartbeats and elections. It must be equal on all nodes, because nodes with
+/// different values would keep unseating each other's leaders.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Consensus {
@@ -103,7 +104,8 @@ impl Cluster {
         for (key, value) in values {
             hash.update(format!("{key} = {value}\n"));
         }
-        // Omit the default, so that data created before this setting existed keeps its fingerprint.
+        // Leave `jurisdictions` out of the hash if it has its default value, so that data created
+        // before this setting existed keeps its fingerprint.
         if *jurisdictions != Self::default().jurisdictions {
             hash.update(format!("jurisdictions = {}\n", jurisdictions.join(",")));
         }

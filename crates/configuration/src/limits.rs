@@ -11,11 +11,12 @@ pub const MEMBERS_MAX: usize = 9;
 /// The maximum worker threads. A value above a large machine's core count is probably a typo.
 pub const WORKER_THREADS_MAX: u64 = 256;
 
-/// The maximum concurrent calls. Each may hold a maximum-size message in memory.
+/// The highest allowed value of `admission.in_flight`, the limit on concurrent calls. Each call may
+/// hold a maximum-size message in memory.
 pub const IN_FLIGHT_MAX: u64 = 65_536;
 
-/// The connection timeout. Connecting takes microseconds locally, and well under this across the
-/// country.
+/// The timeout for opening a connection. Connecting takes microseconds locally, and well under a
+/// second across the country.
 pub const CONNECT_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// The interval between keep-alive pings on an idle connection.
@@ -25,6 +26,6 @@ pub const KEEP_ALIVE_INTERVAL: Duration = Duration::from_secs(2);
 /// timeout.
 pub const KEEP_ALIVE_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// The highest allowed value for a caller's quota of places. It is limited because all of a
-/// caller's places are scanned whenever the caller requests more.
+/// The highest allowed value of the quotas on places (beds or slots) that one caller may hold. It
+/// is limited because all of a caller's places are scanned whenever the caller requests more.
 pub const QUOTA_PLACES_MAX: u64 = 16_384;

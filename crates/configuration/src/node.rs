@@ -16,7 +16,7 @@ use tracing_subscriber::EnvFilter;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Node {
-    /// The node id, starting at 1. Never reuse it with another disk.
+    /// The node ID, starting at 1. A node that gets a new, empty disk must also get a new ID.
     pub node: u64,
     /// The client address. Peers connect to this port plus the cluster's offset.
     pub listen: SocketAddr,
@@ -88,7 +88,8 @@ pub struct Admission {
     pub proxies: Vec<IpAddr>,
     /// The maximum concurrent calls.
     pub in_flight: u64,
-    /// The limits of unauthenticated loopback callers, derived from those above.
+    /// The rate limits for unauthenticated callers on localhost. They are not read from the file,
+    /// but derived from the other rate limits in this struct.
     #[serde(skip)]
     pub loopback: LoopbackRates,
 }

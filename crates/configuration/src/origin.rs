@@ -133,8 +133,8 @@ pub fn keys_of<T: Default + Serialize>() -> Vec<String> {
     config.map(|config| flattened(config.cache).into_keys().collect()).unwrap_or_default()
 }
 
-/// Returns the number of bytes outside two keys' common prefix and suffix. This distance is good
-/// enough for suggestions.
+/// Returns how different two keys are: the number of bytes of the longer key that are outside their
+/// common prefix and suffix. This measure is good enough for "did you mean" suggestions.
 fn distance(known: &str, key: &str) -> usize {
     let head = known.bytes().zip(key.bytes()).take_while(|(a, b)| a == b).count();
     let tail = known.bytes().rev().zip(key.bytes().rev()).take_while(|(a, b)| a == b).count();

@@ -47,9 +47,10 @@ impl Admission {
         ]
     }
 
-    /// Derives the limits that the operator left unset, and updates them in `self` and in `values`.
-    /// A default never prevents a caller from reaching an explicitly set limit. On a node that does
-    /// not authenticate callers, the defaults are unlimited.
+    /// Derives the rate limits that the operator left unset, and updates them in `self` and in
+    /// `values`. An unset institution or total limit is raised if needed, so that a caller can
+    /// always reach an explicitly set limit. On a node that does not authenticate callers, the
+    /// defaults are unlimited.
     pub(crate) fn resolve_rates(&mut self, authenticates: bool, values: &mut [SourcedValue]) {
         let is_set =
             |key| values.iter().any(|value| value.key == key && value.origin != Origin::Default);

@@ -17,7 +17,8 @@ use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
 use wire::v1::Author;
 
-/// A token is renewed when it expires within this many seconds, the longest that a command takes.
+/// A token is renewed if it expires within this many seconds, so that it stays valid for as long as
+/// a command can take.
 const RENEW_MARGIN_SECONDS: u64 = 60;
 
 /// A user's saved contexts.
@@ -219,7 +220,8 @@ impl SavedContext {
         let renewed = Contexts::update(|contexts| {
             let name = contexts.name(requested_name).to_owned();
             let saved = contexts.all.entry(name).or_default();
-            // Another process may have renewed it before this one got the lock.
+            // Check again, because another process may have renewed the token before this one got
+            // the lock.
             if can_renew(saved)
                 && let Some(provider) = saved.provider.clone()
                 && let Some(refresh) = &provider.refresh

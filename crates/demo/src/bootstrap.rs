@@ -37,7 +37,7 @@ pub struct LoadedCountry {
     pub facilities: Vec<String>,
     /// The published agendas.
     pub agendas: Vec<PublishedAgenda>,
-    /// The wards.
+    /// The wards, each with the state of its simulation.
     pub wards: Vec<Ward>,
 }
 
@@ -219,8 +219,8 @@ async fn publish(
         }
     }
     let outcomes = feed.send(items).await?;
-    // Tolerate overlaps, because an earlier demo on the same data may have published the slots of
-    // some days.
+    // Tolerate `AgendaOverlaps`, because an earlier demo run in the same data directory may already
+    // have published slots for some of these days.
     check_outcomes(&outcomes, &[ErrorReason::AgendaOverlaps])?;
     for (outcome, shape) in outcomes.iter().zip(shapes) {
         if let Some(number) = outcome.agenda {
@@ -247,8 +247,8 @@ async fn report(
             let name =
                 format!("facilities/{}/services/{}", establishment.record.clues, service.code);
             let mut simulated = SimulatedWard::new(beds, rng);
-            // Use the time as the report's sequence number, so that it exceeds the sequence numbers
-            // of an earlier demo on the same data.
+            // Use the current time in seconds as the report's sequence number, so that it is higher
+            // than those sent by an earlier demo run in the same data directory.
             simulated.resume(now.seconds(), 0);
             items.push(Item::Report(report_message(&name, incarnation, &simulated.count())));
             let facility = format!("facilities/{}", establishment.record.clues);
@@ -256,8 +256,9 @@ async fn report(
         }
     }
     let outcomes = feed.send(items).await?;
-    // Tolerate `WatermarkWentBack`: after an earlier demo on the same data, the cluster has reports
-    // and commitments that the new simulated ward does not know about.
+    // Tolerate `WatermarkWentBack`: after an earlier demo run in the same data directory, the
+    // ward's stored report accounts for commitments that the new simulated ward does not know
+    // about.
     check_outcomes(&outcomes, &[ErrorReason::WatermarkWentBack])?;
     Ok(())
 }

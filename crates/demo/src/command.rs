@@ -89,7 +89,8 @@ pub async fn run(demo: &Demo, language: Language, now: Moment) -> Result<Exit, D
     };
     let exit = tokio::select! {
         result = demo_run.run(events, now) => result,
-        // The code below stops the servers and cleans up in every case.
+        // A signal only ends the wait here. The code after `select!` then stops the servers and
+        // cleans up.
         _ = tokio::signal::ctrl_c() => Ok(Exit::Success),
         _ = terminate.recv() => Ok(Exit::Success),
         // The terminal was closed.
@@ -193,7 +194,8 @@ impl DemoRun<'_> {
         let (pids, facilities) = (pids.join(" "), self.demo.facilities);
         let beds: u32 = loaded.wards.iter().map(|ward| ward.beds).sum();
         let slots: u64 = loaded.agendas.iter().map(|a| u64::from(a.shape.slots())).sum();
-        // Print the binary's path as it was invoked, so that it also works in the other terminal.
+        // Use the binary's path as the user invoked it, so that the suggested commands also work
+        // when pasted into another terminal.
         let cupo = std::env::args().next().unwrap_or_else(|| "cupo".to_owned());
         let commands = format!(
             "  export CUPO_CLUSTER={file}\n  {cupo} cluster status\n  \
@@ -255,7 +257,8 @@ impl DemoRun<'_> {
             }
             screen.draw(&dashboard)?;
             let remaining = duration.map(|total| total.saturating_sub(started.elapsed()));
-            // Do not kill near the end, so that the server has time to restart.
+            // Do not kill the leader near the end of the run, so that it has time to restart before
+            // the final check.
             let in_time = remaining.is_some_and(|remaining| remaining > KILL_INTERVAL_MIN / 2);
             if self.demo.check
                 && in_time
@@ -328,7 +331,8 @@ impl DemoRun<'_> {
             kills,
             broken_count = violations.len()
         ));
-        // A check without any booking or kill proves nothing.
+        // Also require at least one booking and one killed server, since otherwise the check proves
+        // nothing.
         let passed = violations.is_empty() && booked > 0 && kills > 0;
         Ok(if passed { Exit::Success } else { Exit::Other })
     }

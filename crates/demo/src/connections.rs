@@ -1,5 +1,5 @@
-//! Direct connections to every server, for high-rate calls and long streams that do not use a
-//! session.
+//! Direct gRPC connections to every server, for high-rate calls and long streams that bypass the
+//! client's `Session`.
 
 use auth::{ClientTls, connector};
 use std::sync::Arc;

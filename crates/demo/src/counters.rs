@@ -27,7 +27,8 @@ pub struct Snapshot {
     pub rejected: u64,
     /// Requests that failed or timed out.
     pub failed: u64,
-    /// Reports, arrivals and other facility items that were applied.
+    /// The number of items from facilities' capacity streams (bed reports, patient arrivals and so
+    /// on) that the cluster applied.
     pub reported: u64,
     /// Median booking latency since the last snapshot, in microseconds.
     pub p50_micros: u64,
@@ -69,7 +70,8 @@ impl Counters {
         self.failed.fetch_add(1, Ordering::Relaxed);
     }
 
-    /// Records `count` applied facility items.
+    /// Records that the cluster applied `count` items from a facility's capacity stream, such as
+    /// bed reports and patient arrivals.
     pub fn reported(&self, count: usize) {
         self.reported.fetch_add(u64::try_from(count).unwrap_or(0), Ordering::Relaxed);
     }

@@ -35,7 +35,8 @@ const CANDIDATES: i32 = 8;
 /// Maximum number of attempts before a request counts as failed.
 const ATTEMPTS_MAX: usize = 6;
 
-/// Maximum timer ticks per second. Very short intervals are not accurate.
+/// Maximum number of timer ticks per second, because very short timer intervals are inaccurate. At
+/// higher request rates, each tick sends several requests.
 const TICKS_PER_SECOND: u32 = 100;
 
 /// Limits the number of live bookings to `rate * LIVE_SECONDS`. Beyond that, each new booking

@@ -25,7 +25,8 @@ const PORT_FIRST: u16 = 7_401;
 /// Offset from a node's client port to its peer port in the example files.
 const PEER_OFFSET: u16 = 100;
 
-/// First fallback port. Further ones are tried in steps of ten.
+/// The first node's port to try if the default ports are taken. Further candidates follow in steps
+/// of ten.
 const PORT_FALLBACK: u16 = 17_401;
 
 /// Number of fallback ports to try.
@@ -131,8 +132,9 @@ impl Layout {
     }
 }
 
-/// Writes a fixed identity key, so that data of an earlier demo stays usable. This is safe because
-/// the demo's people are fictitious.
+/// Writes an identity key that is the same on every run, so that the people registered by an
+/// earlier demo run can still be looked up. A publicly known key is safe here because the demo's
+/// people are fictitious.
 fn write_keys(file: &Path) -> io::Result<()> {
     let secret: String =
         (0..32_u8).map(|byte| format!("{:02x}", byte.wrapping_mul(37) ^ 0x5a)).collect();

@@ -18,8 +18,8 @@ use std::time::Duration;
 /// Token lifetime: the maximum allowed.
 const TOKEN_LIFETIME: Duration = Duration::from_secs(24 * 60 * 60);
 
-/// Validity of the servers' certificates, in days. A demo on existing data gets new ones at
-/// startup.
+/// Validity of the servers' certificates, in days. New certificates are issued every time the demo
+/// starts, even on existing data.
 const VALIDITY_DAYS: u16 = 365;
 
 /// The directory of certificates, keys and tokens, next to the cluster file.
@@ -88,8 +88,8 @@ impl Logins {
         facility: Option<Clues>,
         person: Option<PersonId>,
     ) -> io::Result<()> {
-        // A principal number identifies the same person in every role, so give each role a
-        // different number.
+        // Two authors with the same principal number are the same person even if their roles
+        // differ, so give each role its own number.
         let author = |role| Author { principal: role as u64, role };
         let citizen = person.map_or(author(Role::Citizen), CitizenSignIn::author);
         for (name, author, facility, person) in [
@@ -139,9 +139,9 @@ impl Layout {
     }
 }
 
-/// Writes the web UI's settings, so that it offers these logins and can sign and verify
-/// credentials. The signing key is fixed, like the identity key, because the demo's people are
-/// fictitious.
+/// Writes the web UI's settings, so that it offers the demo's tokens for sign-in and can sign and
+/// verify health cards (credentials). The signing key is the same on every run, which is safe
+/// because the demo's people are fictitious.
 fn write_web_settings(directory: &Path) -> io::Result<PathBuf> {
     let signer =
         identity::Issuer::generate(&RandomBytes::new(*b"the key of a demo proves nothing"));

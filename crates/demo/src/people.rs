@@ -16,7 +16,7 @@ use wire::v1::consent_service_client::ConsentServiceClient;
 use wire::v1::people_service_client::PeopleServiceClient;
 use wire::v1::policy_service_client::PolicyServiceClient;
 
-/// The author of feeds and policy changes.
+/// The operator who is recorded as the author of affiliation feeds and policy changes.
 pub const OPERATOR: v1::Author = v1::Author { principal: 1, role: v1::Role::Operator as i32 };
 
 /// The author of the demo's bookings. A booking can be cancelled only by the author who made it.
@@ -34,8 +34,8 @@ pub async fn install_default_policy(connections: &Connections) -> Result<(), ton
     put_policy(connections, policy::default_policy()).await
 }
 
-/// Installs the default policy with all its rules in force immediately. Requests need not name a
-/// person, because the demo's searches are anonymous.
+/// Installs the default policy with all its rules in force immediately. Unlike the default, it
+/// never requires a request to name a person, because the demo's searches are anonymous.
 ///
 /// # Errors
 /// Fails if the cluster rejects the request or is unreachable.
@@ -107,7 +107,8 @@ fn child_curp(today: LocalDate) -> String {
     candidates.find(|curp| Curp::parse(curp).is_ok()).expect("one check digit is valid")
 }
 
-/// Registers the signed-in citizen, with a credential and a child but without any consent.
+/// Registers the citizen who signs in with the demo's citizen token, issues their health card
+/// (credential), and registers a child with that citizen as parent. No consent is recorded.
 ///
 /// # Errors
 /// Fails if the cluster rejects a request or does not respond to any retry.
@@ -135,8 +136,9 @@ pub async fn register_citizen(session: &Session) -> Result<Person, ClientError> 
         ..Default::default()
     };
     let issued = session.send(call!(PeopleServiceClient::change_credential, issue));
-    // Ignore errors: after an earlier demo on the same data, the credential and the link to the
-    // child already exist. After any other failure, the web UI shows that they are missing.
+    // Ignore errors, because an earlier demo run in the same data directory has already issued the
+    // health card and linked the child. If a call failed for another reason, the user sees in the
+    // web UI that the card or the child is missing.
     drop((issued.await, added.await));
     Ok(number)
 }

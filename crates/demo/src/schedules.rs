@@ -1,8 +1,8 @@
 //! Publishes recurring schedules for the demo's clinics, so that their slots never run out.
 //!
-//! Bootstrap publishes the first days of slots as agendas, in bulk, because that takes only seconds
-//! for the whole country. The schedules define the same slots, and so take over those slots
-//! together with their bookings.
+//! At startup, `bootstrap` publishes the first days of slots in bulk as agendas (fixed grids of
+//! slots), because that takes only seconds for the whole country. The recurring schedules define
+//! the same slots, so the existing slots and their bookings become part of the schedules.
 
 use super::bootstrap::AGENDA_DAYS;
 use calendar::{Weekday, WeeklyPattern};
@@ -16,7 +16,8 @@ use tokio_util::sync::CancellationToken;
 use wire::v1::capacity_service_client::CapacityServiceClient;
 use wire::v1::{GetSchedulesRequest, PublishScheduleRequest, Quotas, Shift};
 
-/// Pause between two clinics, which leaves CPU for the desks on a small machine.
+/// Pause between publishing one clinic's schedules and the next's, which leaves CPU for the
+/// simulated booking desks on a small machine.
 const PAUSE: std::time::Duration = std::time::Duration::from_millis(20);
 
 /// Quotas that reserve three slots of each shift: for a walk-in, a first visit and a follow-up. No

@@ -104,7 +104,8 @@ impl Screen {
     }
 }
 
-/// Returns the bookings and facility items per second between the two snapshots.
+/// Returns two rates per second between the last two counter snapshots: bookings, and applied items
+/// from facilities' capacity streams (such as bed reports).
 fn rates(dashboard: &Dashboard) -> [u64; 2] {
     let micros = u64::try_from(dashboard.interval.as_micros()).unwrap_or(u64::MAX).max(1);
     let rate = |now: u64, before: u64| {

@@ -174,8 +174,8 @@ impl ProcessSpec {
     fn command(&self) -> Command {
         let mut command = Command::new(&self.program);
         for unknown in configuration::unknown_in_environment() {
-            // The user was already warned about this unknown variable, and a server would reject
-            // it.
+            // Remove the unknown environment variable, because a server would refuse to start with
+            // it. The user has already been warned about it.
             command.env_remove(unknown.name);
         }
         command

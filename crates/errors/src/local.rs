@@ -58,7 +58,8 @@ pub enum LocalError {
         /// The facility's resource name.
         facility: String,
     },
-    /// The booking belongs to a different person, so its facility could not decrypt the envelope.
+    /// The booking belongs to a person other than the one that the envelope is about, so the
+    /// booking's facility could not decrypt the envelope.
     #[error("bookings/{booking} is for another person")]
     OtherPatient {
         /// The booking ID.

@@ -39,7 +39,7 @@ where
     restart_on_panic(gateway.replica.failures().clone(), name, move || task(Arc::clone(&gateway)))
 }
 
-/// Writes queued reads to the journal whenever there is a quorum.
+/// Writes the queued audit records of reads to the journal whenever the cluster has a quorum.
 async fn journal_reads(gateway: Arc<GatewayState>) {
     let deadline = || Instant::now() + gateway.settings.deadline_default;
     loop {

@@ -19,7 +19,7 @@ type Subscribers = BTreeMap<String, watch::Sender<()>>;
 #[derive(Clone)]
 pub struct Changes {
     gateway: Arc<GatewayState>,
-    /// The subscribers. The [`Changes::follow`] task runs exactly while this map is not empty.
+    /// The subscribers. The [`Changes::follow`] task runs if and only if this map is not empty.
     subscribers: Arc<Mutex<Subscribers>>,
 }
 

@@ -63,8 +63,9 @@ impl GatewayState {
         self.view_at_least(call, revision).await.ok_or_else(|| ErrorReason::OutcomeUnknown.into())
     }
 
-    /// Journals a read of a registered person's history, which reveals the care that they received.
-    /// For an unregistered person ID, it only checks ownership and journals nothing.
+    /// Journals a read of a registered person's history, because the history reveals the care that
+    /// they received. If the person ID is not registered, it only checks that the caller may access
+    /// that person's records, and journals nothing.
     pub(crate) async fn record_history_read(
         &self,
         call: &CallContext,
@@ -119,8 +120,8 @@ impl GatewayState {
         self.record_reads(call, author, vec![Operation::RecordExport(export)]).await.map(drop)
     }
 
-    /// Journals in the background that data about these people was returned by a call that checks
-    /// no legal basis for the read.
+    /// Journals in the background that a call returned data about these people. Used by calls that
+    /// do not check a legal basis before reading.
     pub(crate) fn record_disclosure_async(
         &self,
         call: &CallContext,
@@ -194,7 +195,8 @@ impl GatewayState {
         }
     }
 
-    /// Proposes read records asynchronously: now, or once there is a quorum again.
+    /// Proposes audit records of reads in the background. If the node cannot accept requests now,
+    /// the records are queued until there is a quorum again.
     pub(crate) fn record_reads_async(&self, call: &CallContext, mut records: Vec<Command>) {
         if records.is_empty() {
             return;

@@ -13,7 +13,8 @@ use wire::convert::person::ParsedPersonReference;
 use wire::v1::ErrorReason;
 use wire::{FieldError, InputError, Problem, v1};
 
-/// A request's reference to a person, in the form that lower layers may see.
+/// The person that a request refers to, without any raw identifier, so that it is safe to pass to
+/// the layers below the gateway.
 #[derive(Clone, Debug)]
 pub(crate) enum PersonRef {
     /// A person id.
@@ -25,9 +26,9 @@ pub(crate) enum PersonRef {
 /// The tokens and attributes derived from an identifier.
 #[derive(Clone, Debug)]
 pub(crate) struct Identified {
-    /// The token under the current key.
+    /// The identifier's pseudonymous token, derived with the current identity key.
     pub current: Link,
-    /// The tokens under all keys, newest first.
+    /// The identifier's pseudonymous tokens, one for each identity key, newest key first.
     pub links: Vec<Link>,
     /// The status of a person with this kind of identifier.
     pub status: PersonStatus,
@@ -64,7 +65,8 @@ impl Identified {
         self.links.iter().find_map(|link| view.find_person(link))
     }
 
-    /// Returns the token under which the person is registered, or else the current one.
+    /// Returns the pseudonymous token under which the person is registered. If they are not
+    /// registered, returns the token derived with the current key.
     pub fn link(&self, view: &View) -> Link {
         let registered = self.links.iter().find(|link| view.find_person(link).is_some());
         registered.copied().unwrap_or(self.current)

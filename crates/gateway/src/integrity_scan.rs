@@ -32,7 +32,8 @@ impl IntegrityScan {
         let mut current = self.current(check);
         let finished = tokio::time::timeout_at(deadline, current.wait_for(Option::is_some)).await;
         let finished = finished.map_err(|_| ErrorReason::Verifying)?;
-        // `None` if the check was aborted; the next caller starts a new one.
+        // `report` is `None` if the check was aborted. The slot is cleared below, so the next
+        // caller starts a new check.
         let report =
             finished.ok().and_then(|report| report.as_ref().map(|(report, _)| report.clone()));
         let mut slot = self.lock();

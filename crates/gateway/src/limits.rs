@@ -2,11 +2,12 @@
 
 use std::time::Duration;
 
-/// The maximum rows per import: a few hundred kilobytes, each row applied in well under a
-/// millisecond.
+/// The maximum number of rows in one facility import request. That many rows take a few hundred
+/// kilobytes, and each is applied in well under a millisecond.
 pub(crate) const IMPORT_ROWS_MAX: usize = 500;
 
-/// The maximum wards per request: enough for four hospitals of maximum size.
+/// The maximum number of wards in one request that reports bed counts: enough for four hospitals of
+/// maximum size.
 pub(crate) const COUNTS_MAX: usize = 1_000;
 
 /// The maximum operations or items per stream message, equal to the replica's limit per call.
@@ -67,12 +68,13 @@ pub(crate) const RATE_QUEUE_SECONDS: u32 = 5;
 /// call and another alongside it.
 pub(crate) const CITIZEN_CALLS_MAX: usize = 2;
 
-/// The minimum number of non-citizen callers needed to fill the concurrency limit, so each may use
-/// at most this fraction (a quarter) of it. The shared queue holds this many times the limit.
+/// Each non-citizen caller may use at most the concurrency limit divided by this number, so it
+/// takes at least this many callers to reach the limit. The shared queue holds up to the
+/// concurrency limit times this number of calls.
 pub(crate) const CALLERS_TO_SATURATE_MIN: usize = 4;
 
-/// The number of open calls, running or waiting, that every caller is allowed at least: enough to
-/// load one screen.
+/// The lower bound on a caller's limit of open (running or waiting) calls. It is enough to load one
+/// screen.
 pub(crate) const CALLER_QUEUE_MIN: usize = 32;
 
 /// The number of new commitments that the quota check scans per step. The ledger is locked during
@@ -124,14 +126,15 @@ pub(crate) const EVENT_STREAM_DURATION_MAX: Duration = Duration::from_secs(900);
 /// The size of one export chunk in bytes.
 pub(crate) const EXPORT_CHUNK_BYTES: usize = 1 << 20;
 
-/// The journal batches read per step for an auditor: a few milliseconds of work.
+/// The number of journal batches read in one step when streaming the journal to an auditor. One
+/// step takes a few milliseconds.
 pub(crate) const JOURNAL_BATCHES_PER_STEP: usize = 256;
 
 /// How often a stream that follows the journal polls for new entries; equal to the journal's sync
 /// interval.
 pub(crate) const JOURNAL_POLL_INTERVAL: Duration = Duration::from_millis(200);
 
-/// The maximum bytes of a call's headers. A token may take half.
+/// The maximum size of a call's headers in bytes: twice the maximum size of an access token.
 pub(crate) const HEADER_BYTES_MAX: u32 = 2 * auth::limits::TOKEN_BYTES_MAX as u32;
 
 /// The maximum header bytes that HTTP/2 decodes. It is well above `HEADER_BYTES_MAX`, so that
@@ -172,8 +175,8 @@ pub(crate) const OVERFLOW_CONNECTIONS_MAX: usize = 64;
 /// across the country.
 pub(crate) const OVERFLOW_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// The handshake timeout, which stops dead or idle clients from holding a permit. Afterwards
-/// keep-alive pings take over.
+/// The time allowed for a connection's handshake, so that dead or idle clients do not keep using up
+/// the connection limit. After the handshake, keep-alive pings detect dead clients.
 pub(crate) const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// How long accepting pauses after the system ran out of descriptors.

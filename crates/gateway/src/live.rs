@@ -3,7 +3,8 @@
 use ledger::View;
 use ledger::model::{CommitmentId, FacilityId};
 
-/// Returns a facility's live commitments, ordered by service and id.
+/// Returns the IDs of a facility's live commitments (holds and bookings that have not ended),
+/// ordered by service and ID.
 pub(crate) fn live_commitments(view: &View, facility: FacilityId) -> Vec<CommitmentId> {
     let services = view.facility(facility).map(|record| record.services.as_slice());
     let services = services.unwrap_or_default().iter().filter_map(|(_, id)| view.service(*id));

@@ -52,7 +52,7 @@ pub(crate) struct PageToken<K> {
     pub revision: Revision,
     /// The key at which the next page starts.
     pub key: K,
-    /// The filter's fingerprint.
+    /// The hash of the request's filter, which ties the token to requests with the same filter.
     filter: u64,
 }
 

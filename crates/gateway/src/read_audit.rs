@@ -17,9 +17,10 @@ pub(crate) struct ReadAudit(Arc<Mutex<State>>);
 
 #[derive(Default)]
 struct State {
-    /// Randomly keyed hashes of recent (reader, resource) pairs.
+    /// The hashes of the (reader, resource) pairs of recent reads, used to detect repeated reads.
+    /// The hasher's key is random.
     recent: HashSet<u64>,
-    /// The same hashes with their times, oldest first.
+    /// The hashes in `recent` with the times at which they were added, oldest first.
     order: VecDeque<(Instant, u64)>,
     pending: VecDeque<Command>,
     /// The number of records dropped because the queue was full.

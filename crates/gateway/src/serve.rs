@@ -245,8 +245,8 @@ async fn report_health(gateway: Arc<GatewayState>, reporter: HealthReporter) {
     }
 }
 
-/// Returns the names whose health reflects readiness: every service, the empty name for the node,
-/// and `readyz`.
+/// Returns the names for which the gRPC health service reports the node's readiness: every
+/// service's name, the empty name (the node as a whole), and `readyz`.
 fn services() -> Vec<String> {
     let descriptors = FileDescriptorSet::decode(v1::FILE_DESCRIPTOR_SET);
     let files = descriptors.expect("the generated descriptors are valid").file;

@@ -51,10 +51,10 @@ pub struct Settings {
     pub stop_grace: Duration,
     /// The origins allowed to call from a browser, such as `https://citas.example.mx`.
     pub origins: Vec<String>,
-    /// The keys that pseudonymize personal identifiers. Without them, people are identified by
-    /// number.
+    /// The keys that pseudonymize personal identifiers such as the CURP. Without these keys,
+    /// requests can refer to people only by person ID.
     pub identity_keys: Option<Arc<identity::Keys>>,
-    /// The verifier of the signed credentials that people present at a counter.
+    /// The verifier of the signed credentials (health cards) that people present at a counter.
     pub credentials: Option<Arc<identity::Verifier>>,
     /// The node's signing identity. Without it, nothing is signed or exported.
     pub attestation: Option<Attestation>,
@@ -104,19 +104,20 @@ impl RateLimit {
 /// `configuration` crate.
 #[derive(Clone, Copy, Debug)]
 pub struct RateLimits {
-    /// For all callers together. Citizens and anonymous callers share half of it.
+    /// The limit for all callers together. Citizens and anonymous callers may together use at most
+    /// half of it.
     pub total: NonZeroU32,
-    /// For all callers of one institution.
+    /// The limit for all callers of one institution together.
     pub institution: NonZeroU32,
-    /// For the anonymous callers at one IP address.
+    /// The limit for all anonymous callers at one IP address together.
     pub anonymous: NonZeroU32,
-    /// For one citizen.
+    /// The limit for each citizen.
     pub citizen: NonZeroU32,
-    /// For one desk login.
+    /// The limit for each user with the `Desk` role.
     pub desk: NonZeroU32,
-    /// For one facility login.
+    /// The limit for each user with the `Facility` role.
     pub facility: NonZeroU32,
-    /// For one operator or auditor.
+    /// The limit for each operator or auditor.
     pub operator: NonZeroU32,
 }
 
@@ -133,7 +134,8 @@ impl Default for Settings {
     fn default() -> Self {
         Self {
             loopback_limit: RateLimit::per_second(MILLION),
-            // All loopback callers share one address, so its limit equals the total.
+            // All loopback callers share one address and so count as one caller. The per-caller
+            // limit is therefore the same as the total loopback limit.
             loopback_limit_per_caller: RateLimit::per_second(MILLION),
             rate_limits: RateLimits::default(),
             citizen_places_max: 16,

@@ -39,7 +39,8 @@ pub(crate) struct GatewayState {
     pub integrity_scan: IntegrityScan,
     /// The asynchronous audit log of reads.
     pub reads: ReadAudit,
-    /// Becomes true when the node stops, so that streams end first.
+    /// Becomes true when the node starts shutting down, so that open streams can end before the
+    /// server stops.
     pub closing: watch::Receiver<bool>,
 }
 
@@ -158,8 +159,9 @@ impl GatewayState {
         if call.caller.own_only { call.caller.authorize(view, target) } else { Ok(()) }
     }
 
-    /// Applies one operation. Its references are resolved in the local view and, if not found,
-    /// again in a linearizable one.
+    /// Builds one operation from a request message and applies it. If the message names something
+    /// that this node's view does not have, the operation is built again from a linearizable view,
+    /// because the local view may be stale.
     pub async fn change<T: MutatingRequest + Sync>(
         &self,
         call: &CallContext,
@@ -210,8 +212,8 @@ impl GatewayState {
         Ok(v1::ChangeResponse { revision: changed.revision.0, ..Default::default() })
     }
 
-    /// Returns the person's other commitments that conflict with those granted or confirmed by this
-    /// change.
+    /// Returns the names of the patient's other holds and bookings that conflict with the
+    /// `commitments` granted or confirmed by this change.
     pub async fn conflicts(
         &self,
         call: &CallContext,
@@ -271,7 +273,8 @@ impl GatewayState {
         self.replica.read(Consistency::AtLeast(revision), call.deadline).await.ok()
     }
 
-    /// Returns the current time for reads: the later of log time and cluster time.
+    /// Returns the current time for reads: the timestamp of the view's last log entry or the
+    /// cluster clock's time, whichever is later.
     pub fn now(&self, view: &View) -> Moment {
         view.moment().max(self.clock.now())
     }
@@ -291,8 +294,9 @@ impl GatewayState {
     }
 }
 
-/// Returns the ownership error of a command, if any. A request that was already applied passes even
-/// if its resource no longer exists, so that it gets its cached response.
+/// Returns an error if the caller may not access the resources that a command touches. A retry of
+/// an already applied request passes even if its resource no longer exists, so that the caller gets
+/// the cached response.
 fn ownership_error(caller: &CallerIdentity, view: &View, command: &Command) -> Option<ApiError> {
     match resources::accessed_resources(view, &command.operation) {
         Ok(target) => target.iter().find_map(|target| caller.authorize(view, target).err()),

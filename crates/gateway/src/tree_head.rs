@@ -8,7 +8,8 @@ use ledger::model::Revision;
 use replica::history::{HistoryError, Tree, TreeHead};
 use wire::v1::ErrorReason;
 
-/// A result from the Merkle tree, or the error for a revision that it has not reached.
+/// The result of a Merkle tree query. The error means that the tree has not reached the requested
+/// revision.
 pub(crate) type TreeResult<T> = Result<T, ApiError>;
 
 impl GatewayState {

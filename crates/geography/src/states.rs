@@ -7,14 +7,15 @@
 /// A state.
 #[derive(Clone, Copy, Debug)]
 pub struct State {
-    /// The two-letter code that starts a CLUES.
+    /// The state's two-letter code, which is the start of the CLUES (national facility code) of
+    /// each facility in the state.
     pub clues_prefix: &'static str,
     /// The state's name.
     pub name: &'static str,
     /// Population in 2020, in thousands.
     pub population_thousands: u32,
-    /// Whether its health services were transferred to IMSS-Bienestar. Otherwise the state runs
-    /// them.
+    /// Whether the state transferred its health services to the federal provider IMSS-Bienestar. If
+    /// `false`, the state runs them itself.
     pub handed_over: bool,
     /// The main towns, ordered so that neighbours are adjacent in the list. Synthetic data places
     /// rural facilities between adjacent towns.

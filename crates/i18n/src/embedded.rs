@@ -3,7 +3,8 @@
 use crate::{Bundle, Language, Texts};
 use std::sync::OnceLock;
 
-/// Embeds `locales/<language>/<area>.ftl` for each area.
+/// Embeds the Fluent file `locales/<language>/<area>.ftl` of each given area name, in every
+/// language.
 macro_rules! areas {
     ($($area:literal)*) => {
         &[$(($area, Texts {

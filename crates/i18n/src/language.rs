@@ -29,7 +29,7 @@ impl<T> Texts<T> {
         }
     }
 
-    /// Borrows the text in this language.
+    /// Borrows the text in `language`.
     pub const fn get(&self, language: Language) -> &T {
         match language {
             Language::Es => &self.es,

@@ -74,8 +74,8 @@ pub trait Localize {
     /// Formats a message.
     fn localize_with(&self, message: Message, arguments: &Arguments<'_>) -> String;
 
-    /// Returns `self`. Method-call auto-referencing lets [`t!`](crate::t) accept either a value or
-    /// a reference to it.
+    /// Returns `self`. The [`t!`](crate::t) macro calls this method so that it can accept either a
+    /// value or a reference, since a method call borrows its receiver automatically.
     #[doc(hidden)]
     fn as_localizer(&self) -> &Self {
         self

@@ -3,8 +3,8 @@
 use crate::{Language, Message, Texts, t};
 use std::io::{Error, ErrorKind};
 
-/// `EPERM`, `EIO` and `EMFILE`, which have no `ErrorKind` of their own. The numbers are the same
-/// on every Unix.
+/// The OS error codes `EPERM`, `EIO` and `EMFILE`, which have no `ErrorKind` of their own. The
+/// numbers are the same on every Unix.
 const NOT_PERMITTED: i32 = 1;
 const INPUT_OUTPUT: i32 = 5;
 const TOO_MANY_FILES: i32 = 24;
@@ -41,8 +41,8 @@ fn describe(error: &Error) -> Option<Message> {
         (_, Some(NOT_PERMITTED)) => t!("system-not-permitted"),
         (_, Some(INPUT_OUTPUT)) => t!("system-input-output"),
         (_, Some(TOO_MANY_FILES)) => t!("system-too-many-files"),
-        // `read_to_string` returns this for invalid UTF-8. Other `InvalidData` errors carry their
-        // own description, which `io_error` uses instead.
+        // `read_to_string` returns `InvalidData` for invalid UTF-8. Other `InvalidData` errors
+        // carry their own description, which `io_error` uses instead of this message.
         (ErrorKind::InvalidData, None) => t!("system-invalid-utf8"),
         (ErrorKind::NotFound, _) => t!("system-not-found"),
         (ErrorKind::PermissionDenied, _) => t!("system-permission-denied"),

@@ -64,8 +64,8 @@ fn describe(
 ) -> Texts<String> {
     let english = error.message();
     let custom = custom.iter().find(|message| message.into_language(Language::En) == english);
-    // Use the typed error from the second deserialization only if it is the same error as the first
-    // one.
+    // `typed` comes from deserializing the file a second time. Use it only if its text shows that
+    // it is the same error that the `toml` crate reported.
     let typed = typed.filter(|typed| typed.original.to_string() == english);
     let problem = (custom.map(|message| (*message).into()))
         .or_else(|| typed?.localized)

@@ -58,7 +58,8 @@ impl Day {
     /// Returns the year, month and day of the month.
     #[must_use]
     pub fn civil(self) -> (i32, u8, u8) {
-        // Counted from 1 March of year 0, so that a leap day ends a year (Hinnant's algorithm).
+        // Count days from 1 March of year 0, so that a leap day is the last day of its year (Howard
+        // Hinnant's `civil_from_days` algorithm).
         let shifted = i64::from(self.0) + 719_468;
         let era = shifted.div_euclid(i64::from(ERA_DAYS));
         let day_of_era = shifted.rem_euclid(i64::from(ERA_DAYS));

@@ -1,6 +1,7 @@
 //! The limits of this crate, each with its rationale.
 
-/// Characters of a CURP (RENAPO, general instruction of 2021).
+/// The number of characters in a CURP, as set in 2021 by the general instruction of RENAPO,
+/// Mexico's population registry.
 pub const CURP_CHARACTERS: usize = 18;
 
 /// Digits of an NSS, the IMSS social security number.
@@ -17,8 +18,9 @@ pub const TOKEN_BYTES: usize = 16;
 /// Bytes of every secret key in this crate; the same size suits SHA-256, Ed25519 and X25519.
 pub const KEY_BYTES: usize = 32;
 
-/// Maximum versions in a key file: the current one, the next one, and a few still being rotated
-/// out. Each version adds one token lookup per identifier.
+/// The maximum number of key versions in a key file: enough for the current key, the next one, and
+/// a few older ones still being rotated out. Each version costs one more token lookup per
+/// identifier.
 pub const KEY_VERSIONS_MAX: usize = 8;
 
 /// Maximum bytes of a secret or published key file. Far above the largest valid file; lets a wrong
@@ -33,7 +35,8 @@ pub const PUBLISHED_KEYS_MAX: usize = 64;
 /// it.
 pub const CREDENTIAL_BYTES_MAX: usize = 130;
 
-/// Maximum characters of a credential's text, including the prefix: three per two bytes (RFC 9285).
+/// The maximum number of characters in a credential's text form: the 6-character prefix, plus three
+/// Base45 characters for every two bytes (RFC 9285).
 pub const CREDENTIAL_TEXT_CHARACTERS_MAX: usize = 6 + CREDENTIAL_BYTES_MAX.div_ceil(2) * 3;
 
 /// Maximum validity of a credential in days: ten years, like a Mexican passport.
@@ -62,6 +65,7 @@ const _: () = {
     // A version 40 QR code holds 4,296 alphanumeric characters at the lowest error correction
     // level.
     assert!(CREDENTIAL_TEXT_CHARACTERS_MAX < 4_296);
-    // The largest list fits at six bytes per entry, as measured with a million entries.
+    // A revocation list with the maximum number of entries fits the size limit. An entry takes
+    // about six bytes, as measured on a list with a million entries.
     assert!(REVOCATIONS_MAX * 6 < REVOCATION_LIST_BYTES_MAX);
 };

@@ -6,8 +6,8 @@ use std::fmt;
 use zeroize::Zeroizing;
 
 /// Single-use random bytes, which the caller takes from the system's generator. They are passed by
-/// value and cannot be copied, because reusing them for two operations would expose both
-/// plaintexts.
+/// value and cannot be copied, because encrypting two messages with the same bytes would expose
+/// both plaintexts.
 pub struct RandomBytes<const BYTES: usize>(Zeroizing<[u8; BYTES]>);
 
 impl<const BYTES: usize> RandomBytes<BYTES> {

@@ -94,7 +94,7 @@ pub fn read(
     }
 }
 
-/// Returns the dates of a row as one text.
+/// Returns a row's date cell or, if the row also has a last date, the text `<date> to <last date>`.
 fn dates(row: &Row<'_>) -> String {
     match row.get(Column::Last) {
         "" => row.get(Column::Date).to_owned(),
@@ -119,7 +119,7 @@ fn source<'a>(row: &'a Row<'_>, file_name: &'a str, warnings: &mut Warnings) -> 
     source
 }
 
-/// Adds the days of a row.
+/// Appends to `days` one holiday for each day that the row lists.
 fn add(
     row: &Row<'_>,
     order: DateOrder,

@@ -49,9 +49,11 @@ fn words(code: &str) -> Vec<&str> {
     code.split('-').filter(|word| !STOP_WORDS.contains(word)).collect()
 }
 
-/// The specialty and the bed area that a code names.
+/// Returns the specialty and the bed area that a service code names, each as its API number or
+/// `None`.
 fn specialty_and_area(code: &str) -> [Option<i32>; 2] {
-    // A bare number is a room or floor here, not the number of a specialty.
+    // A service code that is only a number names a room or floor, so do not read it as a
+    // specialty's API number.
     if code.parse::<u32>().is_ok() {
         return [None; 2];
     }

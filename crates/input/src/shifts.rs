@@ -27,7 +27,7 @@ pub enum Column {
     Days,
     From,
     To,
-    /// Both times in one cell: `8:00 a 14:00`.
+    /// The start and end times in one cell, such as `8:00 a 14:00`.
     Hours,
     Minutes,
     Buffer,

@@ -72,7 +72,8 @@ impl SyntheticCountry {
         report("live booking", resident_bytes() - before, self.ledger.live_count());
     }
 
-    /// Applies operations without request IDs, whose memory is bounded and reported separately.
+    /// Applies operations without request IDs, so that the cache of request outcomes does not
+    /// distort the memory measurements. That cache is bounded and reported separately.
     fn apply(&mut self, operations: Vec<Operation>) -> Vec<Outcome> {
         let mut outcomes = Vec::new();
         for group in operations.chunks(BATCH) {
@@ -90,7 +91,8 @@ impl SyntheticCountry {
         Moment::from_micros(self.millis * 1_000)
     }
 
-    /// xorshift64*: any generator will do, as long as it is deterministic.
+    /// Returns a pseudo-random number less than `below`, using xorshift64*. Any generator would do,
+    /// as long as it is deterministic.
     const fn random(&mut self, below: u64) -> u64 {
         self.random ^= self.random >> 12;
         self.random ^= self.random << 25;

@@ -16,8 +16,9 @@ use crate::state::{
 };
 use alloc::vec::Vec;
 
-/// How many old request IDs one log entry may evict, at the least. Larger entries may evict more,
-/// but this minimum keeps eviction going under light load.
+/// The minimum eviction budget of a log entry: the number of old request IDs that it may evict. An
+/// entry with many commands gets a larger budget; this minimum keeps eviction going under light
+/// load.
 const REQUESTS_EVICTED_MIN: usize = 64;
 
 /// The replicated state. A clone is cheap and unaffected by later writes, so it serves readers as
@@ -48,9 +49,10 @@ impl Ledger {
 
     /// Applies one log entry: the leader's timestamp and its commands, in order.
     ///
-    /// This is total and deterministic. Due timers fire first, and every command gets an outcome. A
-    /// rejected command changes nothing, except that a facility's acceptance of an offer is
-    /// recorded. Events are appended to `events`.
+    /// The result is deterministic. Due timers fire first, and every command gets an outcome,
+    /// however invalid it is. A rejected command changes nothing, except that a facility's
+    /// acceptance of an offer is recorded even if the booking fails. Events are appended to
+    /// `events`.
     ///
     /// # Panics
     /// If the entry violates the log's guarantees (a decreasing timestamp, no commands or too
@@ -84,7 +86,8 @@ impl Ledger {
                 caller: command.caller,
                 policy: None,
             };
-            // Every decision cites the policy in force or, if there is none, the sender's version.
+            // Events record the version of the policy in force. If the ledger has no policy, they
+            // record the version given in the command.
             context.policy = context.state.legal_bases.version().or(command.policy);
             if index == 0 {
                 context.fire_timers(commands.len());
@@ -150,7 +153,7 @@ impl Ledger {
         self.state.level
     }
 
-    /// The journal's current head.
+    /// Returns the journal's head: its number of events and the latest hash of its hash chain.
     #[must_use]
     pub const fn journal(&self) -> Journal {
         self.state.journal
@@ -328,7 +331,8 @@ impl Ledger {
         self.state.requests.len()
     }
 
-    /// Unique requests from this id on, for a checkpoint.
+    /// Iterates over the cached outcomes of requests with a unique ID, starting at `uuid`, for a
+    /// checkpoint.
     pub fn unique_requests_from(&self, uuid: u128) -> impl Iterator<Item = (u128, &CachedOutcome)> {
         self.state.requests.unique_from(uuid)
     }

@@ -23,7 +23,8 @@ pub enum Limit {
     /// The number of exceptions in a ward's report, or an exception above the report's
     /// `accounted_through`.
     Exceptions = 8,
-    /// A report's totals by physical state and by usability differ.
+    /// The bed counts in a ward's report add up to different totals by physical state and by
+    /// usability.
     BedTotals = 9,
     /// A report has more available beds than free or open ones.
     Available = 10,
@@ -31,7 +32,8 @@ pub enum Limit {
     Slots = 11,
     /// A slot's duration: at least a second and at most the step between slots.
     SlotLength = 12,
-    /// The interval between rows, which must not overlap.
+    /// The interval between an agenda's rows of slots, which must be long enough that the rows do
+    /// not overlap.
     RowLength = 13,
     /// An agenda's start or end time.
     AgendaTime = 14,
@@ -39,9 +41,9 @@ pub enum Limit {
     SlotCapacity = 15,
     /// The number of agendas of a service.
     Agendas = 16,
-    /// The number of items in a hold, at least one.
+    /// The number of items (places to take together) in a hold command, which must be at least one.
     Legs = 17,
-    /// The number of candidates of an item, at least one.
+    /// The number of candidate places for one item of a hold command, which must be at least one.
     Candidates = 18,
     /// The duration of a hold.
     HoldSeconds = 19,
@@ -81,10 +83,11 @@ pub enum Limit {
     PerBasis = 34,
     /// The number of policy versions.
     Policies = 35,
-    /// The number of rules in a policy, or a rule with no action, no purpose or a kind of basis
-    /// that cannot be granted.
+    /// The number of rules in a policy, or a rule that has no action, has no purpose, or names a
+    /// kind of legal basis that rules may not use.
     Rules = 36,
-    /// The number of cohorts in a policy, or a cohort whose years are reversed.
+    /// The number of cohorts (ranges of birth years) in a policy, or a cohort whose first year is
+    /// after its last.
     Cohorts = 37,
     /// A time limit in a policy.
     PolicySeconds = 38,
@@ -98,11 +101,11 @@ pub enum Limit {
     Weights = 42,
     /// A referral time limit in the policy, or its number of invitations.
     ReferralTimes = 43,
-    /// A need has no valid origin, or an empty time window.
+    /// A patient's need has no valid position to search from, or has an empty time window.
     Need = 44,
     /// The number of a person's open referrals.
     Referrals = 45,
-    /// The number or order of a decision's candidates or exclusion reasons.
+    /// The number or order of the candidates or exclusion reasons in a routing decision.
     Decision = 46,
     /// The number of facilities invited at once.
     Invitations = 47,

@@ -70,21 +70,24 @@ pub const EXCEPTIONS_PER_SCHEDULE_MAX: usize = 256;
 /// Maximum open slots per schedule. A year of 10-minute slots around the clock is 52,704.
 pub const SLOTS_PER_SCHEDULE_MAX: u64 = 65_536;
 
-/// How long before a session's first slot its counter opens, in seconds.
+/// How many seconds before a session's first slot the facility's counter may start booking any of
+/// the session's slots, including the walk-in ones.
 pub const COUNTER_OPENS_SECONDS: u64 = 3_600;
 
 /// Two slots belong to separate sessions if the gap between them is at least this many seconds.
 pub const SESSION_PAUSE_SECONDS: u32 = 3_600;
 
-/// Maximum seconds after a slot's end during which it can still be booked at the counter. That is
-/// normally possible until the session ends, but the sessions of some services never end.
+/// Maximum seconds after a slot's end during which the facility's counter can still book it. The
+/// counter may normally book a past slot until its session ends; this limit covers services whose
+/// sessions never end.
 pub const COUNTER_LATE_SECONDS_MAX: u64 = 12 * 3_600;
 
-/// Maximum overbooking percentage. With it, the largest slot capacity still fits in a byte.
+/// Maximum overbooking percentage. It is low enough that `SLOT_CAPACITY_MAX` plus the overbooking
+/// still fits in a byte.
 pub const OVERBOOKING_PERCENT_MAX: u8 = 20;
 
-/// The minimum denominator of the no-show rate, because the first few visits are not
-/// representative.
+/// The no-show rate is computed as if a service had had at least this many visits, because the
+/// first few visits are not representative.
 pub const ATTENDANCE_VISITS_MIN: u32 = 50;
 
 /// The number of visits at which attendance counts are halved, to give recent visits more weight.
@@ -99,7 +102,8 @@ pub const OFFSETS_MAX: usize = 32;
 /// Maximum people on the waiting list of one service.
 pub const WAITING_ENTRIES_MAX: usize = 1_000;
 
-/// Maximum waiting-list entries tried in the commit that frees a slot. A worker tries the rest.
+/// Maximum number of waiting patients considered for a freed slot in the same commit that frees it.
+/// A background worker considers the rest later.
 pub const WAITING_ENTRIES_TRIED_MAX: usize = 16;
 
 /// Maximum time on a waiting list, in seconds: a year.
@@ -111,7 +115,8 @@ pub const WAITING_OFFERS_MAX: usize = 5;
 /// Duration of a hold for a waiting patient, in seconds.
 pub const WAITING_HOLD_SECONDS: u32 = 3_600;
 
-/// Minimum lead time of an offered slot, in seconds: enough to answer and to travel.
+/// A slot is offered to a waiting patient only if it starts at least this many seconds ahead, which
+/// leaves time to answer and to travel.
 pub const WAITING_LEAD_TIME_SECONDS: u64 = 2 * WAITING_HOLD_SECONDS as u64;
 
 /// Maximum separate visits that a patient can book at one service on one day, unless the request
@@ -158,8 +163,8 @@ pub const STALE_AFTER_SECONDS: u64 = 30 * 60;
 /// Seconds without a report after which no beds are granted in a ward.
 pub const SILENT_AFTER_SECONDS: u64 = 2 * 3_600;
 
-/// Tolerated clock skew of a bed count's timestamp, in seconds. A manually set clock can be a few
-/// minutes off.
+/// Tolerated clock skew of a bed count's timestamp, in seconds. The ward's clock may have been set
+/// by hand and be a few minutes off.
 pub const COUNTED_SKEW_SECONDS: u64 = 300;
 
 /// Half-life of a service's unreliability count, in seconds: a week.
@@ -184,9 +189,10 @@ pub const RADIUS_SECONDS_MAX: u32 = 86_400;
 /// Maximum factor by which a search radius grows in one step.
 pub const RADIUS_GROWTH_MAX: u8 = 10;
 
-/// Maximum deadlines processed at the start of one log entry, so that many deadlines at 08:00 do
-/// not stall the cluster. The rest are processed with the next entry. That delay is safe, because
-/// every check compares the deadline with the current time itself.
+/// Maximum expired deadlines processed at the start of one log entry, so that many deadlines
+/// falling at once (at 08:00, say) do not stall the cluster. The rest are processed with the next
+/// entry. That delay is safe, because operations compare a deadline with the current time instead
+/// of relying on its timer having fired.
 pub const EXPIRIES_PER_ENTRY_MAX: usize = 1_024;
 
 /// Retention of an ended commitment in seconds, so that a late confirmation gets *expired* rather
@@ -215,23 +221,23 @@ pub const REQUEST_RETENTION_SECONDS: u64 = 86_400;
 /// Maximum seconds by which a request ID's timestamp may be ahead of the log's time.
 pub const REQUEST_AHEAD_SECONDS: u64 = 300;
 
-/// Maximum bulk streams retained. A stream idle for [`REQUEST_RETENTION_SECONDS`] is evicted. At the limit,
-/// the least recently used one is evicted if it has been idle for longer than
-/// [`REQUEST_AHEAD_SECONDS`]. The oldest stream ID timestamp still accepted then rises past the
-/// evicted stream, so its commands are never applied twice.
+/// Maximum bulk streams retained. A stream idle for [`REQUEST_RETENTION_SECONDS`] is evicted. At
+/// the limit, the least recently used stream is evicted if it has been idle for longer than
+/// [`REQUEST_AHEAD_SECONDS`]. Unknown streams whose ID is as old as the evicted one are then
+/// rejected, so the evicted stream's commands are never applied twice.
 pub const STREAMS_MAX: usize = 8_192;
 
 /// Number of most recent outcomes cached per stream. A sender may have this many commands in
 /// flight.
 pub const STREAM_WINDOW: u64 = 32_768;
 
-/// Maximum sequence number of a stream: nine years at a million commands per second. It keeps
-/// window and table arithmetic far from overflow.
+/// Maximum sequence number of a stream: enough for nine years at a million commands per second, and
+/// low enough that calculations with sequence numbers cannot overflow.
 pub const STREAM_SEQUENCE_MAX: u64 = (1 << 48) - 1;
 
-/// Maximum sequence number of a ward's report. Nanoseconds since 1970 fit until 2116. Accidental
-/// values such as -1 or the maximum integer are excluded, because no later report could follow
-/// them.
+/// Maximum sequence number of a ward's report. A ward that uses nanoseconds since 1970 as its
+/// sequence number stays below it until 2116. Accidental values such as -1 or the maximum integer
+/// are excluded, because no later report could have a higher number.
 pub const REPORT_SEQUENCE_MAX: u64 = (1 << 62) - 1;
 
 /// Maximum bytes of a facility's street address.
@@ -263,8 +269,8 @@ pub const MERGED_PER_PERSON_MAX: usize = 32;
 /// Maximum representatives per person: two parents and two others.
 pub const REPRESENTATIVES_MAX: usize = 4;
 
-/// Maximum people represented by one person: enough for a large family, but not for reselling
-/// appointments.
+/// Maximum people that one person may represent: enough for a large family, but too few to make a
+/// business of reselling appointments.
 pub const REPRESENTED_MAX: usize = 16;
 
 /// Maximum duration of a representation without new documents, in days: 18 years.
@@ -276,7 +282,8 @@ pub const FEED_LINES_MAX: usize = 256;
 /// Maximum consents retained per person, including ended ones, which are evicted first.
 pub const CONSENTS_PER_PERSON_MAX: usize = 64;
 
-/// Maximum institutions listed in a scope. A broader scope lists none, which means all.
+/// Maximum institutions listed in the scope of a consent or judicial order. To cover more, leave
+/// the list empty, which means all institutions.
 pub const SCOPE_INSTITUTIONS_MAX: usize = 32;
 
 /// Maximum consents in the ledger.
@@ -287,8 +294,8 @@ pub const CONSENTS_MAX: u64 = 200_000_000;
 pub const FEEDERS_MAX: usize = 256;
 
 /// Maximum live commitments that depend on one consent, judicial order or consent request. It
-/// bounds the work done when that legal basis is revoked. The limit is only approximate for groups
-/// of commitments and for patients who have arrived.
+/// bounds the work done when that legal basis is revoked. Commitments granted as a group, and
+/// patients who have already arrived, can take the count above this limit.
 pub const COMMITMENTS_PER_BASIS_MAX: usize = 256;
 
 /// Maximum bytes of a court's name or of a case number.
@@ -307,8 +314,8 @@ pub const ORDERS_RETAINED_PER_PERSON_MAX: usize = 256;
 /// Maximum consent requests that wait for an answer.
 pub const CONSENT_REQUESTS_MAX: u64 = 1_000_000;
 
-/// Maximum pending consent requests per person. A request that no longer has a hold is evicted for
-/// a new one.
+/// Maximum pending consent requests per person. At the limit, a request for which no place is held
+/// any more is evicted to make room for the new one.
 pub const CONSENT_REQUESTS_PER_PERSON_MAX: usize = 8;
 
 /// Maximum pending justifications. Beyond it the oldest is dropped from the queue but stays in the
@@ -341,7 +348,7 @@ pub const POLICIES_MAX: u64 = 65_536;
 /// Maximum rules per policy.
 pub const RULES_MAX: usize = 64;
 
-/// Maximum cohorts per policy.
+/// Maximum cohorts (ranges of birth years, each with its own enrolment date) per policy.
 pub const COHORTS_MAX: usize = 128;
 
 /// Minimum time that a policy may allow for answering, deciding or justifying, in seconds: a
@@ -350,13 +357,13 @@ pub const POLICY_SECONDS_MIN: u32 = 60;
 /// Maximum time that a policy may allow, in seconds: ninety days. See [`POLICY_SECONDS_MIN`].
 pub const POLICY_SECONDS_MAX: u32 = 90 * 86_400;
 
-/// Maximum seconds until the start of care booked as an emergency. An appointment more than a day
-/// away stabilises no patient and can wait for consent.
+/// An emergency is a legal basis only for care that starts within this many seconds. An appointment
+/// more than a day away is not needed to stabilise a patient, so it can wait for consent.
 pub const EMERGENCY_SECONDS_MAX: u64 = 86_400;
 
 /// Minimum journal retention in days: five years including two leap days, as NOM-004-SSA3-2012
-/// (5.4) requires for clinical records. No policy can go lower, so an operator cannot use one to
-/// erase their audit trail.
+/// (5.4) requires for clinical records. No policy may set a shorter retention, so an operator
+/// cannot erase their own audit trail by changing the policy.
 pub const JOURNAL_DAYS_MIN: u16 = 5 * 365 + 2;
 /// Maximum referrals, counting open ones and those closed within a day. Scaling from Minas Gerais
 /// (4,575 daily transfer requests for 21 million people) gives 28,000 a day nationwide, each open
@@ -385,30 +392,31 @@ pub const DECISION_ROWS_MAX: usize = 8;
 /// Maximum exclusion reasons in a decision record.
 pub const DECISION_EXCLUDED_MAX: usize = 32;
 
-/// Maximum services that a search skips because they declined or did not answer. Beyond it the
-/// oldest may get an offer again.
+/// Maximum services that a referral's search skips because they declined or did not answer. At the
+/// limit, the service that has been skipped longest becomes a candidate again.
 pub const SKIPPED_SERVICES_MAX: usize = 256;
 
 /// Maximum institutions with their own referral time limits in a policy.
 pub const REFERRAL_INSTITUTIONS_MAX: usize = 64;
 
-/// Minimum seconds before a search is escalated. Even immediate cases get this long, so that the
-/// worklist shows only what the search could not solve.
+/// Minimum seconds before a referral's search is escalated to the staff worklist. Even patients who
+/// need a place immediately get this long, so that the worklist shows only referrals that the
+/// automatic search could not place.
 pub const SEARCH_SECONDS_MIN: u64 = 10;
 
 /// Maximum seconds from arrival to admission. NOM-027-SSA3-2013, 5.6 allows 12 hours in the
 /// emergency department for causes attributable to the service.
 pub const ADMISSION_TIMEOUT_SECONDS: u64 = 12 * 3_600;
 
-/// Maximum seconds by which a patient may check in early. A patient who comes a day early can still
-/// be seen, but a mistyped ID cannot end a visit in another week.
+/// Maximum seconds by which a patient may check in before their appointment. It allows arriving a
+/// day early, but keeps a mistyped booking ID from ending a visit in another week.
 pub const ARRIVAL_EARLY_SECONDS_MAX: u64 = 36 * 3_600;
 
 /// How much later than announced a patient on the way may arrive, in seconds.
 pub const ARRIVAL_MARGIN_SECONDS: u64 = 30 * 60;
 
-/// Retention of a closed referral in seconds: a day, so that a late answer can be given the
-/// outcome.
+/// Retention of a closed referral in seconds: a day, so that a facility that answers an offer late
+/// can still be told how the referral ended.
 pub const CLOSED_REFERRAL_RETENTION_SECONDS: u64 = 86_400;
 
 /// Maximum conflicting commitments listed in a rejection.
@@ -432,7 +440,7 @@ const _: () = {
     // A referral must be able to retain all of its open offers.
     assert!(INVITATIONS_MAX <= OFFER_CANDIDATES_MAX && OFFER_CANDIDATES_MAX < OFFERS_MAX);
     assert!(OFFER_CANDIDATES_MAX <= CANDIDATES_MAX);
-    // A stream's cached outcomes must suffice to answer the retry of a whole log entry of its
-    // commands.
+    // A stream must cache enough outcomes to answer a retry of all its commands in one full log
+    // entry.
     assert!(STREAM_WINDOW >= 2 * COMMANDS_PER_ENTRY_MAX as u64);
 };

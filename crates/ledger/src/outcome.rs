@@ -1,4 +1,4 @@
-//! Command outcomes. Their numbers are published and never reused.
+//! Command outcomes. Their numeric codes are part of the public API and are never reused.
 
 use crate::limits::ITEMS_MAX;
 use crate::model::{
@@ -29,7 +29,7 @@ pub enum Done {
     Agenda(AgendaId),
     /// Holds or bookings were granted.
     Granted(Granted),
-    /// The report was not newer than the last one and changed nothing.
+    /// The ward's report was not newer than its previous one, so it changed nothing.
     Stale {
         /// The sequence number of the newest report.
         sequence: u64,
@@ -39,8 +39,8 @@ pub enum Done {
         /// The reported number of beds.
         beds: u32,
     },
-    /// The report claims more beds than are registered. The claim is shown to an operator, and the
-    /// excess is subtracted from the free beds.
+    /// The ward's report lists more beds than are registered. The extra beds are subtracted from
+    /// the free beds, and cannot be booked until an operator confirms them.
     ClaimHeld {
         /// Beds registered.
         registered: u32,
@@ -54,20 +54,23 @@ pub enum Done {
     Person(PersonId),
     /// A batch of an institution's affiliation feed was applied.
     FeedApplied {
-        /// Lines that changed something.
+        /// The number of lines in the batch that changed something.
         changed: u32,
-        /// Lines about unregistered people that carry no identifier token.
+        /// The number of lines in the batch that are about unregistered people and carry no
+        /// identifier token.
         unknown: u32,
     },
     /// The consent's ID.
     Consent(ConsentId),
     /// A consent was revoked.
     Withdrawn {
-        /// Dependent bookings that were kept, on another basis or by the patient's decision.
+        /// The number of bookings that depended on the consent and were kept, on another legal
+        /// basis or by the patient's decision.
         kept: u32,
         /// Holds and bookings that were released.
         released: u32,
-        /// Bookings that await the patient's decision.
+        /// The number of bookings for which the patient must still decide whether to keep or
+        /// release them.
         undecided: u32,
     },
     /// The judicial order's ID.
@@ -104,7 +107,7 @@ pub struct Granted {
     pub fencing: Revision,
     /// The number of items.
     pub items: u8,
-    /// The zero-based index of the chosen candidate for each item.
+    /// For each item of the command, the zero-based index of the candidate place that was granted.
     pub choices: [u8; ITEMS_MAX],
 }
 

@@ -9,9 +9,10 @@ use crate::model::{
 };
 use alloc::vec::Vec;
 
-/// Passes the list of rejections to another macro, as `number Name { number mode field: Type, … }`,
-/// where the mode is `one`, `maybe` or `many`. The storage and API encodings are generated from
-/// this list. Each entry has a reason with the same number in `proto/cupo/v1/reason.proto`.
+/// Passes the list of rejections to another macro. Each entry has the form `number Name { number
+/// mode field: Type, … }`, where the mode is `one` (a required field), `maybe` (an `Option`) or
+/// `many` (a `Vec`). The storage and API encodings are generated from this list. Each entry has a
+/// reason with the same number in `proto/cupo/v1/reason.proto`.
 #[macro_export]
 #[rustfmt::skip]
 macro_rules! rejections {
@@ -58,7 +59,8 @@ pub enum Rejection {
         /// A code of a different facility.
         2 one other: Clues,
     },
-    /// The facility, service or agenda has live commitments, which would be stranded.
+    /// The facility, service or agenda still has live holds or bookings, whose patients would be
+    /// left without a place.
     26 HasCommitments {
         /// The number of commitments.
         1 one count: u32,
@@ -106,8 +108,8 @@ pub enum Rejection {
     },
     /// No operator has confirmed the service's number of beds.
     46 CapacityUnconfirmed,
-    /// The acknowledged bed is already free according to the last report, or was never included in
-    /// a report.
+    /// The ward tried to acknowledge a bed as free again, but its last report already counts that
+    /// bed as free or no report included the bed's commitment.
     47 NothingToReturn,
     /// The facility has not sent a report yet.
     48 NeverReported,
@@ -155,9 +157,11 @@ pub enum Rejection {
         /// The start time of that visit.
         1 one starts: Moment,
     },
-    /// The slot is reserved for another channel or kind of visit.
+    /// The slot's quota reserves it for another kind of booking, such as walk-in patients or first
+    /// visits.
     72 OtherQuota,
-    /// The appointments are at different services, or at the same time.
+    /// The two appointments cannot be exchanged, because they are at different services or at the
+    /// same time.
     73 NotExchangeable,
     /// The booking is not a teleconsultation.
     74 NotRemote,
@@ -165,7 +169,7 @@ pub enum Rejection {
     75 PractitionerBusy,
     /// The patient already has the maximum number of visits to this service on that day.
     76 TooManyVisits {
-        /// Those visits.
+        /// The patient's existing visits to the service on that day.
         1 many booking: CommitmentId,
     },
     /// The booking is not part of a series.
@@ -203,14 +207,15 @@ pub enum Rejection {
     92 SlotNotBegun,
     /// The ledger's limit on commitments was reached.
     93 TooManyCommitments,
-    /// Overcapacity needs an author and a reason.
+    /// A booking over capacity needs an identified caller and a reason.
     94 ReasonMissing,
     /// The commitment belongs to a group with other live members, and moving it alone would split
     /// the group.
     95 GrantedTogether,
     /// The person already holds a place of this kind. Only one such hold is allowed at a time.
     96 HoldsAnother {
-        /// The oldest such hold; none when the same command takes another bed of this kind.
+        /// The person's oldest hold of this kind; `None` if the conflict is with another bed in the
+        /// same command.
         1 maybe hold: CommitmentId,
     },
     /// The appointment is too far in the future for an arrival or a completed visit.
@@ -223,15 +228,17 @@ pub enum Rejection {
         /// The existing commitment; empty if the same command takes the slot twice.
         1 many booking: CommitmentId,
     },
-    /// The place was given to another patient after the commitment ended.
+    /// The ended booking cannot be restored, because its place has since been given to another
+    /// patient.
     99 GivenAway,
-    /// The person has a conflicting booking: a bed of the same kind, or an overlapping visit. A
-    /// second one must be requested explicitly.
+    /// The person has a conflicting booking: a bed of the same kind, or an overlapping visit. To
+    /// book anyway, the request must explicitly allow the conflict.
     100 HasAnother {
         /// The conflicting bookings; empty if the conflict is within the same command.
         1 many booking: CommitmentId,
     },
-    /// Both patients are in the same ward, which assigns its own beds.
+    /// The two patients cannot exchange beds because they are in the same ward, and a ward assigns
+    /// its individual beds itself.
     101 SameWard,
     /// The booking does not have the status that the correction would undo.
     102 NotRecorded,
@@ -245,7 +252,7 @@ pub enum Rejection {
     /// The ID or identifier token belongs to another person. If both are the same individual, merge
     /// them.
     111 PersonTaken,
-    /// They are the same person already.
+    /// The two records to be merged already belong to the same person.
     112 SamePerson,
     /// The person has only a temporary record. Merge it into a registered one first.
     113 PersonTemporary,
@@ -312,7 +319,7 @@ pub enum Rejection {
     137 UnknownOrder,
     /// The order was ended or has expired.
     138 OrderOver,
-    /// The second signature must be another officer's.
+    /// A judicial order must be countersigned by a different officer than the one who entered it.
     139 SameOfficer,
     /// The consent request does not exist or has expired.
     140 UnknownConsentRequest,
@@ -327,7 +334,8 @@ pub enum Rejection {
     },
     /// The operation needs an identified caller with a permitted role.
     144 RoleMissing,
-    /// A consent given without the person's own credential needs a witness.
+    /// A consent needs a witness if it is given through a channel where the person does not sign in
+    /// themselves (counter, telephone or paper).
     145 WitnessMissing,
     /// The booking has no envelope.
     146 NoEnvelope,
@@ -356,7 +364,8 @@ pub enum Rejection {
     },
     /// The referral has changed since it was read. Read it again.
     162 ReferralMoved {
-        /// Its current round.
+        /// The referral's current round: a counter that increases whenever its offers or its
+        /// urgency change.
         1 one round: u32,
     },
     /// The operation is not allowed at the referral's current stage.
@@ -371,7 +380,8 @@ pub enum Rejection {
         /// The offer's outcome.
         1 one answer: OfferAnswer,
     },
-    /// The service already declined or did not answer in this search. Widen the search first.
+    /// The service already declined or ignored an offer for this referral. It can get another offer
+    /// only after the search is widened.
     166 PassedOver {
         /// The service.
         1 one service: ServiceId,
@@ -385,7 +395,8 @@ pub enum Rejection {
     168 NotAnEmergency,
     /// The ward's last beds are reserved for its own institution's affiliates.
     169 Reserved,
-    /// The hold belongs to a referral: answer its offer, or close it.
+    /// The hold belongs to a referral and cannot be changed directly. Answer the referral's offer
+    /// or close the referral instead.
     170 OfReferral {
         /// The referral.
         1 one referral: ReferralId,
@@ -418,7 +429,7 @@ macro_rules! define {
         }
 
         impl Rejection {
-            /// Its published number.
+            /// Returns the rejection's numeric code, which is part of the public API.
             #[must_use]
             pub const fn number(&self) -> u16 {
                 match self { $(Self::$name { .. } => $number,)* }
@@ -429,8 +440,8 @@ macro_rules! define {
 rejections!(define);
 
 impl Rejection {
-    /// Returns the [`Denial`] that explains why there is no legal basis, or `None` for any other
-    /// rejection. Such attempts are recorded as events.
+    /// If the command was rejected for lack of a legal basis, returns the [`Denial`] that says why;
+    /// otherwise `None`. Such rejections are recorded in the journal.
     #[must_use]
     pub const fn denial(&self) -> Option<Denial> {
         Some(match self {

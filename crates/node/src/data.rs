@@ -55,7 +55,8 @@ pub(super) fn identity(config: &Configuration) -> Identity {
     Identity {
         cluster: config.cluster.id(),
         node: config.node.node,
-        // Never 0, which means an unknown store.
+        // The `incarnation` field holds the random ID of this data directory. It is never 0,
+        // because peers use 0 to mean an unknown store.
         incarnation: rand::random::<u128>().max(1),
         fingerprint: config.cluster.fingerprint(),
     }

@@ -1,5 +1,6 @@
-//! Checks, at start and at restore, that the identity keys are the ones that the data were written
-//! with. With other keys, every registered CURP would be taken for a new person.
+//! Checks, at start and at restore, that the configured identity keys are the ones that the data
+//! was written with. These keys derive pseudonymous tokens from CURPs (national person IDs), so
+//! with other keys every registered person would be taken for a new one.
 //!
 //! Nodes also compare keys with each other, but that cannot detect keys that changed on all nodes
 //! at once.
@@ -27,7 +28,7 @@ pub struct KeyOptions {
     pub accept_other_keys: bool,
 }
 
-/// What the operator should know about the keys of a restore that proceeds.
+/// A warning about the identity keys, for the operator of a restore that goes ahead despite it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum KeyWarning {
     /// The keys could not be verified, because the restored data contain no key fingerprints.
@@ -36,8 +37,8 @@ pub enum KeyWarning {
     Mismatch(KeyMismatch),
 }
 
-/// The fingerprints that a node's directory records. An unreadable file counts as none, so that it
-/// never prevents a start or a restore.
+/// Returns the identity key fingerprints recorded in a node's data directory. An unreadable file is
+/// treated as empty, so that it never prevents a start or a restore.
 pub(crate) fn recorded(disk: &dyn Disk) -> Fingerprints {
     key_fingerprints::read(disk, IDENTITY_DIR).unwrap_or_else(|error| {
         tracing::warn!(%error, "cannot read key fingerprints; identity keys are not verified");
@@ -45,12 +46,14 @@ pub(crate) fn recorded(disk: &dyn Disk) -> Fingerprints {
     })
 }
 
-/// Records fingerprints in a node's directory. A node without keys keeps the previous record.
+/// Records the fingerprints of the identity keys in a node's data directory. If `keys` is empty,
+/// the previous record is left unchanged.
 pub(crate) fn record(disk: &dyn Disk, keys: &Fingerprints) -> Result<(), StoreError> {
     if keys.is_empty() { Ok(()) } else { key_fingerprints::write(disk, IDENTITY_DIR, keys) }
 }
 
-/// The recorded and the configured keys of a starting node.
+/// The identity key fingerprints of a starting node: those recorded with its data, and those of the
+/// configured keys.
 pub(crate) struct KeyRecord {
     disk: Arc<dyn Disk>,
     recorded: Fingerprints,
@@ -97,7 +100,8 @@ fn mismatch(fit: KeyCheck) -> Option<KeyMismatch> {
     fit.mismatched_version.map(|version| KeyMismatch::Different { version }).or(missing)
 }
 
-/// Checks the keys of the node that a cluster is restored to.
+/// Checks that the identity keys of the node being restored to match the recovered data. Returns a
+/// warning if the restore may proceed despite a mismatch or without verification.
 pub(crate) fn restore(
     recovery: &Recovery,
     recorded: &Fingerprints,
@@ -111,7 +115,8 @@ pub(crate) fn restore(
         tokens.into_iter().any(|Token { version, bytes }| is_registered(view, version, bytes))
     });
     // Without recorded fingerprints, a missing key may simply have been retired long ago. In that
-    // case the keys are certainly wrong only if no person's token uses any of their versions.
+    // case the configured keys are certainly wrong only if no person has a token made with any of
+    // their versions.
     let is_certain = !recorded.is_empty() || (keys.is_some() && !fit.any_present);
     match mismatch(fit) {
         Some(mismatch) if is_certain && !options.accept_other_keys => Err(mismatch),

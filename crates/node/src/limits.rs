@@ -9,15 +9,16 @@ pub const PEER_MESSAGE_BYTES_MAX: usize = replica::limits::PEER_BODY_BYTES_MAX +
 /// connection is never the bottleneck.
 pub const PEER_WINDOW_BYTES: u32 = 8 << 20;
 
-/// The maximum bytes of entries that may be queued ahead of a heartbeat: as much as a slow link can
-/// send in one heartbeat interval.
+/// The maximum bytes of log entries that may be queued on a peer connection ahead of a heartbeat:
+/// as much as a slow link can send in one heartbeat interval.
 pub const PEER_HEARTBEAT_BYTES_MAX: usize = 256 << 10;
 
 /// The maximum number of peers with cached connections; more than a cluster has members.
 pub const PEERS_MAX: usize = 64;
 
-/// The maximum consensus calls in flight to one peer. Appends are few; gossip and read-index calls
-/// are small. This is also the highest limit of any kind of peer stream.
+/// The maximum number of consensus calls in flight to one peer. This many are affordable because
+/// few of them are appends, and gossip and read-index calls are small. No other kind of peer call
+/// has a higher limit.
 pub const PEER_CONSENSUS_CALLS_MAX: usize = 64;
 
 /// The maximum forwarded batches in flight to one peer. The replica's own limit is lower.
@@ -27,7 +28,8 @@ pub const PEER_FORWARDING_CALLS_MAX: usize = 32;
 /// disk, with little memory.
 pub const PEER_BULK_CALLS_MAX: usize = 4;
 
-/// The maximum streams per peer connection: the active one, plus any that are closing.
+/// The maximum number of gRPC streams per peer connection. Only one is active; the rest of the
+/// limit allows for streams that are still closing.
 pub const PEER_STREAMS_MAX: u32 = 8;
 
 const _: () = {
@@ -38,8 +40,8 @@ const _: () = {
     assert!(configuration::limits::MEMBERS_MAX <= replica::limits::MEMBERS_MAX);
 };
 
-/// The maximum peer connections: three channels in each direction per member, plus those being
-/// replaced.
+/// The maximum number of peer connections: for each member, three in each direction (consensus,
+/// forwarding and bulk transfers), plus room for connections that are being replaced.
 pub const PEER_CONNECTIONS_MAX: usize = 256;
 
 /// Descriptors reserved for peer connections, log and journal segments, one checkpoint being

@@ -178,8 +178,9 @@ fn gateway_settings(config: &Configuration, signer: Signer) -> gateway::Settings
     }
 }
 
-/// Waits until the node knows a leader and agrees with its peers. Then records its identity keys,
-/// which the peers have accepted, and prints that it is ready.
+/// Waits until the node knows a leader and has not diverged from its peers, which means that they
+/// accept its identity keys. Then records the fingerprints of those keys, and prints that the node
+/// is ready.
 async fn announce_when_ready(replica: Replica, node: u64, key_record: KeyRecord) {
     let leader = loop {
         let status = replica.status();

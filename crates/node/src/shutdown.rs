@@ -35,8 +35,8 @@ impl ShutdownSignal {
     }
 }
 
-/// Prints the fatal error and exits immediately, because a node that keeps running without
-/// consensus is useless. The process supervisor restarts it.
+/// Prints the fatal error and exits the process immediately, because a node that keeps running
+/// without taking part in consensus is useless. The process supervisor restarts the node.
 pub(super) fn fatal(reason: &Fatal) {
     // If stderr is closed, there is nowhere to report the error.
     let _ = explain(reason).print(io::stderr(), process::current());

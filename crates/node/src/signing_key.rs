@@ -9,7 +9,8 @@ use std::path::Path;
 
 /// The name of the generated key file in the data directory.
 const FILE: &str = "signing-key";
-/// The maximum bytes read from a key file: the digits plus trailing whitespace.
+/// The maximum bytes read from a key file: enough for the key's 64 hexadecimal digits plus trailing
+/// whitespace.
 const FILE_BYTES_MAX: u64 = 80;
 
 /// Loads the configured key file, which must exist. If none is configured, loads the key in the

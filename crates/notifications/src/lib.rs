@@ -1,11 +1,13 @@
-//! Reminds patients of their appointments and announces changes, at least once.
+//! Reminds patients of their appointments and announces changes, delivering each message at least
+//! once.
 //!
-//! A [`round`] applies new journal events to the [`outbox`], finds what is due (`timing`), reads
-//! those bookings and groups them (`visit`), compares them with what each patient knows (`plan`),
-//! and passes the `text` to one of the [`channels`].
+//! A [`round`] applies new journal events to the [`outbox`], finds the reminders that are due
+//! (`timing`), fetches those bookings and groups them into visits (`visit`), compares the visits
+//! with what each patient was last told (`plan`), and passes the message (`text`) to one of the
+//! [`channels`].
 //!
-//! Invariant: once a round has delivered everything, the last message about a visit states its
-//! true time, place and modality, even if the receiver drops ids that it has seen.
+//! Invariant: once a round has delivered everything, the last message about a visit states its true
+//! time, place and modality, even if the receiver drops messages whose ID it has already seen.
 
 pub mod channels;
 mod error;

@@ -13,14 +13,15 @@ pub const OUTBOX_BYTES_MAX: usize = OUTBOX_APPOINTMENTS_MAX * 768;
 /// twice after a crash.
 pub const REMINDERS_UNSAVED_MAX: usize = 256;
 
-/// Maximum lead time of a reminder, in hours: thirty days.
+/// The earliest that a reminder can be sent, in hours before the appointment: thirty days.
 pub const REMINDER_HOURS_MAX: i64 = 720;
 
 /// Maximum age, in seconds, of a move or cancellation that is still announced. Without this limit,
 /// a new outbox would announce years of old changes from the journal.
 pub const CHANGE_NOTICE_SECONDS: u64 = 7 * 86_400;
 
-/// A patient's bookings that start within this many seconds of each other are examined together.
+/// A patient's bookings that start within this many seconds of each other are handled as a group,
+/// because they may form one visit.
 pub const RELATED_BOOKINGS_SECONDS: u64 = 6 * 3_600;
 
 /// Shortest and longest backoff after a temporary delivery failure, in seconds.
@@ -32,7 +33,7 @@ pub const RETRY_MISCONFIGURED_SECONDS: (u64, u64) = (15 * 60, 3_600);
 /// The longest `Retry-After` that is honoured, in seconds.
 pub const RETRY_AFTER_SECONDS_MAX: u64 = 86_400;
 
-/// Deferred messages in a row after which the whole channel backs off.
+/// After this many messages in a row are deferred, all sending on the channel pauses.
 pub const DEFERRALS_IN_A_ROW_MAX: usize = 5;
 
 /// The allowed size of a webhook secret in bytes, as specified by Standard Webhooks.

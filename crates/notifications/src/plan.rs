@@ -29,11 +29,11 @@ pub struct Options<'a> {
 pub struct Message {
     /// The payload for the receiver.
     pub reminder: Reminder,
-    /// The bookings of its visit.
+    /// The IDs of the bookings that make up the visit.
     pub ids: Vec<u64>,
     /// The time zone of the patient's facility.
     pub zone: String,
-    /// The facts that it states.
+    /// The details of the visit that the message states.
     pub facts: VisitDetails,
     /// The lead time, in hours before the start, of the reminder that this message delivers or
     /// makes unnecessary.
@@ -42,7 +42,8 @@ pub struct Message {
     version: u64,
 }
 
-/// The previous attempt and announced version of each booking, saved by [`Outbox::begin_send`].
+/// For each booking of a message, the values of `attempt` and `announced` before
+/// [`Outbox::begin_send`] changed them, so that the change can be undone.
 pub type PreviousAttempts = Vec<(Option<Attempt>, u64)>;
 
 impl Outbox {
@@ -84,8 +85,9 @@ impl Outbox {
     fn single_visit(&mut self, reading: FetchedBooking, now: Moment) -> Option<Visit> {
         let stored = self.stored.appointments.get_mut(&reading.id)?;
         if let Some(end) = reading.booking.end_time.filter(|_| stored.booked) {
-            // The booking has ended, but the journal has not shown why yet. Wait for that event,
-            // since the booking may have been moved or its patient may have died.
+            // The booking has ended, but the journal event that says why has not been read yet.
+            // Wait for that event, since the booking may have been moved or its patient may have
+            // died.
             if now.seconds().saturating_sub_signed(end.seconds) < JOURNAL_LAG_SECONDS {
                 return None;
             }
@@ -191,8 +193,9 @@ impl Outbox {
         outdated.into_iter().min_by_key(|(rank, _)| *rank).map(|(_, known)| known)
     }
 
-    /// Returns a version that no other message about this visit has. A retry gets the same version,
-    /// and usually so does the same notice from another outbox.
+    /// Returns the version number to put in the ID of a change notice, so that the ID differs from
+    /// those of all other messages about this visit. A retry gets the same version, and usually so
+    /// does the same notice sent from another outbox.
     fn version(&mut self, id: &str, visit: &Visit) -> u64 {
         let ids = visit.ids();
         let all = || ids.iter().map(|id| &self.stored.appointments[id]);
@@ -256,7 +259,8 @@ fn complete_known_details(entry: &mut Appointment, reading: &FetchedBooking, fac
             entry.known.start.clone_from(&facts.start);
         }
     }
-    // Release 1e63d4c stored no facility.
+    // Use the visit's facility if the stored one is only a participant's, or if none is stored, as
+    // in outboxes written by release 1e63d4c.
     if reading.has_participant_at(&entry.known.facility) || entry.facility.is_empty() {
         entry.known.facility.clone_from(&facts.facility);
     }

@@ -19,13 +19,15 @@ use wire::names::code;
 
 use wire::v1::{ErrorReason, Facility, GetBookingResponse, TailEventsResponse};
 
-/// The clock, the cluster and the channel.
+/// The outside services that a round of reminders uses: the clock, the cluster and the delivery
+/// channel.
 #[allow(async_fn_in_trait, reason = "a round runs on one thread, so no future must be `Send`")]
 pub trait Environment {
     /// The current time.
     fn now(&self) -> Moment;
 
-    /// Passes the journal of a facility, or of all, to `apply`, from a revision to its end.
+    /// Reads the journal of `facility` (empty for all facilities) from revision `first` to the end,
+    /// and passes each batch of events to `apply`.
     async fn journal(
         &self,
         facility: String,
@@ -39,7 +41,8 @@ pub trait Environment {
     /// A facility's record.
     async fn facility(&self, clues: Clues) -> Result<Facility, Error>;
 
-    /// Delivers a message. The outer error ends the round.
+    /// Delivers a message. The inner error is a failed delivery; the outer error is fatal and ends
+    /// the round.
     fn send(&self, reminder: &Reminder) -> Result<Result<(), DeliveryError>, LocalError>;
 
     /// Shows a warning to the operator.
@@ -118,9 +121,11 @@ async fn catch_up(environment: &impl Environment, outbox: &mut Outbox) -> Result
     }
     let apply = |batch: &_| outbox.apply(batch, environment.now());
     match environment.journal(facility.clone(), next, apply).await {
-        // After a restore the journal starts at a later revision.
+        // The revision `next` is no longer in the journal, for example after a restore from a
+        // backup.
         Err(Error::Client(error)) if error.reason() == Some(ErrorReason::RevisionCompacted) => {
-            // The events in between are lost, so every booking is read again.
+            // The events between `next` and the journal's new start are lost, so mark every booking
+            // to be fetched again.
             outbox.stored.appointments.values_mut().for_each(|entry| entry.mark_changed(next));
             environment
                 .journal(facility, 0, |batch| outbox.apply(batch, environment.now()))

@@ -56,8 +56,9 @@ impl From<Template> for Message {
 }
 
 impl Template {
-    /// Selects the message that updates a patient from the known facts to the current ones.
-    /// `is_released` marks a released hold, which the patient knows only as an offer.
+    /// Selects the template that tells a patient how their visit changed from the `known` details
+    /// to the `current` ones. `is_released` is true for a released hold, which the patient knows
+    /// only as a waiting-list offer.
     pub fn for_change(
         known: &VisitDetails,
         current: &VisitDetails,
@@ -104,15 +105,15 @@ impl Template {
 pub struct Reminder {
     /// The idempotency key: the same on a resend, and different for any other message.
     pub id: String,
-    /// The name of the visit's first booking.
+    /// The resource name of the visit's first booking.
     pub booking: String,
-    /// The person's number.
+    /// The patient's person ID.
     pub person: String,
     /// Where the patient goes.
     pub facility: String,
-    /// RFC 3339, in the facility's local time.
+    /// The start of the visit, in RFC 3339 and in the facility's local time.
     pub start_time: String,
-    /// Whether its slot is closed.
+    /// Whether the visit's slot has been closed.
     pub stranded: bool,
     /// The text in Spanish.
     pub text_es: String,

@@ -41,13 +41,15 @@ impl QuietHours {
         (since < self.seconds).then_some(since)
     }
 
-    /// Returns the lead time, from `before`, of the latest reminder that is due. A reminder that
-    /// would fall in the quiet hours is due an hour before they begin, since after they end it may
-    /// be too late to travel.
+    /// Returns the lead time of the latest reminder that is due. `before` lists the reminders' lead
+    /// times, in hours before `start`. A reminder that would fall in the quiet hours is due an hour
+    /// before they begin, since after they end it may be too late for the patient to travel.
     pub fn due(self, before: &[u16], zone: Zone, start: Moment, now: Moment) -> Option<u16> {
         let is_due = |hours: &u16| {
             let mut at = start.seconds().saturating_sub(u64::from(*hours) * u64::from(HOUR));
-            // Adjust twice, because the night when daylight saving ends is an hour longer.
+            // Move a time in the quiet hours back to an hour before they begin. Do it twice,
+            // because one step may not be enough on the night when daylight saving ends, which is
+            // an hour longer.
             for _ in 0..2 {
                 let since = self.since(zone, Moment::from_seconds(at));
                 at = at.saturating_sub(since.map_or(0, |since| since + HOUR).into());

@@ -19,11 +19,12 @@ pub struct FetchedBooking {
     pub id: u64,
     /// The booking.
     pub booking: Commitment,
-    /// The teleconsultation that it belongs to; without participants if there is none.
+    /// The teleconsultation that the booking belongs to. It has no participants if the booking is
+    /// an ordinary visit.
     pub teleconsultation: Teleconsultation,
     /// The facility that the patient goes to.
     pub facility: Facility,
-    /// The revision at which it was read.
+    /// The revision at which the booking was read.
     pub revision: u64,
 }
 
@@ -42,7 +43,7 @@ pub fn facility_of(response: &GetBookingResponse, stored: &Appointment) -> Optio
 }
 
 impl FetchedBooking {
-    /// Returns whether one of its participants is at this facility.
+    /// Returns whether one of the teleconsultation's participants is at `facility`.
     pub fn has_participant_at(&self, facility: &str) -> bool {
         self.teleconsultation
             .sides
@@ -50,7 +51,8 @@ impl FetchedBooking {
             .any(|participant| participant.name.split('/').nth(1) == Some(code(facility)))
     }
 
-    /// Returns whether it has a participant at any other facility.
+    /// Returns whether one of the teleconsultation's participants is at a facility other than
+    /// `facility`.
     pub fn has_participant_outside(&self, facility: &str) -> bool {
         self.teleconsultation
             .sides
@@ -111,18 +113,20 @@ impl FetchedBooking {
 /// One appointment from the patient's point of view.
 #[derive(Debug)]
 pub struct Visit {
-    /// Its bookings, earliest first; at least one.
+    /// The visit's bookings, earliest first; at least one.
     pub bookings: Vec<FetchedBooking>,
     /// The start time.
     pub start: Moment,
-    /// The current facts.
+    /// The visit's current details, as a message would state them.
     pub facts: VisitDetails,
-    /// The visit number that each booking had before the bookings were merged into this visit.
+    /// The visit number (the booking ID shown in messages) that each booking had before the
+    /// bookings were merged into this visit.
     numbers: Vec<u64>,
 }
 
 impl Visit {
-    /// The visit of one booking; `None` if it needs no message, as after the patient's arrival.
+    /// Builds a visit from a single booking. Returns `None` if the booking needs no message, for
+    /// example after the patient's arrival.
     pub fn from_booking(
         fetched: FetchedBooking,
         stored: &Appointment,
@@ -150,7 +154,8 @@ impl Visit {
         Some(Self { bookings: vec![fetched], start, facts, numbers: vec![number] })
     }
 
-    /// Merges the parts that form a single visit. The result is ordered by start.
+    /// Merges the single-booking visits in `parts` that are one visit for the patient. The result
+    /// is ordered by start time.
     pub fn merge(mut parts: Vec<Self>) -> Vec<Self> {
         parts.sort_by_key(|part| (part.start, part.facts.number));
         let mut visits: Vec<Self> = Vec::new();
@@ -177,12 +182,12 @@ impl Visit {
             && (self.numbers.contains(&part.facts.number) || is_adjacent)
     }
 
-    /// The numbers of its bookings.
+    /// Returns the IDs of the visit's bookings.
     pub fn ids(&self) -> Vec<u64> {
         self.bookings.iter().map(|fetched| fetched.id).collect()
     }
 
-    /// Its earliest booking.
+    /// Returns the visit's earliest booking.
     pub fn first(&self) -> &FetchedBooking {
         &self.bookings[0]
     }

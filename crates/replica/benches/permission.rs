@@ -1,7 +1,7 @@
-//! Benchmarks the legal-basis check through consensus. Two clusters with the same people and
-//! consents take turns making the same bookings; only one has a policy, and so performs the check.
-//! That isolates its cost: comparing with anonymous bookings would also remove the cost of storing
-//! and indexing the patient.
+//! Benchmarks the cost of checking a booking's legal basis, with commands going through consensus.
+//! Two clusters with the same people and consents take turns making the same bookings; only one has
+//! a policy, and so performs the check. This isolates the check's cost: comparing with anonymous
+//! bookings would also remove the cost of storing and indexing the patient.
 //!
 //! `cargo bench -p replica --bench permission`; set `CUPO_BENCH_DIR` to choose the directory.
 

@@ -28,7 +28,8 @@ pub(crate) struct Core {
     pub store: u128,
     /// The highest feature level that this binary supports.
     pub level: FeatureLevel,
-    /// This node's jurisdiction, and those allowed for members.
+    /// This node's legal jurisdiction, and the jurisdictions in which cluster members may be
+    /// located.
     pub residency: Residency,
     /// The fingerprints of this node's identity keys, by version.
     pub identity_keys: Arc<BTreeMap<u32, u64>>,
@@ -58,7 +59,7 @@ impl Core {
 }
 
 /// The cluster's clock: the time according to a quorum of the voters' clocks, or this node's own
-/// time if there are too few samples of them.
+/// time if it has sampled too few of those clocks.
 pub(crate) struct ClusterClock {
     pub clocks: Arc<Clocks>,
     pub metrics: watch::Receiver<Metrics>,

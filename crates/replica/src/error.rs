@@ -45,7 +45,7 @@ pub enum StartError {
 /// The reason why the feature level was not raised.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum RaiseError {
-    /// Some members do not support the level.
+    /// Some cluster members do not support the feature level.
     #[error(
         "feature level {level} must be supported by every member, but {}: upgrade and start \
          them, or remove those that are gone",
@@ -92,7 +92,7 @@ pub enum ProposeError {
         /// The time to wait before retrying.
         retry_after: Duration,
     },
-    /// The disk is nearly full. Nothing was applied.
+    /// The disk of the leader or of this node is nearly full. Nothing was applied.
     #[error("the disk of the leader or of this node is nearly full: free space on it")]
     Full,
     /// The call has no commands, or exceeds the limits.
@@ -110,8 +110,8 @@ pub enum ProposeError {
         /// The maximum total size, in bytes.
         bytes_bound: usize,
     },
-    /// Nodes have diverged and no majority is known. No commands are accepted until an operator
-    /// intervenes.
+    /// The nodes' ledger states differ, and no state is known to have a majority. No commands are
+    /// accepted until an operator intervenes.
     #[error("nodes disagree about the state and there is no majority: contact the operators")]
     Diverged,
     /// This node is stopping. Nothing was applied.
@@ -284,7 +284,7 @@ pub enum MembershipError {
         /// The problem with the list.
         reason: String,
     },
-    /// Another change is in progress, or this one timed out. It can be retried.
+    /// Another membership change is in progress, or this change timed out. Retrying resumes it.
     #[error("the change is not complete ({reason}): retry to resume it")]
     Incomplete {
         /// The step at which the change stopped.

@@ -1,5 +1,5 @@
-//! A small synthetic country for tests and benchmarks: facilities with one ward and one agenda
-//! each, and bookings.
+//! A small synthetic ledger for tests and benchmarks: facilities with one ward and one agenda each,
+//! and bookings.
 
 use ledger::model::{
     AddedField, AgendaId, AgendaShape, Author, BedArea, BedCount, BedType, CommitmentId,
@@ -30,8 +30,8 @@ pub struct SyntheticCountry {
 }
 
 impl SyntheticCountry {
-    /// Creates facilities, each with a ward of 100 free beds and an agenda of [`SLOTS`] slots for
-    /// two patients.
+    /// Creates a ledger with `facilities` facilities. Each has a ward of 100 free beds and an
+    /// agenda of [`SLOTS`] slots, with room for two patients per slot.
     pub fn new(facilities: u32) -> Self {
         let mut country = Self {
             ledger: Ledger::new(1),

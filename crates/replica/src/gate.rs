@@ -49,12 +49,12 @@ impl Gate {
         self.transferring_leadership.load(Ordering::Acquire)
     }
 
-    /// Records whether nodes have diverged with no known majority.
+    /// Records whether the nodes' ledger states differ, with no state known to have a majority.
     pub fn set_diverged(&self, diverged: bool) {
         self.diverged.store(diverged, Ordering::Release);
     }
 
-    /// Returns whether nodes have diverged with no known majority.
+    /// Returns whether the nodes' ledger states differ, with no state known to have a majority.
     pub fn is_diverged(&self) -> bool {
         self.diverged.load(Ordering::Acquire)
     }

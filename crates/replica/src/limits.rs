@@ -6,19 +6,22 @@ use std::time::Duration;
 /// The maximum number of commands per call. The largest bulk request in any benchmark has 8,189.
 pub const CALL_COMMANDS_MAX: usize = 8_192;
 
-/// The maximum encoded size of a call: the largest call at a generous 512 bytes per command.
+/// The maximum encoded size of one call's commands, in bytes. It allows the maximum number of
+/// commands at a generous 512 bytes each.
 pub const CALL_BYTES_MAX: usize = 4 << 20;
 
 /// The maximum number of commands per group (the calls that are batched into one log entry), unless
-/// a single call is larger. A group is applied without yielding, at about a microsecond per
-/// command, and other work should wait only a few milliseconds.
+/// a single call is larger. Applying a group takes about a microsecond per command and does not
+/// yield, so this limit keeps other tasks from waiting more than a few milliseconds.
 pub const GROUP_COMMANDS_MAX: usize = 8_192;
 
-/// The maximum encoded size of a group, unless a single call is larger.
+/// The maximum encoded size of a group (the calls that are batched into one log entry), unless a
+/// single call is larger.
 pub const GROUP_BYTES_MAX: usize = 2 << 20;
 
-/// The maximum number of groups that the leader has in flight. While the first is replicated, the
-/// second is synced locally. A third keeps the pipeline full when responses are late.
+/// The maximum number of groups of commands (log entries) that the leader has in flight. While the
+/// first is replicated, the second is synced locally. A third keeps the pipeline full when
+/// responses are late.
 pub const GROUPS_IN_FLIGHT_MAX: usize = 3;
 
 /// The minimum number of commands in a group that is sent while other groups are in flight.
@@ -31,8 +34,8 @@ pub const PIPELINED_GROUP_COMMANDS_MIN: usize = 512;
 /// new commands.
 pub const GATHER_YIELDS_MAX: usize = 16;
 
-/// The maximum number of groups that a follower has forwarded to the leader and not yet had
-/// answered. The leader batches their commands into its own groups.
+/// The maximum number of groups of commands that a follower has forwarded to the leader and is
+/// awaiting responses for. The leader batches the forwarded commands into its own log entries.
 pub const FORWARDS_IN_FLIGHT_MAX: usize = 8;
 
 /// The maximum number of commands queued on a node: two seconds at full load. Further callers are
@@ -82,11 +85,13 @@ pub const CATCH_UP_BYTES_MAX: usize = 1 << 20;
 /// The capacity of the log writer's queue. openraft has few requests open at a time.
 pub const LOG_QUEUE_MAX: usize = 4_096;
 
-/// The number of revisions between the digests that nodes compare.
+/// The number of revisions between two ledger digests (state hashes) that nodes compare to detect
+/// divergence.
 pub const DIGEST_INTERVAL: u64 = 256;
 
-/// The number of retained digests: several seconds at full load, so that a slightly lagging node
-/// can still compare with its peers.
+/// The number of recent ledger digests (state hashes) that a node retains. They cover several
+/// seconds at full load, so that a slightly lagging node can still compare its state with its
+/// peers'.
 pub const DIGESTS_MAX: usize = 1_024;
 
 /// The number of newest digests sent in one gossip message.
@@ -113,7 +118,7 @@ pub const CLOCK_SAMPLE_AGE_MAX: Duration = Duration::from_secs(10);
 /// flight is not followed by another for the same deadline.
 pub const TICK_INTERVAL_MIN: Duration = Duration::from_millis(20);
 
-/// The delay before a group is resent to a leader that did not accept it.
+/// The delay before a group of commands is resent to a leader that did not accept it.
 pub const RETRY_DELAY: Duration = Duration::from_millis(20);
 
 /// The retry delay suggested to callers when there is no quorum: the duration of an election.
@@ -122,16 +127,17 @@ pub const NO_QUORUM_RETRY: Duration = Duration::from_secs(1);
 /// The retry delay suggested to callers when the queue is full: the time to drain it.
 pub const OVERLOADED_RETRY: Duration = Duration::from_millis(500);
 
-/// The free disk space below which no more commands are accepted. It leaves space for the active
-/// log segment, a checkpoint's pack and the journal, and for rewriting the last segment of each at
-/// startup.
+/// The free disk space, in bytes, below which no more commands are accepted. It leaves room for the
+/// active log segment, a checkpoint's pack file and the journal, and for rewriting the last
+/// segments of the log and the journal at startup.
 pub const FREE_BYTES_MIN: u64 = 128 << 20;
 
 /// The interval between checks of the free disk space.
 pub const FREE_BYTES_INTERVAL: Duration = Duration::from_millis(500);
 
-/// The interval at which an up-to-date history checks whether the journal's oldest segment has
-/// expired. A segment holds days of events, so an hour would do, but a minute costs nothing either.
+/// The interval at which the history indexer, once caught up, checks whether the journal's oldest
+/// segment has expired. A segment holds days of events, so checking hourly would be enough, but
+/// checking every minute costs almost nothing.
 pub const RETENTION_INTERVAL: Duration = Duration::from_secs(60);
 
 /// The interval between journal syncs. It affects only how soon readers of the journal see new
@@ -155,9 +161,9 @@ pub const WATCHERS_MAX: usize = 4_096;
 /// numbers.
 pub const RESTORED_NUMBERS_EPOCH_SECONDS: u64 = 1_767_225_600;
 
-/// The margin for clock error that each incarnation adds to a restored cluster's first number, in
-/// seconds. A later restore with a higher incarnation still starts above an earlier one if its
-/// clock is behind by this much.
+/// The number of seconds per incarnation that a restore adds to the clock time from which it
+/// derives the cluster's first revision and IDs. A later restore has a higher incarnation, so its
+/// numbers still start above those of an earlier restore if its clock is behind by this much.
 pub const RESTORED_CLOCK_MARGIN_SECONDS: u64 = 600;
 
 /// How long a failed background task is listed in the status after its last failure.

@@ -39,8 +39,8 @@ pub struct ClusterIdentity {
 pub struct Residency {
     /// This node's jurisdiction.
     pub local: Jurisdiction,
-    /// The jurisdictions allowed for members. The set is equal on all nodes, and is part of the
-    /// fingerprint.
+    /// The jurisdictions in which members may be located. The set is equal on all nodes, and is
+    /// part of the cluster's configuration fingerprint.
     pub allowed: BTreeSet<Jurisdiction>,
 }
 
@@ -69,7 +69,8 @@ pub struct MemberLevel {
     pub supported: Result<FeatureLevel, String>,
 }
 
-/// Describes the members that are behind.
+/// Describes the members that do not support the wanted feature level or did not respond, for an
+/// error message.
 pub(crate) fn describe_behind(behind: &[MemberLevel]) -> String {
     let mut text = String::new();
     for MemberLevel { member, supported } in behind {

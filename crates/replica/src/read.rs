@@ -35,7 +35,8 @@ pub(crate) struct ReadIndexRequestMessage {}
 /// The leader's response with the read index.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct ReadIndexMessage {
-    /// False if the responding node is not the leader, or has no quorum.
+    /// Whether the responding node confirmed its leadership with a quorum. False if it is not the
+    /// leader, or has no quorum.
     #[prost(bool, tag = "1")]
     pub confirmed: bool,
     #[prost(uint64, tag = "2")]
@@ -73,7 +74,8 @@ impl Reader {
                 if self.age() <= age_max {
                     return Ok(self.core.published.view());
                 }
-                // A leader may just have been elected, so briefly try a linearizable read.
+                // The local view is too old, but a leader may just have been elected, so briefly
+                // try a linearizable read before failing.
                 match self.linearizable(deadline.min(Instant::now() + CONFIRM_INTERVAL)).await {
                     Ok(view) => Ok(view),
                     Err(_) => Err(ReadError::TooOld { age: self.age(), age_max }),
@@ -97,8 +99,8 @@ impl Reader {
         };
         let mut positions = self.core.published.subscribe();
         let applied = positions.wait_for(|position| position.index >= index);
-        // Release the position's lock before taking the state's, because the state machine needs
-        // both.
+        // Reduce the result to a bool, which releases the lock on the watched position before
+        // `view` below locks the state. The state machine needs both locks.
         let applied =
             tokio::time::timeout_at(deadline, applied).await.is_ok_and(|reached| reached.is_ok());
         if applied { Ok(self.core.published.view()) } else { Err(no_quorum) }
@@ -178,7 +180,8 @@ impl ReadIndexTask {
         }
     }
 
-    /// Runs one round, and returns the read index as of its start.
+    /// Asks the leader to confirm its leadership once. Returns the read index: the log index that
+    /// this node must have applied to see everything committed before this call.
     async fn round(&self) -> Option<u64> {
         let began = Instant::now();
         let index = self.fetch_read_index().await?;
@@ -209,9 +212,9 @@ impl ReadIndexTask {
     }
 }
 
-/// Returns the read index, if this node leads and a quorum confirms it. Returns `None` during a
-/// leadership transfer, because confirming sends heartbeats, which would prevent an election for as
-/// long as there are reads.
+/// Returns the read index (the log index that a linearizable read must wait for), if this node
+/// leads and a quorum confirms that. Returns `None` during a leadership transfer, because
+/// confirming sends heartbeats, which would prevent an election for as long as there are reads.
 pub(crate) async fn confirm(core: &Core) -> Option<u64> {
     if core.gate.is_transferring_leadership() {
         return None;

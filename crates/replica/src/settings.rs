@@ -18,7 +18,7 @@ pub struct Settings {
     pub cluster_identity: ClusterIdentity,
     /// This node's jurisdiction, and those allowed for members.
     pub residency: Residency,
-    /// The incarnation of an empty ledger, equal on all nodes.
+    /// The incarnation with which a new, empty ledger starts. It must be equal on all nodes.
     pub incarnation: u64,
     /// The highest feature level that this node supports: the binary's, or a lower one to emulate
     /// an older version.
@@ -111,11 +111,11 @@ impl Settings {
 }
 
 impl Default for ElectionTiming {
-    /// Failover takes about 0.85 s: the 400 ms lease, 300 to 400 ms until the first follower
-    /// campaigns, and openraft's timer, which ticks every 150 ms. The values come from the curve
-    /// that `simulations failover` prints. Waits of 100 to 150 ms cause thousands of elections per
-    /// hour once one sync in a hundred stalls for 400 ms, and a one-second lease doubles the time
-    /// during which no booking succeeds.
+    /// With these values, failover takes about 0.85 s: the 400 ms leader lease, 300 to 400 ms until
+    /// the first follower campaigns, and the delay of openraft's timer, which ticks every 150 ms.
+    /// The values were chosen from the results that `simulations failover` prints. Shorter waits of
+    /// 100 to 150 ms cause thousands of elections per hour if one sync in a hundred stalls for 400
+    /// ms. A longer lease of one second doubles the time during which no booking succeeds.
     fn default() -> Self {
         Self {
             heartbeat: Duration::from_millis(100),

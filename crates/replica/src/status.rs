@@ -20,20 +20,20 @@ pub struct Status {
     pub term: u64,
     /// All members.
     pub members: Vec<MemberStatus>,
-    /// The last command applied here.
+    /// The revision of the last command applied on this node.
     pub revision: Revision,
     /// The timestamp of the last entry applied on this node.
     pub moment: Moment,
-    /// The state's digest at that revision.
+    /// The ledger's digest (state hash) at `revision`.
     pub digest: Digest,
-    /// The feature level in force at that revision.
+    /// The feature level in force at `revision`.
     pub level: FeatureLevel,
     /// The state of the raft log.
     pub log: LogStatus,
     /// The last revision that the journal index covers; `None` while the index is not open.
     pub indexed_revision: Option<Revision>,
-    /// Time since a quorum last confirmed this leader, or since the last leader message that this
-    /// node has caught up with; `None` if neither has happened.
+    /// The time since this node's state was last known to include everything committed, as
+    /// confirmed by a leader with a quorum. `None` if that has never been confirmed.
     pub age: Option<Duration>,
     /// The number of commands queued on this node.
     pub queued: usize,
@@ -95,7 +95,7 @@ pub struct LogStatus {
     pub last: u64,
     /// The last entry applied.
     pub applied: u64,
-    /// The last entry that the newest checkpoint covers; 0 before the first.
+    /// The last entry that the newest checkpoint covers; 0 if there is no checkpoint yet.
     pub checkpointed: u64,
     /// The last entry purged from the log; 0 before the first purge.
     pub purged: u64,

@@ -109,7 +109,8 @@ fn search(
     )
 }
 
-/// Compares the first choice with that of a much wider search.
+/// Prints how often a normal search picks the same best place as a search for the maximum number of
+/// candidates.
 fn exhaustive(atlas: &ServiceIndex, view: &Mutex<Arc<Ledger>>) {
     let view = Arc::clone(&view.lock().expect("the lock is not poisoned"));
     let (mut random, mut same) = (Random(11), 0);
@@ -118,7 +119,8 @@ fn exhaustive(atlas: &ServiceIndex, view: &Mutex<Arc<Ledger>>) {
         let area = if number % 2 == 0 { BedArea::General } else { BedArea::NeonatalIntensive };
         let query = query(bed(area), random.position());
         let first = rank(atlas, &view, &query, view.moment()).candidates.first().copied();
-        // With the maximum limit, the search continues for as long as possible.
+        // Asking for the maximum number of candidates makes the search go as far as possible before
+        // it stops early.
         let all = Query { limit: router::limits::CANDIDATES_MAX, ..query.clone() };
         let best = rank(atlas, &view, &all, view.moment()).candidates.first().copied();
         same += u32::from(first.map(|found| found.service) == best.map(|found| found.service));
@@ -235,9 +237,9 @@ impl SyntheticCountry {
         put
     }
 
-    /// Returns a report with the same share of free beds as in the PostGIS query that this
-    /// benchmark is compared with: about a quarter of the wards have free beds, but only one in
-    /// 2,000 of the wards of the last (rare) bed type.
+    /// Returns a ward report with a random number of available beds. About a quarter of the wards
+    /// get free beds, but only one in 2,000 wards of the last (rare) bed type. These shares match
+    /// the PostGIS query that this benchmark is compared with.
     fn report(&mut self, service: ServiceId) -> Operation {
         let rare = service.0 % SERVICES == SERVICES - 1;
         let available = if rare {
@@ -318,7 +320,8 @@ fn book(place: Place) -> Hold {
     }
 }
 
-/// Marsaglia's xorshift64*, so that every run uses the same data.
+/// A pseudo-random generator (Marsaglia's xorshift64*). It is deterministic, so every run uses the
+/// same data.
 struct Random(u64);
 
 impl Random {

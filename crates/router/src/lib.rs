@@ -4,7 +4,7 @@
 //! changes. Places are ranked by [`Cost`]; `geo/travel_time.rs` estimates travel times,
 //! `ranking/evaluate.rs` determines why a service is excluded, and [`remedies`] suggests changes to
 //! the query that would find a better place. In `referrals/`, [`plan()`] decides what to propose,
-//! `search_radius/` how far to search, `overcapacity/` when to use a full ward, [`nearer()`]
+//! `search_radius/` how far to search, `overcapacity/` when to use a full ward, `plan_nearer_bed`
 //! whether a patient who got worse should go somewhere nearer, and [`DispatchQueue`] and
 //! `competing/` which referral is served next.
 //!

@@ -1,6 +1,7 @@
 //! The limits of a search.
 
-/// Maximum candidates per ranking, which equals the maximum per item of a hold.
+/// Maximum candidates per ranking. It equals the number of candidate places that a hold command may
+/// list for one item.
 pub const CANDIDATES_MAX: usize = ledger::limits::CANDIDATES_MAX;
 
 /// Maximum institutions that a query may name. There are about twenty.
@@ -16,11 +17,12 @@ pub const SAME_DAY_APART_SECONDS: u64 = 15 * 60;
 /// Maximum free places counted per service. Beyond it the exact number does not matter.
 pub const FREE_COUNTED_MAX: u32 = 1_000;
 
-/// Maximum slots scanned per service. A service with ten rooms has fewer slots than this in a
-/// month, and a service that is full for longer is treated as having no place to offer.
+/// Maximum slots scanned per service when looking for a free one. A service with ten rooms has
+/// fewer slots than this in a month. If all the scanned slots are full, the service is treated as
+/// having no place to offer.
 pub const SLOTS_SCANNED_MAX: u32 = 16_384;
 
-/// Maximum services scanned only to count their exclusion reasons.
+/// Maximum services that a search visits only to count why they were excluded.
 pub const EXCLUSION_SCAN_MAX: usize = 4_096;
 
 /// The number of places that a search for a referral ranks: the place that gets the offer, and the
@@ -32,18 +34,18 @@ pub const PLACES_CONSIDERED: usize = 5;
 /// should explain a wait without repeating it every second.
 pub const NO_PLACE_REPEAT_SECONDS: u64 = 15 * 60;
 
-/// Maximum referrals scanned per pass. Each service class has its own queue and gets an equal
-/// share; what short queues do not use goes to the long ones. A referral further back in its queue
-/// is not next in line for any place.
+/// Maximum referrals scanned per planning pass. Each service class has its own queue and gets an
+/// equal share of this limit; what short queues do not use goes to the long ones. A referral beyond
+/// its queue's share can be skipped, because it is not next in line for any place.
 pub const REFERRALS_SCANNED_MAX: usize = 16_384;
 
-/// Maximum referrals for which one pass searches for a place. At tens of microseconds per search,
-/// the pass takes no longer than committing the previous pass's proposals.
+/// Maximum referrals for which one planning pass searches for a place. At tens of microseconds per
+/// search, a pass then takes no longer than committing the offers that the previous pass proposed.
 pub const PLANNED_MAX: usize = 256;
 
-/// Maximum referrals whose last planning attempt is remembered: room for all the searching
-/// referrals that a pass scans, plus as many that searched recently. Evicting an entry only causes
-/// that referral to be planned once more.
+/// Maximum referrals whose last planning attempt is remembered. It leaves room for all the
+/// referrals that one pass scans, and as many again that have recently stopped searching. Evicting
+/// an entry is harmless: that referral is just planned once more.
 pub const SCANNED_REFERRALS_CACHED_MAX: usize = 2 * REFERRALS_SCANNED_MAX;
 
 const _: () = assert!(PLANNED_MAX <= REFERRALS_SCANNED_MAX);

@@ -75,7 +75,7 @@ pub enum StoreError {
     /// A size or count exceeds its limit in `limits`.
     #[error("{what} is {actual}, above the limit of {limit}: split it")]
     TooLarge {
-        /// A description of the limited item.
+        /// What exceeded its limit, as a phrase for the error message, such as "a chunk".
         what: &'static str,
         /// The actual size or count.
         actual: u64,
@@ -106,8 +106,8 @@ impl StoreError {
         }
     }
 
-    /// Describes the error without the advice on how to recover the node. Use it for data that does
-    /// not belong to a running node.
+    /// Describes the error without the advice on how to recover the node. Use it when the files
+    /// being read are not those of a running node, so that the advice would not apply.
     #[must_use]
     pub fn describe(&self) -> String {
         match self {

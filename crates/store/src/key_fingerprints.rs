@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 /// The file's name. Each line has a key's version and its fingerprint in hexadecimal.
 pub const NAME: &str = "key-fingerprints";
 
-/// Reads the fingerprints by version; empty if the file does not exist.
+/// Reads the key fingerprints, by key version. Returns an empty map if the file does not exist.
 pub fn read(disk: &dyn Disk, directory: &str) -> Result<BTreeMap<u32, u64>, StoreError> {
     let file = join(directory, NAME);
     let bytes = match read_whole(disk, &file, IDENTITY_BYTES_MAX) {

@@ -1,18 +1,18 @@
 //! The limits of this crate, each with its rationale.
 
-/// The size at which a segment is sealed, in bytes. Large enough that rolling (three syncs) is
-/// rare, and small enough that pruning frees space in useful steps.
+/// The size in bytes at which a segment file is sealed and the next one is started. Large enough
+/// that starting a segment (three syncs) is rare, and small enough that pruning frees space in
+/// useful steps.
 pub const SEGMENT_BYTES: u64 = 64 << 20;
 
-/// The number of zero bytes that the log preallocates at a time. The sync that writes the zeros
-/// takes half a millisecond longer, which happens once in 50 syncs of 5 KB each. In measurements it
-/// took 3 ms longer with 1 MiB and 17 ms longer with 4 MiB, and the syncs in between were no
-/// faster.
+/// The number of zero bytes that the log preallocates at a time. With 5 KB per sync, one sync in 50
+/// also writes the zeros, and takes half a millisecond longer. In measurements, preallocating 1 MiB
+/// added 3 ms to that sync and 4 MiB added 17 ms, without making the other syncs faster.
 pub const PREALLOCATE_BYTES: u64 = 256 << 10;
 
 /// Space is preallocated only if it would last for at least this many syncs as large as the current
-/// one. The zeros must be written too, so at 100 KB or more per sync they cost as much time as they
-/// save.
+/// one. Preallocating means writing zeros, and at 100 KB or more per sync, writing them costs as
+/// much time as it saves.
 pub const PREALLOCATE_SYNCS_MIN: u64 = 4;
 
 /// The maximum configurable segment size, because offsets within a segment are 32-bit.
@@ -32,8 +32,8 @@ pub const BUFFER_BYTES: usize = 4 << 20;
 /// The block size for sequential reads, in bytes.
 pub const BLOCK_BYTES: usize = 256 << 10;
 
-/// The payload bytes of the newest entries that a log caches in memory. This covers several seconds
-/// at full load, so that an up-to-date follower is never served from disk.
+/// The total payload size, in bytes, of the newest entries that a log caches in memory. This covers
+/// several seconds at full load, so that an up-to-date follower is never served from disk.
 pub const TAIL_BYTES: u64 = 64 << 20;
 
 /// The maximum number of live log entries. Each takes 12 bytes of memory for its disk position (48
@@ -69,7 +69,8 @@ pub const INDEX_VALUE_BYTES_MAX: u64 = 64 << 10;
 /// The maximum number of entries that one index read returns.
 pub const INDEX_RANGE_MAX: u64 = 10_000;
 
-/// sled's segment size, in bytes: the largest size at which sled's database file still shrinks.
+/// The segment size of the sled database, in bytes. With any larger size, sled's database file no
+/// longer shrinks.
 pub const INDEX_SEGMENT_BYTES: usize = 8 << 20;
 
 /// The size of sled's page cache.

@@ -46,7 +46,7 @@ pub struct Pattern {
 /// 2022-11-01T00:00:00Z: the start of the transfer of state health services to IMSS-Bienestar.
 const HANDOVER_BEGAN: u64 = 1_667_260_800;
 
-/// Duration of that transfer, in days.
+/// Duration of the transfer of state health services to IMSS-Bienestar, in days.
 const HANDOVER_DAYS: u32 = 600;
 
 impl SyntheticCountry {
@@ -55,7 +55,8 @@ impl SyntheticCountry {
         (0..self.facilities.min(ESTABLISHMENTS_MAX)).map(move |index| self.establishment(index))
     }
 
-    /// Generates one facility. Each has its own random stream, so a larger country starts with the
+    /// Generates the facility with this index. Each facility has its own random stream and does not
+    /// depend on the country's size, so a larger country with the same seed starts with the
     /// facilities of a smaller one.
     #[must_use]
     pub fn establishment(self, index: u32) -> Establishment {

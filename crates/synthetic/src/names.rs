@@ -58,7 +58,7 @@ pub fn institution(site: &Site, facility_kind: FacilityKind, rng: &mut SeededRng
         // `IMO`, the rural programme, has no urban units and no high-specialty hospitals.
         ("IMO", FacilityKind::FirstLevel | FacilityKind::CommunityHospital) if !site.urban => "IMO",
         ("" | "IMO", _) => state_operator,
-        // Universities do not run first-level units.
+        // Universities (`HUN`) run no first-level (primary care) units.
         ("HUN", FacilityKind::FirstLevel) => state_operator,
         (other, _) => other,
     }

@@ -9,7 +9,8 @@ use rand_chacha::rand_core::{RngCore, SeedableRng};
 pub struct SeededRng(ChaCha8Rng);
 
 impl SeededRng {
-    /// Creates one of a seed's many independent streams.
+    /// Creates the random stream numbered `stream` for this seed. Streams with different numbers
+    /// are independent.
     #[must_use]
     pub fn new(seed: u64, stream: u64) -> Self {
         let mut bytes = [0; 32];

@@ -11,7 +11,8 @@ pub struct Site {
     pub state: &'static State,
     /// The town that the facility is in. For a rural site between two towns, the nearer town.
     pub town: &'static Town,
-    /// INEGI's code: state × 1000 + municipality.
+    /// The municipality's code at INEGI (Mexico's statistics institute): state number × 1000 +
+    /// municipality number.
     pub municipality: u16,
     /// The coordinates.
     pub position: Position,
@@ -44,7 +45,8 @@ pub fn site(index: u32, rng: &mut SeededRng) -> Site {
         None => {
             let state = rng.weighted(STATES.iter().map(|state| state.population_thousands));
             let towns = STATES[state].towns.iter();
-            // Add a constant weight, because small towns also serve the surrounding countryside.
+            // Add 60,000 people to each town's weight, because small towns also serve the
+            // surrounding countryside.
             (state, rng.weighted(towns.map(|town| town.population_thousands + 60)))
         }
     };
@@ -65,7 +67,8 @@ fn locate(state: usize, town: usize, urban: bool, rng: &mut SeededRng) -> Site {
     if !urban {
         let other = if town + 1 < state_data.towns.len() { town + 1 } else { town - 1 };
         let neighbour = &state_data.towns[other];
-        // Go at most halfway, so that this town remains the nearer one.
+        // Place the village 8 to 50 % of the way to the neighbouring town, so that its own town
+        // remains the nearer one.
         let hundredths = i32::try_from(rng.between(8, 50)).unwrap_or(0);
         north += (neighbour.north_e2 - own_town.north_e2) * HUNDREDTH / 100 * hundredths;
         west += (neighbour.west_e2 - own_town.west_e2) * HUNDREDTH / 100 * hundredths;

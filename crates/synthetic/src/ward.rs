@@ -19,7 +19,8 @@ pub struct SimulatedWard {
     beds: u32,
     /// Number of beds occupied by walk-ins.
     walk_ins: u32,
-    /// Vacated beds that await cleaning, each with the number of its commitment, or 0 for none.
+    /// Vacated beds that await cleaning. Each entry is the number of the commitment that had the
+    /// bed, or 0 if a walk-in patient had it.
     dirty: Vec<u64>,
     /// Commitments for which a bed is set aside, by number.
     counted: BTreeMap<u64, Bed>,
@@ -79,13 +80,15 @@ impl Stage {
 pub struct Census {
     /// The report's sequence number.
     pub sequence: u64,
-    /// The beds, counted by physical state and by usability.
+    /// The bed counts, broken down both by physical state (such as free, occupied or dirty) and by
+    /// whether the beds can be used (such as open or blocked).
     pub beds: BedCount,
     /// Number of free and usable beds.
     pub available: u32,
     /// The watermark: the report accounts for all commitments up to this number.
     pub accounted_through: u64,
-    /// Commitments up to the watermark that the report does not account for.
+    /// The numbers of the commitments, up to `accounted_through`, that the report does not account
+    /// for, because no bed is set aside for them yet.
     pub exceptions: Vec<u64>,
 }
 
@@ -133,7 +136,8 @@ impl SimulatedWard {
         }
     }
 
-    /// Resumes from the sequence number and watermark of the last report that cupo has.
+    /// Continues from the last report that cupo has stored for this ward, given that report's
+    /// sequence number and the highest commitment number that it accounts for.
     pub fn resume(&mut self, sequence: u64, accounted_through: u64) {
         self.last_report.sequence = self.last_report.sequence.max(sequence);
         self.received_through = self.received_through.max(accounted_through);
@@ -166,8 +170,8 @@ impl SimulatedWard {
         self.received_through = self.received_through.max(number);
         self.pending.remove(&number);
         if self.counted.remove(&number).is_some() {
-            // Mark the bed as dirty even if it was never used, because it is checked before it
-            // becomes available again.
+            // Treat the bed as dirty even if the patient never came, because staff check a bed
+            // before it becomes available again.
             self.dirty.push(number);
         }
     }
@@ -365,8 +369,8 @@ mod tests {
     }
 
     proptest! {
-        /// However late events arrive, live commitments never exceed the beds, and every bed
-        /// becomes available again once activity stops.
+        /// However late the ward learns of grants and endings, the live commitments never outnumber
+        /// the beds, and every bed becomes available again once activity stops.
         #[test]
         fn no_bed_is_double_booked_or_lost(seed in 0..u64::MAX, beds in 1..40_u32) {
             let mut rng = SeededRng::new(seed, 0);

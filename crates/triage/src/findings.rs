@@ -66,7 +66,8 @@ pub enum Pregnancy {
     Postpartum = 3,
 }
 
-/// Declares the signs with their numbers and docs, and the conversion from a number.
+/// Declares the `Sign` enum from a list of `Name = number` entries, along with `Sign::ALL` and
+/// `Sign::from_number`.
 macro_rules! signs {
     ($($(#[$about:meta])* $sign:ident = $number:literal,)*) => {
         /// A presenting problem or danger sign. The discriminants are part of the public API.

@@ -15,8 +15,9 @@ pub struct Rule {
     pub condition: Condition,
     /// The guideline that the rule comes from.
     pub source: Source,
-    /// Whether the level is only a reference value, that is, this table's own interpretation: the
-    /// source names the finding, and this table maps it to one of the five levels.
+    /// Whether `level` is only a reference value. It is if the source guideline names the finding
+    /// without giving this level, so that the choice among the five levels is this rule table's own
+    /// interpretation.
     pub is_reference: bool,
     /// The rule's description.
     pub description: Message,

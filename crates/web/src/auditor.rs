@@ -174,8 +174,9 @@ async fn journal(context: &RequestContext<'_>) -> PageResult {
     context.page(&title, body)
 }
 
-/// Returns the newest revision to show. If the `until` field has a time, that is the last revision
-/// up to the end of that minute, found by binary search. Otherwise it is the `last` field.
+/// Returns the newest revision to show. If the `until` form field has a time, this is the last
+/// revision up to the end of that minute, found by binary search. Otherwise it is the value of the
+/// `last` form field.
 async fn last_revision(context: &RequestContext<'_>) -> Result<Option<u64>, PageError> {
     if !context.fields.has("until") {
         return Ok(context.fields.parsed("last"));
@@ -271,7 +272,8 @@ fn booking_link(context: &RequestContext<'_>, id: u64) -> Markup {
     }
 }
 
-/// Renders an author, with a link for staff only: a citizen's ID would identify them in the URL.
+/// Renders an event's author. Only staff get a link to their other events, because such a link for
+/// a citizen would put their ID in the URL.
 fn author_link(context: &RequestContext<'_>, author: Option<v1::Author>) -> Markup {
     let staff =
         author.filter(|item| item.role() != v1::Role::Citizen).map(|item| author_text(&item));

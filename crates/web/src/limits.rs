@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-/// Maximum size of a form, in bytes. The largest holds a token or a receipt.
+/// Maximum size of a submitted form, in bytes. The largest forms hold an access token or a receipt.
 pub const FORM_BYTES_MAX: usize = 32 << 10;
 
 /// The timeout for receiving a form, long enough for a slow phone.
@@ -14,7 +14,8 @@ pub const COOKIE_BYTES_MAX: usize = 4_000;
 /// Maximum size of a logo, in bytes, so that a citizen's page stays within 40 KB.
 pub const LOGO_BYTES_MAX: u64 = 8 << 10;
 
-/// Maximum number of open cases in one desk browser. They share one cookie.
+/// Maximum number of cases (recent patients) that one desk's browser remembers. They are all stored
+/// in one cookie.
 pub const CASES_MAX: usize = 8;
 
 /// Maximum number of list rows shown. The heading shows the total.
@@ -23,7 +24,7 @@ pub const ROWS_MAX: usize = 200;
 /// Maximum number of result pages fetched for one list: 100,000 entries.
 pub const PAGES_MAX: usize = 200;
 
-/// The number of places offered, as many as fit on a desk's screen.
+/// The number of places that a search shows: as many as fit on a desk's screen.
 pub const PLACES_SHOWN: i32 = 6;
 
 /// How far ahead appointments are searched, in days.
@@ -35,11 +36,12 @@ pub const EVENTS_SHOWN: usize = 50;
 /// The minimum interval between updates of a live screen.
 pub const LIVE_UPDATE_INTERVAL: Duration = Duration::from_millis(500);
 
-/// The keep-alive interval of an idle stream. `cupo.js` times out after three intervals.
+/// The keep-alive interval of an idle event stream. The page's script, `cupo.js`, treats the stream
+/// as lost after three intervals without an event.
 pub const LIVE_KEEP_ALIVE: Duration = Duration::from_secs(15);
 
-/// The lifetime of a live stream. Reconnecting rechecks the session and refreshes time-dependent
-/// content.
+/// The maximum lifetime of a page's event stream. When the browser reconnects, its session is
+/// checked again and time-dependent content is refreshed.
 pub const LIVE_STREAM_LIFETIME: Duration = Duration::from_secs(300);
 
 /// Maximum number of concurrent calls to identity providers. Each occupies a thread.

@@ -104,9 +104,10 @@ impl WebUi {
         .await
     }
 
-    /// Serves a static asset. It is cacheable only if the version in the URL matches this server's,
-    /// because during an upgrade a page from one server may fetch its assets from another server
-    /// with different ones.
+    /// Serves a static asset. The response is cacheable only if the URL's `v` field equals this
+    /// server's asset version. During an upgrade, a page from one server may request its assets
+    /// from a server of another version, and those must not be cached under the page's URL for
+    /// them.
     fn asset(
         &self,
         context: &RequestContext<'_>,

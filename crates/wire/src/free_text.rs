@@ -4,12 +4,12 @@ use crate::input::{FieldError, Problem};
 use i18n::t;
 use ledger::model::Text;
 
-/// The kind of character at each position of a CURP (RENAPO's rule, 2018): `A` is a letter, `0` a
-/// digit, and `X` either.
+/// The kind of character at each position of a CURP, following the 2018 rule of Mexico's population
+/// registry (RENAPO): `A` is a letter, `0` a digit, and `X` either.
 const CURP_SHAPE: &[u8; 18] = b"AAAA000000AAAAAAX0";
 /// The state codes used in a CURP, including the code for birth abroad.
 const CURP_STATES: &[u8] = b"ASBCBSCCCLCMCSCHDFDGGTGRHGJCMCMNMSNTNLOCPLQTQRSPSLSRTCTSTLVZYNZSNE";
-/// Digits of an NSS.
+/// The number of digits in an NSS (IMSS social security number).
 const NSS_DIGITS: usize = 11;
 /// The lengths of the digit groups in a printed NSS, such as 12-34-56-7890-1.
 const NSS_GROUPS: [usize; 5] = [2, 2, 2, 4, 1];
@@ -92,7 +92,8 @@ mod tests {
             ("XEXA400413MOCXXXA1 no cabe", false),
             ("paciente (xexa400413mocxxxa9)", false),
             ("XEXA400413MOCXXXA1B", true),
-            // The textbook example of the Luhn algorithm.
+            // 79927398713 is the textbook example of a number with a valid Luhn check digit, so it
+            // looks like an NSS.
             ("NSS:79927398713.", false),
             ("79927398710", true),
             ("curp XEXA 400413 MOCXXX A1, de guardia", false),

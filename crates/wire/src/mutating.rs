@@ -30,5 +30,6 @@ macro_rules! changing {
     };
 }
 
-// Implements the trait for every message that has these three fields.
+// The generated file implements `MutatingRequest` for every message that has the fields
+// `request_id`, `author` and `policy_version`.
 include!("generated/changing.rs");

@@ -34,8 +34,8 @@ pub fn day_text(day: Day) -> String {
     if day == Day::MAX {
         return String::new();
     }
-    // A `Day` starts at midnight in central Mexico, which is in the UTC morning all year, so the
-    // UTC date of its start is the same date.
+    // A `Day` starts at midnight in central Mexico. That is the morning of the same date in UTC all
+    // year, so the date can be cut from the UTC timestamp.
     let text = text(day.start());
     text.get(..DATE_CHARACTERS).unwrap_or_default().to_owned()
 }

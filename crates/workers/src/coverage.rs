@@ -13,9 +13,9 @@ use ledger::operations::ReviewBooking;
 use ledger::{Operation, View};
 use wire::names;
 
-/// How long before an appointment its booking is reviewed and the patient is asked to decide, as a
-/// multiple of the policy's `decide_seconds`. Not asking earlier leaves an institution time to
-/// renew the affiliation.
+/// A booking is reviewed, and the patient asked to decide about it, once the appointment is less
+/// than this many times the policy's `decide_seconds` away. Waiting until then leaves the
+/// institution time to renew the patient's affiliation.
 const LEAD_TIME_FACTOR: u64 = 2;
 
 /// The review worker's definition.

@@ -1,6 +1,6 @@
 //! Runs the CPU-bound part of a worker.
 
-/// Where a worker scans and plans.
+/// Selects where a worker runs its CPU-bound scanning and planning.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Executor {
     /// On tokio's blocking pool, so that requests are not delayed.
@@ -21,7 +21,8 @@ impl Executor {
         match tokio::task::spawn_blocking(work).await.map_err(|error| error.try_into_panic()) {
             Ok(result) => result,
             Err(Ok(panic)) => std::panic::resume_unwind(panic),
-            // The runtime is shutting down, and drops the calling task too.
+            // The blocking task was cancelled because the runtime is shutting down. The runtime
+            // will drop the calling task too, so just wait.
             Err(Err(_)) => std::future::pending().await,
         }
     }

@@ -10,22 +10,26 @@ pub(crate) const SERVICE_INDEX_AGE_MAX: Duration = Duration::from_secs(1);
 /// enough to feel immediate.
 pub(crate) const DISPATCH_INTERVAL: Duration = Duration::from_millis(20);
 
-/// The ratio of idle time to planning time after a pass that found nothing. A long queue of
-/// referrals for which no place is free then uses at most a tenth of a core.
+/// After a planning pass that found no place for any referral, the dispatcher sleeps this many
+/// times as long as the pass took. A long queue of referrals for which no place is free then uses
+/// at most a tenth of a core.
 pub(crate) const DISPATCH_IDLE_FACTOR: u32 = 9;
 
-/// The interval between two batches of the leader's review of bookings. With [`REVIEW_SCAN_BATCH`]
-/// bookings per batch, it scans a million per minute, using under 1% of a core.
+/// The interval between two batches of the leader's scan for bookings whose patient's coverage is
+/// about to end. With [`REVIEW_SCAN_BATCH`] bookings per batch, the scan covers a million bookings
+/// per minute, using under 1% of a core.
 pub(crate) const REVIEW_INTERVAL: Duration = Duration::from_millis(250);
 
 /// The number of bookings that the review scans per batch. See [`REVIEW_INTERVAL`].
 pub(crate) const REVIEW_SCAN_BATCH: usize = 4_096;
 
-/// The maximum number of reviews proposed at once. A whole institution's patients may be affected
-/// together, and new bookings would have to wait behind their reviews.
+/// The maximum number of booking reviews proposed at once. The coverage of all patients of an
+/// institution may end at the same time, and without a limit, new bookings would have to wait
+/// behind all their reviews.
 pub(crate) const REVIEW_PROPOSALS_MAX: usize = 256;
 
-/// The delay after a clinic scan that found nothing to do.
+/// The delay after the clinic worker (which extends schedules and serves waiting lists) finds
+/// nothing to do.
 pub(crate) const CLINICS_INTERVAL: Duration = Duration::from_millis(250);
 
 /// The number of services that the clinic worker scans per step. The country's 310,000 services
@@ -33,22 +37,26 @@ pub(crate) const CLINICS_INTERVAL: Duration = Duration::from_millis(250);
 pub(crate) const CLINICS_PER_STEP: usize = 32_768;
 
 /// The maximum number of operations that the clinic worker dry-runs per step. The limit is needed
-/// because an offer that lacks a legal basis is tried again in every scan.
+/// because a waiting-list offer that is rejected for lack of a legal basis is tried again in every
+/// scan.
 pub(crate) const CLINIC_ATTEMPTS_PER_STEP: usize = 4_096;
 
-/// The maximum number of operations that the clinic worker proposes at once. New bookings wait
-/// behind them, and all must fit in one call even if each opens a year of slots.
+/// The maximum number of operations that the clinic worker proposes at once. New bookings have to
+/// wait behind these operations, and all of them must fit in one proposal even if each opens a year
+/// of slots.
 pub(crate) const CLINIC_PROPOSALS_MAX: usize = 64;
 
 /// The number of free slots tried for a waiting patient. More than one is tried, because the
 /// patient may have another appointment at the time of the first.
 pub(crate) const WAITING_SLOTS_TRIED: usize = 4;
 
-/// The preferred minimum distance, in seconds, between a slot that did not suit a patient and the
-/// next slot offered, so that the new slot falls in another shift.
+/// The preferred minimum distance, in seconds, between the slot offered to a waiting patient and
+/// both their other appointments and the slots offered before, so that the new slot falls in
+/// another shift.
 pub(crate) const OFFER_SPACING_SECONDS: u64 = 6 * 3_600;
 
-/// The local hours during which a patient who left an offer unanswered may get the next one.
+/// The local hours during which a waiting patient who did not answer the last offer of a slot may
+/// get the next offer.
 pub(crate) const WAKING_HOURS: std::ops::Range<u32> = 8..21;
 
 /// How long a worker's proposal may take to commit before it is planned again.

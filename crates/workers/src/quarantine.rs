@@ -15,7 +15,8 @@ pub(crate) struct Quarantine {
     failures: TaskFailures,
     /// When each item may be tried again.
     until: BTreeMap<u64, Instant>,
-    /// For each item, the earliest time at which another error is recorded for it.
+    /// For each item whose error was recently recorded, the time from which its next error may be
+    /// recorded. This keeps a repeating error from flooding the failure list.
     reported: BTreeMap<u64, Instant>,
 }
 

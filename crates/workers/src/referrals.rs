@@ -54,7 +54,8 @@ pub(crate) async fn run(node: &Node) {
             }
         }
         if !node.is_leader() {
-            // The next leader starts from scratch.
+            // This node is not the leader, so discard the dispatch state. Whichever node leads next
+            // plans from scratch.
             (queue, ready) = (DispatchQueue::default(), Vec::new());
             pause = DISPATCH_INTERVAL;
             continue;

@@ -1,5 +1,5 @@
 //! The common loop of the leader's workers: they scan the state repeatedly in batches and propose
-//! what they find. A lost proposal is found again in the next round.
+//! the operations that are due. If a proposal is lost, a later scan finds the same work again.
 
 use crate::node::Node;
 use crate::quarantine::Quarantine;
@@ -7,8 +7,9 @@ use ledger::model::Moment;
 use ledger::{Command, Operation, Outcome, View};
 use std::time::Duration;
 
-/// Scans records from a cursor. Each record goes through the quarantine, so that a panic skips only
-/// that record.
+/// Scans a batch of records from a cursor, and returns the operations that are due and the next
+/// cursor. Each record must be processed through the `Quarantine`, so that a panic skips only that
+/// record.
 pub(crate) type ScanFn<N> = fn(&View, N, Moment, &mut Quarantine) -> (Vec<Operation>, N);
 
 /// A worker that scans records with cursors of type `N`.

@@ -95,7 +95,8 @@ fn waiting_list_operations(
     service: &Service,
     now: Moment,
 ) -> Vec<Operation> {
-    // Cached free slots, for staff and for the public.
+    // `free_by_booker` caches the service's free slots, once for staff and once for the public,
+    // because quotas may make different slots available to each.
     let (mut operations, mut free_by_booker) = (Vec::new(), [None, None]);
     for entry in service.waiting_entries() {
         let (person, until) = (entry.person, view.latest_useful_start(id, entry));

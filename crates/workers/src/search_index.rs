@@ -36,12 +36,13 @@ impl SearchIndex {
         }
     }
 
-    /// Returns the index for a view. During a catalogue import the index may lag briefly, but
-    /// searches still see closures, which they read from the view.
+    /// Returns the search index for a view of the ledger. During a catalogue import the index may
+    /// be briefly out of date, but searches still skip closed services, because they read that
+    /// status from the view.
     ///
     /// # Panics
-    /// If building the first index panics, because an empty index would report that no place is
-    /// free. If a later build fails, the previous index stays in use.
+    /// Panics if the first build of the index panics, because falling back to an empty index would
+    /// report that no place is free. If a later build fails, the previous index stays in use.
     pub async fn get(&self, view: &Arc<View>) -> Arc<ServiceIndex> {
         if let Some(index) = self.fresh(view) {
             return index;

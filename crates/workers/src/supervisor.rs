@@ -8,7 +8,8 @@ use replica::{ProposeError, Replica, TaskFailures};
 use std::pin::pin;
 use std::time::Duration;
 
-/// The pause before a restart, multiplied by the consecutive panics up to [`STALLED_AFTER_PANICS`].
+/// The base pause before restarting a worker that panicked. It is multiplied by the number of
+/// consecutive panics, capped at [`STALLED_AFTER_PANICS`].
 const RESTART_PAUSE: Duration = Duration::from_millis(500);
 /// Panics in a row after which a worker is stalled.
 const STALLED_AFTER_PANICS: u32 = 3;
@@ -41,8 +42,9 @@ pub async fn restart_on_panic<F: Future<Output = ()>>(
     }
 }
 
-/// Reports a worker's failed proposal. Most causes, such as an election, are transient or reported
-/// elsewhere in status; the others are recorded as worker failures.
+/// Reports a worker's failed proposal. A proposal that is too large or needs a higher feature level
+/// is recorded as a worker failure. Other causes, such as an election, are transient or already
+/// shown in the node's status, so they are only logged.
 pub fn report_proposal(replica: &Replica, task: &'static str, error: &ProposeError) {
     if matches!(error, ProposeError::Size { .. } | ProposeError::Level { .. }) {
         replica.failures().record(task, "", error);

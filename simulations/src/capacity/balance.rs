@@ -10,7 +10,8 @@ use std::collections::BTreeMap;
 /// The smallest non-zero count that is published.
 pub const MIN_PUBLISHED_COUNT: u64 = 5;
 
-/// Patient counts by home institution, treating institution and state.
+/// The number of treated patients, keyed by the institution that covers them, the institution that
+/// treated them, and the state.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Balance(BTreeMap<(InstitutionCode, InstitutionCode, u8), u64>);
 
@@ -122,9 +123,10 @@ impl PublishedTables {
         let mut published = Self { size: cube.size, cells: first.collect() };
         let lines = cube.lines();
         while let Some(revealed) = published.revealed_cell(cube, &lines) {
-            // Prefer a cell in line with the revealed count. If none is left, take a cell in line
-            // with any suppressed cell, because a cell suppressed to hide the count may itself be
-            // derivable from another line.
+            // Suppress one more cell, preferably in a line (a row or column along any axis) that
+            // contains the revealed small count. If those are all suppressed, use a line that
+            // contains any suppressed cell, because a cell that was suppressed to hide the small
+            // count may itself be derivable from another line.
             let is_revealed = |at: &CellIndex| *at == revealed;
             let is_suppressed = |at: &CellIndex| !matches!(published.cells[at], Cell::Count(_));
             let next = published.next_to_suppress(cube, &lines, is_revealed);
@@ -135,7 +137,8 @@ impl PublishedTables {
             };
             published.cells.insert(next, Cell::Suppressed);
         }
-        // Publish cells that can be derived anyway.
+        // Publish again any suppressed cell whose exact value a reader could derive from the
+        // others.
         for (at, (low, high)) in published.bounds(&lines) {
             if low == high {
                 published.cells.insert(at, Cell::Count(low));
@@ -144,8 +147,9 @@ impl PublishedTables {
         published
     }
 
-    /// Picks the next cell to suppress: the smallest published count in any line that contains a
-    /// cell matching `crosses`. Zeros are picked last, because suppressing them hides less.
+    /// Picks the next cell to suppress: the smallest published count in any line (a row or column
+    /// along any axis) that has a cell for which `crosses` is true. Zeros are picked last, because
+    /// suppressing them hides less.
     fn next_to_suppress(
         &self,
         cube: &CountCube,
@@ -194,7 +198,8 @@ impl PublishedTables {
     }
 }
 
-/// Narrows the ranges of a line, whose last cell is the sum of the others.
+/// Tightens the minimum and maximum in `bounds` of each cell in `line`, using the fact that the
+/// line's last cell is the sum of the others.
 fn narrow(bounds: &mut BTreeMap<CellIndex, (u64, u64)>, line: &[CellIndex]) {
     let Some((sum, parts)) = line.split_last() else { return };
     let low: u64 = parts.iter().map(|at| bounds[at].0).sum();
@@ -237,8 +242,9 @@ mod tests {
         assert_eq!(published.table(1), counts([[40, 12, 52], [30, 0, 30], [70, 12, 82]]));
     }
 
-    /// Enumerates all small tables that match the published values. Each small count must have
-    /// several possible values, not all of them small.
+    /// For each of 40 random 2×2 tables, enumerates every table that would be published with the
+    /// same visible values. Each suppressed small count must have at least five possible values,
+    /// and at least one of them must not be small.
     #[test]
     fn small_counts_cannot_be_derived() {
         let mut rng = SeededRng::new(1, 1);

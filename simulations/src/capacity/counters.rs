@@ -32,11 +32,11 @@ pub struct Group {
 pub struct Counts {
     /// Number of requests.
     pub requests: u64,
-    /// Patients who got a nearby place within the triage target.
+    /// Patients who got a nearby place within the target time for their triage level.
     pub near: u64,
-    /// Patients who got a distant place within the triage target.
+    /// Patients who got a distant place within the target time for their triage level.
     pub far: u64,
-    /// Patients who got a place after the triage target.
+    /// Patients who got a place only after the target time for their triage level.
     pub late: u64,
     /// Patients who got no place.
     pub none: u64,
@@ -173,7 +173,8 @@ impl Counters {
         }
     }
 
-    /// Adds an arrival to the exchange balance.
+    /// Records a patient's arrival in the exchange balance, which counts how many patients of each
+    /// institution were treated by each other one.
     fn on_arrival(&mut self, commitment: CommitmentId, view: &View) {
         let case = self.booked.get(&commitment).and_then(|id| self.open.get(id));
         let Some(case) = case.filter(|case| case.requested_at >= self.counted_from) else { return };
@@ -239,7 +240,8 @@ impl Counters {
         self.daily.get(&(category, day)).copied().unwrap_or_default()
     }
 
-    /// Returns the exchange balance.
+    /// Returns the exchange balance: how many patients of each institution were treated by each
+    /// other one.
     #[must_use]
     pub const fn balance(&self) -> &Balance {
         &self.balance

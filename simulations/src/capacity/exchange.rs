@@ -1,4 +1,5 @@
-//! The exchange modes that are compared.
+//! The exchange modes that the simulation compares. They differ in how many patients consent to
+//! care at another institution.
 
 use ledger::model::{
     Action, Actions, AddedField, BasisKind, Disposition, JournalDays, Moment, Policy, Purposes,

@@ -39,7 +39,8 @@ use std::thread;
 /// The result of simulating a scenario under one exchange mode.
 #[derive(Debug)]
 pub struct ModeResult {
-    /// The exchange mode.
+    /// The simulated exchange mode: the share of patients who consent to care at another
+    /// institution.
     pub exchange: ExchangeMode,
     /// The patients' outcomes.
     pub counters: Counters,

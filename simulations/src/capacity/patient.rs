@@ -16,8 +16,9 @@ pub struct Patient {
     pub need: PatientNeed,
     /// The triage level.
     pub triage: Triage,
-    /// Consent threshold, from 1 to 1,000. The patient consents in every exchange mode whose
-    /// consent rate per thousand is at least this value.
+    /// A random number from 1 to 1,000 that decides whether the patient consents to care at another
+    /// institution. The patient consents if the simulated consent rate, per thousand, is at least
+    /// this number.
     pub consent_threshold: u16,
     /// Length of stay in a bed, in seconds.
     pub stay_seconds: u32,

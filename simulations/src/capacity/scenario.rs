@@ -15,9 +15,9 @@ pub struct Scenario {
     pub days: u32,
     /// Number of initial days that are simulated but not counted.
     pub warm_up: u32,
-    /// The institutions in the exchange, with their names.
+    /// The institutions that exchange patients: each one's code and name.
     pub institutions: Vec<(InstitutionCode, &'static str)>,
-    /// The facilities, all of which belong to these institutions.
+    /// The facilities. Each belongs to one of `institutions`.
     pub establishments: Vec<Establishment>,
     /// The patients who are in beds at the start.
     pub initial_patients: Vec<InitialPatient>,
@@ -99,7 +99,9 @@ pub struct Assumption {
     pub source: &'static str,
 }
 
-/// The three institutions in the exchange, each with the CLUES institution codes that it includes.
+/// The three institutions that exchange patients (IMSS, ISSSTE and IMSS-Bienestar). Each entry is
+/// an institution's code, and the institution codes in facilities' CLUES identifiers that count as
+/// that institution.
 const INSTITUTIONS: [(&str, &[&str]); 3] = [
     ("IMS", &["IMS"]),
     ("IST", &["IST"]),

@@ -8,8 +8,8 @@ use std::time::Duration;
 /// The start time of every run: a day in 2027.
 pub const START_SECONDS: u64 = 1_800_000_000;
 
-/// The clock offset, in seconds, above which a clock counts as far ahead. If most clocks are far
-/// ahead, they can distort the log's time.
+/// A clock counts as far ahead if it has jumped forward by more than this many seconds. If most
+/// clocks are far ahead, the log's timestamps may follow them instead of the true time.
 pub const FAR_AHEAD_SECONDS: u64 = 2;
 /// Maximum clock drift, fast or slow.
 pub const DRIFT_MAX_PARTS_PER_MILLION: u64 = 20_000;

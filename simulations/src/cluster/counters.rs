@@ -37,9 +37,10 @@ pub enum Activity {
     CheckpointInstalled,
     /// A log was purged.
     LogPurged,
-    /// Care crossed institutions on this kind of legal basis.
+    /// A patient got a place at an institution that does not cover them, on this kind of legal
+    /// basis.
     Crossing(BasisKind),
-    /// A booking awaited the patient's decision.
+    /// A booking lost its legal basis and awaited the patient's decision to keep or release it.
     Undecided,
     /// A request was denied for lack of a legal basis.
     Denied,
@@ -58,7 +59,7 @@ pub enum CallResult {
     Rejected,
     /// The outcome is unknown, or no response arrived.
     Unknown,
-    /// It was duplicated.
+    /// The simulated network delivered the message twice.
     Duplicated,
 }
 
@@ -67,9 +68,9 @@ pub enum CallResult {
 pub enum Freshness {
     /// A linearizable read.
     Linearizable,
-    /// At least the client's last known revision.
+    /// A read that must reflect at least the last revision that the client has seen.
     AtLeast,
-    /// Any state up to a maximum age.
+    /// A read that may return state that is out of date, up to a maximum age.
     Stale,
 }
 
@@ -110,9 +111,9 @@ pub enum WriteKind {
     Justify,
     /// Change the policy.
     Policy,
-    /// Feed affiliations.
+    /// Submit an institution's update of which people it covers.
     Affiliate,
-    /// Attach an envelope.
+    /// Attach an encrypted envelope with the patient's data to a booking.
     Attach,
     /// Request a referral.
     Refer,
@@ -178,7 +179,7 @@ impl WriteKind {
         Self::Affiliate,
     ];
 
-    /// Referral writes, which are mostly sent once.
+    /// The kinds of write that concern referrals. Most of these writes are never retried.
     const REFERRAL: [Self; 8] = [
         Self::Refer,
         Self::Triage,
@@ -270,8 +271,8 @@ impl CallResult {
 
 impl Activity {
     /// Returns the activities that must each occur at least once in a hundred runs. The list omits
-    /// rejected bed confirmations, which no client causes, and network faults on rare calls
-    /// (membership changes and checkpoint transfers).
+    /// rejected `ConfirmCapacity` writes, which no simulated client causes, and lost or duplicated
+    /// messages for the rare peer calls (membership changes and checkpoint transfers).
     pub fn expected() -> Vec<Self> {
         let mut expected = vec![
             Self::Cut,
@@ -392,8 +393,9 @@ impl Counters {
         }
     }
 
-    /// Counts journal events: the legal bases of crossings, undecided bookings, denials,
-    /// overcapacity grants and republished agendas.
+    /// Counts the activities that show in journal events: cross-institution care by legal basis,
+    /// bookings that await the patient's decision, denials, grants beyond a ward's capacity, and
+    /// agendas that were published again.
     pub fn count_events(&self, events: &[Event]) {
         let mut agendas = BTreeSet::new();
         for event in events {

@@ -24,7 +24,7 @@ pub struct FailoverConfig {
     pub seed: u64,
     /// The election timeouts.
     pub election: ElectionTiming,
-    /// Number of syncs per thousand that stall, on every disk.
+    /// How many of every thousand disk syncs stall, on each machine.
     pub stalls: u32,
     /// Duration of a stall.
     pub stall: Duration,

@@ -9,9 +9,11 @@ use ledger::model::{CommitmentId, Link, PersonId, Sealed};
 use std::num::{NonZeroU8, NonZeroU128};
 use std::sync::OnceLock;
 
-/// The canary prefix of every CURP in a run.
+/// The prefix of every CURP (personal ID code) in a run. Disks and messages are scanned for this
+/// canary string to detect leaks.
 const CURP_CANARY: &str = "PEGJ800101";
-/// The canary in every name in a run.
+/// A word that every patient name in a run contains. Disks and messages are scanned for this canary
+/// string to detect leaks.
 const NAME_CANARY: &str = "Plantada";
 /// The identity keys of the simulation.
 const KEYS: &str = "current = 1\n[[key]]\nversion = 1\n\
@@ -63,7 +65,8 @@ pub fn envelope() -> (Sealed, [u8; 32]) {
     SEALED.get_or_init(make).clone()
 }
 
-/// Returns the first canary found in `bytes`.
+/// Returns the first canary found in `bytes`. A canary is a fixed part of every simulated CURP or
+/// name, so finding one means that personal data leaked.
 pub fn find_canary(bytes: &[u8]) -> Option<&'static str> {
     let texts = [CURP_CANARY, NAME_CANARY];
     let first = texts[0].as_bytes()[0];

@@ -14,7 +14,8 @@ use std::time::Duration;
 
 /// Time limit for any request in a healthy cluster.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
-/// Maximum staleness that a healthy node can serve locally.
+/// The staleness limit of the probing read. A healthy node is never this far behind, so it can
+/// serve the read locally.
 const MAX_STALENESS: Duration = Duration::from_secs(1);
 /// Time limit for a leadership transfer: the longest leader lease that any node's settings allow,
 /// plus time for the vote. If the followers had to wait for their election timeout instead, that

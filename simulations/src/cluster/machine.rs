@@ -50,8 +50,8 @@ pub struct Machine {
     fatal: Arc<Mutex<Option<Fatal>>>,
 }
 
-/// The disk's latency model. `owed` is the accumulated latency, in microseconds, that has not been
-/// slept yet.
+/// The simulated disk's latency model. Each disk operation adds its latency to `owed`, in
+/// microseconds, and a background worker then sleeps for that total after its job.
 pub struct DiskLatency {
     owed: AtomicU64,
     /// Minimum and maximum sync duration.
@@ -70,7 +70,8 @@ struct Workers {
 
 /// Startup timeout. Long enough for the slowest disk, so exceeding it means a hang.
 const START_TIMEOUT: Duration = Duration::from_secs(60);
-/// Small limits, so that a run has many checkpoints, purges and segment rotations.
+/// A checkpoint policy with small limits, so that even a short run takes many checkpoints and
+/// purges its log often.
 const CHECKPOINTS: CheckpointPolicy = CheckpointPolicy {
     log_bytes: u64::MAX,
     log_entries: 100,
@@ -90,7 +91,7 @@ impl DiskLatency {
     fn operate(&self, operation: Operation) {
         let (shortest, longest) = *self.sync.lock().unwrap_or_else(PoisonError::into_inner);
         let micros = match operation {
-            // 200 MB per second.
+            // Appending takes one microsecond per 200 bytes, which is 200 MB per second.
             Operation::Append(bytes) => bytes / 200,
             Operation::Sync | Operation::SyncDirectory => {
                 let (permille, stall_micros) =
@@ -303,7 +304,8 @@ impl Machine {
         Ok(settings)
     }
 
-    /// Scans every file on the disk for canaries.
+    /// Scans every file on the disk for canaries: fixed parts of the simulated names and CURPs that
+    /// must never be stored.
     pub fn scan_for_leaks(&self, mesh: &Mesh) {
         for directory in ["", "log", "journal", "checkpoints", "node"] {
             for name in self.disk.list(directory).unwrap_or_default() {

@@ -48,14 +48,17 @@ struct State {
     /// The blocked directions as (from, to) node IDs, each mapped to the ID of the cut that blocks
     /// it.
     cut: BTreeMap<(u64, u64), u64>,
-    /// Number of cuts and install traps so far, used as the next ID.
+    /// The number of link cuts and `InstallTrap`s created so far. Both take their IDs from this
+    /// counter.
     next_cut_id: u64,
-    /// IDs of the cuts that blocked a message and of the traps that fired.
+    /// The IDs of the link cuts that have blocked a message, and of the `InstallTrap`s that have
+    /// cut a node's power.
     triggered: BTreeSet<u64>,
     trap: Option<InstallTrap>,
     /// Nodes whose power was cut by an `InstallTrap`, and that the supervisor has not handled yet.
     trapped: Vec<u64>,
-    /// Number of install calls that each node has received for the last offered checkpoint.
+    /// For each node, the number of `PeerCall::Install` calls that it has received since a peer
+    /// last offered it a checkpoint.
     installs: BTreeMap<u64, u32>,
     /// Descriptions of the files and messages in which a canary (a planted personal identifier) was
     /// found.
@@ -121,7 +124,8 @@ impl Mesh {
         std::mem::replace(&mut self.state().conditions, conditions) != conditions
     }
 
-    /// Blocks these directions and returns the cut's ID.
+    /// Blocks messages in these `(from, to)` directions between nodes. Returns an ID for this cut,
+    /// for use with `was_triggered`.
     pub fn cut(&self, directions: impl IntoIterator<Item = (u64, u64)>) -> u64 {
         let mut state = self.state();
         state.next_cut_id += 1;
@@ -130,7 +134,8 @@ impl Mesh {
         number
     }
 
-    /// Returns whether the cut with this ID blocked a message, or the trap with this ID fired.
+    /// Returns whether the link cut with this ID has blocked a message, or the `InstallTrap` with
+    /// this ID has cut a node's power.
     pub fn was_triggered(&self, cut: u64) -> bool {
         self.state().triggered.contains(&cut)
     }
@@ -150,12 +155,14 @@ impl Mesh {
         number
     }
 
-    /// Removes the trap.
+    /// Removes the pending `InstallTrap`, so that installing a checkpoint no longer cuts a node's
+    /// power.
     pub fn clear_install_trap(&self) {
         self.state().trap = None;
     }
 
-    /// Returns the nodes whose power was cut by a trap since the last call.
+    /// Returns the nodes that lost power while installing a checkpoint, through an `InstallTrap`,
+    /// since the last call.
     pub fn take_trapped(&self) -> Vec<u64> {
         std::mem::take(&mut self.state().trapped)
     }
@@ -165,7 +172,8 @@ impl Mesh {
         self.state().installed.get(&id).copied().unwrap_or(0)
     }
 
-    /// Scans bytes for canaries and records where one was found.
+    /// Scans `bytes` for canaries (fixed parts of the simulated names and CURPs). If one is found,
+    /// records a leak at `location`.
     pub fn scan_for_leaks(&self, bytes: &[u8], location: impl FnOnce() -> String) {
         if let Some(text) = find_canary(bytes) {
             self.state().leaks.push(format!("{text} is in {}", location()));
@@ -207,9 +215,10 @@ impl Mesh {
         duplicate
     }
 
-    /// Counts a node's install calls for an offered checkpoint, and fires the `InstallTrap`, if one
-    /// is set, from the second call on. On the first install call, a node only prepares and
-    /// responds that it is not ready.
+    /// Counts the `Install` calls that node `to` has received since it was offered a checkpoint.
+    /// From the second call on, fires the `InstallTrap`, if one is set, which cuts the node's
+    /// power. The first call is skipped because the node then only prepares and responds that it is
+    /// not ready.
     fn track_install(self: &Arc<Self>, to: u64, call: PeerCall) {
         let mut state = self.state();
         let times = match call {
@@ -274,7 +283,8 @@ impl Mesh {
             Some(mutant) => mutant.tamper(call, original),
             None => original,
         });
-        // The response is empty until the node has installed the checkpoint.
+        // Count a completed installation. A node's response to `Install` is empty until it has
+        // installed the checkpoint.
         if call == PeerCall::Install && response.as_ref().is_ok_and(|response| !response.is_empty())
         {
             *self.state().installed.entry(to).or_default() += 1;

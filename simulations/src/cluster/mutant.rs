@@ -14,7 +14,8 @@ pub enum Mutant {
     SyncsLie,
     /// For a while, followers acknowledge entries that they have discarded.
     AppendsAcknowledgedUnread,
-    /// Every read-index call claims that nothing newer has been committed.
+    /// Every read-index call (a node asking the leader how far the log is committed) returns index
+    /// 0, so linearizable reads do not wait for newer entries.
     ReadsUnconfirmed,
     /// A desk retries with a new request ID.
     RetriesUnderAnotherId,
@@ -34,8 +35,9 @@ pub enum Mutant {
     LevelsLie,
 }
 
-/// The time range of a run, in microseconds, during which `AppendsAcknowledgedUnread` discards
-/// appends. It starts late so that followers first accept some entries and can be elected.
+/// The period of a run, in microseconds, during which the `AppendsAcknowledgedUnread` bug makes
+/// followers discard log entries. It starts only after three seconds, so that followers first store
+/// some entries and can still be elected leader.
 const DISCARD_WINDOW: Range<u64> = 3_000_000..12_000_000;
 
 impl Mutant {

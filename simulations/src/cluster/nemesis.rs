@@ -34,8 +34,8 @@ pub enum Fault {
     InstallPowerCut,
     /// A node stops gracefully.
     Stop,
-    /// A node stops gracefully and restarts with different settings, and possibly the other binary
-    /// version.
+    /// A node stops gracefully and restarts with different settings, and possibly with an older or
+    /// newer binary.
     Reconfigure,
     /// A rolling upgrade: each node restarts with the newer binary and different settings, and then
     /// the feature level is raised.
@@ -138,10 +138,11 @@ enum Effect {
     Hit,
     /// It had no effect.
     Missed,
-    /// It had an effect if the cut or trap with this ID was triggered.
+    /// The fault had an effect if the link cut with this ID blocked a message, or the `InstallTrap`
+    /// with this ID cut a node's power.
     Cut(u64),
-    /// It had an effect if the disk of the machine with this ID fails any further operation. The
-    /// counters are the disk's failure counts when the fault was injected.
+    /// The fault had an effect if an operation on the disk of the machine with this ID has failed
+    /// since. The counters are that disk's failure counts when the fault was injected.
     Disk(u64, FaultCounters),
 }
 
@@ -368,7 +369,8 @@ impl Nemesis {
         while world.rolled_back == Some(id) && Instant::now() < until {
             wait(world, Duration::from_millis(100)).await;
         }
-        // The node may be unable to start yet, in which case its rollback is detected only later.
+        // Return `false` if the rollback is still undetected. That happens if the node cannot start
+        // yet, and the rollback is then detected later.
         world.rolled_back != Some(id)
     }
 
@@ -450,7 +452,8 @@ impl Nemesis {
     }
 }
 
-/// Sleeps while supervising the machines.
+/// Sleeps for `pause`, calling `World::supervise` every 50 ms to restart machines and handle their
+/// fatal errors.
 async fn wait(world: &mut World, pause: Duration) {
     let until = Instant::now() + pause;
     while Instant::now() < until {

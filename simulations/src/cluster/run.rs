@@ -76,10 +76,10 @@ const RECOVERY_TIMEOUT: Duration = Duration::from_secs(40);
 
 /// Duration of the final idle phase: longer than any desk's hold.
 const IDLE_DURATION: Duration = Duration::from_secs(15);
-/// Time for a new leader to plan every searching referral.
+/// How long to allow a new leader to run a search for every referral that still needs a place.
 const PLANNING_TIME: Duration = Duration::from_millis(500);
-/// Time for a healthy cluster to offer a free place to a searching referral. The dispatcher replans
-/// each one every five seconds.
+/// How long a healthy cluster may take to offer a free place to a referral that needs one. The
+/// dispatcher searches again for each such referral every five seconds.
 const OFFER_TIMEOUT: Duration = Duration::from_secs(7);
 /// Time limit for a checkpoint and the following purge in an idle cluster.
 const PURGE_TIMEOUT: Duration = Duration::from_secs(1);
@@ -180,7 +180,8 @@ async fn simulate(config: RunConfig, seed: Seed) -> RunResult {
     result
 }
 
-/// Spawns the clients. Returns the tasks of the desks, which are awaited, and of the wards.
+/// Spawns all simulated clients. Returns two lists of tasks: the desks and visitors, which finish
+/// on their own, and the wards, which run until aborted.
 fn spawn_clients(context: &ClientContext, seed: Seed, until: Instant) -> (Tasks, Tasks) {
     let mut desks = Tasks::new();
     for number in 0..DESKS {
@@ -245,8 +246,8 @@ async fn wait_for_recovery(
 /// Runs the idle phase, in which timers must fire without client requests. Returns a description if
 /// one did not.
 async fn run_idle_phase(world: &mut World, trace: &Trace) -> Option<String> {
-    // Let the current leader first plan the searching referrals without free beds, so that it has
-    // to replan them once beds are added.
+    // Before adding beds, let the leader search once, without success, for the referrals that need
+    // a place. This tests that it searches again once beds are free.
     tokio::time::sleep(PLANNING_TIME).await;
     if let Some(replica) = world.replicas().first() {
         add_capacity(replica).await;
@@ -279,7 +280,8 @@ async fn run_idle_phase(world: &mut World, trace: &Trace) -> Option<String> {
     None
 }
 
-/// Returns the referrals that are still searching although a place is free, with their rounds.
+/// Returns the referrals that are still searching although a suitable place is free, each with the
+/// number of its current search round.
 fn starved_referrals(world: &World) -> BTreeSet<(ReferralId, u32)> {
     let replicas = world.replicas();
     let Some(view) = replicas.first().map(Replica::view) else { return BTreeSet::new() };

@@ -9,8 +9,8 @@ use sha2::{Digest, Sha256};
 pub struct Seed(pub u64);
 
 impl Seed {
-    /// Derives the seed of a named stream. Streams are independent: a change in the network's
-    /// random values leaves the workload unchanged.
+    /// Derives the seed of a named random stream. Streams are independent, so drawing more values
+    /// from one (such as the network's) does not change another (such as a desk's).
     pub fn number(self, stream: &str) -> u64 {
         let hash = Sha256::new().chain_update(self.0.to_be_bytes()).chain_update(stream).finalize();
         let mut first = [0; 8];

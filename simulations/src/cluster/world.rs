@@ -28,7 +28,8 @@ pub struct World {
     pub mesh: Arc<Mesh>,
     pub trace: Trace,
     pub mutant: Option<Mutant>,
-    /// Whether the newest feature level may be in force. From then on, no binary is downgraded.
+    /// Whether the cluster's feature level may have been raised to the newest. Once this is set, no
+    /// machine gets the older binary.
     pub level_raised: bool,
     /// The operator who replaces lost machines.
     pub operator: Operator,
@@ -118,10 +119,11 @@ impl World {
     }
 
     /// Rolls a machine's disk back to an older copy and restarts its node. Returns whether the disk
-    /// was rolled back. Peers detect a rollback from the progress that they remember for the node.
-    /// So the cluster must be healthy, because peers forget that progress when they restart, and
-    /// the node must not be the leader, because peers know only the progress that the leader last
-    /// announced.
+    /// was rolled back.
+    ///
+    /// Peers detect a rollback by remembering how far the node's log had got. So this does nothing
+    /// unless all nodes are up, because a peer forgets that position when it restarts. It also does
+    /// nothing for the leader, because peers know only the position that the leader last announced.
     pub fn roll_back_disk(&mut self, id: u64, copy: MemoryDisk) -> bool {
         let healthy = self.corrupted.is_none()
             && !self.operator.is_busy()
@@ -214,7 +216,8 @@ impl World {
             StartError::Store(StoreError::SyncFailed { .. }) => {
                 self.machine(id).power_cut(&mesh);
             }
-            // openraft can write to the log while it starts, and reports a disk fault only as text.
+            // openraft can write to the log while it starts, and reports a failed write only as
+            // text. If an injected disk fault caused the failure, it is not a violation.
             StartError::Raft { ref reason }
                 if reason.starts_with("when Write Logs") && self.machine(id).hit_disk_fault() =>
             {
@@ -223,7 +226,8 @@ impl World {
             StartError::Store(StoreError::Full { .. } | StoreError::ReadOnly { .. }) => {
                 self.machine(id).kill(&mesh);
             }
-            // The node correctly reports corruption, so the operator replaces it.
+            // The node correctly reports the corruption that was injected, so have the simulated
+            // operator replace it.
             StartError::Store(StoreError::Corrupt { .. }) | StartError::Checkpoint { .. }
                 if self.corrupted == Some(id) =>
             {
@@ -265,8 +269,8 @@ impl World {
         }
     }
 
-    /// Records whether at least half of the clocks are far ahead, or were so recently that nodes
-    /// may still use those readings.
+    /// Sets `clocks_skewed` if at least half of the machines' clocks are far ahead, counting clocks
+    /// that were far ahead so recently that other nodes may still use a reading from them.
     fn track_clock_skew(&mut self) {
         let far = self.machines.values().filter(|machine| machine.clock.is_far_ahead());
         let now = Instant::now();

@@ -48,8 +48,8 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     compare_and_report(scenario(&options), to)
 }
 
-/// Parses the number of facilities. There must be at least one per town, and no more than the
-/// serial numbers of a CLUES (facility code) allow.
+/// Parses the number of facilities. The minimum ensures that every town gets a facility. The
+/// maximum is the largest serial number that fits in a CLUES (facility code).
 fn facilities(text: &str) -> Result<u32, String> {
     let valid =
         text.parse().ok().filter(|facilities| (200..=ESTABLISHMENTS_MAX).contains(facilities));

@@ -16,14 +16,15 @@ pub struct Arguments {
     #[arg(long, default_value_t = 1, value_parser = parse_seed)]
     from: u64,
     /// Heartbeat interval, and minimum and maximum election timeout, in milliseconds; the maximum
-    /// is also the lease
+    /// is also the duration of the leader's lease
     #[arg(long, num_args = 3, value_names = ["HEARTBEAT", "SHORTEST", "LONGEST"],
           value_parser = clap::value_parser!(u64).range(10..=60_000))]
     election: Option<Vec<u64>>,
     /// Duration of a stalled sync, in milliseconds
     #[arg(long, default_value_t = 400, value_parser = clap::value_parser!(u64).range(0..=60_000))]
     stall: u64,
-    /// Syncs per thousand that stall, in the rows with stalls
+    /// How many of every thousand disk syncs stall; each setting is measured both without stalls
+    /// and with this rate
     #[arg(long, default_value_t = 10, value_parser = clap::value_parser!(u32).range(0..=1_000))]
     stalls: u32,
 }

@@ -14,8 +14,8 @@ use std::time::Duration;
 /// The mutant to run.
 #[derive(Debug, clap::Args)]
 pub struct Arguments {
-    /// Its name in `simulations/mutants`; its file says which check must catch it, and within how
-    /// many seeds
+    /// The mutant's name in `simulations/mutants`; its file there says which check must catch it,
+    /// and within how many seeds
     name: String,
 }
 

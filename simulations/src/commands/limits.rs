@@ -11,7 +11,7 @@ pub struct Limits {
     /// Start no more work after this time, such as 90s or 5m
     #[arg(long = "for", value_name = "TIME", value_parser = duration)]
     lasting: Option<Duration>,
-    /// Fail if fewer than this many finished in that time
+    /// Fail if fewer than this many seeds or mutants finished within the --for time
     #[arg(long, requires = "lasting", default_value_t = 1)]
     least: u64,
 }
@@ -32,7 +32,8 @@ impl Limits {
         self.lasting.is_none_or(|lasting| since.elapsed() < lasting)
     }
 
-    /// Returns whether the minimum was reached, and prints a message if not.
+    /// Returns whether `done` reaches the `--least` minimum, or there is no time limit. Otherwise
+    /// prints a message that counts `done` in `unit`, such as "seeds".
     pub fn are_met(&self, done: u64, unit: &str) -> bool {
         let Self { lasting, least } = self;
         let met = lasting.is_none() || done >= *least;

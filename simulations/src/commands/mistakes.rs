@@ -6,10 +6,10 @@ use crate::model::ModelMutant;
 use crate::model_test;
 use std::process::ExitCode;
 
-/// Limits of the search for each model mutant.
+/// Limits on the search for a seed that exposes each deliberately wrong model.
 #[derive(Debug, clap::Args)]
 pub struct Arguments {
-    /// Number of seeds within which each must be detected
+    /// Number of seeds within which each deliberately wrong model must be detected
     #[arg(long, default_value_t = 12, value_parser = parse_seed_count)]
     seeds: u64,
     /// Number of commands in each seed's scenario

@@ -18,7 +18,8 @@ use std::io::{self, Write};
 use std::path::Path;
 use std::process::ExitCode;
 
-/// Maximum first seed, and maximum number of seeds, chosen so that their sum cannot overflow.
+/// The limit on both the first seed and the number of seeds, chosen so that their sum cannot
+/// overflow a `u64`.
 const SEEDS_MAX: u64 = 1 << 62;
 
 /// Parses a seed.
@@ -35,7 +36,7 @@ fn parse_seed_count(text: &str) -> Result<u64, String> {
         .ok_or_else(|| format!("expected a number from 1 to {SEEDS_MAX}"))
 }
 
-/// Prints a line, and exits if stdout is closed, as after `head`.
+/// Prints a line. Exits the process if stdout is closed, for example when it is piped to `head`.
 fn print_line(line: fmt::Arguments<'_>) {
     if writeln!(io::stdout(), "{line}").is_err() {
         std::process::exit(1);

@@ -11,7 +11,7 @@ pub struct Arguments {
     /// The seed
     #[arg(long)]
     seed: u64,
-    /// Number of nodes; 0 uses the same default as `run`
+    /// Number of nodes; 0 uses three, or five if the seed is a multiple of four, as `run` does
     #[arg(long, default_value_t = 0, value_parser = nodes)]
     nodes: u64,
     /// Duration of fault injection, in simulated seconds

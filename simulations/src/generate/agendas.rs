@@ -23,7 +23,8 @@ impl Draft<'_> {
         match self.rng.below(10) {
             0 | 1 => self.invalidate_shape(&mut shape),
             2 => self.start_in_past(&mut shape),
-            // Start far enough ahead that an arrival is rejected as too early.
+            // Start the slots so far ahead that recording a patient's arrival for them is rejected
+            // as too early.
             3 => shape.start = shape.start.plus_seconds(ARRIVAL_EARLY_SECONDS_MAX),
             _ => {}
         }
@@ -38,7 +39,8 @@ impl Draft<'_> {
         let row = u32::from(columns) * step_seconds;
         let rows = if self.rng.once_in(3) { self.rng.between(2, 3) } else { 1 } as u16;
         let row_seconds = match rows {
-            // With a single row, any row length is valid.
+            // With a single row of slots, `row_seconds` (the time between the starts of two rows)
+            // is unused, so any value is valid.
             1 => self.rng.one_of([0, 1, step_seconds, row, 86_400]),
             _ => self.rng.one_of([row, row + step_seconds / 2, row + 3_600]),
         };

@@ -146,8 +146,9 @@ impl Draft<'_> {
         Operation::Transfer(Transfer { commitment, candidates, arrival_seconds })
     }
 
-    /// Generates a correction that usually matches the booking's status. May raise the feature
-    /// level first.
+    /// Generates a `Correct` operation, which undoes an arrival or ending that was recorded by
+    /// mistake, usually for a booking in that state. If the feature level does not support
+    /// corrections yet, sometimes returns the operation that raises it instead.
     pub fn correct(&mut self) -> Operation {
         if !self.model.level.supports(Feature::Corrections) && self.rng.once_in(4) {
             return Operation::RaiseLevel(RaiseLevel { to: Feature::Corrections.level() });

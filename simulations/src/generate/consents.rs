@@ -56,7 +56,8 @@ impl Draft<'_> {
         (channel, witness)
     }
 
-    /// Generates consent evidence, usually a staff statement, if the feature level supports it.
+    /// Generates the optional evidence of how a consent was given, usually a staff statement. It is
+    /// rarely set if the feature level does not support evidence.
     fn evidence(&mut self) -> AddedField<Evidence> {
         let one_in = if self.model.level.supports(Feature::ConsentEvidence) { 1 } else { 40 };
         let evidence = Evidence::from_number(self.rng.one_of([0, 1, 2, 3, 3, 3]));
@@ -199,7 +200,8 @@ impl Draft<'_> {
         let none = JustificationId(self.model.next_justification);
         let justification = self.rng.pick(&pending).filter(|_| !self.rng.once_in(8));
         let justification = justification.unwrap_or(none);
-        // Half of the emergencies are justified as declared in error.
+        // Give `DeclaredInError` (it was not really an emergency) as the justification for half of
+        // the emergencies.
         let reason = match justification.0 % 2 {
             0 => JustificationReason::LifeInDanger,
             _ => JustificationReason::DeclaredInError,

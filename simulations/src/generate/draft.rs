@@ -52,7 +52,7 @@ impl Draft<'_> {
     }
 
     fn slot(&mut self) -> SlotId {
-        // The boundary case: a slot that starts exactly now.
+        // Often pick a slot that starts exactly now, if there is one, to test that boundary.
         let starting = self.model.agendas.iter().find(|(_, agenda)| agenda.shape.start == self.now);
         if let Some((&agenda, _)) = starting.filter(|_| self.rng.once_in(2)) {
             return SlotId { agenda, index: 0 };
@@ -109,8 +109,9 @@ impl Draft<'_> {
         (!self.rng.once_in(6)).then_some(Author { principal, role })
     }
 
-    /// Generates the caller context (person and facility), usually a valid one. Empty below the
-    /// feature level that supports it.
+    /// Generates the person and facility that a command's caller acts as, usually ones that are
+    /// entitled to `operation`. Returns an empty context if the feature level does not support
+    /// ownership checks yet.
     pub fn caller_context(&mut self, operation: &Operation) -> CallerContext {
         if !self.model.level.supports(Feature::OwnershipChecks) {
             return CallerContext::default();

@@ -24,7 +24,8 @@ impl Draft<'_> {
         })
     }
 
-    /// Picks a key fingerprint, usually of a key that the booking's facility has published.
+    /// Picks the fingerprint of an envelope encryption key, usually of a key that the facility of
+    /// booking `id` has published.
     fn key_at(&mut self, id: CommitmentId) -> Fingerprint {
         let place = self.model.commitments.get(&id).map(|booking| booking.place);
         let service = place.and_then(|place| self.model.service_of(place));
@@ -36,8 +37,8 @@ impl Draft<'_> {
         published.filter(|_| !any).unwrap_or_else(|| self.fingerprint())
     }
 
-    /// Picks one of ten fingerprints, slightly more than the number of keys that a facility can
-    /// have at once.
+    /// Picks one of ten key fingerprints. Ten is slightly more than the number of envelope keys
+    /// that a facility can have at once, so that this limit is reached.
     fn fingerprint(&mut self) -> Fingerprint {
         Fingerprint([self.rng.below(10) as u8; 8])
     }

@@ -1,5 +1,6 @@
-//! A scripted sequence in which a patient's coverage ends before their visits. The patient decides
-//! about one booking and not the others, and the coverage may be renewed.
+//! A scripted sequence in which a patient's health coverage ends before their booked visits. The
+//! patient decides to keep one booking and makes no decision about the others. In one variant, the
+//! coverage is then renewed.
 
 use super::catalogue::{facility_profile, put_institution};
 use super::people::person_number;
@@ -23,8 +24,9 @@ const VISITS: u64 = 3;
 const DECIDE_SECONDS: u32 = 60;
 
 impl Draft<'_> {
-    /// Returns the sequence's entries. If `renewed` is set, the coverage is renewed before the
-    /// decision deadline.
+    /// Returns the log entries of a scripted sequence in which a patient's coverage ends before
+    /// their booked visits. If `renewed` is set, the coverage is renewed before the patient's
+    /// deadline to decide about those bookings.
     pub fn coverage_lapse(&mut self, renewed: bool) -> Vec<Entry> {
         let model = self.model;
         let person = person_number(PATIENT);

@@ -15,10 +15,11 @@ use ledger::operations::{
 };
 use std::num::{NonZeroU8, NonZeroU128};
 
-/// Most operations use this many of the newest people, so that consents and requests concern the
-/// same ones.
+/// Most operations pick their person from this many of the most recently registered people, so that
+/// consents and booking requests often concern the same person.
 const RECENT_PEOPLE: usize = 6;
-/// Number of distinct identifiers.
+/// Number of distinct personal identifiers (such as CURPs, stored as tokens) that can be linked to
+/// people.
 const IDENTIFIERS: u32 = 40;
 
 impl Draft<'_> {
@@ -86,8 +87,8 @@ impl Draft<'_> {
         Operation::LinkPerson(LinkPerson { person: self.random_person(), link: self.link() })
     }
 
-    /// Generates an `UnlinkPerson` operation, usually for one of the person's own links, because
-    /// unlinking any other is mostly rejected.
+    /// Generates an `UnlinkPerson` operation, usually for an identifier that is linked to that
+    /// person, because unlinking any other identifier is mostly rejected.
     pub fn unlink_person(&mut self) -> Operation {
         let person = self.random_person();
         let own_links = self.model.people.get(&person).map_or(&[][..], |person| &person.links);

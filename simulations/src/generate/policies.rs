@@ -53,15 +53,16 @@ impl Draft<'_> {
         Operation::PutPolicy(PutPolicy { replaces, policy })
     }
 
-    /// Generates a raise to any existing feature level, which may already be in force.
+    /// Generates a `RaiseLevel` operation to a random existing feature level, which the cluster may
+    /// already have reached.
     pub fn raise_level(&mut self) -> Operation {
         let newest = FeatureLevel::NEWEST.0.into();
         let to = FeatureLevel(u16::try_from(self.rng.between(1, newest)).unwrap_or(1));
         Operation::RaiseLevel(RaiseLevel { to })
     }
 
-    /// Generates a token revocation for one of a few principals, so that each is revoked
-    /// repeatedly.
+    /// Generates an `EndLogins` operation, which revokes a user's tokens. It picks from only a few
+    /// users, so that the same user's tokens are revoked repeatedly.
     pub fn end_logins(&mut self) -> Operation {
         let role = self.rng.one_of([Role::Desk, Role::Citizen, Role::Operator]);
         let principal = u64::from(self.rng.below(3));

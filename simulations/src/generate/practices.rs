@@ -17,7 +17,8 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 impl Draft<'_> {
-    /// Generates one operator command at a clinic.
+    /// Generates a log entry with one random scheduling command, sent by an operator, usually for a
+    /// service whose slots have practitioners.
     pub fn practice(&mut self) -> Entry {
         let staffed = self.staffed_services();
         let service = self.rng.pick(&staffed).filter(|_| !self.rng.once_in(4));
@@ -104,8 +105,8 @@ impl Draft<'_> {
     /// Generates a schedule with three slots on each of the next three days, at the same times in
     /// every service. Sometimes the UTC offset changes on the third day.
     fn staffed_schedule(&mut self) -> Operation {
-        // Often pick a service at a facility that already has practitioners, so that two of its
-        // services share them.
+        // Often pick a service at a facility that already has practitioners, so that the same
+        // practitioners work in two of its services.
         let staffed = self.staffed_services();
         let facility = self.rng.pick(&staffed).map(|id| self.model.services[&id].facility);
         let facility = facility.filter(|_| !self.rng.once_in(3));

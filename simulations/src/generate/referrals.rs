@@ -103,8 +103,8 @@ impl Draft<'_> {
         Operation::TriageReferral(self.triage_of(referral, triage))
     }
 
-    /// Generates a triage operation, sometimes with an initial offering that proposes nearer places
-    /// for an emergency.
+    /// Generates a triage operation. One in three comes with an initial offering: candidate places
+    /// to offer at once, generated as for an emergency.
     fn triage_of(&mut self, referral: ReferralId, triage: Option<Triage>) -> TriageReferral {
         let (suggested, advised) = (self.suggestion(), self.rng.once_in(3));
         let initial_offering = InitialOffering(advised.then(|| self.offering(true, &[])));
@@ -260,8 +260,9 @@ impl Draft<'_> {
 const AUTOMATIC: Acceptance = Acceptance::Automatic;
 
 impl Draft<'_> {
-    /// Generates an entry with the natural next step of an open referral, or a new referral, by an
-    /// authorised role. It is timestamped now or near the referral's deadline.
+    /// Generates a log entry that takes an open referral to its next stage, or requests a new
+    /// referral, with an author whose role permits that. The entry is timestamped now or near the
+    /// referral's deadline.
     pub fn referral_step(&mut self) -> Entry {
         let open = self.model.referrals.iter().filter(|(_, r)| r.stage.is_open());
         let open: Vec<_> = open.map(|(id, _)| *id).collect();
@@ -292,7 +293,8 @@ impl Draft<'_> {
         self.entry_as(role, heartbeats.chain([operation]).collect())
     }
 
-    /// Returns heartbeats for the facilities in an offering, so that their reports are fresh.
+    /// Returns a heartbeat from each facility that has a candidate place in `offering`, so that the
+    /// ledger does not consider its bed reports too old.
     fn heartbeats_for(&self, offering: &Offering) -> Vec<Operation> {
         let places = offering.candidates.iter();
         let services = places.filter_map(|place| self.model.service_of(*place));

@@ -44,14 +44,15 @@ impl Sender {
         Some(retry)
     }
 
-    /// Stores a command for later retries. A command that stays stored long enough is retried after
-    /// its request ID has expired.
+    /// Stores a command so that it can be retried later. Some commands stay stored for so long that
+    /// they are retried after the ledger has forgotten their request ID.
     pub fn remember(&mut self, command: &Command) {
         if command.request == RequestId::Natural {
             return;
         }
         if self.sent_commands.len() == SENT_MAX {
-            // Keep the oldest eighth, so that old IDs are retried too.
+            // Evict the command just after the oldest eighth of the list, so that those oldest
+            // commands stay and their expired IDs are retried too.
             self.sent_commands.remove(SENT_MAX / 8);
         }
         self.sent_commands.push(command.clone());

@@ -39,7 +39,8 @@ struct Scene {
 }
 
 impl Draft<'_> {
-    /// Generates the entries of a scene.
+    /// Generates the log entries of a scene: a scripted sequence in which a patient gets a place at
+    /// another institution, its legal basis changes, and someone then acts on the booking.
     pub fn scene(&mut self) -> Vec<Entry> {
         let model = self.model;
         let mut scene = Scene {
@@ -147,7 +148,8 @@ impl Draft<'_> {
         match self.rng.below(15) {
             0..3 => scene.revoke_consent(disposition),
             14 => {
-                // Replace the consent with an order that is not countersigned.
+                // Replace the consent with a judicial order that no second officer has
+                // countersigned, so that the order is not yet valid.
                 scene.enter_order(full_scope(self.now));
                 scene.revoke_consent(disposition);
             }

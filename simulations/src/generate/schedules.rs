@@ -32,8 +32,9 @@ impl Draft<'_> {
         let (version, horizon, mut shapes) = self.slot_layout(service);
         let mut sessions = self.sessions(&shapes);
         let practitioners = self.assign_practitioners(&mut shapes, &mut sessions);
-        // Randomise the schedule's fields, because a repeated request is recognised by its
-        // schedule, so requests with different slots need different schedules.
+        // Give the schedule random field values. A retried request is recognised by comparing its
+        // schedule, not its slots, so two requests with different slots must also have different
+        // schedules.
         let [horizon_days, release_minute] = [(); 2].map(|()| self.rng.bits() as u16);
         let schedule = Schedule { horizon_days, release_minute, ..Schedule::default() };
         let timetable = Arc::new(Timetable { schedule, horizon, version, ..Timetable::default() });
@@ -173,9 +174,10 @@ impl Draft<'_> {
         Some(self.model.services[&self.model.agendas.get(&slot.agenda)?.service].facility)
     }
 
-    /// Often generates a session for each agenda shape. Sometimes the first session starts 99 slots
-    /// early, so that the shape begins at the session's hundredth slot, where a single no-show is
-    /// enough to allow overbooking.
+    /// Often generates a session (a period of consultations with its quotas) for each agenda shape.
+    /// Sometimes the first session starts 99 slots before its shape, so that the shape's first slot
+    /// is the session's hundredth. At that position, even the smallest overbooking setting allows
+    /// an extra booking.
     fn sessions(&mut self, shapes: &[AgendaShape]) -> AddedField<Sessions> {
         let one_in = if !self.model.level.supports(Feature::Quotas) { 20 } else { 2 };
         if !self.rng.once_in(one_in) {

@@ -28,9 +28,10 @@ const BEFORE_POLICY: u64 = 9;
 
 pub(super) const TELE: ServiceKind = ServiceKind::Teleconsultation(Specialty(3));
 const BED: ServiceKind = ServiceKind::Bed(BedType::standard(BedArea::General));
-/// The facility number used by stress sequences.
+/// The number from which the CLUES of the stress sequences' own facility is built.
 const FIRST_CODE: u32 = 900_000;
-/// The code of an institution that covers a single patient, whose person index is `PATIENT`.
+/// The code of an institution that covers only one test patient: the person numbered
+/// `person_number(PATIENT)`.
 pub(super) const OWN_INSTITUTION: &str = "ZZA";
 pub(super) const PATIENT: u64 = 2_000_000;
 
@@ -90,7 +91,8 @@ impl Draft<'_> {
         commands
     }
 
-    /// Exceeds the limit on remembered bulk streams.
+    /// Returns commands that open one more bulk stream than the ledger can remember for
+    /// deduplication.
     fn too_many_streams(&self) -> Vec<Command> {
         let millis = u128::from(self.now.micros() / 1_000);
         let streams = 0..=STREAMS_MAX as u128;
@@ -99,9 +101,9 @@ impl Draft<'_> {
         requests.map(|request| Command { request, ..Command::unkeyed(Operation::Tick) }).collect()
     }
 
-    /// Makes more holds expire at once than the ledger processes in one entry. The holds that it
-    /// has not processed yet must still behave as expired. Each hold has two beds, which end
-    /// together.
+    /// Returns entries in which more holds expire at once than the ledger processes in one entry.
+    /// Confirming a hold that the ledger has not processed yet must still fail as expired. Each
+    /// hold is for two beds, which expire together.
     fn mass_expiry(&self) -> Vec<Entry> {
         let icu = self.next_service();
         let holds = EXPIRIES_PER_ENTRY_MAX + 40;
@@ -183,7 +185,8 @@ impl Draft<'_> {
         entries
     }
 
-    /// Cancels a booking with an envelope and withdraws its agenda before the envelope is evicted.
+    /// Returns entries that attach an envelope to a booking, cancel the booking and withdraw its
+    /// agenda. The agenda is thus already gone when the ledger later evicts the envelope.
     fn orphaned_envelope(&self) -> Vec<Entry> {
         let (person, institution) =
             (person_number(PATIENT), InstitutionCode::parse(OWN_INSTITUTION));

@@ -117,7 +117,8 @@ impl Draft<'_> {
         )
     }
 
-    /// Grants more consents than a person may have, and then one more by answering a request.
+    /// Grants a person more consents than the limit allows, and then tries to add another by
+    /// answering yes to a consent request.
     fn many_consents(&self, bed: ServiceId) -> Vec<Command> {
         let person = person_number(FIRST_PERSON);
         let mut commands = vec![register(0, PersonStatus::Registered)];
@@ -137,9 +138,9 @@ impl Draft<'_> {
         commands
     }
 
-    /// Books more commitments on one consent than allowed. Then tries to merge that patient into
-    /// the person from `many_consents`, who has the maximum number of consents, and revokes the
-    /// consent.
+    /// Makes more bookings under one consent than the limit allows. Then tries to merge that
+    /// patient into the person from `many_consents`, which would exceed the limit of consents per
+    /// person, and finally revokes the consent.
     fn many_commitments_on_one_consent(&self, bed: ServiceId) -> Vec<Command> {
         let person = person_number(FIRST_PERSON + 1);
         let mut commands = vec![register(1, PersonStatus::Registered)];

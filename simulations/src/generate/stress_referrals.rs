@@ -1,5 +1,6 @@
-//! A stress sequence for referral cases that random commands never reach: the per-person limit, a
-//! person erased before any policy exists, and an origin that closes before the counter-referral.
+//! A stress sequence for referral cases that random commands never reach: the limit of referrals
+//! per person, a person erased before any policy exists, and a referring facility that closes
+//! before the patient is referred back to it.
 
 use super::referrals::decision;
 use super::{Entry, draft::Draft};
@@ -127,7 +128,8 @@ fn stay(commitment: CommitmentId) -> [Command; 2] {
     operations.map(|operation| command_as(Role::Facility, operation))
 }
 
-/// Builds a counter-referral with a visit at the origin.
+/// Builds a counter-referral, which sends the patient back to the referring facility with a visit
+/// booked at `place`.
 fn counter_refer(referral: ReferralId, place: Place) -> Command {
     let method = Return::Visit { candidates: vec![place] };
     command_as(Role::Desk, Operation::ReturnReferral(ReturnReferral { referral, method }))

@@ -139,7 +139,8 @@ impl Draft<'_> {
         }
     }
 
-    /// Picks some of the newest commitments as not yet accounted for.
+    /// Picks a report's `exceptions`: some of the five newest commitment numbers up to
+    /// `accounted_through`, which the report then does not account for.
     fn exceptions(&mut self, accounted_through: u64) -> Vec<u64> {
         if !self.rng.once_in(2) {
             return Vec::new();

@@ -77,7 +77,8 @@ pub struct Model {
     pub representations: Vec<Representation>,
     /// The progress of each institution's affiliation feed.
     pub feeds: BTreeMap<InstitutionCode, Feed>,
-    /// Revoked credentials, ordered by their original expiry day.
+    /// Revoked or suspended credentials (health cards), each as its original expiry day, its holder
+    /// and its generation number.
     pub revoked_credentials: BTreeSet<(Day, PersonId, u16)>,
     /// All policy versions, oldest first.
     pub policies: Vec<Policy>,
@@ -117,8 +118,8 @@ pub struct Model {
     mutant: Option<ModelMutant>,
 }
 
-/// Builds the dispatch `match`: first the operations that go straight to a method, then the
-/// remaining arms.
+/// Builds the `match` that executes an operation. Each `Variant method` pair in the braces becomes
+/// an arm that calls that method of the model. Any arms after the braces are copied as written.
 macro_rules! operations {
     ($model:ident, $act:ident, { $($name:ident $how:ident,)* } $($others:tt)*) => {
         match $act {
@@ -261,7 +262,8 @@ impl Model {
         Ok(Done::Plain)
     }
 
-    /// Revokes an author's tokens. Also evicts up to two expired revocations, oldest first.
+    /// Revokes the tokens of `target`. Also removes up to two revocation records that are past
+    /// their retention period, oldest first.
     fn end_logins(&mut self, target: Author) -> Result<Done, Rejection> {
         if !self.author.is_some_and(|caller| caller == target || caller.role == Role::Operator) {
             return Err(Rejection::RoleMissing);

@@ -1,5 +1,6 @@
-//! Model mutants, which test the model test: each makes the model wrong in one respect and must be
-//! detected.
+//! Deliberate errors that can be switched on in the reference model. Each makes the model wrong in
+//! one respect, and comparing the model with the ledger must detect it. This shows that the
+//! comparison can fail.
 
 /// A deliberate error in the model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,7 +27,7 @@ pub enum ModelMutant {
     OldCensusRefreshes,
     /// A ward's report becomes stale a second too early.
     StaleTooEarly,
-    /// An extension keeps the fencing token.
+    /// Extending a hold keeps its old fencing token instead of issuing a new one.
     FencingStays,
     /// A command exactly at its deadline is rejected as too late.
     RejectedAtDeadline,
@@ -44,12 +45,13 @@ pub enum ModelMutant {
     BookableAtStart,
     /// A bed becomes free when its patient is overdue.
     OverdueFreesBed,
-    /// A booking that became overdue before the policy limited how long a booking may be overdue
-    /// never ends.
+    /// A booking that was already overdue when the policy introduced a time limit for overdue
+    /// bookings never ends.
     OverdueForEver,
     /// A cancellation does not cancel the rest of its group.
     CancelledAlone,
-    /// The codes of a merged facility are not redirected.
+    /// The CLUES codes of a merged facility still resolve to it instead of to the facility that it
+    /// was merged into.
     MergedCodesStay,
     /// An ended commitment is evicted a second too late.
     EvictedTooLate,
@@ -69,15 +71,16 @@ pub enum ModelMutant {
     MergeLosesConsents,
     /// A hold is confirmed while its consent request is unanswered.
     UnansweredConfirmed,
-    /// A proposal for an earlier round of a referral is applied.
+    /// Offers that were planned in an earlier search round of a referral are still applied.
     StaleProposalApplied,
-    /// The initial offering sent with a referral is ignored.
+    /// The candidate places sent along with a referral request (its initial offering) are ignored.
     AdviceIgnored,
     /// The first acceptance leaves the other offers open.
     LostOffersStayOpen,
     /// A service that declined or did not answer gets another offer.
     DeclinedOfferedAgain,
-    /// A suggested triage level overrides a more urgent manual one.
+    /// The triage level suggested from clinical findings overrides a more urgent level that staff
+    /// entered.
     SuggestionLowers,
     /// A referral that becomes more urgent keeps waiting for its open offers.
     UrgentWaits,
@@ -99,15 +102,18 @@ pub enum ModelMutant {
     MergeLosesReferrals,
     /// A search is escalated a second too late.
     EscalatedTooLate,
-    /// A bed's deadline is not extended when the patient departs.
+    /// A booked bed's arrival deadline is not extended when the referred patient sets off for the
+    /// facility.
     DepartedOverdue,
     /// A service with automatic acceptance must still answer offers.
     AutomaticAcceptanceIgnored,
     /// An arrival is accepted days before the appointment.
     ArrivedBeforeTheDay,
-    /// A lower-priority request takes a place with a pending invitation.
+    /// A lower-priority request can take the last free place although a higher-priority referral
+    /// has an open invitation for it.
     InvitedOvertaken,
-    /// A facility whose acceptance failed counts as not having answered.
+    /// A facility that tried to accept an offer, but whose acceptance was rejected, counts as not
+    /// having answered.
     FailedAcceptanceIgnored,
     /// The search continues for a patient who has been admitted or has died.
     SearchNeverEnds,

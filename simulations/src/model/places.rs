@@ -259,9 +259,10 @@ impl Model {
         id
     }
 
-    /// Ends a commitment. This never adds to a ward's reported beds. If the last report does not
-    /// account for the commitment, it simply stops being subtracted. Otherwise its bed becomes free
-    /// when the ward next reports or acknowledges that bed.
+    /// Ends a commitment. For a bed, the ward's reported number of available beds is never
+    /// increased here. If the ward's last report does not account for the commitment, the
+    /// commitment just stops being subtracted from that number. Otherwise the bed becomes free only
+    /// when the ward next reports, or acknowledges that the bed is free.
     pub(super) fn end(&mut self, id: CommitmentId, ending: Ending) {
         let now = self.moment;
         let Some(commitment) = self.commitments.get_mut(&id) else { return };

@@ -59,18 +59,20 @@ pub struct Ward {
     pub last_report: Option<WardReport>,
     /// The ward's claim to have more beds than the confirmed number, if it has reported more.
     pub claim: Option<ExcessClaim>,
-    /// The time of the last fresh report or heartbeat. Zero from the service's closure until it
-    /// reports again.
+    /// When the ward last sent a fresh report or a heartbeat. Closing the service resets it to zero
+    /// until the ward reports again.
     pub reported_at: Moment,
-    /// The time of the last census, at feature levels that record it.
+    /// When the beds were last counted. `None` at feature levels that do not record this.
     pub counted: Option<Moment>,
     /// The number of the newest commitment.
     pub last_number: u64,
-    /// The value of `last_number` when the ward last had free beds.
+    /// The number of the ward's newest commitment (`last_number`) at the last time that the ward
+    /// had free beds.
     pub eased_through: u64,
     /// Number of patients whose arrival status contradicts the last report.
     pub contradicted: u32,
-    /// Commitments that the last report accounts for and that have ended since.
+    /// The numbers of the commitments that the last report accounts for and that have ended since
+    /// that report.
     pub ended_since: BTreeSet<u64>,
     /// The commitments in `ended_since` whose bed the ward has acknowledged as free.
     pub acknowledged_free: BTreeSet<u64>,
@@ -87,9 +89,11 @@ pub struct WardReport {
     pub available: u32,
     /// The watermark: the report accounts for all commitments up to this number.
     pub accounted_through: u64,
-    /// Commitments up to the watermark that the report does not account for.
+    /// The numbers of the commitments, up to `accounted_through`, that the report does not account
+    /// for.
     pub exceptions: BTreeSet<u64>,
-    /// For a manual count: the watermark of the ward's last regular report.
+    /// Set only if this report is a manual bed count: the `accounted_through` of the ward's last
+    /// regular report.
     pub reported_through: Option<u64>,
 }
 
@@ -104,9 +108,9 @@ pub struct Agenda {
     pub blocked: BTreeSet<u16>,
     /// Manually closed slots whose time is no longer in the schedule.
     pub closed: BTreeSet<u16>,
-    /// Its quotas and overbooking.
+    /// The sessions that its slots belong to, with their quotas and the overbooking setting.
     pub sessions: Option<Sessions>,
-    /// The slot of each fulfilled visit.
+    /// The slot index of each fulfilled visit, with one entry per visit.
     pub served: Vec<u16>,
     /// Blocked slots that the schedule no longer has.
     pub dropped: BTreeSet<u16>,
@@ -130,7 +134,7 @@ pub struct Commitment {
     pub joint: GroupPosition,
     /// Whether the patient is overdue.
     pub overdue: bool,
-    /// The revision of its last grant or extension.
+    /// Its fencing token: the revision at which it was granted or last extended.
     pub fencing: Revision,
     /// Its deadline or, once it has ended, the time it ended.
     pub deadline: Moment,
@@ -172,7 +176,8 @@ impl Ward {
 }
 
 impl Commitment {
-    /// Returns the IDs of its whole group, including itself.
+    /// Returns the IDs of all commitments that were granted together with this one, including its
+    /// own `id`.
     #[must_use]
     pub fn group(&self, id: CommitmentId) -> Vec<CommitmentId> {
         let first = id.0 - u64::from(self.joint.index);

@@ -9,8 +9,8 @@ use ledger::model::{Author, Moment, RequestId, is_uuid_v7, uuid_millis};
 use ledger::{Command, Operation, Outcome, Rejection};
 use std::collections::BTreeMap;
 
-/// Each log entry evicts up to this many expired requests, or twice its number of commands if that
-/// is more.
+/// Each log entry evicts up to this many expired requests from the deduplication cache, or up to
+/// twice the entry's number of commands if that is more.
 const EVICTED_MIN: usize = 64;
 /// Minimum number of cached responses per stream.
 const WINDOW_MIN: u64 = 1_024;
@@ -28,7 +28,8 @@ pub struct CachedRequest {
     pub response: Applied,
 }
 
-/// A bulk stream.
+/// The deduplication state of a bulk stream: a client's series of requests with consecutive
+/// sequence numbers.
 #[derive(Clone, Debug)]
 pub struct Stream {
     /// The lowest sequence number that may still be retried.
@@ -190,8 +191,9 @@ impl Requests {
         self.streams.len() >= STREAMS_MAX
     }
 
-    /// Returns the least recently used stream. Among equally old streams, picks the highest ID,
-    /// because evicting them all raises `stream_floor_millis` above that ID in any case.
+    /// Returns the ID of the least recently used stream. A tie goes to the highest ID. Evicting
+    /// that one first is harmless, because evicting all the tied streams would raise
+    /// `stream_floor_millis` above its creation time anyway.
     fn least_recently_used(&self) -> Option<u128> {
         let streams = self.streams.iter().rev();
         streams.min_by_key(|(_, stream)| stream.used).map(|(id, _)| *id)

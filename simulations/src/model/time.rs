@@ -59,8 +59,8 @@ impl Model {
         }
     }
 
-    /// Returns how long ended commitments are retained. This is longer at feature levels with
-    /// corrections.
+    /// Returns how long ended commitments are retained, in seconds. From feature level 3 they are
+    /// kept longer, so that a mistaken ending can be corrected.
     fn retention_seconds(&self) -> u64 {
         if self.level.0 < 3 { ENDED_RETENTION_SECONDS } else { CORRECTION_WINDOW_SECONDS }
     }
@@ -100,8 +100,9 @@ impl Model {
         first.into_iter().chain(unlimited).chain(eviction).min()
     }
 
-    /// Returns the newest overdue booking that has no deadline, because it became overdue before
-    /// the policy set `overdue_seconds`, and the deadline that it should now get.
+    /// Finds the newest overdue booking that has no deadline, and returns it with the deadline that
+    /// it should now get. A booking has no deadline if it became overdue before the policy set
+    /// `overdue_seconds`.
     fn unlimited_overdue(&self) -> Option<(CommitmentId, Moment)> {
         let seconds = self.policies.last()?.overdue_seconds.0?;
         let late = self

@@ -71,8 +71,8 @@ impl Model {
         Ok(self.take_report(operation, None))
     }
 
-    /// Rejects a census time in the future or before the last census, allowing five minutes of
-    /// clock skew.
+    /// Rejects a bed count whose time, `counted`, is in the future or before the ward's previous
+    /// count, allowing five minutes of clock skew.
     fn check_census_time(&self, service: ServiceId, counted: Moment) -> Result<(), Rejection> {
         let ward = self.services.get(&service).and_then(|service| service.ward.as_ref());
         let last = ward.map_or(Moment::ZERO, |ward| ward.counted.unwrap_or(ward.reported_at));
@@ -194,10 +194,10 @@ impl Model {
         self.change_ward(operation.service, |ward| ward.contradicted = contradicted);
     }
 
-    /// Returns the number of patients whose status contradicts a report. These are arrived patients
-    /// that the report does not account for, arrived patients beyond its number of occupied beds,
-    /// and overdue patients who seem to be in a bed because the report has no empty bed set aside
-    /// for them.
+    /// Returns the number of patients whose recorded status contradicts a ward's report. This is
+    /// the sum of: arrived patients that the report does not account for; arrived patients in
+    /// excess of the reported occupied beds; and overdue patients who seem to have arrived, because
+    /// the report shows an unexplained occupied bed instead of an empty one set aside for them.
     fn count_contradictions(&self, report: &Report) -> u32 {
         let in_ward = |c: &&Commitment| c.place == Place::Bed(report.service) && c.status.is_live();
         let (counted, missed): (Vec<_>, Vec<_>) =

@@ -11,8 +11,8 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 /// Number of entries between two comparisons of all records.
 const FULL_COMPARISON_EVERY: u64 = 64;
-/// Number of entries between two checkpoints. After each, the scenario continues with the restored
-/// ledger.
+/// Number of log entries between two rebuilds of the ledger from its own records, as a restore from
+/// a checkpoint would do. The scenario continues with the rebuilt ledger.
 const CHECKPOINT_EVERY: u64 = 256;
 
 /// A difference between the ledger and the model.

@@ -21,7 +21,7 @@ use crate::model::{Model, ModelMutant};
 pub struct Report {
     /// Number of commands applied.
     pub commands: u64,
-    /// The outcomes that these commands reached.
+    /// Which outcomes of which operations the scenario's commands produced.
     pub coverage: Coverage,
     /// The first mismatch, with the scenario that led to it.
     pub failure: Option<Failure>,
@@ -32,7 +32,7 @@ pub struct Report {
 pub struct Failure {
     /// The seed.
     pub seed: u64,
-    /// Number of commands that were requested for the run.
+    /// The `commands` argument that was passed to `run`, needed to reproduce the failure.
     pub commands: u64,
     /// The mismatch.
     pub mismatch: Mismatch,

@@ -6,8 +6,9 @@ use std::collections::BTreeSet;
 
 /// Outcomes that any command can have before its operation runs.
 const ANY: &str = "Repeated RequestTooOld RequestFromFuture RequestMalformed RequestReused TooLate";
-/// An outcome that any command can have while all request streams are in use. That state lasts only
-/// minutes of a scenario, so only `Tick` is required to reach this outcome.
+/// The rejection of a command that opens a new request stream when the ledger already remembers the
+/// maximum number of streams. Any command can get it, but the limit is reached for only a few
+/// minutes of a scenario, so the coverage check requires it only for `Tick`.
 const STREAM_LIMIT: &str = "TooManyStreams";
 /// Rejections of operations on a hold.
 const HELD: &str = "UnknownCommitment Forgotten OtherPerson NotYours FencingMismatch Expired \
@@ -16,18 +17,21 @@ const HELD: &str = "UnknownCommitment Forgotten OtherPerson NotYours FencingMism
 /// Rejections of operations on a booking.
 const BOOKED: &str = "UnknownCommitment Forgotten OtherPerson NotYours Expired AlreadyReleased \
                       AlreadyCancelled AlreadyEnded NotBooked";
-/// Rejections of operations on a booking that are rarely reached by operations on a series.
+/// Rejections of operations on a booking that `CancelSeries` and `TransferSeries` can also get, but
+/// too rarely for the coverage check to require them.
 const BOOKED_RARE: &str = "Forgotten OtherPerson Expired AlreadyReleased AlreadyCancelled \
                              AlreadyEnded NotBooked AlreadyArrived";
-/// Rejections of a place.
+/// The rejections that an operation can get because a requested place is unknown or unavailable.
 const PLACE: &str = "UnknownService FacilityClosed ServiceClosed WrongKind CapacityUnconfirmed \
                     NeverReported StaleFacility Taken UnknownAgenda UnknownSlot SlotBegun Blocked \
                     SlotTwice";
-/// Rejections of a place that was offered or booked earlier, and so is known to have existed.
+/// The rejections for an unavailable place that was offered or booked earlier. That place is known
+/// to have existed, so `UnknownService` and `UnknownSlot` are left out.
 const OFFERED_PLACE: &str = "FacilityClosed ServiceClosed WrongKind CapacityUnconfirmed \
                               NeverReported StaleFacility Taken UnknownAgenda SlotBegun Blocked \
                               SlotTwice";
-/// Rejections of a service that must be open.
+/// The rejections that an operation gets if its service is unknown or closed, or the service's
+/// facility is closed.
 const OPEN: &str = "UnknownService FacilityClosed ServiceClosed";
 
 /// Rejections of scheduling operations, which need an open appointment service and a high enough
@@ -35,12 +39,12 @@ const OPEN: &str = "UnknownService FacilityClosed ServiceClosed";
 const CLINIC: &str = "UnknownService FacilityClosed ServiceClosed WrongKind UpgradeUnfinished";
 /// Rejections of operations on two people.
 const TWO_PEOPLE: &str = "UpgradeUnfinished RoleMissing UnknownPerson";
-/// Rejections that another operation can get from the hold with which it takes a slot. Only `Hold`
-/// itself is required to reach them.
+/// Rejections that come from taking a slot for a patient, which several operations do by running a
+/// hold internally. The coverage check requires them only for `Hold` itself.
 const INNER_HOLD: &str = "PersonErased UnknownPerson NotYetLawful NotCountersigned PersonDied \
                            PersonMissing PermissionTooShort RoleMissing OutOfBounds:PerBasis";
-/// Rejections of slots that are resent after they have ended, or sent to a service with too many
-/// agendas.
+/// The rejections of a schedule whose slots have already ended, or whose service would have too
+/// many agendas.
 const SLOT_LAYOUT: &str = "OutOfBounds:AgendaTime CatalogueFull:Agendas";
 
 /// Rejections of operations on a referral.
@@ -49,9 +53,11 @@ const REFERRAL: &str = "UnknownReferral Forgotten ReferralClosed";
 /// Rejections by the legal-basis check, including those about the patient.
 const LEGAL_BASIS: &str =
     "PersonErased UnknownPerson NeedsPermission NotYetLawful NotCountersigned";
-/// Rejections of the channel or caller that records a patient's decision.
+/// The rejections that an operation gets if its caller may not record a patient's decision, or may
+/// not do so through the given channel (such as the app or a counter).
 const CHANNEL: &str = "RoleMissing WitnessMissing OtherPerson";
-/// Rejections of a scope.
+/// The rejections for an invalid scope (purposes, institutions and period) of a consent or judicial
+/// order.
 const SCOPE: &str = "OutOfBounds:Purposes OutOfBounds:ScopeInstitutions OutOfBounds:ScopeTime \
                      UnknownInstitution";
 

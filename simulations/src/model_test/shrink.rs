@@ -9,9 +9,9 @@ use ledger::{Command, Operation};
 /// Maximum number of replays per shrinking strategy, to bound the time.
 const REPLAYS_MAX: usize = 2_000;
 
-/// Returns a smaller scenario that still has a mismatch, though possibly a different one. Commands
-/// are first replaced by ticks, which preserves the revisions used as fencing tokens. Then the
-/// unneeded ticks are removed.
+/// Returns a smaller scenario that still has a mismatch, though possibly a different one. Unneeded
+/// commands are first replaced by `Tick` commands, which do nothing but keep later revision
+/// numbers, and so fencing tokens, unchanged. Then the ticks that are not needed are removed.
 #[must_use]
 pub fn shrink(scenario: &[Entry], mutant: Option<ModelMutant>) -> Vec<Entry> {
     let replaced = reduce(flatten(scenario), Strategy::ReplaceWithTick, mutant);
@@ -28,9 +28,10 @@ pub fn significant_commands(scenario: &[Entry]) -> usize {
 /// A way of taking commands out of a scenario.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Strategy {
-    /// Replace them with ticks.
+    /// Replace the commands with `Tick` commands, which keeps the revision numbers of later
+    /// commands unchanged.
     ReplaceWithTick,
-    /// Remove them.
+    /// Delete the commands from the scenario.
     Remove,
 }
 

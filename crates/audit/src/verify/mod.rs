@@ -22,7 +22,8 @@ pub struct Report {
     pub batches: u64,
     /// The number of events in those batches.
     pub events: u64,
-    /// The number of signed heads, all of them verified.
+    /// The number of signed heads (signed statements of the journal's state) in the export. All of
+    /// them were verified.
     pub heads: u64,
 }
 
@@ -59,7 +60,8 @@ fn locate(problem: Problem, offset: u64, progress: Option<&Progress>) -> Finding
         return Finding { problem, offset, batch: None, first: 1, last: None };
     };
     if let Problem::HeadMismatch | Problem::Signature | Problem::UntrustedKey = problem {
-        // Everything up to the last valid signature is verified, so the problem is after it.
+        // Everything up to the last valid signature is verified, so the problem lies in the
+        // revisions after that signature.
         let (first, last) = (progress.signed_through + 1, Some(progress.state.revision));
         return Finding { problem, offset, batch: None, first, last };
     }

@@ -24,8 +24,8 @@ fn signer() -> Signer {
     Signer::new(&[5; 32])
 }
 
-/// Builds an export of `count` batches that follow `before` earlier ones, with a head every
-/// `per_head`. Also returns the offset of each batch.
+/// Builds an export of `count` batches that follow `before` earlier batches, with a signed head
+/// after every `per_head` batches. Also returns the file offset of each batch.
 fn export(before: u64, count: u64, per_head: u64) -> (Vec<u8>, Vec<usize>) {
     export_of(before, count, per_head, &payload)
 }

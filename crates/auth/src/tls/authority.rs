@@ -23,7 +23,8 @@ const CERTIFICATE: &str = "authority.pem";
 const KEY: &str = "authority.key";
 /// The revocation list, needed by every node.
 const REVOKED: &str = "revoked.pem";
-/// The directory with a copy of every issued certificate, which is needed to revoke it.
+/// The directory with a copy of every issued certificate. The copy is needed to revoke the
+/// certificate later.
 const ISSUED: &str = "issued";
 
 const DAY: Duration = Duration::from_secs(86_400);
@@ -305,8 +306,8 @@ fn stem(certified: &Subject) -> String {
     format!("{}-{}", parts[1], parts[0])
 }
 
-/// Returns the parameters of the CA certificate, whose identity is the same each time the CA is
-/// opened.
+/// Returns the parameters of the CA certificate. They depend only on the cluster name (apart from
+/// the validity period), so the CA has the same issuer name each time it is opened.
 fn ca_params(cluster: &str) -> Result<CertificateParams, rcgen::Error> {
     let mut params = CertificateParams::default();
     let name = format!("cupo://{cluster}/authority");

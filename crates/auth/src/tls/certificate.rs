@@ -88,7 +88,8 @@ impl CertificateRejection {
                 Self::NotYetValid
             }
             CertificateError::Revoked => Self::Revoked,
-            // A different CA with the same name yields a bad signature.
+            // A certificate from another CA with the same name as a trusted CA fails with
+            // `BadSignature`, so report that error as an unknown authority too.
             CertificateError::UnknownIssuer | CertificateError::BadSignature => {
                 Self::UnknownAuthority
             }

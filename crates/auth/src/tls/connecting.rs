@@ -256,7 +256,7 @@ impl io::Read for NonBlocking<'_> {
 
 async fn connect(address: &str) -> io::Result<TcpStream> {
     let stream = TcpStream::connect(address).await?;
-    // Otherwise Nagle's algorithm delays small messages.
+    // Disable Nagle's algorithm, which would delay small messages.
     stream.set_nodelay(true)?;
     Ok(stream)
 }

@@ -131,7 +131,8 @@ impl Tls {
                 if let Err(reason) = trust.verify(&chain, usage, now) {
                     return reason;
                 }
-                // Sleep at most a day, because the system clock may be adjusted.
+                // Sleep until the certificate expires, but at most a day before checking again,
+                // because the system clock may be adjusted meanwhile.
                 let seconds_left = expires_at.saturating_sub(now.as_secs()).min(DAY) + 1;
                 tokio::select! {
                     changed = updates.changed() => if changed.is_err() {
@@ -195,7 +196,8 @@ impl Loaded {
             config.alpn_protocols = vec![HTTP_2.to_vec()];
             Ok(Arc::new(config))
         };
-        // Any failure here is caused by the key.
+        // The certificates were already verified, so any failure to build the TLS configurations is
+        // caused by the private key.
         let key_mismatch = |_: rustls::Error| FileProblem::KeyMismatch.in_file(&files.key);
         Ok(Self {
             own,

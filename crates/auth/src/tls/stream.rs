@@ -110,7 +110,8 @@ pub(crate) fn clarify_tls_error(error: io::Error) -> io::Error {
 pub struct Stream {
     transport: Transport,
     certificate: Option<Arc<Certificate>>,
-    /// Completes when the peer's certificate becomes invalid; `None` if it presented none.
+    /// A future that completes when the peer's certificate expires or is revoked; `None` if the
+    /// peer presented no certificate.
     invalidated: Option<Pin<Box<dyn Future<Output = CertificateRejection> + Send>>>,
 }
 

@@ -182,7 +182,8 @@ async fn revocation_closes_connections_but_renewal_does_not() {
     }
     echo_once(&mut good).await.expect("the renewed node's connection stays open");
     assert_eq!(check_connection(one.connect(&address, 2).await).await, Ok(()));
-    // Invalid files are ignored.
+    // Corrupt the CA file: the nodes must ignore it and keep using the files that they loaded
+    // before.
     std::fs::write(three.file(), "nothing").expect("overwrite the CA file");
     tokio::time::sleep(Duration::from_secs(3)).await;
     assert_eq!(check_connection(one.connect(&address, 2).await).await, Ok(()));

@@ -27,7 +27,8 @@ pub(crate) struct TrustStore {
     logged_rejections: Mutex<BTreeSet<String>>,
 }
 
-/// The maximum distinct rejections logged until the files change.
+/// The maximum number of distinct certificate rejections to log. The count restarts when the TLS
+/// files are reloaded.
 const LOGGED_REJECTIONS_MAX: usize = 1_024;
 
 /// The purpose for which a certificate is presented.
@@ -87,8 +88,8 @@ impl TrustStore {
         };
         let end_entity = EndEntityCert::try_from(leaf)?;
         let revoked: Vec<&CertRevocationList<'_>> = self.revoked.iter().collect();
-        // A CA without a revocation list has revoked nothing, and a list stays valid until it is
-        // replaced.
+        // Accept a certificate whose CA has no revocation list. A list's expiry date is not
+        // enforced, so the list applies until it is replaced.
         let revocation = RevocationOptionsBuilder::new(&revoked).ok().map(|options| {
             options
                 .with_depth(RevocationCheckDepth::Chain)

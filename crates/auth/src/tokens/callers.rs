@@ -76,7 +76,7 @@ pub(crate) struct ClaimNames {
     pub facility: String,
     pub institution: String,
     pub person: String,
-    /// The claim that is `false` for an unverified citizen account.
+    /// The name of the claim whose value is `false` if a citizen's account is unverified.
     pub verified: String,
 }
 
@@ -177,7 +177,8 @@ impl CallersConfig {
 }
 
 impl TrustedIssuer {
-    /// Returns whether this is the built-in issuer, whose subjects are principal numbers.
+    /// Returns whether this is cupo's built-in issuer. In its tokens, the `sub` claim is the user's
+    /// numeric ID (principal number).
     pub fn is_built_in(&self) -> bool {
         self.issuer.starts_with(BUILT_IN_PREFIX)
     }

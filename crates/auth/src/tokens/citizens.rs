@@ -19,7 +19,8 @@ use tokio::sync::Semaphore;
 /// out.
 const COUNTER_TOKEN_LIFETIME: Duration = Duration::from_secs(10 * 60);
 
-/// The number of bits of a person id that form the citizen's principal number.
+/// How many leading bits of a person ID are used as the citizen's numeric user ID
+/// (`Author::principal`).
 const AUTHOR_BITS: u32 = 52;
 
 /// `[citizens]` of the `callers` file.
@@ -135,7 +136,7 @@ impl CitizenSignIn {
         )
     }
 
-    /// Issues a token for a person whose credential was checked by staff at a counter or kiosk.
+    /// Issues a token for a person whose health card was checked by staff at a counter or kiosk.
     ///
     /// # Errors
     /// If the issuer fails.

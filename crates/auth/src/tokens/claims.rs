@@ -16,7 +16,8 @@ use uuid::Uuid;
 /// The claims of a token.
 pub(crate) type Claims = Map<String, Value>;
 
-/// Roles in order of precedence, for tokens that have several.
+/// Roles in order of precedence. If a token grants several roles, the caller gets the one listed
+/// first here.
 const ROLES: [Role; 5] = [Role::Operator, Role::Auditor, Role::Facility, Role::Desk, Role::Citizen];
 
 /// Claims typical of access tokens. `ID_TOKEN_CLAIMS` lists those typical of ID tokens.

@@ -14,7 +14,8 @@ use ring::signature::{
 };
 use serde::de::DeserializeOwned;
 
-/// The accepted signature algorithms. All are asymmetric, so a verifier cannot sign.
+/// The accepted signature algorithms. All are asymmetric, so a node that can verify tokens cannot
+/// forge them.
 pub(crate) const ALGORITHMS: [Algorithm; 5] =
     [Algorithm::RS256, Algorithm::PS256, Algorithm::ES256, Algorithm::ES384, Algorithm::EdDSA];
 
@@ -32,7 +33,7 @@ static PROVIDER: CryptoProvider = CryptoProvider {
 
 /// Installs the provider for this process. Idempotent.
 pub(crate) fn install() {
-    // An error means that it is already installed.
+    // Ignore the error, which only means that a provider is already installed.
     let _ = PROVIDER.install_default();
 }
 

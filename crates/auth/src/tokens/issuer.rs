@@ -26,9 +26,9 @@ const KEY_BYTES: usize = 32;
 /// may be valid.
 pub struct BuiltInIssuer {
     cluster: String,
-    /// Whether it signs only citizens' tokens.
+    /// Whether this issuer signs only citizens' tokens.
     for_citizens: bool,
-    /// Newest first.
+    /// The signing keys, newest first.
     keys: Vec<Key>,
 }
 
@@ -62,12 +62,12 @@ pub struct TokenClaims {
 pub enum IssuerError {
     /// The file is not an issuer key file.
     Malformed {
-        /// The line, from 1.
+        /// The number of the line with the error, starting at 1.
         line: usize,
     },
     /// There are too few or too many keys, or a key is invalid or duplicated.
     Keys,
-    /// No version is left for a new key.
+    /// The newest key already has the highest possible version (255), so no key can be added.
     VersionsExhausted,
     /// The cluster name is invalid.
     Cluster,
@@ -188,8 +188,8 @@ impl BuiltInIssuer {
         text
     }
 
-    /// Turns this into the issuer for citizens, under whose name only citizens' tokens are
-    /// accepted. The restriction is needed because this issuer's private keys are stored on the
+    /// Converts this issuer into the citizens' issuer, which has a different issuer name. Nodes
+    /// accept only citizens' tokens from that name, because its private keys are stored on the
     /// servers.
     pub(crate) fn for_citizens(self) -> Self {
         Self { for_citizens: true, ..self }
@@ -320,5 +320,5 @@ fn random<const BYTES: usize>() -> Result<[u8; BYTES], IssuerError> {
 /// The prefix of the built-in issuer's name, followed by the cluster name.
 pub(crate) const BUILT_IN_PREFIX: &str = "cupo://";
 
-/// The suffix of the built-in issuer that signs only citizens' tokens.
+/// The suffix in the name of the built-in issuer that signs only citizens' tokens.
 pub(crate) const CITIZENS_SUFFIX: &str = "/citizens";

@@ -40,7 +40,8 @@ pub(crate) struct Keyring {
 #[derive(Clone, Debug, Default)]
 struct CachedKeys {
     keys: Arc<Keys>,
-    /// When an unknown key last triggered a refresh, successful or not.
+    /// When a token with an unknown key last triggered a refresh of the keys, whether or not the
+    /// refresh succeeded.
     last_refresh: Option<Instant>,
 }
 
@@ -136,7 +137,7 @@ impl Keyring {
         if keys.matching(id, algorithm).next().is_some() {
             return keys;
         }
-        // An error means that a refresh is already requested.
+        // Ignore the error, which means that a refresh has already been requested.
         let _ = self.refresh_requests.try_send(());
         let (_, min_interval) = self.source.refresh_intervals();
         if last_refresh.is_none_or(|last_refresh| last_refresh.elapsed() >= min_interval) {

@@ -40,7 +40,7 @@ impl Keys {
         }
     }
 
-    /// Returns the keys that match a token's algorithm and key id, if it has one.
+    /// Returns the keys that match a token's algorithm and, if the token has a key ID, that ID.
     pub fn matching(
         &self,
         id: Option<&str>,

@@ -65,7 +65,8 @@ impl WeeklyPattern {
         Ok(shapes)
     }
 
-    /// Returns the slots of the day that starts at `midnight`, which must have no clock change.
+    /// Returns a one-row agenda with the slots of the day that starts at `midnight`. That day must
+    /// have no clock change.
     pub(crate) fn row(&self, midnight: Moment) -> Result<AgendaShape, PatternError> {
         self.validate()?;
         Ok(self.shape(
@@ -109,7 +110,8 @@ impl WeeklyPattern {
         }
     }
 
-    /// Returns the slots of one day: a single run, unless clocks change during opening hours.
+    /// Returns the slots of one day as runs of evenly spaced slots. There is only one run, unless
+    /// clocks change during opening hours.
     fn runs(&self, zone: Zone, date: LocalDate) -> Result<Vec<Run>, PatternError> {
         let last = u32::from(self.slots_per_day()) - 1;
         let start = self.slot(zone, date, 0)?;

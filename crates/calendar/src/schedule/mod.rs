@@ -1,5 +1,5 @@
-//! Generates a clinic's slots up to a horizon from its shifts, holidays, closures and extra
-//! sessions.
+//! Generates a clinic's slots from its shifts, holidays, closures and extra sessions, up to a
+//! horizon (the time until which slots are open for booking).
 
 use crate::lane::Lane;
 use crate::lane::end;
@@ -72,7 +72,8 @@ pub fn roll(
     Ok((layout.horizon, layout.shapes))
 }
 
-/// The slots of a schedule up to a horizon.
+/// The slots generated from a schedule, up to a horizon (the time until which slots are open for
+/// booking).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Layout {
     /// The horizon up to which slots were generated.
@@ -119,8 +120,9 @@ impl Layout {
         extend(schedule, calendar, [now, current.until.max(now)], current, by_practitioner)
     }
 
-    /// Like [`sessions`], from `from` to this layout's horizon. If the layout's slots were
-    /// generated per practitioner, so are the sessions.
+    /// Returns the sessions that have quotas or allow overbooking, like [`sessions`], from `from`
+    /// to this layout's horizon. If the layout's slots were generated per practitioner, so are the
+    /// sessions.
     ///
     /// # Errors
     /// Same as [`sessions`].
@@ -166,10 +168,11 @@ fn extend(
     Ok(Layout { horizon, shapes, practitioners })
 }
 
-/// Returns the sessions between two times that have quotas or allow overbooking, if there are any.
+/// Returns the sessions (occurrences of a shift) between `from` and `until` that have quotas or
+/// allow overbooking, or `None` if there are none.
 ///
 /// # Errors
-/// Fails if they are outside the supported years.
+/// Fails if a session is outside the supported years.
 pub fn sessions(
     schedule: &Schedule,
     calendar: Calendar<'_>,
@@ -211,8 +214,8 @@ fn lane_sessions(
     Ok(list)
 }
 
-/// Returns the zone's UTC offsets between two times. Days without slots are included, because they
-/// may still have bookings.
+/// Returns the zone's UTC offset at `from`, followed by each change of offset up to `until`.
+/// Changes on days without slots are included, because those days may still have bookings.
 fn offsets(zone: Zone, from: Moment, until: Moment) -> Vec<Offset> {
     let at = |from| Offset { from, seconds: zone.offset_seconds(from) };
     let (mut last, mut changes) = (at(from), vec![at(from)]);
@@ -232,8 +235,8 @@ fn offsets(zone: Zone, from: Moment, until: Moment) -> Vec<Offset> {
     changes
 }
 
-/// Returns the lane's slots that start in `from..until`, in order, as rows (runs of evenly spaced
-/// slots).
+/// Returns the slots of `lane` (a group of shifts) that start in `from..until`, in order. Each
+/// returned shape is one row: a run of evenly spaced slots.
 fn rows(
     schedule: &Schedule,
     calendar: Calendar<'_>,
@@ -273,8 +276,8 @@ fn rows(
     let mut rows = subtract_spans(regular, replaced);
     rows.extend(extra);
     let mut rows = subtract_spans(rows, closed);
-    // Two shifts may overlap for the first time after the two years that `overlap` checks. In that
-    // case the earlier shift keeps its slots, and the later one loses those that overlap.
+    // `overlap` only checks the next two years, so two shifts may still overlap later. In that case
+    // the earlier shift keeps its slots, and the later shift loses the slots that overlap.
     let mut end = Moment::ZERO;
     rows.retain_mut(|row| {
         let left = row.within(from.max(end), until);

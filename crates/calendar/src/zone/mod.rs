@@ -106,9 +106,10 @@ impl Zone {
         }
     }
 
-    /// Returns the instant at which clocks went forward over this nonexistent local time.
+    /// Returns the instant at which clocks went forward and skipped the local time `naive`.
     ///
-    /// No zone skips more than a day, so a binary search over two days in each direction finds it.
+    /// No zone skips more than a day, so a binary search from two days before to two days after
+    /// finds that instant.
     fn gap_end(self, naive: NaiveDateTime) -> Result<Moment, LocalTimeError> {
         let margin = i64::from(2 * DAY_SECONDS);
         let shows_earlier = |second: i64| {

@@ -71,7 +71,8 @@ fn skipped_and_repeated_times_are_errors() {
     let gap = |resumes| Err(LocalTimeError::Gap { gap_end: utc(resumes) });
     let fold =
         |earlier, later| Err(LocalTimeError::Fold { earlier: utc(earlier), later: utc(later) });
-    // The border in 2026: 8 March and 1 November, as in the United States.
+    // In 2026, the northern border zones change clocks on 8 March and 1 November, like the United
+    // States.
     check("America/Tijuana", "2026-03-08", "01:59:59", Ok("2026-03-08T09:59:59Z"));
     check("America/Tijuana", "2026-03-08", "02:00", gap("2026-03-08T10:00:00Z"));
     check("America/Tijuana", "2026-03-08", "02:59:59", gap("2026-03-08T10:00:00Z"));

@@ -43,7 +43,8 @@ fn default_endpoints_match_three_node_cluster() {
     assert_eq!(members.join(","), DEFAULT_ENDPOINTS);
 }
 
-/// This test makes no calls, and connections are only opened by the first call.
+/// The addresses in this test are never contacted: it makes no calls, and a session only connects
+/// on its first call.
 #[tokio::test]
 async fn token_is_not_sent_over_remote_plaintext() {
     let session = |address: &str| {
@@ -219,7 +220,8 @@ async fn unresponsive_server_times_out_at_deadline() {
     assert!(!explanation.cause.en.contains("outcome is unknown"), "{}", explanation.cause.en);
 }
 
-/// The unresponsive server may have applied the request before the quorum was lost.
+/// The outcome is reported as unknown because the unresponsive server may have applied the request
+/// before the quorum was lost.
 #[tokio::test]
 async fn lost_quorum_is_reported_with_unknown_outcome() {
     let (_held, unresponsive) = unresponsive().await;

@@ -55,7 +55,7 @@ pub fn parse(arguments: &[String]) -> Result<Arguments, UsageError> {
     let parsed = Arguments::from_arg_matches(&matches)
         .map_err(|error| UsageError::Clap(error.format(&mut command)))?;
     if let Command::Help { words } = parsed.command {
-        // `cupo help place find` is `cupo place find --help`.
+        // Treat `cupo help place find` as `cupo place find --help`.
         let program = arguments.first().cloned().unwrap_or_default();
         let help_arguments: Vec<String> =
             [program].into_iter().chain(words).chain(["--help".to_owned()]).collect();

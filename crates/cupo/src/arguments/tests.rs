@@ -27,8 +27,8 @@ fn every_command_and_option_has_help() {
     walk(&translated(Arguments::command()), "");
 }
 
-/// Parses every `cupo` command in the manual's `console` blocks. A shell splits the arguments, with
-/// a function that replaces the binary and prints them.
+/// Checks that every `cupo` command in the manual's `console` blocks parses. Bash splits each line
+/// into arguments, with `cupo` defined as a shell function that only prints them.
 #[test]
 fn commands_in_the_manual_parse() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).expect("crates/cupo");

@@ -44,7 +44,8 @@ pub struct FeedArgs {
 }
 
 sheet! {
-    /// The summary of sending a file, given its line count and the number of its first part.
+    /// A table row that summarises a sent feed file. `lines` is the file's line count, and `first`
+    /// is the sequence number of its first part.
     SUMMARY summary(institution: &str, lines: usize, first: u64, counters: &FeedCounters) {
         let last = first + counters.parts.saturating_sub(1);
         "institution_code" t!("column-summary-institution-code") => Cell::text(institution);
@@ -149,7 +150,8 @@ async fn send_part(
         lines: part.to_vec(),
         policy_version: None,
         author: context.session.author(),
-        // Each part is a separate request. Its sequence number makes it idempotent.
+        // Each part is a separate request with a new request ID. Resending a part is still safe,
+        // because the cluster ignores a sequence number that it already has.
         request_id: Uuid::now_v7().to_string(),
     };
     request!(context, send, PeopleServiceClient::feed_affiliations, request)

@@ -75,7 +75,8 @@ pub struct GlobalOptions {
 }
 
 impl GlobalOptions {
-    /// Saves the options that were given into a named context.
+    /// Copies the options that were given on the command line into `saved`, a named set of saved
+    /// connection settings.
     pub fn save_to(&self, saved: &mut SavedContext) {
         let author = self.author.as_ref().map(wire::convert::request::author_text);
         // Store absolute paths, because the context is used from other directories too.
@@ -169,8 +170,8 @@ impl Context {
             .with_tls(cluster, authority, identity)?
             .with_metadata("x-cupo-facility", facility.map(|clues| clues.to_string()))
             .with_metadata("x-cupo-person", common.for_person.map(|person| person.to_string()));
-        // Send the token only to the cluster that it was saved for, since another server could
-        // replay it to impersonate the caller. With `--certificate`, no token is needed.
+        // Send the saved token only to the cluster that it was saved for, since another server
+        // could replay it to impersonate the caller. With `--certificate`, no token is needed.
         let can_send_token =
             common.certificate.is_none() && client::is_subset(cluster, saved_cluster);
         if let Some(token) = saved.token.filter(|_| can_send_token) {

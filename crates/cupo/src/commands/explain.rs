@@ -21,7 +21,7 @@ use wire::v1::referral_service_client::ReferralServiceClient;
 pub enum ExplainTarget {
     /// A referral.
     Referral(u64),
-    /// A booking, which stands for the referral it was made for.
+    /// A booking. The command explains the referral that the booking was made for.
     Booking(u64),
 }
 

@@ -41,7 +41,7 @@ pub enum CommandError {
         /// The cause of the interruption.
         #[source]
         error: Box<ClientError>,
-        /// The number of the file's first part.
+        /// The sequence number of the feed file's first part, which is needed to resume.
         first: u64,
     },
     /// A policy file is invalid.
@@ -56,7 +56,7 @@ pub enum CommandError {
     /// A backup directory has no usable checkpoint.
     #[error(transparent)]
     Backup(#[from] BackupError),
-    /// The cluster cannot be restored from the data that is left.
+    /// The cluster cannot be restored from the remaining backups and data directories.
     #[error(transparent)]
     Restore(#[from] RestoreError),
     /// A restore was refused because the cluster still has a quorum or the operator has not
@@ -69,7 +69,7 @@ pub enum CommandError {
     /// A printable list cannot be written.
     #[error(transparent)]
     Sheet(#[from] SheetError),
-    /// A table was rejected.
+    /// An input table, such as a CSV file or a workbook, was rejected.
     #[error(transparent)]
     Table(#[from] TableError),
     /// The demo or a benchmark failed.

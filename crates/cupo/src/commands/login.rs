@@ -64,7 +64,8 @@ pub enum ContextCommand {
 }
 
 sheet! {
-    /// A context and its signed-in user.
+    /// A table row for a saved CLI context (a named set of connection settings) and its signed-in
+    /// user.
     CONTEXT context(name: &str, is_current: bool, saved: &SavedContext) {
         let claims = saved.token.as_ref().and_then(|token| UnverifiedClaims::read(token.reveal()));
         let text = |text: &Option<String>| text.as_deref().map_or(Cell::Empty, Cell::text);
@@ -109,8 +110,8 @@ pub fn login(common: &GlobalOptions, args: &Login) -> Result<Exit, CommandError>
         }
     };
     let claims = UnverifiedClaims::read(tokens.access.reveal());
-    // In tokens from cupo's own issuer, the subject has the `--author` format, so save it as the
-    // author. The subjects of other issuers are opaque.
+    // In tokens issued by cupo itself, the `sub` claim has the same format as `--author`, so save
+    // it as the author. The `sub` claims of other issuers are opaque and are ignored.
     let author = claims.as_ref().and_then(|claims| claims.text("sub"));
     let author = author.filter(|subject| values::author(subject).is_ok()).map(str::to_owned);
     let changed = Contexts::update(|contexts| {
@@ -148,7 +149,8 @@ pub(super) fn no_token(file: &Path) -> LocalError {
     files::invalid_texts(file, problem)
 }
 
-/// Returns the provider given in the arguments, or else the one used last.
+/// Returns the identity provider given in the arguments, or else the one that this context used
+/// last.
 fn provider(requested_name: Option<&str>, args: &Login) -> Result<ProviderSession, LocalError> {
     let Login { issuer, client, scope, resource, .. } = args;
     if let Some(issuer) = issuer.clone() {
@@ -193,7 +195,8 @@ pub fn logout(common: &GlobalOptions) -> Result<Exit, CommandError> {
         Ok::<_, LocalError>(signed_in)
     })?;
     if let Some(ProviderSession { issuer, client, refresh: Some(refresh), .. }) = signed_in {
-        // Best effort: if the provider does not respond, the session expires there later.
+        // Revoke the refresh token, ignoring errors: if the identity provider does not respond, the
+        // session expires there later.
         drop(
             Provider::discover(&issuer, &client)
                 .and_then(|provider| provider.revoke(refresh.reveal())),

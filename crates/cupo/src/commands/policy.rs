@@ -44,8 +44,8 @@ pub enum PolicyCommand {
     Sample,
 }
 
-/// Maximum size of a policy file, in bytes. A policy with the maximum number of rules and cohorts
-/// needs a tenth of this.
+/// Maximum size of a policy file, in bytes. A policy with the maximum number of rules and enrolment
+/// cohorts needs a tenth of this.
 const POLICY_FILE_BYTES_MAX: usize = 256 << 10;
 
 sheet! {
@@ -104,7 +104,7 @@ pub(crate) async fn install_default(context: &Context) -> Result<u32, CommandErr
     Ok(put(context, policy, 0).await?.version)
 }
 
-/// Applies a policy that replaces the given version; 0 means there is none.
+/// Activates `policy` in place of version `replaced`, which is 0 if the cluster has no policy yet.
 async fn put(
     context: &Context,
     policy: v1::Policy,
@@ -117,8 +117,8 @@ async fn put(
     Ok(request!(context, send, PolicyServiceClient::put_policy, request)?)
 }
 
-/// Prints the policy as a TOML file that can be applied again or, in machine-readable formats, as
-/// one text field.
+/// Prints the policy as TOML that `cupo policy put` accepts. Machine-readable formats get that TOML
+/// as one text field.
 async fn show(context: &Context, version: u32) -> Result<Exit, CommandError> {
     let response = get(context, version).await?;
     let Some(policy) = &response.policy else {

@@ -14,7 +14,7 @@ pub(crate) fn table(file: &Path) -> Result<Vec<u8>, TableError> {
     table::load(open(file)?)
 }
 
-/// Loads JSON, which may be one long line, or a table.
+/// Loads a file that holds either a table or JSON. Unlike a table, JSON may be one very long line.
 pub(crate) fn list(file: &Path, json_bytes_max: usize) -> Result<Vec<u8>, CommandError> {
     let bytes = open(file).and_then(|reader| table::load_list(reader, json_bytes_max));
     bytes.map_err(|error| with_file_name(file, error))

@@ -95,7 +95,8 @@ fn describe_response(
     t!("cli-serve-person", institution, right = basis_text, card)
 }
 
-/// Describes the age of the response, if it may be stale.
+/// Returns a note that says how old the response's data are, or an empty text unless `may_be_stale`
+/// is set.
 fn staleness_note(response: &VerifyResponse, may_be_stale: bool) -> Texts<String> {
     if !may_be_stale {
         return Texts::default();

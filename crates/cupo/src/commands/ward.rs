@@ -119,15 +119,16 @@ pub async fn run(context: &Context, command: WardCommand) -> Result<Exit, Comman
     }
 }
 
-/// Returns the rarely used columns that are zero in this row.
+/// Returns the keys of the rarely used bed-count columns that are zero in this row, so that the
+/// table can hide them.
 fn zero_columns(row: &[Cell]) -> Vec<&'static str> {
     let rare = ["dirty", "cleaning", "out_of_order", "blocked", "surge", "closed"];
     let zeros = tables::WARD.columns().iter().zip(row).filter(|(_, cell)| **cell == Cell::Count(0));
     zeros.map(|(column, _)| column.key).filter(|key| rare.contains(key)).collect()
 }
 
-/// Returns the columns that can be derived from the others, so that users who edit the table need
-/// not update them.
+/// Returns the keys of the columns whose values follow from the other counts. CSV output leaves
+/// them empty, so that users who edit the file need not update them.
 fn derived_columns(beds: &Capacity) -> Vec<&'static str> {
     let normalize = |counted: Option<BedCount>, available| {
         let count = WardCount { beds: counted, available, ..Default::default() };
@@ -211,8 +212,8 @@ async fn table(
         context.with_warnings(|warnings| counts::read_counts(&bytes, facility, warnings))?;
     let mut wards = BTreeMap::new();
     for clues in counts.iter().map(|count| count.clues).collect::<BTreeSet<_>>() {
-        // Build the names from the code in the table, which may be a former code, so that they
-        // match the table's rows.
+        // Build the ward names from the facility code given in the table, which may be a former
+        // code, so that they match the table's rows.
         let facility_stub = Facility { name: format!("facilities/{clues}"), ..Default::default() };
         let beds = match get::beds(context, &facility_stub).await {
             Err(CommandError::Client(error)) if error.explain().exit == Exit::NotFound => {
@@ -261,7 +262,8 @@ const ACCEPTED: Cell = Cell::Label { code: "accepted", names: t!("cli-accepted")
 const REJECTED: Cell = Cell::Label { code: "refused", names: t!("cli-rejected-2") };
 
 sheet! {
-    /// The outcome of a ward's count, and its bookable beds.
+    /// A table row for the outcome of reporting one ward's bed count, with the beds that can now be
+    /// booked.
     COLUMNS row(context: &Context, ward: &CountedWard, zones: &BTreeMap<Clues, Zone>) {
         let (facility, service) = ward.name.split_once("/services/").unwrap_or((&ward.name, ""));
         let clues = wire::names::code(facility);
@@ -310,8 +312,9 @@ fn explain_outcome(ward: &CountedWard, outcome: &Outcome) -> Texts<String> {
     let confirm = format!("cupo facility confirm {place} --beds N");
     let beds = ward.capacity.clone().unwrap_or_default();
     let reserved = beds.reported_available.unwrap_or_default().saturating_sub(beds.available);
-    // The outcome of a repeated count does not say that it exceeds the registered beds, so infer
-    // that from the ward's capacity.
+    // When a count is reported again, its outcome does not say that it exceeds the ward's
+    // registered beds. Infer that if more of the available beds are unbookable than bookings
+    // account for.
     let excess_over = (reserved > beds.committed && beds.registered > 0).then_some(beds.registered);
     let held_above = outcome.claim_held_above.or(excess_over);
 

@@ -32,9 +32,9 @@ pub struct Watch {
 
 /// One message of a watch stream.
 enum WatchUpdate {
-    /// The events up to this revision.
+    /// New events, and the revision up to which they are complete.
     Events(Vec<Event>, u64),
-    /// No events up to this revision.
+    /// A progress marker: there are no new events up to this revision.
     Bookmark(u64),
 }
 
@@ -179,7 +179,7 @@ async fn explain_timeout(context: &Context, revision: u64, error: ClientError) -
     }
 }
 
-/// Prints an update and returns the revision that it reaches.
+/// Prints the events of a watch update, and returns the revision that the stream has now reached.
 fn show(
     printer: &mut Printer<BufWriter<Stdout>>,
     update: Option<WatchUpdate>,

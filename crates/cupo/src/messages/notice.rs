@@ -18,16 +18,16 @@ pub enum Notice {
     },
     /// No triage rule matched.
     NothingSuggested,
-    /// Recomputing a decision from its recorded inputs gives different costs.
+    /// Recomputing a referral's routing decision from its recorded inputs gives different costs.
     DecisionMismatch,
-    /// A printable list was written.
+    /// The printable list of a region's beds was written.
     SheetWritten {
         /// The file's path.
         file: String,
         /// The number of wards with free beds on the list.
         rows: usize,
     },
-    /// A printable list could not be refreshed.
+    /// The printable list of a region's beds could not be refreshed.
     SheetNotRefreshed {
         /// The file's path.
         file: String,
@@ -36,7 +36,7 @@ pub enum Notice {
     },
     /// An export passed verification.
     ExportVerified {
-        /// Whether it was signed with one of the given keys.
+        /// Whether the export was signed with one of the keys that the user gave.
         signer_known: bool,
     },
     /// The facility that a patient is sent to.
@@ -50,9 +50,9 @@ pub enum Notice {
     Conflict {
         /// The resource name of the conflicting commitment.
         name: String,
-        /// Its place; empty if not disclosed.
+        /// The conflicting commitment's place; empty if the caller may not see it.
         place: String,
-        /// Its start time; empty for a bed.
+        /// The conflicting commitment's start time; empty for a bed.
         starts: String,
     },
     /// The patient has other open referrals.
@@ -67,7 +67,7 @@ pub enum Notice {
         /// The number of stranded bookings reported.
         count: usize,
     },
-    /// A booking was not made for a referral.
+    /// The booking to explain was not made for a referral.
     NotReferred,
     /// There are more results.
     MoreResults {
@@ -85,7 +85,7 @@ pub enum Notice {
         first: u64,
         /// The node whose signature vouches for the revisions before `first`.
         node: u64,
-        /// That node's public key.
+        /// The public key of the node in `node`.
         key: String,
     },
     /// A configuration is valid.
@@ -120,12 +120,12 @@ pub enum Notice {
         /// The checkpoint's size, in bytes.
         bytes: u64,
     },
-    /// A source of a restore could not be read.
+    /// A backup or data directory to restore from could not be read.
     SourceUnreadable {
-        /// The source and its error.
+        /// The directory that could not be read, and the error.
         problem: String,
     },
-    /// The data of a restored cluster's first node was written.
+    /// A restore has written the data directory of the restored cluster's first node.
     Restored {
         /// The node's configuration file.
         config: String,
@@ -136,7 +136,7 @@ pub enum Notice {
     Compared {
         /// The number of bookings in the list.
         listed: usize,
-        /// The number that are missing or differ.
+        /// The number of listed bookings that are missing from the cluster or differ.
         differing: usize,
     },
     /// The servers are verifying all their data, which takes a while.

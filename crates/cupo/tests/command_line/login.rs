@@ -20,7 +20,8 @@ use tempfile::TempDir;
 use tokio::net::TcpListener;
 use tokio::runtime::Runtime;
 
-/// The requests that a mock recorded: the provider's forms, or the token of each cluster call.
+/// The requests that a mock server recorded: the forms posted to the identity provider, or the
+/// token of each call to the cluster.
 type Recorded<T> = Arc<Mutex<Vec<T>>>;
 type Fields = HashMap<String, String>;
 

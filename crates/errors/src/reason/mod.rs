@@ -55,7 +55,8 @@ impl Reason {
         self.number > 0 && self.number <= 200
     }
 
-    /// Returns the full user-facing message: the description, followed by the hint.
+    /// Returns the full user-facing message: the error's description, followed by the hint on how
+    /// to fix it.
     #[must_use]
     pub fn message(&self, metadata: &Metadata, language: Language) -> String {
         let message = to_sentence(&self.description(metadata, language));
@@ -100,8 +101,8 @@ impl Reason {
     }
 }
 
-/// Formats the input problem `name` from `table/problems.rs` in both languages. An unknown name is
-/// returned unchanged.
+/// Formats, in both languages, the message about a problem in a user-supplied file. `name` selects
+/// the message in `table/problems.rs`; an unknown name is returned unchanged.
 #[must_use]
 pub fn problem(name: &str, metadata: &[(&str, &str)]) -> Texts<String> {
     let metadata: Metadata =

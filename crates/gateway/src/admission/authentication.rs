@@ -43,8 +43,9 @@ impl Authentication {
         }
     }
 
-    /// Authenticates a call from its headers and connection. Presented credentials must be valid
-    /// even if the method needs none, because the caller expects them to apply.
+    /// Authenticates a call from its headers and connection. If the call presents a token or
+    /// certificate, it must be valid even if the method needs no authentication, because the caller
+    /// expects to be served under that identity.
     pub async fn of(
         settings: &Settings,
         headers: &HeaderMap,
@@ -151,7 +152,8 @@ fn combine_credentials(
     if contradicts {
         return Err(unauthenticated(OTHER_CALLER));
     }
-    // A facility token that specifies no facility or institution takes the certificate's facility.
+    // If a token with the `Facility` role names neither a facility nor an institution, use the
+    // facility from the certificate.
     let lacks_scope = token.author.role == Role::Facility && token.institution.is_none();
     Ok(Caller {
         facility: token.facility.or(certificate_caller.facility.filter(|_| lacks_scope)),

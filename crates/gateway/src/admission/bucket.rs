@@ -14,22 +14,25 @@ use std::time::Duration;
 pub(super) struct Buckets<K: Copy + Eq + Hash> {
     /// Commands per second.
     pub rate: NonZeroU32,
-    /// The part of a bucket's capacity that represents waiting commands.
+    /// How many commands may wait once the burst is used up. The bucket's capacity is the burst
+    /// plus this number.
     queue: u32,
     limiter: DefaultKeyedRateLimiter<Option<K>, StateInformationMiddleware>,
 }
 
-/// The error for commands that exceed the rate limit: the time after which they would be accepted.
+/// The error for commands that exceed the rate limit. It holds the delay after which they would be
+/// accepted.
 #[derive(Debug)]
 pub(super) struct RetryAfter(pub Duration);
 
 impl<K: Copy + Eq + Hash> Buckets<K> {
-    /// A limit that rejects whatever exceeds its burst.
+    /// Creates a rate limit that rejects commands beyond the burst at once.
     pub fn rejecting(budget: RateLimit) -> Self {
         Self::new(budget, 0)
     }
 
-    /// A limit that delays what exceeds its burst.
+    /// Creates a rate limit that queues commands beyond the burst instead of rejecting them at
+    /// once.
     pub fn delaying(rate: NonZeroU32) -> Self {
         Self::new(with_burst(rate), rate.get().saturating_mul(RATE_QUEUE_SECONDS))
     }
@@ -40,7 +43,8 @@ impl<K: Copy + Eq + Hash> Buckets<K> {
         Self { rate: per_second, queue, limiter: RateLimiter::keyed(quota).with_middleware() }
     }
 
-    /// Counts commands, and returns how long they must wait.
+    /// Counts `commands` against the bucket of `key`, and returns how long they must wait before
+    /// running.
     pub fn take(&self, key: K, commands: NonZeroU32) -> Result<Duration, RetryAfter> {
         // The table of buckets never grows beyond `CALLERS_MAX`. While it is full, all callers
         // share the bucket of the key `None`.

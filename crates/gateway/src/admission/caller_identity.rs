@@ -30,7 +30,7 @@ pub(crate) struct CallerIdentity {
     pub institution: Option<InstitutionCode>,
     /// The caller's own person id, or that of the patient being attended.
     pub person: Option<PersonId>,
-    /// Whether the request carries a valid signed credential of `person`.
+    /// Whether the request carries a valid signed health card (credential) of `person`.
     pub credential_presented: bool,
     /// The citizen's own person id, when acting for another person. [`CallerIdentity::check_valid`]
     /// checks that this is allowed.
@@ -39,7 +39,7 @@ pub(crate) struct CallerIdentity {
     pub allows_helpers: bool,
     /// How the call is authenticated.
     pub authentication: Authentication,
-    /// Whether the caller may use this method only on their own resources.
+    /// Whether the caller's role may use the called method only on the caller's own resources.
     pub own_only: bool,
 }
 
@@ -135,7 +135,8 @@ impl CallerIdentity {
         if Moment::from_seconds(caller.expires_at) <= now {
             return Err(AuthError::Expired.into());
         }
-        // An institution's identity provider cannot vouch for another institution's hospitals.
+        // Reject a token that names a facility of another institution than its own, because one
+        // institution's identity provider cannot vouch for another's hospitals.
         if let Some((clues, own)) = caller.facility.zip(caller.institution)
             && let Some(record) = view.resolve(&clues).and_then(|id| view.facility(id))
             && record.profile.institution != own
@@ -167,7 +168,8 @@ impl CallerIdentity {
         self.authentication.caller().map(|caller| caller.author)
     }
 
-    /// Returns the author: from the credentials, or else the message, or else the header.
+    /// Returns the call's author. It is taken from the token or certificate; failing that, from the
+    /// request message (`specified`); failing that, from the `x-cupo-author` header.
     ///
     /// # Errors
     /// If the message specifies an author other than the caller.

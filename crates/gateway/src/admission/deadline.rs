@@ -22,9 +22,11 @@ pub(crate) struct CallContext {
     pub language: Language,
     /// The deadline for sending the response.
     pub deadline: Instant,
-    /// The same deadline in cluster time, for the ledger.
+    /// The call's deadline as a cluster timestamp, after which the ledger rejects the call's
+    /// commands.
     pub not_after: Moment,
-    /// The default deadline, when the call carried none.
+    /// The default timeout that was applied because the call specified none; `None` if the call
+    /// specified its own.
     default: Option<Duration>,
     /// The caller.
     pub caller: CallerIdentity,
@@ -35,8 +37,8 @@ pub(crate) struct CallContext {
 pub(crate) struct AdmissionDelay {
     /// The time that the call spent in admission, which counts against the default deadline.
     pub queued: Duration,
-    /// When the call arrived. A caller's own deadline counts from here, so it includes reading the
-    /// body and resolving an idempotency key.
+    /// When the call arrived. A deadline set by the caller is measured from this instant, so it
+    /// includes the time spent reading the body and resolving an idempotency key.
     pub arrival: Option<Instant>,
 }
 

@@ -26,7 +26,7 @@ use wire::v1::ErrorReason;
 pub(crate) struct Admission {
     /// The rate limits.
     pub rate_limiters: RateLimiters,
-    /// The per-caller quotas of places.
+    /// The limits on how many places (beds or appointment slots) each caller may hold or book.
     pub quotas: Quotas,
     queue: CallQueue,
     streams: Arc<Semaphore>,
@@ -68,7 +68,8 @@ impl Admission {
         let authentication =
             Authentication::of(settings, headers, connection, &origin, target, self.clock.now())
                 .await;
-        // Charge failed authentications too, to throttle token guessing.
+        // Count a call against the rate limit even if its authentication failed, to slow down token
+        // guessing.
         let key = RateLimitKey::of(
             authentication.as_ref().unwrap_or(&Authentication::Anonymous),
             &origin,
@@ -77,7 +78,7 @@ impl Admission {
         let authentication = authentication?;
         let requested =
             headers.get("grpc-timeout").and_then(|value| parse_grpc_timeout(value.to_str().ok()?));
-        // Wait at most half the deadline; the rest is for the work.
+        // Queue the call for at most half of its timeout, to leave the other half for serving it.
         let max_wait = requested.unwrap_or(Duration::MAX).min(settings.deadline_default) / 2;
         let rule = AccessRule::of(request.uri().path());
         if let Some(rule) = rule {
@@ -110,7 +111,7 @@ impl Admission {
 /// Wraps a service in admission.
 #[derive(Clone)]
 pub(crate) struct AdmissionLayer {
-    /// Shared by all services.
+    /// The admission state (rate limits, quotas and queue), shared by all services.
     pub admission: Arc<Admission>,
     /// The maximum message size of the service, in bytes.
     pub bytes_max: usize,
@@ -146,7 +147,8 @@ where
     }
 
     fn call(&mut self, mut request: Request<B>) -> Self::Future {
-        // Health checks and reflection must respond even under overload.
+        // Calls outside the `cupo` package (health checks and reflection) skip admission, because
+        // they must respond even under overload.
         if !request.uri().path().starts_with("/cupo.") {
             return Box::pin(self.inner.call(request));
         }

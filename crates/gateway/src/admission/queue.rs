@@ -48,7 +48,8 @@ impl CallQueue {
         }
     }
 
-    /// Waits until a call may run. Callers without a distinct identity skip the per-caller queue.
+    /// Waits until a call may run. If `caller` is `None`, the call skips the per-caller queue and
+    /// waits only in the shared one.
     pub async fn acquire(
         &self,
         caller: Option<CallerKey>,

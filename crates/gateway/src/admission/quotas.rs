@@ -28,7 +28,8 @@ struct Usage {
     /// The first commitment not yet scanned. Commitment IDs only increase, so new commitments
     /// always come at or after it.
     next: CommitmentId,
-    /// All commitments that count against a quota, plus some stale ones.
+    /// The author and ID of every commitment that counts against a quota, plus stale entries for
+    /// commitments that no longer count.
     taken: BTreeSet<(Author, CommitmentId)>,
     /// The position of the sweep that removes stale entries from `taken`.
     sweep_position: Bound<(Author, CommitmentId)>,
@@ -138,7 +139,8 @@ impl Usage {
             (self.next, seen) = (CommitmentId(id.0 + 1), seen + 1);
             if let Some(author) = quota_owner(commitment) {
                 self.taken.insert((author, id));
-                // Sweep two entries per insert, so that eviction keeps up.
+                // Check two entries for staleness per inserted entry, so that stale entries are
+                // removed faster than new ones are added.
                 self.sweep(view);
                 self.sweep(view);
             }
@@ -160,7 +162,8 @@ impl Usage {
         self.taken.range(author_range).count()
     }
 
-    /// Returns an author's requests in flight.
+    /// Returns the author's requests that are still in flight, after removing those that have
+    /// completed or timed out.
     fn pending(&mut self, view: &View, author: Author) -> &mut Vec<PendingRequest> {
         let now = Instant::now();
         if now >= self.last_eviction + CALLERS_EVICTION_INTERVAL {
@@ -178,7 +181,8 @@ fn counts(view: &View, id: CommitmentId) -> bool {
     view.commitment(id).and_then(quota_owner).is_some()
 }
 
-/// Returns the author whose quota a commitment counts against. Referrals have a separate limit.
+/// Returns the author whose quota a commitment counts against. Returns `None` for a commitment that
+/// belongs to a referral, because referrals have a separate limit.
 fn quota_owner(commitment: &Commitment) -> Option<Author> {
     let author = commitment.author.filter(|_| commitment.referral().is_none())?;
     match commitment.status {

@@ -68,8 +68,9 @@ pub(crate) struct RateLimiters {
     facilities: Buckets<CallerKey>,
     operators: Buckets<CallerKey>,
     institutions: Buckets<InstitutionCode>,
-    /// The limit for citizens and anonymous callers together. It is half of the node's limit, which
-    /// reserves the other half for staff, because anyone can obtain more accounts and addresses.
+    /// The limit for citizens and anonymous callers together. Anyone can obtain more accounts and
+    /// addresses to evade the per-caller limits, so this limit keeps half of the node's total rate
+    /// for staff.
     public: Buckets<()>,
     total: Buckets<()>,
     last_eviction: Mutex<Instant>,
@@ -100,8 +101,9 @@ impl RateLimiters {
         Ok(self.take(key, NonZeroU32::MIN)?)
     }
 
-    /// Waits until the commands of one stream message may proceed, however long that takes. Only
-    /// the messages of unauthenticated callers are rejected.
+    /// Waits until the rate limits allow the commands of one stream message, however long that
+    /// takes. Unauthenticated callers do not wait for capacity: their message is rejected if it
+    /// exceeds a limit.
     pub async fn throttle(&self, key: RateLimitKey, commands: usize) -> Result<(), ApiError> {
         let mut remaining = u32::try_from(commands).unwrap_or(u32::MAX);
         let waits = matches!(key.identity, CallerKey::Caller(_));
@@ -127,7 +129,8 @@ impl RateLimiters {
     }
 
     /// Counts commands against every limit that applies, and returns the longest delay. The
-    /// caller's own limit comes first, so that its rejected commands cost other callers nothing.
+    /// caller's own limit is checked first, so that commands rejected by it do not use up the
+    /// limits shared with other callers.
     fn take(&self, key: RateLimitKey, commands: NonZeroU32) -> Result<Duration, RetryAfter> {
         self.evict_idle();
         let mut delay = self.caller_buckets(key).take(key.identity, commands)?;

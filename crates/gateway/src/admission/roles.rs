@@ -26,13 +26,15 @@ pub(crate) enum AccessScope {
     All,
 }
 
-/// The number of table columns: anonymous callers, then the roles by number.
+/// The number of columns in the access table: one for anonymous callers, followed by one for each
+/// `Role` in numeric order.
 const COLUMNS: usize = 6;
 
 /// The access rule of one method.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct AccessRule {
-    /// The scope for anonymous callers, then for each role by number.
+    /// The resources that each kind of caller may access. Index 0 is for anonymous callers; the
+    /// other indices are the numeric values of `Role`.
     scope: [AccessScope; COLUMNS],
     /// The roles that unauthenticated loopback callers may claim.
     claimable_roles: Roles,
@@ -74,13 +76,14 @@ const READ_RECORDS: AccessRule = row([N, O, O, O, A, A]);
 const READ_IDENTITY: AccessRule = AccessRule { needs_verified: true, ..READ_RECORDS };
 /// Reads of a person's history.
 const HISTORY: AccessRule = AccessRule { allows_helpers: false, ..READ_IDENTITY };
-/// Reports by a facility about itself.
+/// The rule for methods with which a facility reports its own data, such as capacity and arrivals.
 const FACILITY: AccessRule = row([N, N, O, N, A, N]);
 /// Actions by patients and by the staff who attend them.
 const PATIENTS: AccessRule = row([N, O, O, O, A, N]);
 /// Actions that legally bind a patient, and so need a verified account.
 const VERIFIED_PATIENTS: AccessRule = AccessRule { needs_verified: true, ..PATIENTS };
-/// Actions taken for patients, but not by them.
+/// The rule for actions that staff take on behalf of patients, and that patients may not take
+/// themselves.
 const STAFF: AccessRule = row([N, O, O, N, A, N]);
 /// Reads of the work assigned to staff.
 const STAFF_READS: AccessRule = row([N, O, O, N, A, A]);
@@ -159,7 +162,8 @@ const TABLE: &[(&str, &[Row])] = &[
         (STAFF, &["RegisterPerson", "LinkPerson", "UnlinkPerson", "MergePersons"]),
         (STAFF, &["ChangeCredential", "RecordDeath", "AddRepresentative"]),
         (VERIFIED_PATIENTS, &["RemoveRepresentative"]),
-        // Even an operator may supply the affiliation feed of their own institution only.
+        // Operators get the scope `Own` here instead of `All`: they may upload affiliation records
+        // only for their own institution.
         (row([N, O, O, N, O, N]), &["FeedAffiliations"]),
         (AccessRule { needs_verified: true, ..row([N, N, N, O, A, N]) }, &["ErasePerson"]),
         (READ_IDENTITY, &["GetPerson"]),
@@ -175,7 +179,7 @@ const TABLE: &[(&str, &[Row])] = &[
         (PATIENTS, &["Justify"]),
         (ALL_PEOPLE, &["ListOrders"]),
         // Any authenticated caller may list justifications, but callers other than operators and
-        // auditors see only those that they owe.
+        // auditors see only the justifications that they themselves must provide.
         (AUTHENTICATED, &["ListJustifications"]),
     ]),
     ("ReferralService", &[
@@ -242,7 +246,7 @@ fn served_methods() -> Vec<String> {
     methods.collect()
 }
 
-/// Returns a method that has no row, if any.
+/// Returns a served gRPC method that is missing from the access table `TABLE`, if there is one.
 pub(crate) fn method_without_rule() -> Option<String> {
     served_methods()
         .into_iter()

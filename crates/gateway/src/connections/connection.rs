@@ -20,9 +20,10 @@ const PREFACE: &[u8] = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
 /// The terms on which a connection is accepted.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Acceptance {
-    /// Within the limit: it stays open if its handshake completes by this time.
+    /// The connection is within the connection limit. It stays open if its handshake completes by
+    /// this time.
     WithinLimit(Instant),
-    /// Over the limit: its calls get an error, and then it is closed.
+    /// The connection exceeds the connection limit. Its calls get an error, and then it is closed.
     OverLimit {
         /// When the connection is closed.
         deadline: Instant,
@@ -121,7 +122,8 @@ impl AsyncRead for Connection {
         if let Some(end) = &mut self.close_timer
             && end.as_mut().poll(context).is_ready()
         {
-            // Report end of stream, as if the peer had closed.
+            // The close timer has fired, so report end of stream, as if the peer had closed the
+            // connection.
             return Poll::Ready(Ok(()));
         }
         let before = buffer.filled().len();

@@ -31,8 +31,8 @@ struct LimitedListener {
     permits: Arc<Semaphore>,
     /// Permits for over-limit connections, which only receive an error.
     overflow_permits: Arc<Semaphore>,
-    /// Whether a connection was rejected since a permit was last free, so that this is logged only
-    /// once.
+    /// Whether the connection limit has been reached and logged. It is reset when a permit is free
+    /// again, so that the warning is logged only once each time.
     is_full: bool,
 }
 
@@ -73,7 +73,7 @@ impl LimitedListener {
             match accepted {
                 Ok((stream, _)) => {
                     let Some((permit, acceptance)) = self.acquire_permit() else { continue };
-                    // Otherwise Nagle's algorithm delays small messages.
+                    // Disable Nagle's algorithm, which would delay small messages.
                     drop(stream.set_nodelay(true));
                     let Some(acceptor) = self.acceptor.clone() else {
                         let address = stream.peer_addr().ok();

@@ -26,7 +26,8 @@ use wire::{FieldError, InputError, Problem, reason, v1};
 pub(crate) enum ApiError {
     /// A rejection by the ledger.
     Rejected(Rejection),
-    /// A rejection by the ledger, with the facility's time zone for displaying its times.
+    /// A rejection by the ledger, with the facility's time zone, in which the times in the error
+    /// message are displayed.
     RejectedAt(Rejection, Zone),
     /// An invalid request.
     Input(InputError),
@@ -49,7 +50,8 @@ pub(crate) enum ApiError {
 }
 
 impl ApiError {
-    /// Creates a gateway error with metadata, keyed as in the reason's description.
+    /// Creates a gateway error. `facts` is its metadata, whose keys match the placeholders in the
+    /// message text of `reason`.
     pub fn with(reason: ErrorReason, facts: &[(&str, &dyn Display)]) -> Self {
         let facts = facts.iter().map(|(key, value)| ((*key).to_owned(), value.to_string()));
         Self::Gateway { reason, facts: facts.collect(), retry_after: None }
@@ -80,12 +82,14 @@ impl ApiError {
         Self::with(ErrorReason::MessageTooLarge, &[("maxBytes", &bytes_max)])
     }
 
-    /// Creates the error for compacted events. `first` is the oldest retained revision.
+    /// Creates the error for a request for events that have already been compacted away. `first` is
+    /// the oldest retained revision.
     pub fn compacted(first: impl Display) -> Self {
         Self::with(ErrorReason::RevisionCompacted, &[("minRevision", &first)])
     }
 
-    /// Creates the error for a revision that this node has not reached. `newest` is its latest.
+    /// Creates the error for a request for a revision that this node has not reached yet. `newest`
+    /// is the node's latest revision.
     pub fn ahead(newest: Revision) -> Self {
         Self::with(ErrorReason::RevisionAhead, &[("revision", &newest)])
     }
@@ -133,7 +137,7 @@ impl ApiError {
         }
     }
 
-    /// Returns the error metadata, keyed as in the reason's description.
+    /// Returns the error metadata, whose keys match the placeholders in the reason's message text.
     pub fn metadata(&self) -> Metadata {
         match self {
             // An input error needs no metadata, because the status details (`BadRequest` or

@@ -81,7 +81,8 @@ struct JsonRequest {
     length: u64,
     /// The value of the `Idempotency-Key` header.
     key: Option<HeaderValue>,
-    /// The caller, once the request is admitted.
+    /// The slot in which the admission layer stores how the caller was authenticated. It is empty
+    /// until the request is admitted.
     caller: AuthenticationSlot,
     /// The value of the `Last-Event-ID` header.
     last_event_id: Option<String>,
@@ -152,7 +153,7 @@ pub(super) async fn handle(
     result.unwrap_or_else(|status| error::response_for(parse_error.get().unwrap_or(&status)))
 }
 
-/// Converts a response and its `x-cupo-` headers to a JSON response.
+/// Converts a gRPC response message to a JSON response, and copies its `x-cupo-` headers.
 fn json_response(
     rpc: &MethodDescriptor,
     message: Bytes,

@@ -1,6 +1,6 @@
-//! Streams as server-sent events. An event's id is the revision up to which the stream is complete,
-//! so a client that resumes with `Last-Event-ID` misses nothing. A stream that fails ends with an
-//! event of type `error`.
+//! Serves gRPC streams as server-sent events. An event's id is the revision up to which the stream
+//! is complete, so a client that resumes with `Last-Event-ID` misses nothing. A stream that fails
+//! ends with an event of type `error`.
 
 use super::{error, read, write};
 use axum::response::IntoResponse;
@@ -68,7 +68,8 @@ fn revision(message: &DynamicMessage) -> Option<u64> {
         .or_else(|| message.fields().find_map(|(_, value)| own_revision(value.as_message()?)))
 }
 
-/// Makes a request resume after the last event that the client received, overriding its URL.
+/// Makes a stream request resume after the last event that the client received (`Last-Event-ID`).
+/// This overrides any start position given in the URL.
 pub(super) fn resume(message: &mut DynamicMessage, last_event_id: &str) -> Result<(), FieldError> {
     let has = |field| message.get_field_by_name(field).is_some();
     if has("resume_after_revision") {

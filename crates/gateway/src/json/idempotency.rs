@@ -28,8 +28,9 @@ use uuid::{Builder, Uuid};
 use wire::v1::ErrorReason;
 use wire::{FieldError, Problem};
 
-/// The length of the time slots in which claims are dated. Shorter slots would mean more lookups
-/// for each request.
+/// The granularity, in seconds, of the timestamps in claims (the log entries that record the use of
+/// an idempotency key). Resolving a key takes one lookup per time slot, so shorter slots would mean
+/// more lookups.
 const SLOT_SECONDS: u64 = 60;
 
 /// Returns the request id for an `Idempotency-Key` header value. A UUIDv7 is its own request id.
@@ -43,8 +44,9 @@ pub(super) async fn request_id(
     if let Some(id) = Uuid::try_parse_ascii(key).ok().filter(|id| is_uuid_v7(id.as_u128())) {
         return Ok(id);
     }
-    // Ignore an anonymous caller's key, because claiming it would let them write to the log. The
-    // only change that they can request is a sign-in, whose code is single-use anyway.
+    // Ignore an anonymous caller's idempotency key, because recording it would let anyone write to
+    // the log. The only change that an anonymous caller can request is a sign-in, whose code is
+    // single-use anyway.
     if authentication == Authentication::Anonymous {
         return Ok(Uuid::now_v7());
     }
@@ -59,7 +61,8 @@ pub(super) async fn request_id(
     })
 }
 
-/// The key, which clients send with or without quotes.
+/// Returns the key in an `Idempotency-Key` header value, without the quotes that some clients put
+/// around it.
 fn unquoted(header: &[u8]) -> Result<&[u8], FieldError> {
     let inner = header.strip_prefix(b"\"").and_then(|rest| rest.strip_suffix(b"\""));
     let key = inner.unwrap_or(header);
@@ -87,8 +90,9 @@ impl Key {
         )
     }
 
-    /// Returns the claim for an attempt made at `now`. It is dated at the end of the current time
-    /// slot, so that its date is never earlier than a restore that happened before the attempt.
+    /// Returns the claim for an attempt made at `now`: a no-op command that records the use of this
+    /// key in the log. It is dated at the end of the current time slot, so that it is never dated
+    /// before a restore from backup that preceded the attempt.
     fn claim(&self, now: Moment) -> Command {
         // The claim's receipt keeps a fingerprint of its author, and the request ID is derived from
         // that fingerprint. A random author therefore makes the request ID unpredictable even if
@@ -103,7 +107,8 @@ impl Key {
         RequestId::Unique(uuid_at(slot, &self.0).as_u128())
     }
 
-    /// Returns the request id derived from the first retained claim.
+    /// Returns the request ID for this idempotency key. It is derived from the key's earliest claim
+    /// (the log entry that records its use) that the ledger still retains.
     fn resolve(&self, view: &View) -> Option<Uuid> {
         let now = view.moment().seconds();
         let oldest = now.saturating_sub(REQUEST_RETENTION_SECONDS) / SLOT_SECONDS + 1;
@@ -116,7 +121,8 @@ impl Key {
     }
 }
 
-/// A UUIDv7 with the time of a slot, whose random bits come from a hash.
+/// Returns a UUIDv7 whose timestamp is the start of time slot `slot` and whose random bits come
+/// from `hash`.
 fn uuid_at(slot: u64, hash: &[u8; 32]) -> Uuid {
     let random = std::array::from_fn(|index| hash[index]);
     Builder::from_unix_timestamp_millis(slot * SLOT_SECONDS * 1_000, &random).into_uuid()

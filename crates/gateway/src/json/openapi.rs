@@ -170,7 +170,8 @@ fn operation(binding: &Binding, count: usize, schemas: &mut Schemas<'_>) -> (Str
     (path, operation)
 }
 
-/// Returns the operation id: the method's name, with a number for each additional binding.
+/// Returns the OpenAPI operation ID, `Service_Method`. If the method has several HTTP bindings, the
+/// second and later ones get their number (`count`) as a suffix.
 fn name(rpc: &MethodDescriptor, count: usize) -> String {
     let suffix = if count > 1 { format!("_{count}") } else { String::new() };
     format!("{}_{}{suffix}", rpc.parent_service().name(), rpc.name())
@@ -231,8 +232,8 @@ fn leaf(descriptor: &MessageDescriptor, path: &str) -> FieldDescriptor {
     }
 }
 
-/// Returns the pattern of an id in a collection: a facility's CLUES (`-` for all), a code or a
-/// number.
+/// Returns the regular expression for a resource ID in the given URL collection: a CLUES facility
+/// code (or `-` for all facilities), an institution or service code, or a number.
 fn identifier(collection: &str) -> &'static str {
     match collection {
         "facilities" => "^([A-Z]{5}[0-9]{6}|-)$",
@@ -254,7 +255,8 @@ struct Schemas<'a> {
 }
 
 impl Schemas<'_> {
-    /// Adds the fields that can be query parameters.
+    /// Appends to `parameters` a query parameter for each field of the message that can be given in
+    /// a query string. Fields in `bound` are skipped, because they come from the path.
     fn query(
         &self,
         descriptor: &MessageDescriptor,

@@ -224,7 +224,8 @@ fn bindings_are_unambiguous() {
     }
 }
 
-/// Covers every method without client streaming, and checks that all schema references resolve.
+/// Checks that the OpenAPI document has an operation for every method except the client-streaming
+/// ones, and that all schema references resolve.
 #[test]
 fn openapi_document_lists_every_method() {
     let output: Value =
@@ -254,7 +255,8 @@ fn openapi_document_lists_every_method() {
     }
 }
 
-/// Fails on a new bytes field, to force a decision on whether it holds a person id.
+/// Fails when a new `bytes` field is added to the API, so that its author must decide whether it
+/// holds a person ID.
 #[test]
 fn only_person_id_bytes_fields_are_uuids() {
     let messages = POOL.all_messages().filter(|message| message.package_name() == "cupo.v1");

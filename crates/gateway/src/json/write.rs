@@ -87,7 +87,8 @@ impl Serialize for SingleValue<'_> {
             Value::Bool(flag) => serializer.serialize_bool(*flag),
             Value::I32(number) => serializer.serialize_i32(*number),
             Value::U32(number) => serializer.serialize_u32(*number),
-            // JavaScript numbers cannot represent 64-bit integers exactly.
+            // Write 64-bit integers as strings, because JavaScript numbers cannot represent them
+            // exactly.
             Value::I64(number) => serializer.collect_str(number),
             Value::U64(number) => serializer.collect_str(number),
             Value::F32(number) => serializer.serialize_f32(*number),

@@ -58,7 +58,7 @@ pub(crate) fn accessed_resources(view: &View, act: &Operation) -> Result<Vec<Res
         Operation::RequestReferral(act) => referral_request(act.origin, act.person),
 
         // A person who consents or registers is assumed to be present with the staff who record it,
-        // so the staff need not cover them.
+        // so the person need not be covered by the staff's institution.
         Operation::GrantConsent(act) => vec![Resource::Patient(act.person)],
         Operation::RegisterPerson(act) => vec![Resource::Patient(act.person)],
         Operation::DisputeConsent(act) => {
@@ -192,7 +192,8 @@ impl Resolver<'_> {
         Ok(touched)
     }
 
-    /// Returns the resources for requesting any place of a service for a patient.
+    /// Returns the resources accessed by a request that names a service instead of a specific
+    /// place: a place at the service's facility, and the patient, if any.
     fn any_place(
         &self,
         id: ServiceId,

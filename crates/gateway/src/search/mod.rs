@@ -78,7 +78,8 @@ impl GatewayState {
                 return v1::Candidate { same_day, free: 1, ..full_candidate(matched) };
             }
             let mut days = days(view, input, &query, matched, now);
-            // For an appointment, report the number of free slots on its day.
+            // For an appointment, `free` is the number of free slots on the first available day.
+            // For a bed, it is the candidate's own count.
             let free = days.first().map_or(matched.free, |first| first.free);
             days.truncate(usize::try_from(input.days).unwrap_or_default());
             v1::Candidate { days, free, ..full_candidate(matched) }
@@ -167,9 +168,9 @@ fn query(view: &View, input: &v1::SearchPlacesRequest, now: Moment) -> Result<Qu
     let person = request::person("person", &input.person)?;
     // Only an identified author may declare an emergency.
     let triage = request::triage("triage", input.triage)?.filter(|_| author.is_some());
-    // Unless the caller is a facility or an operator, give the search a queue priority. It then
-    // excludes a service's last free place if another patient is invited to it, because the caller
-    // could not book that place.
+    // Give the search a queue priority, unless the caller is a facility or an operator. A search
+    // with a priority excludes a service's last free place if another patient has been invited to
+    // take it, because the caller could not book that place.
     let waits = author.is_none_or(|item| !matches!(item.role, Role::Facility | Role::Operator));
     Ok(Query {
         requester: Requester { person, triage, request_consent: input.ask },

@@ -19,7 +19,8 @@ pub(crate) fn zone_of(view: &View, service: &Service) -> Result<Zone, FieldError
     zone.ok_or_else(|| FieldError::new("facility.time_zone", Problem::Zone))
 }
 
-/// Describes the caller, acting as `author`, for the checks of slot quotas.
+/// Returns the `Booker` for a caller acting as `author`. It is used to check whether the caller may
+/// book slots that a quota reserves for certain bookers.
 pub(crate) fn booker(view: &View, call: &CallContext, author: Option<Author>) -> Booker {
     view.booker(author, call.caller.facility.and_then(|code| view.resolve(&code)))
 }
@@ -73,7 +74,8 @@ fn check_range(field: &str, input: u32, min: u32, max: u32) -> Result<u16, Field
 /// A cache entry: a zone, a window, and the acceptable intervals in it.
 type CacheEntry = (String, [Moment; 2], Arc<[(Moment, Moment)]>);
 
-/// Acceptable hours, with their intervals cached for each zone that a search encounters.
+/// A filter for the acceptable days and hours of an appointment. It caches the matching time
+/// intervals for each time zone that a search encounters.
 #[derive(Debug)]
 pub(crate) struct HoursFilter {
     hours: Hours,
@@ -121,7 +123,8 @@ pub(crate) fn blocked_times(
     zone: Zone,
     now: Moment,
 ) -> Vec<v1::ScheduleException> {
-    // The start of each slot, its end, and the start of the slot after it.
+    // For each blocked slot, collect its start, its end, and the start of the next slot, which is
+    // used to merge adjacent slots.
     let mut spans = Vec::new();
     for agenda in service.agendas.iter().filter_map(|id| view.agenda(*id)) {
         let blocked = agenda.blocked.iter().filter(|index| !agenda.is_dropped(**index));

@@ -16,7 +16,8 @@ use prost::bytes::Bytes;
 use wire::convert::{commitment, request};
 use wire::{FieldError, InputError, Problem, names, time, v1};
 
-/// Records that a patient will attend, or cancels the booking.
+/// Records a patient's answer about attendance: confirms that they will attend or, if `attending`
+/// is false, cancels the booking.
 pub(super) async fn attend(
     gateway: &GatewayState,
     call: &CallContext,

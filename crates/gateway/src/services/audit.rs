@@ -136,7 +136,7 @@ async fn who_saw(
     })
 }
 
-/// A Merkle proof whose heads are not yet signed.
+/// A Merkle proof about the journal, before the node signs the tree heads in it.
 struct UnsignedProof {
     leaf: replica::history::Leaf,
     inclusion: Vec<::audit::Hash>,

@@ -143,7 +143,8 @@ impl CatalogueService for Catalogue {
     }
 }
 
-/// Imports rows. Each invalid row gets its own outcome; the valid ones form one proposal.
+/// Imports facilities, one per row. An invalid row gets an error outcome without failing the
+/// others; the valid rows are proposed together.
 async fn import(
     gateway: &GatewayState,
     call: &CallContext,

@@ -122,8 +122,8 @@ impl ClusterService for Cluster {
                 || ApiError::failed(ErrorReason::SnapshotFailed, "it is still in progress");
             let written = tokio::time::timeout_at(call.deadline, self.0.replica.checkpoint_now());
             written.await.map_err(|_| timed_out())??;
-            // The checkpoint may be newer than the view read above. Before the first commit there
-            // is no checkpoint.
+            // Report the newest checkpoint, which may be newer than the view read above. Before the
+            // first commit there is no checkpoint, so report the view instead.
             let newest = self.0.replica.newest_checkpoint().map_err(problem)?;
             let (revision, digest) = newest.map_or_else(
                 || (view.revision(), view.digest()),
@@ -171,8 +171,8 @@ impl ClusterService for Cluster {
 }
 
 impl Cluster {
-    /// Applies a membership change and returns the members. The change continues after the caller's
-    /// deadline.
+    /// Applies a membership change and returns the resulting members. If the caller's deadline
+    /// passes first, the call fails with `OutcomeUnknown`, but the change may still complete.
     async fn apply_membership_change(
         &self,
         call: &CallContext,
@@ -185,7 +185,8 @@ impl Cluster {
     }
 }
 
-/// Rejects reusing a voter's id, and replacing one voter with another existing voter.
+/// Rejects a replacement whose new node has the same ID as the dead node, or is already a voter
+/// while the dead node still is one.
 fn check_replacement(members: &[MemberStatus], dead: NodeId, new: &Member) -> Result<(), ApiError> {
     if dead == new.id {
         return Err(ApiError::membership(Code::InvalidArgument, t!("api-new-node-needs-id", dead)));
@@ -248,8 +249,8 @@ fn list_members(
     input: &v1::ListMembersRequest,
 ) -> Result<v1::ListMembersResponse, ApiError> {
     let status = gateway.replica.status();
-    // Members are few and rarely change, so each page uses the current list and reports its
-    // revision.
+    // Paginate by position in the current member list. Members are few and rarely change, so the
+    // pages need not come from the same revision.
     let token = pagination::PageToken::<u64>::read(&input.page_token, 0)?;
     let from = token.map_or(0, |token| usize::try_from(token.key).unwrap_or(usize::MAX));
     let size = pagination::page_size(input.page_size, PAGE_SIZE_MAX)?;

@@ -11,7 +11,8 @@ use wire::convert::{capacity, request};
 use wire::outcome;
 use wire::{names, v1};
 
-/// Applies each count independently and returns the resulting capacities.
+/// Applies each ward's bed count independently of the others, and returns the outcome and resulting
+/// capacity of each ward.
 pub(super) async fn report(
     gateway: &GatewayState,
     call: &CallContext,

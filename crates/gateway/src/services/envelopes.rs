@@ -15,7 +15,8 @@ use wire::convert::request;
 use wire::v1::ErrorReason;
 use wire::{FieldError, InputError, Problem, names, v1};
 
-/// Builds the operation that publishes a facility's key under the CLUES code in the request.
+/// Builds the operation that publishes the public key to which a facility's envelopes are
+/// encrypted. The key is tied to the CLUES facility code given in the request.
 pub(super) fn publish(
     view: &View,
     input: &v1::PublishEnvelopeKeyRequest,
@@ -60,8 +61,9 @@ fn read(bytes: &[u8]) -> Result<(Sealed, Envelope), FieldError> {
     Ok((sealed, envelope))
 }
 
-/// Returns an envelope after its release is committed and journalled. Every call commits a new
-/// release, because consent may have been withdrawn since the last.
+/// Returns a booking's envelope (the encrypted patient identity) after its release to the facility
+/// is committed and journalled. Every call commits a new release, because consent may have been
+/// withdrawn since the previous call.
 pub(super) async fn release(
     gateway: &GatewayState,
     call: &CallContext,

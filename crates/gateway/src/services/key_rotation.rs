@@ -11,9 +11,9 @@ use wire::v1;
 use wire::v1::ErrorReason;
 
 impl GatewayState {
-    /// Replaces people's tokens that were derived from older keys with tokens derived from the
-    /// current key. Once everyone is migrated, the old key can be removed, and a leaked copy of it
-    /// reveals nothing.
+    /// Replaces people's pseudonymous tokens that were derived from older identity keys with tokens
+    /// derived from the current key. Once everyone is migrated, the old key can be removed, and a
+    /// leaked copy of that key reveals nothing.
     pub(super) async fn migrate_tokens<'a>(
         &self,
         call: &CallContext,
@@ -47,7 +47,8 @@ impl GatewayState {
         Ok(())
     }
 
-    /// Proposes link changes. They are idempotent, so they need no request id.
+    /// Proposes operations that link tokens to people or unlink them. These operations are
+    /// idempotent, so they need no request ID.
     async fn relink(
         &self,
         call: &CallContext,

@@ -310,7 +310,8 @@ async fn feed(
     Ok(response)
 }
 
-/// A feed line whose identifier is already pseudonymized.
+/// One person's line in an affiliation feed (an institution's list of the people it covers), with
+/// the person's identifier already replaced by pseudonymous tokens.
 struct FeedLine {
     subject: PersonRef,
     coverage: ledger::model::Coverage,
@@ -342,8 +343,8 @@ impl FeedLine {
     fn to_affiliation(&self, view: &View, request: u128) -> AffiliationLine {
         let (person, link) = match &self.subject {
             PersonRef::Number(id) => (*id, None),
-            // This yields the same line whether or not the person is registered yet, which matters
-            // because a part of a feed may be sent twice.
+            // The person ID and token are the same whether or not the person is registered yet.
+            // This matters because a part of a feed may be sent twice.
             PersonRef::Identified(identity) => {
                 (identity.person_id(view, request), Some(identity.link(view)))
             }
@@ -391,8 +392,8 @@ async fn change_credential(
     })
 }
 
-/// Returns the year of birth. A CURP encodes it, and a request that contradicts the CURP is
-/// rejected.
+/// Returns the year of birth: the requested `value`, or the year encoded in the person's CURP if
+/// `value` is 0. A `value` that contradicts the CURP is rejected.
 fn birth_year(subject: &PersonRef, value: u32) -> Result<u16, ApiError> {
     let from_curp = subject.birth_month().map(|(year, _)| year);
     let year = u16::try_from(value).ok().filter(|year| *year > 0).or(from_curp);

@@ -167,8 +167,8 @@ impl PolicyService for Policies {
         let result = async {
             let author =
                 call.caller.author(input.author.as_ref())?.ok_or(Rejection::RoleMissing)?;
-            // An author who owes a justification already knows the patient, so that read is not
-            // audited.
+            // Audit only reads of justifications owed by others. An author who owes a justification
+            // for an emergency already knows the patient.
             let owed = |view: &View, from: u64, size: usize| {
                 let all = matches!(author.role, Role::Auditor | Role::Operator);
                 let mut page = Vec::new();
@@ -194,7 +194,8 @@ impl PolicyService for Policies {
     }
 }
 
-/// A page of records, each with the person that it discloses, and the start of the next page.
+/// A page of records, and the number at which the next page starts. Each record is paired with the
+/// person whose data it discloses, if any, so that the read can be audited.
 type Page<T> = (Vec<(Option<PersonId>, T)>, Option<u64>);
 
 impl GatewayState {

@@ -35,7 +35,8 @@ struct EditContext {
     schedule: Option<Schedule>,
     today: Day,
     zone: Zone,
-    /// Whether the shifts of different practitioners may overlap.
+    /// Whether the cluster's feature level supports practitioners as resources. If so, the shifts
+    /// of different practitioners may overlap.
     is_staffed: bool,
     /// Whether this request was already applied.
     is_retry: bool,
@@ -225,7 +226,8 @@ async fn change(
     })
 }
 
-/// Builds the operation that applies a schedule, even if it strands bookings.
+/// Builds the `PutSchedule` operation for a schedule, with `allow_stranding` set, so that it
+/// applies even if existing bookings lose their slots.
 fn put_schedule(
     view: &View,
     id: ServiceId,
@@ -269,8 +271,8 @@ fn unblocked_future_slots(view: &View, id: ServiceId, now: Moment) -> BTreeSet<S
 }
 
 /// Returns the future appointments whose local time has changed, because `zone` now has a different
-/// UTC offset than the schedule in `before` assumed. Each is mapped to the timestamp that would
-/// give it its original local time.
+/// UTC offset than the schedule in `before` assumed. Each appointment is mapped to the timestamp at
+/// which it would have its original local time.
 fn shifted_appointments(
     before: &View,
     view: &View,
@@ -293,7 +295,9 @@ fn shifted_appointments(
     shifted_appointments.collect()
 }
 
-/// Returns the bookings whose patients must be notified, sorted by time, and their total number.
+/// Returns a service's bookings that are stranded or whose local time has shifted, so that their
+/// patients can be notified. The list is sorted by time and capped at `AFFECTED_MAX`; the second
+/// value is the uncapped count.
 fn affected(
     gateway: &GatewayState,
     call: &CallContext,
@@ -327,8 +331,9 @@ fn lacks_practitioners(view: &View, existing: &Timetable) -> bool {
 fn message(view: &View, id: ServiceId, now: Moment) -> Option<v1::Schedule> {
     let service = view.service(id)?;
     let (existing, zone) = (service.timetable.0.as_ref()?, zone_of(view, service).ok()?);
-    // The horizon ends at a midnight, or near one if the time zone has changed. Twelve hours
-    // earlier is therefore certain to fall on the last open day.
+    // Find the last day that is open for booking. The booking horizon ends at the midnight after
+    // that day, or near it if the time zone has changed, so twelve hours earlier is certain to fall
+    // on that day.
     let noon = Moment::from_seconds(existing.horizon.until.seconds().saturating_sub(12 * 3_600));
     let [today, last] = [now, noon].map(|moment| zone.local(moment).date);
     let holidays = (today.day().0..=last.day().0).filter_map(|day| {

@@ -20,7 +20,8 @@ use wire::convert::request;
 use wire::v1::ErrorReason;
 use wire::{FieldError, Problem, time, v1};
 
-/// The maximum characters of an app's `state`.
+/// The maximum length, in characters, of the OAuth `state` parameter that an app passes through
+/// sign-in.
 const STATE_MAX: usize = 256;
 
 /// Returns the sign-in URL.
@@ -129,7 +130,8 @@ fn citizen_context(person: PersonId, verified: bool, until: Moment) -> CallerIde
     }
 }
 
-/// Returns the holder of the credential presented to staff, and journals the sign-in.
+/// Signs a person in at a counter: returns the holder of the credential (health card) shown to
+/// staff, and records the sign-in in the audit log.
 async fn sign_in_at_counter(
     gateway: &GatewayState,
     call: &CallContext,
@@ -161,7 +163,8 @@ async fn sign_in_at_counter(
     Ok(person)
 }
 
-/// Returns the person, if this generation of their credential is valid.
+/// Returns the person's current ID if their credential (health card) with this generation number is
+/// valid today.
 fn credential_holder(
     view: &View,
     id: PersonId,

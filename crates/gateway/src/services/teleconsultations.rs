@@ -43,7 +43,8 @@ pub(super) fn message(
     let shape = view.agenda(slot.agenda)?.shape;
     let start = shape.slot_start(slot.index).seconds();
     let opens = Moment::from_seconds(start.saturating_sub(CONNECT_EARLY_SECONDS));
-    // Count from the booking time if that is later, because counter staff can book a slot that has
+    // Keep the connection details available for `CONNECT_LATE_SECONDS` after the slot's end, or
+    // after the booking time if that is later, because counter staff can book a slot that has
     // already ended.
     let closes = shape.slot_end(slot.index).max(booking.granted).plus_seconds(CONNECT_LATE_SECONDS);
     let is_open = (opens..closes).contains(&now)

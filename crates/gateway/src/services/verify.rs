@@ -181,8 +181,9 @@ impl EligibilityCheck {
             let consent = consent.and_then(|basis| view.consent(ConsentId(basis.reference)));
             consent.is_some_and(Consent::is_lone_statement)
         };
-        // A consent backed only by one staff member's statement permits no second booking, but the
-        // patient may still be received for the existing one.
+        // A consent backed only by one staff member's statement allows just one booking. If the
+        // action is denied, still permit the patient to be received under such a consent, for the
+        // booking that they already have.
         let received =
             |rejection| permitted(Action::Receive).ok().filter(is_statement).ok_or(rejection);
         match permitted(action).or_else(received) {
@@ -229,8 +230,9 @@ fn institution(call: &CallContext, view: &View, code: &str) -> Result<Institutio
     call.caller.on_behalf_of(view, Some(requested)).map(|_| requested)
 }
 
-/// Returns the start date of the applicable basis: the affiliation, the consent, or an order that
-/// specifies one.
+/// Returns the day on which the legal basis for access began. That is the start of the consent or
+/// judicial order in `basis`, or the start of the person's affiliation if `basis` is `None`. Other
+/// bases, and orders without a start date, return `None`.
 fn basis_start_day(view: &View, own: Option<&Affiliation>, basis: Option<&Basis>) -> Option<Day> {
     let Some(basis) = basis else { return own.map(|own| own.from) };
     let began = match basis.kind {

@@ -14,8 +14,8 @@ use wire::{InputError, v1};
 pub(super) struct Batch {
     caller: CallerIdentity,
     commands: Vec<Command>,
-    /// One outcome per item, filled in only once an item has failed to parse. It stays empty while
-    /// all items are valid.
+    /// One outcome per item. The vector stays empty as long as all items parse. After the first
+    /// parse failure, it holds that item's error and placeholders for the valid items.
     outcomes: Vec<v1::Outcome>,
     /// The index in `outcomes` of each command.
     command_indices: Vec<usize>,
@@ -115,8 +115,8 @@ const fn confirmed(operation: &Operation) -> Option<CommitmentId> {
     }
 }
 
-/// Returns the person's commitments that conflict with the one granted or confirmed, according to
-/// the local view.
+/// Returns the IDs of the patient's other commitments that conflict with the commitment that a
+/// command granted or confirmed, according to this node's current view.
 fn conflicts(
     gateway: &GatewayState,
     applied: &Applied,

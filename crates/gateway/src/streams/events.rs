@@ -88,8 +88,8 @@ struct Watcher {
     pending: Option<PendingEvents>,
 }
 
-/// The unsent events of one entry. They are shared by all watchers and converted only as the
-/// consumer reads, so stalled consumers cost almost no memory.
+/// The events of one log entry that have not been sent yet. They are shared by all watchers and
+/// converted to messages only as the consumer reads, so stalled consumers cost almost no memory.
 struct PendingEvents {
     events: Arc<[Event]>,
     next: usize,
@@ -121,7 +121,8 @@ impl Watcher {
 
     fn take(&mut self, batch: EventBatch) {
         self.last_revision = batch.through;
-        // Keep the later timestamp, because a journal entry without events has none.
+        // Never move the timestamp backwards, because a batch read from the journal has no
+        // timestamp if it has no events.
         self.moment = self.moment.max(batch.moment);
         self.pending = Some(PendingEvents { events: batch.events, next: 0 });
     }

@@ -61,7 +61,8 @@ pub(crate) async fn open(
 ) -> Result<Watch, ApiError> {
     let permit = gateway.admission.stream_permit()?;
     let view = gateway.replica.view();
-    // A caller restricted to one facility need not specify it.
+    // If the request names no facility, default to the caller's own facility when the caller is
+    // restricted to it.
     let own = call.caller.facility.filter(|_| call.caller.own_only);
     let own = own.and_then(|code| view.resolve(&code));
     let facility = read_facility(&view, &input.facility)?.or(own);
@@ -117,7 +118,8 @@ fn current(view: &View, facility: Option<FacilityId>, now: Moment) -> Vec<v1::Cu
     parts
 }
 
-/// Converts an event that changes capacity, with its personal data removed.
+/// Converts an event that changes bed or slot capacity to a message, with its personal data
+/// removed. Returns `None` for all other events.
 fn beds_and_slots(view: &View, event_record: &Event) -> Option<v1::Event> {
     let changes_capacity = matches!(
         event_record.kind,

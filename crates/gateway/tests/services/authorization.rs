@@ -114,7 +114,7 @@ async fn export_needs_an_auditor_and_is_journalled() {
     let export = || v1::ExportRequest { jurisdiction: "MX".into(), ..Default::default() };
     let mut first_chunk = None;
     for _ in 0..100 {
-        // The index may still be catching up.
+        // Retry, because the export fails until the history index has caught up.
         match auditor.export(with_headers(&[("x-cupo-author", "auditor:3")], export())).await {
             Ok(response) => {
                 first_chunk = response.into_inner().message().await.expect("the export starts");

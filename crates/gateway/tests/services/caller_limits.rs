@@ -34,7 +34,8 @@ async fn citizen_quota_holds_across_nodes_and_concurrent_calls() {
     let node = with_beds(100).await;
     let (max, bed) = (Settings::default().citizen_places_max, || book(&ward(LARGE)));
     let app = node.signed_in(&token_claims(8, Role::Citizen));
-    // Book through a different gateway than the one that enforces the quota.
+    // Make the first booking through another gateway, to check that it still counts against the
+    // citizen's quota.
     let author = Some(v1::Author { principal: 8, role: v1::Role::Citizen.into() });
     let elsewhere = v1::BookRequest { author, ..bed() };
     node.world.booking().await.book(elsewhere).await.expect("book a bed");

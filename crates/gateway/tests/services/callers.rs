@@ -33,7 +33,8 @@ use wire::v1::referral_service_client::ReferralServiceClient;
 pub const HOSPITAL: &str = "OCIMB000010";
 const NEIGHBOUR: &str = "OCIMB000020";
 
-/// The gateway's services, as seen from a remote connection.
+/// An in-process client connection to the gateway's services, which the gateway treats as coming
+/// from a remote machine.
 pub type Connection = BoxCloneService<http::Request<Body>, http::Response<Body>, Infallible>;
 
 /// A node with two hospitals that requires authentication.
@@ -81,17 +82,17 @@ impl AuthenticatedNode {
         Self { world, routes, issuer, _gateway: gateway }
     }
 
-    /// Returns the services for a caller with a token for these claims.
+    /// Returns a connection that authenticates with a newly issued token for these claims.
     pub fn signed_in(&self, claims: &TokenClaims) -> Connection {
         self.with_token(&self.issuer.issue(claims).expect("issue a token"))
     }
 
-    /// Returns the services for an anonymous caller.
+    /// Returns a connection that presents neither a token nor a certificate.
     pub fn anonymous(&self) -> Connection {
         self.as_role("nobody")
     }
 
-    /// Returns the services for a caller with this token.
+    /// Returns a connection that sends this bearer token with every request.
     pub fn with_token(&self, token: &str) -> Connection {
         let value = format!("Bearer {token}").parse::<http::HeaderValue>().expect("plain text");
         let sign = move |mut request: http::Request<Body>| {
@@ -101,7 +102,8 @@ impl AuthenticatedNode {
         BoxCloneService::new(self.as_role("nobody").map_request(sign))
     }
 
-    /// Returns the services for a caller with this certificate, which expires in `seconds` seconds.
+    /// Returns a connection that presents a certificate for `subject`, expiring in `seconds`
+    /// seconds, or no certificate if `subject` is `None`.
     fn with_certificate(&self, subject: Option<Subject>, seconds: u64) -> Connection {
         let now = SystemTime::UNIX_EPOCH.elapsed().expect("the clock is after 1970").as_secs();
         let certificate = subject.map(|subject| {
@@ -179,7 +181,8 @@ async fn is_authorized(connection: &Connection, path: &str) -> bool {
     !matches!(&*reason(&status), "LOGIN_MISSING" | "OTHER_ROLE")
 }
 
-/// A snapshot of the access table, so that each new method's rule gets reviewed.
+/// Calls every method with every role and compares the result with a stored snapshot, so that each
+/// new method's access rule gets reviewed.
 #[tokio::test]
 async fn each_role_can_call_only_its_own_methods() {
     const CALLERS: [&str; 6] = ["nobody", "desk", "facility", "citizen", "operator", "auditor"];

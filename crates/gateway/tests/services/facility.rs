@@ -239,7 +239,7 @@ async fn bed_counts_need_no_sequence_numbers() {
     assert_eq!(wards.iter().map(summary).collect::<Vec<_>>(), [known, unknown, known, known]);
     assert_eq!(wards[2].outcome.as_ref().and_then(|result| result.claim_held_above), Some(4));
     assert_eq!(wards[3].name, ward(HOSPITAL));
-    // The counts above did not use up any sequence number, so the hospital's own system can
-    // continue with its next one.
+    // The manual bed counts above used no report sequence number, so the hospital's own system can
+    // continue with sequence number 8, after its earlier 7.
     assert_eq!(world.report(HOSPITAL, 8, 2).await.newest_sequence, None);
 }

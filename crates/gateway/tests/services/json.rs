@@ -245,7 +245,8 @@ async fn cors_allows_only_configured_origins() {
         assert_eq!(rejected.status, 403, "{line}");
         assert!(!rejected.head.contains("access-control"), "{}", rejected.head);
     }
-    // gRPC-Web framing: a flag, a length and a message. Trailers are a separate frame.
+    // Send an empty gRPC-Web message: five zero bytes, for the flag and the length. The response
+    // carries its trailers as a separate frame in the body.
     let frames =
         format!("{origin_header}content-type: application/grpc-web+proto\r\nx-grpc-web: 1\r\n");
     let path = "POST /cupo.v1.CatalogueService/ListInstitutions";

@@ -179,7 +179,8 @@ async fn offer(world: &World, id: u64, round: u32, mode: OfferMode, clues: &str)
     one
 }
 
-/// Publishes slots for the origin's consulting room from tomorrow on, and returns the first.
+/// Publishes slots from tomorrow on for the referring hospital's consulting room, and returns the
+/// name of the first slot.
 async fn agenda(world: &World) -> String {
     let service = format!("{}/services/room", facility(ORIGIN));
     let shape = v1::AgendaShape {
@@ -234,7 +235,8 @@ async fn referral_created_with_triage_gets_a_place_at_once() {
                 && created.commitment.is_empty() == expected.is_empty()
         );
         stages.push(created.stage());
-        // The best place has changed, but a retry must still get the original response.
+        // Change the hospital's free beds, so that the best place may differ. A retry must still
+        // get the original response.
         world.report(HOSPITAL, 2 + u64::from(created.id as u32), 1).await;
         let again = client.create_referral(request).await.expect("retry the request").into_inner();
         assert_eq!(again, created);
@@ -491,7 +493,8 @@ async fn merged_facility_keeps_its_outgoing_referrals() {
     }
 }
 
-/// A self-referral belongs to the state of the nearest facility.
+/// A referral without a referring facility belongs to the Mexican state of the facility nearest to
+/// the patient.
 #[tokio::test]
 async fn referrals_are_filtered_by_state() {
     let (_world, mut client) = ready().await;
@@ -676,8 +679,8 @@ async fn missing_resource_is_distinct_from_invalid_input() {
     assert_eq!(reason(&rejected), "ROLE_MISSING");
 }
 
-/// Once a ward has accepted an offer, the offer leaves its list, even if the bed was already gone
-/// when it accepted.
+/// Once a ward has accepted an offer, the offer is no longer in the ward's list of open offers,
+/// even if the bed had already been taken by then.
 #[tokio::test]
 async fn accepted_offer_is_no_longer_listed() {
     let (world, mut client) = ready().await;

@@ -48,7 +48,7 @@ async fn start_replica(disk: &MemoryDisk, lag: Duration) -> Replica {
 }
 
 async fn apply(replica: &Replica, author: Option<Author>, operation: Operation) {
-    // There is no leader immediately after a start.
+    // Wait for a leader, because there is none immediately after a start.
     while replica.age().is_none() {
         tokio::time::sleep(Duration::from_millis(5)).await;
     }
@@ -111,7 +111,8 @@ async fn pruned_node() -> (World, u64) {
         assert!(Instant::now() < deadline, "the journal was not pruned");
         tokio::time::sleep(Duration::from_millis(20)).await;
     }
-    // Several segments have expired, and they are pruned one at a time.
+    // Wait until the first retained revision stops changing, because the expired journal segments
+    // are pruned one at a time.
     let mut first_retained = 0;
     while first_retained != replica.first_retained().0 {
         first_retained = replica.first_retained().0;
@@ -145,7 +146,8 @@ async fn pruned_revisions_are_rejected_and_the_rest_verify() {
             ("prove", auditor.prove(prove(first, None)).await.err()),
         ];
         if first == 1 {
-            // The tree head just before the first retained revision is still available.
+            // Expect these two calls to fail only for revision 1, because the tree head just before
+            // the first retained revision is still available.
             errors.push(("head", auditor.get_head(head).await.err()));
             errors.push(("since", auditor.prove(prove(first_retained, Some(1))).await.err()));
         }

@@ -65,10 +65,11 @@ impl Issuer {
         self.issue_until(credential, Midnight::Utc)
     }
 
-    /// Signs a credential that expires at the given midnight.
+    /// Signs a credential that expires at the end of its last day, in the time zone that `expiry`
+    /// selects.
     ///
     /// # Errors
-    /// Those of [`Self::issue`].
+    /// The same as for [`Self::issue`].
     pub fn issue_until(
         &self,
         credential: Credential,

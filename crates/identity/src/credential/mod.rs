@@ -1,4 +1,5 @@
-//! The credential: a signed statement that a person is registered, for use on a card or a phone.
+//! The credential (health card): a signed statement that a person is registered, for use on a
+//! printed card or a phone.
 
 mod base45;
 mod issuer;
@@ -44,9 +45,9 @@ pub struct Credential {
     pub expires: Day,
 }
 
-/// The time zone of the midnight that a credential states as its expiry (the `exp` claim, at the
-/// end of its last day). Only third-party verifiers use that exact time; cupo compares the last day
-/// with the local date where the credential is presented.
+/// The time zone in which a credential's `exp` claim is midnight at the end of its last valid day.
+/// Only third-party verifiers use that exact time; cupo compares the last valid day with the local
+/// date where the credential is presented.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Midnight {
     /// Midnight UTC, which is afternoon or evening in Mexico. Every cupo release accepts this
@@ -138,8 +139,9 @@ impl Credential {
         self.issued.0 >= 0 && (0..=i64::from(CREDENTIAL_DAYS_MAX)).contains(&days)
     }
 
-    /// Encodes the CWT claims: `exp` is the midnight after the last day, `iat` the midnight before
-    /// the first, and `cti` (the token id) the person id and generation.
+    /// Encodes the CBOR Web Token (CWT) claims. `exp` is the midnight that ends the last valid day,
+    /// `iat` is the midnight that starts the first valid day, and `cti` (the token ID) holds the
+    /// person ID and the generation.
     pub(crate) fn to_claims(self, expiry: Midnight) -> Vec<u8> {
         let midnight = |day: i64, midnight_kind: Midnight| {
             Value::from(day * DAY_SECONDS + midnight_kind.seconds_after_utc())

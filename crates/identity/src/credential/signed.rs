@@ -12,7 +12,7 @@ use ed25519_dalek::{Signature, Signer, SigningKey, VerifyingKey};
 /// revocation list cannot pass as a credential.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ContentKind {
-    /// A credential. It has no content type, to keep it short.
+    /// A credential (health card). Its header omits the content type, to keep the encoding short.
     Credential,
     /// A revocation list.
     Revocations,

@@ -65,7 +65,8 @@ fn signed() -> SignedCredential {
 fn mexico_expiry_covers_the_last_evening_in_tijuana() {
     let card = Credential { expires: day("2027-01-15"), ..credential() };
     let decoded = claims(&card.to_claims(Midnight::Mexico)).expect("valid claims");
-    // 2027-01-16T00:00:00-08:00.
+    // The `exp` claim is 2027-01-16T00:00:00-08:00, the midnight that ends the last valid day in
+    // Tijuana.
     assert_eq!(integer(&decoded[0].1), Some(1_800_086_400));
     let signed = issuer(1).issue_until(card, Midnight::Mexico).expect("the dates are in order");
     let verify_on = |day| verifier().verify(&signed, on(day)).map(|verified| verified.credential);
@@ -143,7 +144,8 @@ fn each_verification_failure_has_its_own_error() {
     let unknown = VerifyError::UnknownKey { id: issuer(9).key_id() };
     assert_eq!(verify(&foreign), Err(unknown));
 
-    // Use a signature by another published key.
+    // Replace the credential's signature (its last 64 bytes) with one made by a different published
+    // key.
     let mut spliced = signed().as_bytes().to_vec();
     let other = issuer(2).issue(credential()).expect("the dates are in order");
     let from = spliced.len() - 64;
@@ -260,7 +262,8 @@ fn published_keys_are_parsed_and_validated() {
     check(&text.replace("2027-12-31", "2035-12-31"), PublishedKeysError::DateOrder { id });
     check(&(text.clone() + &text), PublishedKeysError::Duplicate { id });
     check(&text.replace("until", "untill"), PublishedKeysError::Malformed { line: 6 });
-    // A small-order point, for which one signature verifies for every message.
+    // A weak public key must be rejected. This one is a small-order curve point, for which one
+    // signature is valid for every message.
     let weak = format!("01{}", "00".repeat(31));
     let line = text
         .lines()
@@ -310,7 +313,8 @@ fn malicious_cbor_is_rejected() {
 fn non_canonical_encodings_are_rejected() {
     let (verifier, on) = (verifier(), on("2026-05-01"));
     let bytes = signed().as_bytes().to_vec();
-    // Without the tag, with trailing data, and with an entry in the unprotected header.
+    // Try three non-canonical variants of a valid credential: without the CBOR tag, with trailing
+    // data, and with an entry in the unprotected header.
     let untagged = bytes[1..].to_vec();
     let longer = [&bytes[..], &[0]].concat();
     let header = bytes.iter().position(|b| *b == 0xa0).expect("an empty unprotected header");

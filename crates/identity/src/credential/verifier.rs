@@ -90,8 +90,9 @@ impl Verifier {
     /// Verifies a credential and returns its claims.
     ///
     /// # Errors
-    /// In this order: malformed, unknown key, bad signature, issued outside the key's dates or
-    /// presented after them, not yet valid, expired, revoked.
+    /// Returns the first of these that applies: the credential is malformed, names an unknown key,
+    /// has a bad signature, was issued outside the key's signing period, is presented after the
+    /// key's signatures stopped being accepted, is not yet valid, has expired, or is revoked.
     pub fn verify(
         &self,
         signed: &SignedCredential,

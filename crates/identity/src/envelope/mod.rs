@@ -105,7 +105,8 @@ pub fn open(
 }
 
 impl Destination {
-    /// Returns the authenticated data. Every part has a fixed length.
+    /// Returns the associated data that binds an envelope's encryption to this destination. Every
+    /// part has a fixed length, so the concatenation is unambiguous.
     fn context(&self) -> Vec<u8> {
         let mut context = b"cupo envelope 1\0".to_vec();
         context.extend(self.commitment.0.to_be_bytes());

@@ -81,7 +81,8 @@ pub(super) fn unwrap(
     .map(Zeroizing::new)
 }
 
-/// Encrypts content under a single-use key, so the nonce can be zero.
+/// Encrypts an envelope's content with ChaCha20-Poly1305. The nonce is zero, which is safe because
+/// each key is used only once.
 pub(super) fn encrypt(key: &[u8; KEY_BYTES], aad: &[u8], plaintext: &[u8]) -> Vec<u8> {
     let payload = Payload { msg: plaintext, aad: aad };
     ChaCha20Poly1305::new(key.into())
@@ -105,7 +106,8 @@ mod tests {
     use super::*;
     use crate::key_text::{decode_key, to_hex};
 
-    /// RFC 9180, A.2.1: base setup, and its first encryption.
+    /// Checks against the test vector in RFC 9180, appendix A.2.1: the base-mode setup and its
+    /// first encryption.
     #[test]
     fn rfc_9180_test_vector_matches() {
         let key = |text| *decode_key(text).expect("32 bytes");

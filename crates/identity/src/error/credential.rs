@@ -52,15 +52,15 @@ pub enum VerifyError {
         /// The claimed key id.
         id: KeyId,
     },
-    /// The key was not in use on the day of issue.
+    /// The credential's issue date is outside the period in which its key may sign.
     KeyNotInUse {
         /// The key id.
         id: KeyId,
         /// The credential's first day.
         issued: Day,
-        /// The key's first day.
+        /// The first day on which the key may sign.
         from: Day,
-        /// The key's last day.
+        /// The last day on which the key may sign.
         until: Day,
     },
     /// The key's signatures are no longer accepted.
@@ -118,7 +118,7 @@ pub enum ListError {
         /// The claimed key id.
         id: KeyId,
     },
-    /// The key was not in use on the day of issue.
+    /// The revocation list's issue date is outside the period in which its key may sign.
     KeyNotInUse {
         /// The key id.
         id: KeyId,

@@ -27,9 +27,9 @@ const CALENDAR_DOMAIN: &[u8] = b"cupo calendar secret\0";
 /// Domain separator for key fingerprints, which identify a key without revealing it.
 const FINGERPRINT_DOMAIN: &[u8] = b"cupo identifier key fingerprint\0";
 
-/// The HMAC-SHA-256 of an identifier, truncated to 128 bits (NIST SP 800-107 revision 1, 5.3.3),
-/// with its key version. It reveals nothing without the key. A plain hash would not do, because
-/// there are few enough CURPs to brute-force.
+/// A pseudonym for a personal identifier: its HMAC-SHA-256, truncated to 128 bits (NIST SP 800-107
+/// revision 1, 5.3.3), with the version of the key used. It reveals nothing without the key. A
+/// plain hash would not be safe, because there are few enough possible CURPs to try them all.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Token {
     /// Version of the key that produced the token.
@@ -39,8 +39,9 @@ pub struct Token {
 }
 
 impl Token {
-    /// Derives the ID of the person that `request` registers. It cannot be guessed without the
-    /// token and the request ID, and a retried request gives the same ID.
+    /// Derives the ID for a new person from this token and `request`, the ID of the request that
+    /// registers them. The result cannot be guessed without both inputs, and a retried request
+    /// gives the same person ID.
     #[must_use]
     pub fn derive_person_id(&self, request: u128) -> PersonId {
         let digest = Sha256::new()

@@ -1,21 +1,21 @@
 //! Converts a row of a hospital's own bed census to cupo's bed counts.
 //!
-//! cupo counts each bed twice: once by physical state and once by usability. A census has a single
-//! list of columns, and its number of free beds may or may not include the blocked beds. The census
-//! total shows which is the case. Without a total, the interpretation with fewer available beds is
-//! used.
+//! cupo classifies each bed in two ways: by physical state and by usability. A census has a single
+//! list of columns, and its number of free beds may or may not include the blocked beds. The
+//! census's total number of beds shows whether it does. Without a total, the interpretation with
+//! fewer available beds is used.
 
 use i18n::Texts;
 use i18n::t;
 
-/// The numbers of one row.
+/// The bed counts in one row of a hospital's census.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Census {
     /// The values of the standard columns, which cupo's own ward list also prints.
     pub numbers: RawCounts,
     /// The number of out-of-service beds. The census may also count them as free.
     pub out_of_service: u32,
-    /// All beds of the ward.
+    /// The ward's total number of beds, if the census gives it.
     pub total: Option<u32>,
 }
 
@@ -33,7 +33,7 @@ impl Census {
         let unready = sum(&[dirty, cleaning, out_of_order, out_of_service]);
         let unusable = sum(&[blocked, surge, closed]);
         let excluded = unready.saturating_add(unusable);
-        // The beds of the total that are neither vacant nor occupied.
+        // The number of beds that the total includes but that are neither vacant nor occupied.
         let others =
             self.total.map(|total| i64::from(total) - i64::from(vacant) - i64::from(occupied));
         let outside = others.map(|others| u32::try_from(others).unwrap_or(0));

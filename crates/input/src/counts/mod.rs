@@ -122,11 +122,13 @@ pub struct Count {
     pub message: WardCount,
     /// When the beds were counted. `None` means the current time.
     pub counted: Option<TimeInput>,
-    /// Whether the row came from a saved cupo list, which includes the time of the previous count.
+    /// Whether the row came from a ward list that cupo itself printed, which includes the time of
+    /// the previous count.
     pub is_saved: bool,
 }
 
-/// Returns whether the text is the keyword for "unchanged".
+/// Returns whether the text is the keyword, in English or Spanish, that marks a ward's counts as
+/// unchanged since its last report.
 #[must_use]
 pub fn is_as_before(text: &str) -> bool {
     ["AS BEFORE", "IGUAL"].contains(&normalize(text).as_str())
@@ -243,8 +245,8 @@ fn number(row: &Row<'_>, column: Column) -> Result<Option<u32>, Texts<String>> {
     }
 }
 
-/// Parses the numbers of a row. If the table has no column for free or occupied beds, it is derived
-/// from the others.
+/// Parses the bed counts of a row. If the table has no column for free beds or for occupied beds,
+/// the missing count is derived from the other columns.
 fn census(row: &Row<'_>) -> Result<Census, Texts<String>> {
     let mut numbers = RawCounts::default();
     for (slot, column) in numbers.iter_mut().zip(NUMBERS) {
@@ -258,7 +260,8 @@ fn census(row: &Row<'_>) -> Result<Census, Texts<String>> {
     let rest = |part: Option<u32>| Some(total?.saturating_sub(part?));
     let [free, occupied, .., available] = &mut numbers;
     if !row.has(Column::Free) {
-        // Hospitals use "disponibles" for their vacant beds, which may include blocked ones.
+        // Without a `Free` column, read the `Available` column as free beds: hospitals use
+        // "disponibles" (available) for their vacant beds, which may include blocked ones.
         *free = if row.has(Column::Available) { available.take() } else { rest(*occupied) };
     }
     if !row.has(Column::Occupied) {
@@ -279,7 +282,7 @@ fn counted(row: &Row<'_>, warnings: &mut Warnings) -> Result<Option<TimeInput>, 
         }
         hour => (Column::Counted, hour),
     };
-    // A time without minutes, such as `7 hrs`.
+    // Fallback parser for a time without minutes, such as `7 hrs`.
     let clock = |error| {
         let minute = values::shift_hours::minute(text).map_err(|_| error)?;
         time::past_time(&format!("{}:{:02}", minute / 60, minute % 60))
@@ -326,8 +329,9 @@ pub(crate) fn service<C: table::Column>(
     Ok((clues, name))
 }
 
-/// Matches rows to the existing wards by name. An unchanged row from a saved list keeps its
-/// previous count time, because it may come from an export that has stopped updating.
+/// Matches rows to the existing wards by name. If a row comes from a ward list that cupo printed
+/// and its counts are unchanged, it keeps the ward's previous count time, because the file may be
+/// an export that has stopped updating.
 ///
 /// # Errors
 /// Returns all lines whose ward does not exist.

@@ -13,7 +13,7 @@ pub struct Catalogue {
     /// The facilities to register, each with its line number.
     pub facilities: Vec<(u64, PutFacility)>,
     /// The number of `facilities` that the cluster already had with the same data. It is 0 until
-    /// they are sent.
+    /// the facilities are sent to the cluster.
     pub unchanged: u64,
     /// The warnings, skips and rejections, ordered by line.
     pub diagnostics: Vec<Diagnostic>,
@@ -49,7 +49,8 @@ pub enum DiagnosticKind {
 }
 
 impl Catalogue {
-    /// Parses a catalogue file. `since` is the time from which former codes are aliases.
+    /// Parses a catalogue file. Each facility's former codes are recorded as aliases that are valid
+    /// from `since`.
     ///
     /// # Errors
     /// Fails if the file as a whole cannot be parsed. Problems in single rows become diagnostics.

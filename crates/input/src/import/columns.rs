@@ -12,7 +12,8 @@ use output::tables::FACILITY;
 pub enum Column {
     /// The facility's CLUES.
     Clues,
-    /// The CLUES since IMSS-Bienestar took over the unit. If present, it is the current code.
+    /// The facility's new code (CLUES), if the institution IMSS-Bienestar has taken it over. If
+    /// this cell is filled in, it is the current code.
     CluesCurrent,
     /// The former CLUES.
     CluesFormer,
@@ -60,8 +61,8 @@ pub enum Column {
     BedsMin,
     /// The upper limit of the number of beds.
     BedsMax,
-    /// The number of services. It appears in the output of `cupo facility list`, which does not
-    /// name the services.
+    /// The number of services. This column appears in the output of `cupo facility list`, which
+    /// counts a facility's services without naming them.
     Services,
 }
 
@@ -102,8 +103,8 @@ impl table::Column for Column {
     ];
     const REQUIRED: &'static [&'static [Self]] =
         &[&[Self::Clues, Self::CluesCurrent], &[Self::Name, Self::CommercialName]];
-    // A formula error in one cell, such as a failed telephone lookup, must not exclude the
-    // facility. A missing code, name or position is still reported.
+    // Read a formula error as an empty cell, so that one failed formula, such as a telephone
+    // lookup, does not exclude the facility. A missing code, name or position is still reported.
     const IGNORES_FORMULA_ERRORS: bool = true;
 
     fn output_columns() -> Vec<&'static str> {

@@ -26,14 +26,15 @@ pub enum Warning {
         /// The cell's text.
         text: String,
     },
-    /// A former code is another row's code and was ignored.
+    /// A former code was ignored because it belongs to the facility in another row.
     FormerCodeInUse {
         /// The former code.
         code: String,
-        /// That row's line number.
+        /// The line number of the row that the code belongs to.
         line: u64,
     },
-    /// The state in the CLUES differs from the state column. The column is used.
+    /// The state given by the letters of the CLUES code differs from the state column. The state
+    /// column is used.
     StateDiffers,
     /// The row has no municipality.
     MunicipalityMissing,

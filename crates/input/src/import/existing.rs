@@ -50,7 +50,8 @@ impl ExistingFacilities {
     fn new(facilities: Vec<Facility>) -> Self {
         let mut codes = BTreeMap::new();
         for (index, facility) in facilities.iter().enumerate() {
-            // A duplicate's codes belong to the facility that it was merged into.
+            // Skip facilities that were merged into another one: their codes now belong to the
+            // surviving facility.
             if facility.status() != FacilityStatus::Merged {
                 codes.insert(current_code(facility).to_owned(), index);
                 codes.extend(facility.aliases.iter().map(|alias| (alias.clues.clone(), index)));
@@ -59,7 +60,8 @@ impl ExistingFacilities {
         Self { facilities, codes }
     }
 
-    /// Returns the facility for the first of the row's codes that resolves.
+    /// Looks up the row's current code and then its former codes, and returns the first existing
+    /// facility found.
     fn find(&self, row: &PutFacility) -> Option<&Facility> {
         let mut codes = [row.clues].into_iter().chain(row.aliases.iter().map(|alias| alias.clues));
         let index = codes.find_map(|code| self.codes.get(code.as_str()))?;
@@ -112,7 +114,8 @@ fn skip(row: &PutFacility, existing: &Facility) -> Option<Skip> {
     }
 }
 
-/// Returns the facility's existing service for each service of the row, or `None` if it is new.
+/// For each service in `row`, yields the matching service of the `existing` facility, or `None` if
+/// the service is new.
 fn services<'a>(
     row: &'a PutFacility,
     existing: &'a Facility,
@@ -153,7 +156,7 @@ pub async fn fetch_profile(
     clues: Clues,
 ) -> Result<Option<FacilityProfile>, ClientError> {
     let name = format!("facilities/{clues}");
-    // The read must include a facility that was just imported.
+    // Use a linearizable read, so that it sees a facility that was just imported.
     let consistency = Some(Consistency { want: Some(Want::Linearizable(true)) });
     let request = GetFacilityRequest { name, consistency };
     let response = session.read(call!(CatalogueServiceClient::get_facility, request)).await;
@@ -244,8 +247,8 @@ mod tests {
         let skipped = DiagnosticKind::Skipped(Skip::FormerCode { present: current_code });
         let existing = [survivor, duplicate];
         assert_eq!(compare(&row, &existing), (vec![skipped], 0, 0));
-        // The row is not skipped if it lists the survivor's code as an alias, which declares the
-        // row's own code to be the current one.
+        // The row is not skipped if it lists the code of the facility that survived the merge as a
+        // former code, because that makes the row's own code the current one.
         let since = ledger::model::Moment::ZERO;
         let again = PutFacility { aliases: vec![Alias { clues: other.clues, since }], ..row };
         assert_eq!(compare(&again, &existing), (vec![], 1, 0));

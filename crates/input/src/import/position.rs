@@ -5,7 +5,8 @@ use super::diagnostic::{Problem, RowRejection, Warning};
 use geography::{STATES, State, Town};
 use ledger::model::Position;
 
-/// Mexico's bounding box in micro-degrees, including its islands: south, north, west, east.
+/// Mexico's bounding box, including its islands, in micro-degrees and in the order south, north,
+/// west, east.
 const MEXICO: [i32; 4] = [14_300_000, 32_900_000, -118_700_000, -86_500_000];
 
 /// A position gets a warning if it is further than this from every main town of its state, in

@@ -116,8 +116,8 @@ impl FacilityRow<'_> {
         Ok(clues)
     }
 
-    /// Returns the facility's aliases: the codes in the `CluesFormer` and `Clues` columns that
-    /// differ from `current`.
+    /// Returns the facility's former codes as aliases: the codes in the `CluesFormer` and `Clues`
+    /// columns that differ from `current`.
     fn former_codes(
         &self,
         current: Clues,
@@ -146,7 +146,8 @@ impl FacilityRow<'_> {
         aliases
     }
 
-    /// Returns INEGI's number of the state, from the column or else from the code's letters.
+    /// Returns the state's INEGI number, from the state column or, if that is empty, from the first
+    /// two letters of `clues`.
     fn state(&self, clues: Clues, warnings: &mut Vec<Warning>) -> Result<u16, RowRejection> {
         let by_letters = state::number(clues.state()).ok();
         let text = self.of(Column::State);
@@ -247,8 +248,9 @@ impl FacilityRow<'_> {
         }
     }
 
-    /// Returns the reason to skip a facility that provides no care. The catalogue also lists
-    /// support facilities, and courts and prosecutors' offices with their own physician.
+    /// Returns the reason to skip the row if its facility is not operating or provides no care.
+    /// Besides care facilities, the catalogue lists support facilities, and courts and prosecutors'
+    /// offices that have their own physician.
     fn skip(&self) -> Option<Skip> {
         const STATUS_CLOSED: [&str; 3] = ["FUERA DE OPERACION", "BAJA", "CERRAD"];
         const STATUS_NOT_YET_OPEN: [&str; 3] = ["EN PROCESO", "PENDIENTE", "EN CONSTRUCCION"];

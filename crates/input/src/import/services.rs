@@ -28,7 +28,8 @@ pub fn services(row: &Row<'_>, level: Level, warnings: &mut Vec<Warning>) -> Vec
     let establishment = normalize(row.get(Column::Establishment));
     let name = normalize(row.get(Column::Name));
     // A mobile unit gets no services, because it moves every day and its position is only where it
-    // is parked. Neither does a row from cupo's own facility list.
+    // is parked. A row exported by `cupo facility list` gets none either, because that list does
+    // not name the services.
     if typology == "UNIDAD MOVIL" || row.has(Column::Services) {
         return Vec::new();
     }

@@ -18,7 +18,8 @@ pub fn telephone(
     warnings: &mut Vec<Warning>,
 ) -> Option<Text<TELEPHONE_BYTES_MAX>> {
     let (number, extension) = number.split_once(" ext. ").unwrap_or((number, extension));
-    // A number in scientific notation, such as `9.19674E+09`, has lost digits.
+    // A spreadsheet may have turned the number into scientific notation, such as `9.19674E+09`,
+    // which loses digits.
     let is_complete = !number.contains("E+");
     let digits: String = number.chars().filter(char::is_ascii_digit).collect();
     let first = digits.chars().next()?;

@@ -79,7 +79,8 @@ struct PolicyFile {
     referral: Option<Referral>,
 }
 
-/// The purposes for which a staff statement suffices: see `EvidenceRules` in the API.
+/// The purposes for which a staff member's statement that the person consented is enough evidence.
+/// See `EvidenceRules` in the API.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Evidence {
@@ -395,9 +396,9 @@ mod tests {
         assert_eq!(error.field, format!("policy.rules[{at}].deeds"));
     }
 
-    /// An anonymous commitment cannot be checked against the patient's affiliation, so anonymous
-    /// bookings must end on the day the rules for exchanging services between institutions take
-    /// effect.
+    /// A booking that names no patient cannot be checked against the patient's affiliation. The
+    /// policy must therefore require a person from the day on which its rules for care at other
+    /// institutions take effect.
     #[test]
     fn anonymous_bookings_end_when_service_exchange_starts() {
         let policy = default_policy();

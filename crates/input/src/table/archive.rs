@@ -1,8 +1,8 @@
-//! Inspects a zipped workbook before calamine opens it.
+//! Inspects a zipped workbook before the spreadsheet library, calamine, opens it.
 //!
-//! calamine allocates whatever a cell or an `.ods` sheet expands to, so the size limits are
-//! enforced here, in constant memory. The same pass collects what calamine does not report: hidden
-//! rows, and the merged cells of `.ods` sheets.
+//! calamine allocates as much memory as a cell or an `.ods` sheet expands to, so the size limits
+//! are enforced here, in constant memory. The same pass collects what calamine does not report:
+//! hidden rows, and the merged cells of `.ods` sheets.
 
 use super::error::TableError;
 use super::limits::{LINE_BYTES_MAX, LOADED_CELLS_MAX, WORKBOOK_BYTES_MAX, expanded_bytes_max};
@@ -12,15 +12,17 @@ use quick_xml::events::{BytesStart, Event};
 use std::io::{self, BufReader, Cursor, Read};
 use zip::ZipArchive;
 
-/// The elements that hold one cell: in `.xlsx` sheets, their shared strings, and `.ods`.
+/// The names of the XML elements that hold one cell: `c` in `.xlsx` sheets, `si` in their shared
+/// strings, and the other two in `.ods` files.
 const CELLS: [&str; 4] = ["c", "si", "table-cell", "covered-table-cell"];
 
-/// The layout of a workbook.
+/// The hidden rows and merged cells found in a workbook.
 #[derive(Debug, Default)]
 pub(super) struct Layout {
     /// Whether any sheet has a hidden row.
     pub has_hidden_rows: bool,
-    /// Whether any `.xlsx` sheet has merged cells. Finding them takes another pass over the sheet.
+    /// Whether any `.xlsx` sheet has merged cells. Finding their positions takes another pass over
+    /// the sheet, which is skipped if this is false.
     pub has_merged_cells: bool,
     /// The vertically merged cells of each `.ods` sheet, in the order of the sheets.
     pub ods_merges: Vec<Vec<Dimensions>>,
@@ -36,7 +38,8 @@ pub(super) fn inspect(bytes: &[u8]) -> Result<Layout, TableError> {
     };
     let (mut scan, mut remaining) = (Scan::default(), bytes_max as u64);
     for index in 0..archive.len() {
-        // Skip a part that cannot be opened, since calamine cannot open it either.
+        // Skip a file in the archive that cannot be opened, since the spreadsheet library
+        // (calamine) cannot open it either.
         let Ok(part) = archive.by_index(index) else { continue };
         if part.size() > remaining {
             return Err(too_large());
@@ -67,14 +70,16 @@ struct Scan {
     layout: Layout,
     /// The position in the current `.ods` sheet.
     sheet: OdsSheet,
-    /// The number of cells that calamine would allocate for the `.ods` sheets scanned so far.
+    /// The number of cells that the spreadsheet library (calamine) would allocate for the `.ods`
+    /// sheets scanned so far.
     finished_cells: u64,
     /// The total size of the `.ods` values in bytes, with a repeated value counted once per
     /// repetition.
     repeated_bytes: u64,
 }
 
-/// A position in an `.ods` sheet, where one element can stand for many rows or columns.
+/// The scan's position in an `.ods` sheet. In that format, one XML element can stand for many
+/// repeated rows or columns.
 #[derive(Default)]
 struct OdsSheet {
     row: u64,
@@ -90,7 +95,8 @@ struct OdsSheet {
 }
 
 impl Scan {
-    /// Scans one XML part. A syntax error ends the scan: calamine reports it if it needs the part.
+    /// Scans one XML file of the archive. A syntax error ends the scan without an error, because
+    /// the spreadsheet library (calamine) reports it later if it needs this file.
     fn part(&mut self, part: impl Read) -> Result<(), TableError> {
         let cell_max = LINE_BYTES_MAX as u64;
         let mut reader = Reader::from_reader(BufReader::new(part).take(cell_max));

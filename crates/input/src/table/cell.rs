@@ -37,7 +37,7 @@ pub(super) fn clean(cell: &str) -> Cow<'_, str> {
         letter.is_whitespace() || matches!(letter, '\0' | '\u{200b}'..='\u{200f}' | '\u{feff}')
     };
     let bare = cell.trim_matches(is_blank);
-    // Exports use this form to make spreadsheets keep leading zeros.
+    // Unwrap `="07"`, a form that exports use to make spreadsheets keep leading zeros.
     let quoted = bare.strip_prefix("=\"").and_then(|rest| rest.strip_suffix('"'));
     let bare = quoted.unwrap_or_else(|| unescape_formula(bare));
     if NULL_MARKERS.iter().any(|marker| bare.eq_ignore_ascii_case(marker)) {

@@ -52,8 +52,8 @@ fn detect_without_bom(bytes: &[u8]) -> &'static Encoding {
     }
 }
 
-/// Returns whether the bytes contain a UTF-8 accented letter or symbol, a sequence that does not
-/// occur in code-page text.
+/// Returns whether the bytes contain an accented letter or symbol encoded in UTF-8. Such byte
+/// sequences do not occur in text that uses a single-byte code page.
 fn has_utf8(bytes: &[u8]) -> bool {
     let is_sign = |sign| matches!(sign, '\u{a0}'..='\u{ff}' | '\u{2010}'..='\u{2026}');
     bytes.utf8_chunks().any(|chunk| chunk.valid().chars().any(is_sign))
@@ -87,8 +87,8 @@ fn decode_code_page(bytes: &[u8]) -> String {
     bytes.iter().map(read).collect()
 }
 
-/// Returns whether this character is plausible in Spanish between these bytes: letter case must
-/// match its neighbours, and punctuation must be at a word boundary.
+/// Returns whether `letter` is plausible in Spanish text between the bytes `before` and `after`: a
+/// letter's case must match its neighbours, and punctuation must be at a word boundary.
 fn is_plausible_spanish(letter: char, [before, after]: [u8; 2]) -> bool {
     match letter {
         'á' | 'é' | 'í' | 'ó' | 'ú' | 'ü' | 'ñ' => {

@@ -39,7 +39,7 @@ pub enum TableError {
         /// The limit, in bytes.
         bytes_max: usize,
     },
-    /// The sheets of a workbook that is loaded whole span too many cells.
+    /// An `.ods` or `.xls` workbook, which must be loaded into memory whole, spans too many cells.
     TooManyCells {
         /// The limit, in cells.
         cells_max: usize,

@@ -14,7 +14,7 @@ pub trait Column: Copy + Eq + 'static {
     const HEADINGS: &'static [(Self, &'static [&'static str])];
     /// The required columns: a table must have at least one column of each group.
     const REQUIRED: &'static [&'static [Self]];
-    /// Upper-case words that do not change the meaning of a heading.
+    /// Words that are ignored when headings are compared, such as `DE`. They must be in upper case.
     const FILLERS: &'static [&'static str] = &[];
     /// Whether a formula error such as `#REF!` counts as an empty cell instead of failing its line.
     const IGNORES_FORMULA_ERRORS: bool = false;
@@ -33,7 +33,8 @@ pub trait Column: Copy + Eq + 'static {
         Vec::new()
     }
 
-    /// Returns whether a heading is an output column that is not read as input.
+    /// Returns whether `heading` names a column that cupo prints in its output but does not read as
+    /// input.
     #[must_use]
     fn is_informational(heading: &str) -> bool {
         // In printed output, each time column `x` is followed by a column `x_local` with the local
@@ -87,12 +88,13 @@ impl<C: Column> Heading<C> {
         missing.and_then(|group| group.first()).copied()
     }
 
-    /// The indexes of the cells that are read.
+    /// Returns the positions, within a row, of the cells that belong to known columns.
     pub fn indexes(&self) -> impl Iterator<Item = usize> {
         self.positions.iter().map(|(_, index)| *index)
     }
 
-    /// The headings that are not read, except informational ones that cupo printed.
+    /// Returns the headings that match no known column, except those of output-only columns that
+    /// cupo itself prints.
     pub fn ignored_headings(&self) -> Vec<String> {
         let cells = self.cells.iter().map(clean).enumerate();
         let unread = cells.filter(|(index, name)| {
@@ -109,8 +111,9 @@ impl<C: Column> Heading<C> {
 
     /// Whether a line has the right number of cells.
     pub fn has_same_width(&self, line: &Line<'_>) -> bool {
-        // Workbook cells have fixed positions, but in text an extra separator shifts all later
-        // cells.
+        // Accept every workbook row (its `raw` text is empty), because workbook cells have fixed
+        // positions. In a text file, an extra separator would shift all later cells, so check their
+        // number.
         line.raw.is_empty() || (self.width..=self.cells.len()).contains(&line.cells.len())
     }
 

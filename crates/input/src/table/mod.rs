@@ -89,8 +89,8 @@ pub fn read<C: Column>(
     search.finish()
 }
 
-/// Reads the first visible sheet that has the columns, and warns of every other sheet that has
-/// them.
+/// Reads the first visible sheet that has the required columns, and warns about every other sheet
+/// that also has them.
 fn read_workbook<C: Column>(
     bytes: &[u8],
     mut on_row: impl FnMut(&Line<'_>, Result<Row<'_, C>, RowError>),

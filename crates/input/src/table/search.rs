@@ -64,7 +64,8 @@ impl<C: Column> HeadingSearch<C> {
             return ControlFlow::Continue(());
         }
         let Some(heading) = &self.heading else { return self.take_title(line) };
-        // Long tables repeat their heading on each printed page.
+        // Skip totals, rows that only continue merged cells, and copies of the heading, which long
+        // tables repeat on each printed page.
         let is_skipped =
             is_total(line) || *line.cells == heading.cells || is_merged_continuation(heading, line);
         if is_skipped || report_open_quote(heading, line, on_row) {
@@ -112,7 +113,8 @@ impl<C: Column> HeadingSearch<C> {
         true
     }
 
-    /// Records a line above the heading.
+    /// Records a line that comes before the heading, as a title and as a possible near miss for the
+    /// error message. Returns `Break` after too many such lines.
     fn take_title(&mut self, line: &Line<'_>) -> ControlFlow<()> {
         let heading = Heading::<C>::find(line.cells.clone());
         let matched_count = heading.indexes().count();
@@ -140,7 +142,7 @@ impl<C: Column> HeadingSearch<C> {
         self.heading.is_some()
     }
 
-    /// Starts on another sheet, or on the same text with another separator.
+    /// Restarts the heading search, for another sheet or for the same text with another separator.
     pub(super) fn restart(&mut self) {
         *self = Self { closest_match: self.closest_match.take(), ..Self::default() };
     }
@@ -194,8 +196,8 @@ fn is_merged_continuation<C: Column>(heading: &Heading<C>, line: &Line<'_>) -> b
     !line.merged.is_empty() && !heading.indexes().any(is_new)
 }
 
-/// Returns whether a line is a totals row. A lower-case label is not one, because it may be a
-/// service code.
+/// Returns whether a line is a totals row. A label that starts in lower case, such as `total`, does
+/// not count, because it may be a service code.
 fn is_total(line: &Line<'_>) -> bool {
     let own = line.cells.iter().enumerate().filter(|(at, _)| !line.merged.contains(at));
     let mut cells = own.map(|(_, cell)| cell.trim()).filter(|cell| !cell.is_empty());
@@ -216,9 +218,9 @@ fn report_open_quote<C: Column>(
     let width = heading.width;
     let separators = |raw: &str| raw.bytes().filter(|byte| *byte == line.separator).count();
     let is_whole_row = |text: &str| width > 1 && separators(text) + 1 >= width;
-    // A valid line break in the first cell also leaves all the separators on the next line. In that
-    // case they are outside the quotation marks, so the row has the right width and no cell
-    // contains them.
+    // A later line with enough separators is not proof of an unclosed quote: a valid line break in
+    // the first cell has the same effect. So also require that the row has the wrong width or that
+    // the separators ended up inside a cell.
     let has_open_quote = line.raw.lines().skip(1).any(is_whole_row)
         && (!heading.has_same_width(line)
             || line.cells.iter().any(|cell| cell.contains('\n') && is_whole_row(cell)));

@@ -25,7 +25,8 @@ pub(super) fn to_text(value: &impl DataType) -> String {
 
 fn date_or_time(value: ExcelDateTime) -> String {
     let days = value.as_f64();
-    // A time without a date is stored as a fraction of day 0, or of day 1 after midnight.
+    // Spreadsheets store times in days. A time without a date is a fraction below 1, or between 1
+    // and 2 if it runs past midnight.
     if value.is_duration() || days <= 1.0 {
         return format_hours(days * DAY_SECONDS);
     }
@@ -40,7 +41,7 @@ fn date_or_time(value: ExcelDateTime) -> String {
     }
 }
 
-/// Seconds as `H:MM`, or `H:MM:SS` if they are not whole minutes.
+/// Formats a number of seconds as `H:MM`, or as `H:MM:SS` if it is not a whole number of minutes.
 fn format_hours(seconds: f64) -> String {
     let sign = if seconds < 0.0 { "-" } else { "" };
     let seconds = seconds.abs().round();
@@ -51,7 +52,8 @@ fn format_hours(seconds: f64) -> String {
     }
 }
 
-/// The seconds of an ISO 8601 duration as `.ods` stores times: `PT08H30M00S`.
+/// Converts an ISO 8601 duration such as `PT08H30M00S`, the form in which `.ods` files store times,
+/// to seconds.
 fn iso_seconds(text: &str) -> Option<f64> {
     let (days, time) = text.strip_prefix('P')?.split_once('T')?;
     let units = [('D', DAY_SECONDS), ('H', 3_600.0), ('M', 60.0), ('S', 1.0)];

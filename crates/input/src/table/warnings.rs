@@ -36,7 +36,8 @@ impl Warnings {
         self.add(t!("import-line-detail", line, detail = texts));
     }
 
-    /// Puts the warnings about a whole table before those about its lines.
+    /// Inserts the warnings in `first`, which concern the whole table, before the existing warnings
+    /// about single lines.
     pub fn prepend(&mut self, first: Self) {
         self.shown.splice(..0, first.shown);
         self.omitted += first.omitted;
@@ -76,7 +77,8 @@ impl Warnings {
     }
 }
 
-/// Quoted names, with control characters escaped; `None` if there are none.
+/// Formats `names` as a quoted list, with control characters escaped. Returns `None` if there are
+/// no names.
 fn quoted_list(names: &[String]) -> Option<Texts<String>> {
     let shown: Vec<_> = names.iter().take(NAMES_MAX).map(|name| excerpt(name)).collect();
     match names.len() - shown.len() {

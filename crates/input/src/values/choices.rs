@@ -29,7 +29,7 @@ macro_rules! enum_parsers {
     };
 }
 
-/// A range that covers the numbers of the largest enum.
+/// The enum numbers to try when matching a label. The range covers the largest enum.
 const NUMBERS: std::ops::Range<i32> = 1..200;
 
 /// Common synonyms and the codes they stand for.
@@ -50,7 +50,7 @@ const SYNONYMS: [(&str, &str); 22] = [
     ("primer nivel", "first"),
     ("segundo nivel", "second"),
     ("tercer nivel", "third"),
-    // Labels that released versions printed. They must remain valid input.
+    // Released versions of cupo printed these labels, so they must remain valid input.
     ("ayudante", "helper"),
     ("contrarreferencia debida", "return-owed"),
     ("debida", "return-owed"),
@@ -136,7 +136,7 @@ enum_parsers! {
     /// Parses the channel of a consent statement.
     channel(v1::Channel, "CHANNEL", labels::channel;
         t!("input-channel-must-app-counter"));
-    /// Parses the disposition of a booking.
+    /// Parses whether to keep or release a booking whose consent was withdrawn.
     disposition(v1::Disposal, "DISPOSAL";
         t!("input-must-keep-release"));
     /// Parses a caller's role.

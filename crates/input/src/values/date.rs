@@ -127,7 +127,7 @@ fn split_time(text: &str) -> (&str, &str) {
 
 fn interpretations_and_weekday(text: &str) -> Option<([Option<LocalDate>; 2], Option<i32>)> {
     let (date, time) = split_time(text);
-    // Database exports append midnight to dates.
+    // Reject any time of day other than midnight, which database exports append to plain dates.
     if !["", "T", "Z", "TZ", "12AM"].contains(&normalize(time).replace(['0', ' '], "").as_str()) {
         return None;
     }
@@ -156,7 +156,8 @@ fn strip_ordinal_suffix(word: &str) -> &str {
     }
 }
 
-/// Returns the day-first and month-first readings of three words.
+/// Interprets the three words of a date both day-first and month-first, and returns the two
+/// results.
 fn both_orders([first, second, third]: [&str; 3]) -> [Option<LocalDate>; 2] {
     let day = |[year, month, day]: [&str; 3]| {
         let number = |part: &str| part.parse::<u16>().ok().map(u32::from);
@@ -171,7 +172,8 @@ fn both_orders([first, second, third]: [&str; 3]) -> [Option<LocalDate>; 2] {
     let interpretations = [day([third, second, first]), day([third, first, second])];
     match is_number(first) && is_number(second) {
         true => interpretations,
-        // A month name is unambiguous.
+        // The month is written as a name, so at most one interpretation is valid. Return it for
+        // both orders.
         false => [interpretations[0].or(interpretations[1]); 2],
     }
 }
@@ -191,7 +193,7 @@ mod tests {
 
     #[test]
     fn relative_dates_count_from_today() {
-        // A Tuesday.
+        // This date is a Tuesday.
         let today = LocalDate::parse("2027-01-05").expect("valid date");
         let parse = |text| parse_relative(text, today).map_or(String::new(), |day| day.to_string());
         for (text, expected) in [

@@ -17,7 +17,8 @@ fn items(text: &str) -> Vec<Vec<String>> {
         separators.iter().fold(text, |text, separator| text.replace(separator, mark))
     };
     let text = replace_all(replace_all(text.to_lowercase(), &RANGES, "\t"), &LISTS, "\n");
-    // A comma after a weekday or before an English year is not a separator.
+    // Decides whether a comma separates two dates. It does not if it follows a weekday or precedes
+    // the year, as in `March 24, 2027`.
     let is_separator = |before: &str, after: &str| {
         let after = after.trim().split('\t').next().unwrap_or_default().trim();
         let is_year = after.len() == 4 && after.parse::<u16>().is_ok();

@@ -10,7 +10,7 @@ use output::tables;
 /// A part of the day, in minutes since midnight.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct DayPart {
-    /// The start, inclusive.
+    /// The first minute of this part of the day.
     pub from_minute: u32,
     /// The end, exclusive; 0 for the end of the day.
     pub until_minute: u32,

@@ -107,7 +107,7 @@ pub fn kilometres(text: &str) -> Result<u32, ValueError> {
 /// Parses the ID of a hold or booking, with or without its resource name prefix.
 pub fn commitment(text: &str) -> Result<u64, ValueError> {
     let bare = text.strip_prefix("holds/").or_else(|| text.strip_prefix("bookings/"));
-    // IDs start at 0.
+    // 0 is a valid ID, so accept any unsigned number.
     bare.unwrap_or(text).parse().map_err(|_| invalid(t!("input-specify-hold-booking-1234")))
 }
 

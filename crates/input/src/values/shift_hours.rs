@@ -41,8 +41,8 @@ enum Form {
 }
 
 impl TypedTime {
-    /// Returns whether this is a bare time from 1:00 to 5:59, which more likely means p.m. than
-    /// a.m.
+    /// Returns whether the time is from 1:00 to 5:59 and was typed without a leading zero, a.m. or
+    /// p.m. Such a time more likely means the afternoon.
     fn is_likely_afternoon(self) -> bool {
         self.form == Form::Bare && self.minute < 6 * 60
     }
@@ -71,7 +71,7 @@ pub fn hour(text: &str) -> Result<TypedTime, ValueError> {
     parse(&tokens(text)).ok_or(INVALID_TIME)
 }
 
-/// The two ends of a range such as `07:30 a 14:00 hrs.` or `8-14`.
+/// Parses the start and end of a time range such as `07:30 a 14:00 hrs.` or `8-14`.
 pub(crate) fn range(text: &str) -> Result<[TypedTime; 2], ValueError> {
     let tokens = tokens(text);
     let is_separator =
@@ -101,7 +101,8 @@ pub fn span([from, to]: [TypedTime; 2]) -> Result<[u32; 2], (usize, ValueError)>
     Ok([from.minute, to.minute])
 }
 
-/// Numbers, lower-case words and signs, without filler words. `a. m.` is the one token `am`.
+/// Splits text into numbers, lower-case words and punctuation, and drops filler words. `a. m.`
+/// becomes the single token `am`.
 fn tokens(text: &str) -> Vec<String> {
     let letters: Vec<char> = text.to_lowercase().replace('í', "i").chars().collect();
     let is_same_token = |one: &char, next: &char| {
@@ -145,7 +146,7 @@ fn parse(tokens: &[String]) -> Option<TypedTime> {
         ([], _) | (["mañana" | "madrugada"], 1..12) | (["dia"], 12) => (hour, Form::Explicit),
         (["am"], 1..=12) | (["noche"], 12) => (hour % 12, Form::Explicit),
         (["pm" | "tarde"], 1..=12) | (["noche"], 6..12) => (hour % 12 + 12, Form::Afternoon),
-        // Redundant, but common: `14:00 p.m.`
+        // Accept p.m. after a 24-hour time, as in `14:00 p.m.`, which is redundant but common.
         (["pm"], 13..24) => (hour, Form::Explicit),
         _ => return None,
     };

@@ -9,8 +9,9 @@ use i18n::t;
 /// The error for text that matches no state.
 const UNKNOWN_STATE: ValueError = invalid(t!("input-specify-state-name-inegi"));
 
-/// Abbreviations and former names that are not a prefix of the state's name, without spaces or
-/// dots.
+/// Abbreviations and former names of states, without spaces or dots, each with the CLUES prefix of
+/// the state or states that it can mean. Those that are just the start of a state's name need no
+/// entry.
 const ALIASES: [(&str, &str); 30] = [
     ("AGS", "AS"),
     ("BCN", "BC"),

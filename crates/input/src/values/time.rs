@@ -43,8 +43,8 @@ impl TimeInput {
         match (self, position) {
             (Self::Moment(moment), _) => Ok(moment),
             (local, Some(position)) => local.resolve_in(zone_near(position)),
-            // A date alone can default to Mexico City time: midnight there is still night in every
-            // other Mexican zone.
+            // A date without a time can default to the Mexico City zone: at midnight there it is
+            // night in every other Mexican zone too, so the difference does not matter.
             (day @ Self::Day(_), None) => day.resolve_in(Zone::CAPITAL),
             (local, None) => {
                 let here = rfc3339::format_local(local.resolve_in(Zone::CAPITAL)?, Zone::CAPITAL);

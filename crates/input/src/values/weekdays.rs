@@ -59,7 +59,7 @@ pub fn days(text: &str) -> Result<Days, ValueError> {
     if days.is_empty() { Err(INVALID_DAYS) } else { Ok(days) }
 }
 
-/// The days of a list whose items may be ranges.
+/// Parses a list of weekdays whose items may be ranges.
 fn list(words: &[&str]) -> Option<Days> {
     let is_range = |word: &str| RANGES.contains(&word);
     let (mut days, mut rest) = (Days::new(), words);
@@ -98,8 +98,8 @@ fn weekday_in_context(word: &str, previous: Option<i32>, next: Option<&str>) -> 
     }
 }
 
-/// The one day whose name starts with this word. `X` is Wednesday and `S` Saturday, as
-/// in Spanish calendars.
+/// Returns the number of the weekday whose Spanish or English name starts with `word`, or `None`
+/// unless exactly one does. `X` is Wednesday and `S` Saturday, as in Spanish calendars.
 pub(crate) fn day(word: &str) -> Option<i32> {
     let word = word.to_ascii_uppercase();
     let fits = |name| format!("{}S", normalize(name)).starts_with(&word);

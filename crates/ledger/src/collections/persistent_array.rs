@@ -5,14 +5,16 @@
 use crate::digest::{Digest, Digestible, record_hash};
 use alloc::sync::Arc;
 
-/// Children per branch. Copying a branch updates each child's reference count, which may miss the
-/// cache, so branches are narrow. Reads traverse more levels, but the upper ones stay cached.
+/// Children per branch. The number is small because copying a branch updates each child's reference
+/// count, and each update may miss the CPU cache. Reads therefore traverse more levels, but the
+/// upper levels stay cached.
 const BRANCH_WIDTH: usize = 16;
 
 const _: () = assert!(BRANCH_WIDTH.is_power_of_two());
 
-/// An array of records with an incrementally maintained digest. `LEAF` records are stored and
-/// copied together: use many for small, plain records and one for records that are costly to clone.
+/// An array of records with an incrementally maintained digest. `LEAF` is the number of records
+/// that are stored and copied together: choose a large value for small, plain records, and 1 for
+/// records that are costly to clone.
 #[derive(Debug)]
 pub struct PersistentArray<T, const LEAF: usize = 16> {
     root: Option<Arc<Node<T, LEAF>>>,
@@ -133,7 +135,8 @@ impl<T: Clone + Digestible, const LEAF: usize> PersistentArray<T, LEAF> {
         Some(result)
     }
 
-    /// Updates only a record's derived fields, so its hash is not recomputed.
+    /// Updates a record without recomputing its hash. `change` must therefore modify only `Derived`
+    /// fields, which the hash excludes.
     pub fn update_derived<R>(
         &mut self,
         number: u64,

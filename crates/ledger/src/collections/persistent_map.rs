@@ -10,7 +10,8 @@ use alloc::sync::Arc;
 /// Children of a branch: one for each value of a four-bit digit.
 const BRANCH_WIDTH: usize = 16;
 
-/// Maximum records per leaf; a fuller leaf is split into a branch. Every write copies a leaf.
+/// Maximum records per leaf; a fuller leaf is split into a branch. Leaves are kept small because
+/// every write copies one.
 const LEAF_MAX: usize = 48;
 
 /// The number of four-bit digits in a key. A leaf at that depth holds one record.
@@ -184,8 +185,8 @@ const fn digit(key: u128, depth: u32) -> usize {
 }
 
 /// Returns the index of `key` in a leaf, or its insertion point. Random keys are evenly
-/// distributed, so this interpolates from the next digits and scans from there. A binary search
-/// would touch a cache line per step.
+/// distributed, so this estimates the position from the key's next 16 bits and scans from there. A
+/// binary search would touch a new cache line at each step.
 fn position<T>(entries: &[Entry<T>], key: u128, depth: u32) -> Result<usize, usize> {
     let bytes = key.to_be_bytes();
     let next = key.checked_shl(4 * depth).unwrap_or_default() >> (u128::BITS - 16);

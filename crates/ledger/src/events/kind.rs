@@ -62,14 +62,15 @@ pub enum EventKind {
     BedsChanged {
         /// The service.
         service: ServiceId,
-        /// Places that may be granted now.
+        /// The number of beds that can be held or booked now.
         available: u32,
         /// The number of commitments without a bed.
         overcommitted: u32,
         /// The sequence number of the ward's latest report.
         sequence: u64,
     } = 9,
-    /// Slots were published. A weekly agenda is published again whenever its weeks of slots change.
+    /// An agenda's slots were published. For a weekly agenda, this event is emitted again whenever
+    /// the number of weeks that it covers changes.
     AgendaPublished {
         /// The service.
         service: ServiceId,
@@ -113,7 +114,7 @@ pub enum EventKind {
     } = 25,
     /// A facility published a new key for encrypting its envelopes.
     EnvelopeKeyPublished {
-        /// The facility code in the key.
+        /// The facility code (CLUES) that was published with the key.
         clues: Clues,
         /// The key's fingerprint.
         fingerprint: Fingerprint,
@@ -146,7 +147,8 @@ pub enum EventKind {
         transferred_from: Option<CommitmentId>,
         /// Whether it was granted over capacity.
         overcapacity: bool,
-        /// The reason for the overcapacity; absent in older events.
+        /// The reason given for granting it over capacity. Events written by older releases do not
+        /// have it.
         reason: Option<Text<REASON_BYTES_MAX>>,
     } = 30,
     /// A hold became a booking.
@@ -212,7 +214,7 @@ pub enum EventKind {
         commitment: CommitmentId,
         /// The ending that was undone; `None` if an arrival was undone.
         ended: Option<Ending>,
-        /// Its new number in the ward.
+        /// The booking's new sequence number among its ward's commitments; 0 for a slot.
         number: u64,
         /// Its new deadline.
         deadline: Moment,
@@ -227,7 +229,7 @@ pub enum EventKind {
         person: Option<PersonId>,
         /// The patient's new place.
         place: Place,
-        /// Its new number in that ward.
+        /// The booking's sequence number among the commitments of its new ward.
         number: u64,
         /// The booking that had this place before.
         with: CommitmentId,
@@ -283,9 +285,9 @@ pub enum EventKind {
         institution: InstitutionCode,
         /// The batch's sequence number.
         sequence: u64,
-        /// Lines that changed something.
+        /// The number of lines in the batch that changed something.
         changed: u32,
-        /// Lines about people who are not registered.
+        /// The number of lines in the batch about people who are not registered.
         unknown: u32,
     } = 56,
     /// An identifier token was unlinked from a person.

@@ -26,7 +26,7 @@ pub struct Event {
     pub author: Option<Author>,
     /// The facility where the caller works, as given in the command.
     pub caller_facility: AddedField<FacilityId>,
-    /// The policy version in force or, if there is none, the one named by the command.
+    /// The policy version in force. If the ledger has no policy, the version given in the command.
     pub policy: Option<PolicyVersion>,
     /// The kind of event and its data.
     pub kind: EventKind,

@@ -9,7 +9,8 @@ pub enum ReadEvent {
     ListRead {
         /// The facility.
         facility: FacilityId,
-        /// The time of the read. Without a quorum, it can be long before the event is recorded.
+        /// The time of the read. If the cluster had no quorum then, the event may have been
+        /// recorded much later.
         at: Moment,
     },
     /// A calendar feed got a new URL or was removed.

@@ -19,14 +19,15 @@ pub enum ReferralEvent {
     } = 1,
     /// A triage level was set.
     Triaged {
-        /// The level assigned by a person.
+        /// The level assigned by a staff member.
         triage: Option<Triage>,
         /// The level suggested by a rule set.
         suggested: Option<Suggestion>,
     } = 2,
     /// A search finished. Events for its offers follow, if there are any.
     Decided {
-        /// The referral's round.
+        /// The referral's round: a counter that increases whenever its offers or its urgency
+        /// change.
         round: u32,
         /// The number of offers.
         offers: u8,

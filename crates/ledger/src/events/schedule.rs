@@ -17,7 +17,7 @@ pub enum ScheduleEvent {
         /// The new schedule.
         timetable: Arc<Timetable>,
     },
-    /// The booking horizon advanced.
+    /// The schedule's booking horizon moved forward, opening later slots for booking.
     Rolled {
         /// The service.
         service: ServiceId,
@@ -72,7 +72,8 @@ pub enum ScheduleEvent {
     KeptClosed {
         /// The agenda.
         agenda: AgendaId,
-        /// All such slot indexes, sorted.
+        /// The sorted indexes of all slots that were blocked manually and then removed from the
+        /// schedule.
         slots: Vec<u16>,
     },
     /// A teleconsultation's modality changed.

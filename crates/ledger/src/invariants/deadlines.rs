@@ -13,7 +13,8 @@ pub(super) fn check(state: &State) -> Option<Violation> {
             ended += 1;
             continue;
         }
-        // Overdue bookings without a deadline stay indexed, so that a later policy can assign one.
+        // An overdue booking stays in the deadline index even if it has no deadline, so that it can
+        // be found when a later policy sets a time limit.
         let needs_deadline = commitment.deadline < Moment::MAX || commitment.overdue;
         if commitment.status == Status::Held && !needs_deadline {
             return Some(Violation::DeadlineIndexMismatch(Some(id)));

@@ -47,7 +47,7 @@ pub enum Violation {
     ReferralCommitmentMismatch(ReferralId),
     /// A referral is indexed incorrectly.
     ReferralIndexMismatch,
-    /// The eviction order does not match the token revocations.
+    /// The index that orders token revocations for eviction does not match the stored revocations.
     RevocationIndexMismatch,
     /// The incrementally maintained digest differs from the recomputed one.
     DigestMismatch {

@@ -26,8 +26,9 @@ pub(super) fn check(state: &State) -> Option<Violation> {
     })
 }
 
-/// Whether the offers are within limits and ordered, at most one is accepted, and open ones exist
-/// exactly in the offered stage. An open offer's hold must be the referral's commitment.
+/// Whether the referral's offers are within the size limit and sorted by number, at most one is
+/// accepted, and some are open if and only if the stage is `Offered`. If an open offer has a hold,
+/// that hold must be the referral's commitment.
 fn offers_are_consistent(referral: &Referral) -> bool {
     let offers = &referral.offers;
     let open = referral.open_offers().count();

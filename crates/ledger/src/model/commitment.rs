@@ -124,16 +124,17 @@ pub struct CommitmentExtras {
     pub dispute: Option<Text<REASON_BYTES_MAX>>,
     /// The commitment it was transferred from.
     pub transferred_from: Option<CommitmentId>,
-    /// The deadline for the patient to keep or release the booking. Set when its legal basis was
-    /// lost or, if it has none, when the patient's coverage ends before the day of the visit.
+    /// The deadline for the patient to keep or release the booking. It is set when the booking
+    /// loses its legal basis or, for a booking that needed no basis, when the patient's coverage
+    /// ends before the day of the visit.
     pub decision_deadline: Option<Moment>,
     /// The referral that depends on it.
     pub referral: Option<ReferralId>,
     /// The time at which the patient arrived at the bed. A bed count made before this time does not
     /// include the patient.
     pub arrived: AddedField<Moment>,
-    /// The time at which the patient's arrival closed referrals, so that a correction can reopen
-    /// them.
+    /// The time at which recording the patient's arrival closed their referrals. It is stored so
+    /// that those referrals can be reopened if the arrival is undone.
     pub referrals_closed_at: AddedField<Moment>,
     /// The time at which the patient confirmed attendance.
     pub attendance_confirmed_at: AddedField<Moment>,
@@ -172,9 +173,9 @@ impl Commitment {
         extras.and_then(|extras| extras.basis.as_ref())
     }
 
-    /// Returns the legal basis that carries over to the new booking when this one is moved. An
-    /// emergency continues, and a consent is treated as still used by the same booking. The scope
-    /// of the basis is checked again for the new place.
+    /// Returns the legal basis that carries over to the new booking when this one is moved. Only an
+    /// emergency or a consent carries over, and the move does not count as a second use of the
+    /// consent. The scope of the basis is checked again for the new place.
     #[must_use]
     pub fn basis_for_move(&self) -> Option<Basis> {
         let moves = |basis: &Basis| matches!(basis.kind, BasisKind::Emergency | BasisKind::Consent);
@@ -200,7 +201,7 @@ impl Commitment {
         self.extras.as_deref().and_then(|extras| extras.modality.0)
     }
 
-    /// The series it belongs to.
+    /// Returns the ID of the series of visits that this booking belongs to, if any.
     #[must_use]
     pub fn series(&self) -> Option<CommitmentId> {
         self.extras.as_deref().and_then(|extras| extras.series.0)

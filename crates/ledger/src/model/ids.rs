@@ -1,4 +1,5 @@
-//! Dense internal IDs of the ledger's records. The public API uses names.
+//! The ledger's internal record IDs, which are consecutive numbers. The public API identifies
+//! records by resource name instead.
 
 use core::fmt;
 

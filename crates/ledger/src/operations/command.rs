@@ -37,8 +37,8 @@ impl Command {
         }
     }
 
-    /// Returns the feature level needed to decode this command: the higher of the operation's and
-    /// the caller context's.
+    /// Returns the feature level needed to decode this command: the higher of the levels that its
+    /// operation and its `caller` fields require.
     #[must_use]
     pub fn level(&self) -> FeatureLevel {
         let context = match self.caller {
@@ -49,8 +49,9 @@ impl Command {
         self.operation.level().max(context)
     }
 
-    /// Returns the feature level that this command needs, if it is above `enabled`. Raising the
-    /// level is exempt, because all members are checked before it is proposed.
+    /// Returns the feature level that this command needs, if it is above `enabled`. A `RaiseLevel`
+    /// command is exempt, because its proposer has already checked that every cluster member
+    /// supports the new level.
     #[must_use]
     pub fn missing_level(&self, enabled: FeatureLevel) -> Option<FeatureLevel> {
         let level = self.level();

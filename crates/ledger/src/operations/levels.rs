@@ -1,13 +1,15 @@
-//! The feature level required by each operation and its optional fields. An older binary would fail
-//! to decode the operation, or would ignore the field and diverge.
+//! The feature level required by each operation and its optional fields. A binary that does not
+//! support that level would fail to decode the operation, or would ignore the field and so compute
+//! a different state than the other nodes.
 
 use super::PutSchedule;
 use crate::model::{Ending, Feature, FeatureLevel};
 use crate::operations::command::Operation;
 
 impl Operation {
-    /// Returns the feature level needed to decode this operation: the one in the operation table,
-    /// or that of a newer field if it is set:
+    /// Returns the feature level needed to decode this operation. That is the level in the
+    /// operation table, unless the operation sets a field that was added later. Each such field
+    /// needs a match arm like this example:
     ///
     /// ```text
     /// Self::Hold(operation) if operation.companion.0.is_some() => Feature::Companions.level(),

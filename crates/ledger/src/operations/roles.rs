@@ -24,8 +24,8 @@ pub(super) const STAFF_AND_PATIENTS: Roles =
 /// Any identified caller.
 pub(super) const IDENTIFIED: Roles =
     Roles::of(&[Role::Desk, Role::Facility, Role::Citizen, Role::Operator, Role::Auditor]);
-/// No role restriction. Also used for operations whose roles are named by the policy, and for those
-/// that must check the legal basis before the role.
+/// No role restriction. Also used for operations that check the role themselves: those whose
+/// allowed roles are set in the policy, and those that must check the legal basis before the role.
 pub(super) const ANY: Roles = Roles::ANY;
 
 impl Operation {
@@ -45,12 +45,12 @@ impl Operation {
                 CalendarOwner::AtService { .. } => STAFF,
                 CalendarOwner::OfPerson { .. } => Roles::of(&[Role::Citizen, Role::Operator]),
             },
-            // Unattended clients may be anonymous.
+            // Backups and event streams are requested by automated clients, which may be anonymous.
             Self::RecordExport(operation) if operation.kind.is_automated() => {
                 OPERATORS_AND_AUDITORS.or_anonymous()
             }
-            // A citizen cannot take over another record by merging, and only the person or an
-            // operator can request erasure.
+            // Citizens may not merge records, because they could take over another person's record.
+            // Only the person or an operator may request erasure.
             Self::MergePersons(_) if checks_ownership => STAFF.or_anonymous(),
             Self::ErasePerson(_) if checks_ownership => Roles::of(&[Role::Citizen, Role::Operator]),
             _ => self.table_row().0,

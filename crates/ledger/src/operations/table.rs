@@ -5,8 +5,9 @@ use crate::model::{Feature, FeatureLevel, Roles};
 use crate::state::ApplyContext;
 use crate::{Done, Rejection};
 
-/// Passes the list of operations to another macro, as `number Name: ROLES, Feature;`. The numbers
-/// are part of the log format and are never reused.
+/// Passes the list of operations to another macro. Each entry has the form `number Name: ROLES,
+/// Feature;`, giving the roles that may request the operation and the feature that enables it. The
+/// numbers are part of the log format and are never reused.
 #[macro_export]
 #[rustfmt::skip]
 macro_rules! each_operation {

@@ -12,7 +12,8 @@ use crate::state::{AccessRequest, Feed};
 use alloc::vec::Vec;
 
 /// An institution that covers a person, and the person's affiliation with it. The affiliation is
-/// `None` if the person has none and the policy assigns this institution to unaffiliated people.
+/// `None` if the person is unaffiliated and the policy assigns unaffiliated people to this
+/// institution.
 pub type CoveringInstitution<'a> = (InstitutionCode, Option<&'a Affiliation>);
 
 /// The details of a request for a place that determine its legal basis.
@@ -177,15 +178,15 @@ impl Ledger {
         self.state().coverage_lapses(id, now, until)
     }
 
-    /// Returns the time before which all tokens issued to `author` are revoked. The revocation is
-    /// evicted once all such tokens have expired.
+    /// Returns the time before which all tokens issued to `author` are revoked. Returns `None` if
+    /// there was no revocation, or it was evicted because all the revoked tokens have expired.
     #[must_use]
     pub fn tokens_revoked_at(&self, author: Author) -> Option<Moment> {
         self.state().revocations.revoked_at(author)
     }
 
-    /// Returns the calendar feed whose secret has this hash. The feed of a merged duplicate is not
-    /// returned, because its subscriber may be a different person.
+    /// Returns the calendar feed whose secret has this hash. A feed whose owner was merged into
+    /// another person record is not returned, because its subscriber may be a different person.
     #[must_use]
     pub fn calendar(&self, hash: [u8; 32]) -> Option<(CalendarOwner, Calendar)> {
         self.state().calendars.find(hash).filter(|(owner, _)| match *owner {
@@ -300,7 +301,7 @@ impl Ledger {
         self.state().legal_bases.dependents.of(kind, reference)
     }
 
-    /// Returns the bookings that await this person's decision.
+    /// Returns the bookings that this person must decide whether to keep or release.
     pub fn undecided_of(&self, person: PersonId) -> impl Iterator<Item = CommitmentId> + '_ {
         self.state().undecided_of(person)
     }
@@ -311,7 +312,7 @@ impl Ledger {
         self.state().envelopes.get(id.0)
     }
 
-    /// Envelopes from this commitment on, for a checkpoint.
+    /// Iterates over envelopes in order of commitment ID, starting at `id`, for a checkpoint.
     pub fn envelopes_from(
         &self,
         id: CommitmentId,

@@ -9,7 +9,8 @@ use crate::{Command, Operation, Outcome, Rejection};
 use alloc::vec::Vec;
 
 impl Ledger {
-    /// Returns a copy of the ledger with an internal operation applied at `now`, as a dry run.
+    /// Applies `operation` at `now` to a copy of the ledger, without an author or request ID, and
+    /// returns the copy.
     ///
     /// # Errors
     /// The rejection that the operation would get.
@@ -34,15 +35,15 @@ impl Ledger {
         self.state().owned_by(person)
     }
 
-    /// Returns the properties that decide which slot quotas a caller who works at `caller_facility`
-    /// may use.
+    /// Returns the `Booker` for a caller who works at `caller_facility`. It determines which slot
+    /// quotas the caller may use.
     #[must_use]
     pub fn booker(&self, author: Option<Author>, caller_facility: Option<FacilityId>) -> Booker {
         self.state().booker(author, caller_facility)
     }
 
-    /// Returns the participants of an appointment: the commitments of its group that are at the
-    /// same time, including itself.
+    /// Returns the participants of an appointment: the commitment `id`, and the commitments granted
+    /// together with it for the same time (such as a teleconsultation's specialist and room).
     pub fn participants(
         &self,
         id: CommitmentId,
@@ -100,8 +101,8 @@ impl Ledger {
         self.state().is_stranded(id)
     }
 
-    /// Whether an appointment can move to this slot: the other participants can move with it, and
-    /// the patient has no overlapping visit.
+    /// Whether the appointment `id` can move to the slot `to`: any slots booked together with it
+    /// can move too, and the patient has no overlapping visit.
     #[must_use]
     pub fn can_move_to(&self, id: CommitmentId, to: Place, booker: Booker, now: Moment) -> bool {
         let (state, Some(commitment)) = (self.state(), self.commitment(id)) else { return false };
@@ -125,7 +126,8 @@ impl Ledger {
             .map_or(&[], |institution| institution.holidays())
     }
 
-    /// Whether a waiting patient neither accepted nor released their last offer.
+    /// Whether a patient on a waiting list neither accepted nor released the last slot that was
+    /// offered to them.
     #[must_use]
     pub fn ignored_last_offer(&self, entry: &WaitingEntry) -> bool {
         self.state().ignored_last_offer(entry)
@@ -186,7 +188,8 @@ impl Ledger {
         self.state().this_and_following(id)
     }
 
-    /// Whether a person has the legal basis needed to wait for a service.
+    /// Whether the person may join the service's waiting list as far as legal bases are concerned:
+    /// either no basis is needed, or a valid one exists.
     #[must_use]
     pub fn may_wait(&self, service: ServiceId, person: PersonId, now: Moment) -> bool {
         self.state().check_may_wait(service, person, now).is_ok()

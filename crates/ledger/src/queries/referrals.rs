@@ -39,8 +39,9 @@ impl Ledger {
     }
 
     /// Returns another referral of the same patient that has booked or holds a place of the same
-    /// kind. While one exists, this referral gets no offers, which prevents hoarding. An emergency
-    /// referral is blocked only by a place of another emergency referral.
+    /// kind. While such a referral exists, the referral `id` gets no offers, so that one patient
+    /// cannot tie up several places. An emergency referral is blocked only by another emergency
+    /// referral.
     #[must_use]
     pub fn blocking_referral(&self, id: ReferralId) -> Option<ReferralId> {
         self.state().blocking_referral(id, self.referral(id)?)
@@ -82,7 +83,8 @@ impl Ledger {
         self.state().allows_overcapacity(id)
     }
 
-    /// Returns the open referrals at a stage, longest at that stage first.
+    /// Returns the open referrals at a stage, starting with the one that has been at that stage
+    /// longest.
     pub fn referrals_at(&self, stage: Stage) -> impl Iterator<Item = (ReferralId, &Referral)> {
         let number = stage.number();
         let from = self.state().referrals.by_stage.range((number, Moment::ZERO, ReferralId(0))..);
@@ -103,7 +105,7 @@ impl Ledger {
         matching.filter_map(|(_, id)| Some((*id, self.referral(*id)?)))
     }
 
-    /// Returns the service classes that have a searching referral.
+    /// Returns the service classes in which at least one referral is searching for a place.
     pub fn queued_classes(&self) -> impl Iterator<Item = ServiceClass> + '_ {
         let queue = &self.state().referrals.queue;
         let first = queue.get_min().map(|(class, ..)| *class);

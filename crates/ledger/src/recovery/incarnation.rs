@@ -1,8 +1,8 @@
 //! Starting a new incarnation of the ledger after a cluster lost data.
 //!
-//! Clients may have seen the lost revisions and must not confuse them with new ones. IDs therefore
-//! continue after a gap, older requests succeed only if their outcome is cached, and no bed is
-//! granted until its ward reports again.
+//! Clients may have seen the lost revisions and must not confuse them with new ones. New IDs
+//! therefore start after a gap, requests from before the restoration succeed only if their outcome
+//! is cached, and no bed is granted until its ward reports again.
 
 use crate::ledger::Ledger;
 use crate::limits::RESTORED_AGENDAS_SKIPPED;
@@ -99,15 +99,16 @@ impl Ledger {
         }
     }
 
-    /// Skips more agenda IDs, which an earlier restore of the same backup may have used. Only for a
-    /// ledger that is being restored and is not replicated yet.
+    /// Skips `count` more agenda IDs, because an earlier restore of the same backup may have used
+    /// them. Call this only on a ledger that is being restored and is not replicated yet.
     pub fn skip_agenda_ids(&mut self, count: u32) {
         let state = self.state_mut();
         state.next_agenda = state.next_agenda.saturating_add(count);
     }
 
-    /// Enables the newest feature level without a command. Only for a ledger that is being
-    /// restored: its single member runs this binary, and older binaries cannot join afterwards.
+    /// Enables the newest feature level without a command. Call this only on a ledger that is being
+    /// restored. That is safe because the restored cluster's only member runs this binary, and
+    /// older binaries cannot join afterwards.
     pub fn adopt_newest_level(&mut self) {
         self.state_mut().level = FeatureLevel::NEWEST;
     }

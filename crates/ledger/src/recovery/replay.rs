@@ -1,8 +1,8 @@
 //! Replays journal events onto the state when the raft log is no longer available.
 //!
-//! Events carry less than commands. Registrations, consents, policy rules, referral progress and
-//! new facilities cannot be rebuilt from them; such events are skipped and returned to the caller.
-//! Granted, changed and ended commitments are recovered.
+//! Events contain less data than the commands that caused them. Registrations, consents, policy
+//! rules, referral progress and new facilities cannot be rebuilt from them; such events are skipped
+//! and returned to the caller. Granted, changed and ended commitments are recovered.
 
 use crate::events::read::ReadEvent;
 use crate::events::{Event, EventKind};
@@ -28,7 +28,7 @@ impl Ledger {
     pub fn replay<'a>(&mut self, events: &'a [Event], last: Revision) -> Vec<&'a Event> {
         let mut skipped = Vec::new();
         for same_revision in events.chunk_by(|item, next| item.revision == next.revision) {
-            // Replay a group of grants entirely or not at all.
+            // Commitments that were granted by one command are replayed all together or not at all.
             let state = self.state();
             let grants = || same_revision.iter().filter(|event| is_grant(event));
             let all_grantable = grants().all(|event| state.has_place_for(event));
@@ -53,7 +53,8 @@ impl Ledger {
             revision: event.revision,
             moment: event.moment,
             author: event.author,
-            // The caller was authorised when the event first happened.
+            // Act on behalf of the event's person so that the ownership checks pass: the caller was
+            // already authorised when the event first happened.
             caller: CallerContext {
                 facility: event.caller_facility,
                 person: AddedField(event.kind.person()),
@@ -67,7 +68,8 @@ impl Ledger {
         }
     }
 
-    /// Returns the operation that produces this event, if the event has all of its data.
+    /// Returns the operation that produces this event, or `None` if the event lacks data needed to
+    /// rebuild the operation.
     fn operation_of(&self, kind: &EventKind) -> Option<Operation> {
         Some(match kind {
             EventKind::InstitutionPut { code, institution } => {
@@ -213,8 +215,9 @@ impl ApplyContext<'_> {
         }
     }
 
-    /// Replays a grant with its original IDs. If its legal basis does not exist in this state, the
-    /// commitment gets a `Kept` basis instead.
+    /// Replays a `Granted` event, keeping the commitment's original ID and ward number. If the
+    /// consent or order that it relied on was not recovered, the commitment gets a legal basis of
+    /// kind `Kept` instead.
     fn replay_grant(&mut self, event: &Event) -> bool {
         let EventKind::Granted {
             commitment,
@@ -264,7 +267,9 @@ impl ApplyContext<'_> {
         true
     }
 
-    /// Returns `basis` if it exists in this state, otherwise a `Kept` basis.
+    /// Returns `basis` if the consent or countersigned order that it refers to exists in this
+    /// state, or if it refers to neither. Otherwise returns a basis of kind `Kept`, so that the
+    /// booking stays valid.
     fn existing_or_kept(&self, basis: Basis) -> Basis {
         let permissions = &self.state.legal_bases;
         let exists = match basis.kind {

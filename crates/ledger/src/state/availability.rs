@@ -9,11 +9,12 @@ use imbl::{OrdMap, OrdSet};
 /// Services per 64-bit word, at four bits each.
 const PER_WORD: u64 = 16;
 
-/// Words per record, chosen to keep the tree shallow for a quarter of a million services.
+/// The number of 64-bit words per record of `AvailabilityIndex::bits`, chosen to keep that array's
+/// tree shallow for a quarter of a million services.
 const WORDS: u64 = 8;
 
-/// How many services whose first free slot has passed are refreshed in one batch. At ten batches a
-/// second, all 310,000 services are covered within an hour.
+/// How many services `refresh_openings` updates in one call, among those whose first free slot is
+/// now in the past. At ten calls a second, all 310,000 services are covered within an hour.
 const REFRESH_BATCH: usize = 16;
 
 /// The availability summaries of all services. Derived from the services and their agendas.
@@ -23,8 +24,8 @@ pub(crate) struct AvailabilityIndex {
     bits: PersistentArray<[u64; WORDS as usize], 8>,
     /// A lower bound for the start of each appointment service's next free slot.
     earliest_opening: PersistentArray<Moment, 64>,
-    /// The bounds of `earliest_opening`, grouped by service class and sorted. They are rounded down
-    /// to the hour, so that most bookings do not change them.
+    /// For each service class, its services sorted by their `earliest_opening`. The times are
+    /// rounded down to the hour, so that most bookings do not change this index.
     by_opening: OrdMap<ServiceClass, OrdSet<(Moment, ServiceId)>>,
 }
 
@@ -68,7 +69,8 @@ impl AvailabilityIndex {
         }
     }
 
-    /// Returns the number of services in the per-class lists, independently of the summary bits.
+    /// Returns the number of services listed in `available`, across all classes. It does not read
+    /// `bits`, so the two can be checked against each other.
     pub fn listed_count(&self) -> usize {
         self.available.values().map(OrdSet::len).sum()
     }

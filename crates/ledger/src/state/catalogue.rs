@@ -89,8 +89,9 @@ impl ApplyContext<'_> {
         self.state.refresh_availability(id);
     }
 
-    /// Reopens a service. It has no availability until it reports or publishes slots. Its earlier
-    /// report is invalid, even if heartbeats arrived since.
+    /// Reopens a service. It has no availability until its ward sends a report or it publishes
+    /// slots. A report from before the service was closed stays invalid, even if heartbeats have
+    /// arrived since.
     pub fn reopen_service(&mut self, id: ServiceId) {
         self.state.services.update(u64::from(id.0), |service| {
             service.status = ServiceStatus::Open;

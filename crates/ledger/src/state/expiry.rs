@@ -24,8 +24,8 @@ pub(crate) enum Timer {
     ConsentRequest(ConsentRequestId),
     /// The deadline to justify an emergency.
     Justification(JustificationId),
-    /// A referral's timer. It sorts last, so that a hold with the same deadline expires first and
-    /// updates its referral.
+    /// A referral's timer. This variant sorts last, so that when a referral and its hold have the
+    /// same deadline, the hold expires first and updates the referral.
     Referral(ReferralId),
 }
 
@@ -34,8 +34,8 @@ impl State {
     pub fn next_due(&self) -> Option<Moment> {
         let deadline = self.deadlines.get_min().map(|(moment, _)| *moment);
         let deadline = deadline.filter(|moment| *moment < Moment::MAX);
-        // If an overdue booking still needs a deadline, ask for a log entry now, because applying
-        // one assigns that deadline.
+        // If an overdue booking has not been given a deadline yet, report a timer as due now. The
+        // leader then proposes a log entry, and applying that entry assigns the deadline.
         let needs_deadline = self.overdue_without_deadline().map(|_| self.moment);
         let evicted = self.oldest_ended().map(|(_, at)| at.plus_seconds(self.ended_seconds()));
         [deadline, needs_deadline, evicted].into_iter().flatten().min()
@@ -66,10 +66,10 @@ impl State {
 
 impl ApplyContext<'_> {
     /// Fires at most [`EXPIRIES_PER_ENTRY_MAX`] due timers. The rest wait for the next log entry,
-    /// which is safe because every check compares deadlines with the current time itself. Then
-    /// evicts old ended commitments. `commands` is the number of commands in the entry; more
-    /// commitments may be evicted than those commands can end, so memory stays bounded under any
-    /// load.
+    /// which is safe because operations compare deadlines with the current time instead of relying
+    /// on timers. Then evicts old ended commitments. The eviction budget grows with `commands`, the
+    /// number of commands in the entry, and exceeds what those commands can end, so memory stays
+    /// bounded under any load.
     pub fn expire(&mut self, commands: usize) {
         for _ in 0..EXPIRIES_PER_ENTRY_MAX {
             let first = self.state.deadlines.get_min().copied();
@@ -125,10 +125,11 @@ impl ApplyContext<'_> {
     }
 
     /// Handles a booking whose patient did not decide in time whether to keep it. The booking moves
-    /// to another legal basis if one exists; otherwise the policy's default applies. A booking that
-    /// had no basis, because the end of the patient's coverage was only predicted, is never
-    /// released here: the patient may be asked again, and the basis is checked on the day of the
-    /// visit.
+    /// to another legal basis if one exists; otherwise the policy's default applies.
+    ///
+    /// If the patient was asked only because their coverage is expected to end before the visit,
+    /// the booking is never released here: the patient may be asked again, and the legal basis is
+    /// checked on the day of the visit.
     fn on_decision_timer(&mut self, id: CommitmentId) {
         let Some(booking) = self.state.commitments.get(id.0) else {
             unreachable!("a booking with a decision timer must exist")

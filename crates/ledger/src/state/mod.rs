@@ -68,8 +68,8 @@ pub(crate) struct State {
     pub waiting: OrdSet<(PersonId, ServiceId)>,
     pub commitments: PersistentArray<Commitment>,
     pub next_commitment: u64,
-    /// Each person's live commitments, under the person ID used at grant time. Derived from the
-    /// commitments.
+    /// Each person's live commitments, keyed by the ID that the person had when the commitment was
+    /// granted. Derived from the commitments.
     pub commitments_by_person: OrdSet<(PersonId, CommitmentId)>,
     /// The retained visits of each series, as (series, visit). Derived from the commitments.
     pub series: OrdSet<(CommitmentId, CommitmentId)>,

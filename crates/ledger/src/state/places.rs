@@ -58,7 +58,8 @@ impl State {
         self.check_capacity_for(Booker::default(), place, now, taken, overcapacity)
     }
 
-    /// Like `check_capacity`, but for a specific booker instead of a desk of another facility.
+    /// Like `check_capacity`, but applies the slot quotas and booking cut-off for `booker`.
+    /// `check_capacity` assumes a desk at another facility.
     pub fn check_capacity_for(
         &self,
         booker: Booker,
@@ -219,7 +220,8 @@ impl ApplyContext<'_> {
                     );
                     ward.last_number += 1;
                     Arc::make_mut(&mut ward.live).insert(ward.last_number, id);
-                    // No report includes it yet, so it is subtracted from the reported free beds.
+                    // The ward's report does not include the new commitment yet, so count it among
+                    // those that are subtracted from the reported free beds.
                     *ward.unaccounted += 1;
                     ward.last_number
                 });
@@ -277,9 +279,10 @@ impl ApplyContext<'_> {
         }
     }
 
-    /// Ends a live commitment and releases its place. This never increases the number of free beds
-    /// that a ward reported. If the report does not include the commitment, it just stops being
-    /// subtracted; if it does, the bed is freed only by the ward's next report or acknowledgement.
+    /// Ends a live commitment and releases its place. For a bed, availability never rises above
+    /// what the ward reported as free. If the ward's report does not include the commitment, its
+    /// bed is no longer subtracted from the reported free beds. If the report includes it, the bed
+    /// becomes free only with the ward's next report or acknowledgement.
     pub fn end(&mut self, id: CommitmentId, ending: Ending) {
         self.state.set_deadline(id, Moment::MAX);
         self.clear_pending_decision(id);

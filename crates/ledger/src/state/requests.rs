@@ -1,7 +1,8 @@
 //! Request deduplication in bounded memory, so that a retry gets the outcome of the first attempt.
 //!
-//! A UUIDv7 contains its creation time. Entries are evicted oldest first, and the *floor* rises
-//! past them. Requests below the floor are rejected, so a late retry is never applied twice.
+//! A request ID is a UUIDv7, which contains its creation time. Cached outcomes are evicted oldest
+//! first, and each eviction raises the *floor*, the earliest creation time that is still accepted.
+//! A retry that comes after its outcome was evicted is therefore rejected, never applied twice.
 
 use crate::collections::persistent_array::PersistentArray;
 use crate::digest::{Digest, record_hash};
@@ -34,7 +35,7 @@ pub struct Stream {
     pub first: u64,
     /// The time of its last use, accurate to a minute.
     pub used: Moment,
-    /// Outcomes by sequence.
+    /// The cached outcomes of the stream's most recent commands, by sequence number.
     pub outcomes: PersistentArray<CachedOutcome>,
 }
 
@@ -51,7 +52,8 @@ pub struct Requests {
     floor_millis: u64,
     streams: OrdMap<u128, Stream>,
     streams_by_last_use: OrdMap<(Moment, Reverse<u128>), ()>,
-    /// Unknown streams created before this time are rejected.
+    /// A stream that is not in `streams` is rejected if its ID was created before this time, in
+    /// milliseconds since 1970.
     stream_floor_millis: u64,
     digest: Digest,
 }
@@ -128,9 +130,10 @@ impl Requests {
         }
     }
 
-    /// Whether the stream table is full and no stream has been idle long enough to evict. The
-    /// required idle time equals the allowed clock skew, so that an eviction never raises
-    /// `stream_floor_millis` above the timestamp of a stream created now.
+    /// Whether the stream table is full and no stream has been idle long enough to evict. A stream
+    /// must have been idle for longer than the allowed clock skew, because evicting it raises
+    /// `stream_floor_millis` past its ID's timestamp, and that must not lock out a stream created
+    /// now.
     fn is_stream_table_full(&self, now: Moment) -> bool {
         let idle = self
             .least_recently_used()
@@ -173,8 +176,8 @@ impl Requests {
         }
         let before = stream.outcomes.digest();
         stream.outcomes.insert(sequence, cached);
-        // Evict up to two outcomes per insertion, so that a stream shrinks gradually when its
-        // window has become smaller.
+        // Evict up to two outcomes per insertion rather than one, so that the stream's cache
+        // gradually shrinks if `window` has become smaller.
         for _ in 0..2 {
             let Some(oldest) = stream.outcomes.iter_from(0).next().map(|(number, _)| number) else {
                 break;
@@ -188,8 +191,9 @@ impl Requests {
         self.digest = self.digest.minus(before.0).plus(stream.outcomes.digest().0);
     }
 
-    /// Rejects all requests created before `now` that have no cached outcome, because it is unknown
-    /// whether they were applied.
+    /// From now on, rejects every request created before `now` that has no cached outcome. Used
+    /// after a restoration, when it is unknown whether such requests were applied in the lost
+    /// revisions.
     pub(crate) fn raise_floors(&mut self, now: Moment) {
         let millis = now.micros() / 1_000;
         self.floor_millis = self.floor_millis.max(millis);
@@ -249,7 +253,8 @@ impl Requests {
         (self.floor_millis, self.stream_floor_millis)
     }
 
-    /// Unique requests from this id on, in order.
+    /// Iterates over the cached outcomes of requests with a unique ID, in ID order starting at
+    /// `uuid`.
     pub(crate) fn unique_from(&self, uuid: u128) -> impl Iterator<Item = (u128, &CachedOutcome)> {
         self.unique.range(uuid..).map(|(uuid, cached)| (*uuid, cached))
     }
@@ -259,7 +264,8 @@ impl Requests {
         self.streams.iter().map(|(id, stream)| (*id, stream))
     }
 
-    /// Creates an empty table with these floors, to be filled from a checkpoint.
+    /// Creates an empty table, to be filled from a checkpoint. The arguments are the creation times
+    /// before which unique requests and unknown streams are rejected.
     pub(crate) fn with_floors(floor_millis: u64, stream_floor_millis: u64) -> Self {
         Self { floor_millis, stream_floor_millis, ..Self::default() }
     }

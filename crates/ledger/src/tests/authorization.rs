@@ -22,8 +22,8 @@ fn run(table: &str) -> Script {
     check(&[SETUP, table].concat())
 }
 
-/// IDs are sequential and guessable, so a caller who owns no affected commitment must name the
-/// person.
+/// Record IDs are sequential and guessable. So to submit a patient's decision, a caller who did not
+/// create any of the affected commitments must also name the patient.
 #[test]
 fn id_alone_does_not_authorise_a_patients_decision() {
     run("
@@ -111,7 +111,7 @@ fn facility_admits_only_its_own_patients() {
     assert_eq!(arrived.map(|event| event.caller_facility.0), Some(Some(FacilityId(1))));
 }
 
-/// A read is journalled whether or not the caller is identified.
+/// A read of personal data is recorded in the journal even if the caller is anonymous.
 #[test]
 fn recorded_read_is_journalled() {
     let script = run("
@@ -147,7 +147,8 @@ fn bulk_export_requires_a_permitted_role() {
     );
 }
 
-/// Older binaries keep their behaviour until the level is raised.
+/// Until the feature level is raised, the ledger behaves as older binaries do: it skips the newer
+/// checks and rejects the newer operations.
 #[test]
 fn lower_levels_skip_new_checks_and_operations() {
     check(

@@ -53,7 +53,8 @@ fn operation_is_rejected_until_its_level_is_enabled() {
     assert!(matches!(apply(Operation::Tick), Outcome::Done(_)));
 }
 
-/// Stopping is safer than applying older rules than the other nodes.
+/// A node that does not support the raised feature level stops, which is safer than applying older
+/// rules than the other nodes.
 #[test]
 fn unsupported_level_stops_the_node() {
     let stopped = std::panic::catch_unwind(|| check("0 o1 level 9999 => ok"));

@@ -134,9 +134,9 @@ fn evicted_idle_stream_is_never_applied_twice() {
     let soon = REQUEST_AHEAD_SECONDS;
     assert_eq!(apply(soon, stream(soon, 0)).1, Rejection::TooManyStreams.into());
 
-    // Once the old streams are idle long enough to evict, new streams are accepted. That includes
-    // those from a sender with an accurate clock, although some evicted IDs were dated in the
-    // future.
+    // Once the old streams have been idle long enough to evict, new streams are accepted. That
+    // includes new streams from a sender with an accurate clock, even though some of the evicted
+    // streams had IDs dated in the future.
     let later = soon + 1;
     for number in 0..100 {
         assert_eq!(apply(later, stream(later, 7 * number)).1, crate::Done::Plain.into());

@@ -20,7 +20,7 @@ use wire::internal;
 pub struct PeerIdentity {
     /// The cluster id, in hexadecimal.
     pub cluster: String,
-    /// The fingerprint of its configuration, in hexadecimal.
+    /// The fingerprint of the cluster's configuration, in hexadecimal.
     pub fingerprint: String,
     /// The node id.
     pub node: u64,

@@ -17,7 +17,8 @@ use wire::internal::peer_service_client::PeerServiceClient;
 /// a heartbeat enough to trigger an election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum ChannelKind {
-    /// Votes, heartbeats, entries, read indices, clocks.
+    /// Votes, heartbeats, log entries, read-index requests, and status gossip (which carries clock
+    /// samples).
     Consensus,
     /// Commands forwarded to the leader.
     Forwarding,
@@ -31,7 +32,7 @@ pub(super) struct PeerChannel(Arc<Inner>);
 
 #[derive(Debug)]
 struct Inner {
-    /// Connects lazily, and reconnects after a disconnect.
+    /// The gRPC client. It connects on first use, and reconnects after a disconnect.
     client: PeerServiceClient<Channel>,
     identity: internal::Passport,
     /// One permit per call in flight.

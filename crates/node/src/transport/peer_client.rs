@@ -20,11 +20,12 @@ pub struct PeerClient {
     port_offset: u16,
     /// Member addresses from this node's configuration.
     configured_addresses: BTreeMap<NodeId, String>,
-    /// Nodes that were unreachable at their membership address and are called at the configured
-    /// address instead. This lets a cluster re-form after all addresses have changed.
+    /// The nodes that were unreachable at the address stored in the cluster's membership, and are
+    /// now called at the address in this node's configuration instead. This lets a cluster re-form
+    /// after all addresses have changed.
     moved: Mutex<BTreeSet<NodeId>>,
-    /// The channels to each node. Entries of former members stay until the map is full, but there
-    /// are few, because membership rarely changes.
+    /// The channels to each node. Entries of former members stay until the map is full. They are
+    /// few, because membership rarely changes.
     peers: Mutex<BTreeMap<NodeId, Peer>>,
 }
 
@@ -61,8 +62,8 @@ impl PeerClient {
         Member { id: to.id, address: fallback.unwrap_or(&to.address).clone() }
     }
 
-    /// Records a failure to reach a member, so that the next call tries its other address, if it
-    /// has one.
+    /// Records that a member was unreachable at `address`. If its address in the membership differs
+    /// from the one in this node's configuration, the next call tries the other of the two.
     fn switch_address(&self, to: &Member, address: &str) {
         if self.configured_addresses.get(&to.id).is_some_and(|other| *other != to.address) {
             let mut moved = self.moved.lock().unwrap_or_else(PoisonError::into_inner);

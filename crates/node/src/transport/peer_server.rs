@@ -81,8 +81,8 @@ impl PeerServer {
         Ok(())
     }
 
-    /// Handles a call. It always responds, with an empty outcome on timeout, because the caller
-    /// counts the call against its in-flight limit until a response arrives.
+    /// Handles a peer's call. It always responds, even on timeout (with an empty outcome), because
+    /// the peer counts the call against its limit of calls in flight until a response arrives.
     async fn handle(
         self,
         request: ConverseRequest,

@@ -43,8 +43,8 @@ struct State {
 #[derive(Debug)]
 struct PendingCall {
     reply: oneshot::Sender<CallResult>,
-    /// Held until the peer responds, even if the caller has given up, because the peer is still
-    /// working.
+    /// The call's share of the limit of calls in flight. It is held until the peer responds, even
+    /// if the caller has given up, because the peer is still working on the call.
     _permit: OwnedSemaphorePermit,
 }
 
@@ -99,7 +99,8 @@ impl PeerStream {
         let wait_micros = u64::try_from(wait.as_micros()).unwrap_or(u64::MAX);
         let kind = call.number();
         let request = ConverseRequest { passport: None, number, kind, wait_micros, body };
-        // If the receiver is gone, the reader task fails all pending calls.
+        // Ignore a send error. It means that the stream has ended, and the task that reads
+        // responses then fails all pending calls, including this one.
         drop(self.calls.send(request));
         receiver
     }

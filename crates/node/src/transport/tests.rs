@@ -25,8 +25,8 @@ fn peer_identity(node: u64) -> PeerIdentity {
     PeerIdentity { cluster: format!("{:032x}", 5), fingerprint, node }
 }
 
-/// Starts a node with its peer server on a free port. Its member address is that port minus the
-/// offset.
+/// Starts a node with its peer server on a free port. The returned member address has that port
+/// minus `OFFSET`, because callers add the offset to find the peer port.
 async fn node(number: u64) -> (Replica, Member) {
     const OFFSET: u16 = 1;
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("bind a free port");

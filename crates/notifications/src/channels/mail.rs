@@ -88,7 +88,8 @@ impl Mail {
         let message = message.map_err(|error| invalid(error.to_string()))?;
         let mut connection = self.connect().map_err(|error| session_failure(&error))?;
         let sent = self.transact(&mut connection, to, &message);
-        // Sends QUIT; its reply does not change the result.
+        // Close the connection with QUIT. The server's reply to it does not affect the result of
+        // the send.
         connection.abort();
         sent
     }
@@ -158,14 +159,16 @@ fn session_failure(error: &Error) -> DeliveryError {
     DeliveryError::Unavailable { detail: detail(error), misconfigured, retry_after: None }
 }
 
-/// Classifies the reply to the recipient or to the content.
+/// Classifies an SMTP failure in response to the recipient's address or the message content.
 fn message_failure(error: &Error) -> DeliveryError {
     let detail = detail(error);
     match error.status().map(u16::from) {
-        // The server is shutting down, or requires authentication.
+        // There is no reply, the server is shutting down (421), or it requires authentication
+        // (530). These affect every message.
         None | Some(421 | 530) => session_failure(error),
         Some(..500) => DeliveryError::Deferred { detail, misconfigured: false },
-        // Class 5.7 is policy (RFC 3463), such as "relaying denied": the address may be valid.
+        // An enhanced status code 5.7.x is a policy refusal (RFC 3463), such as "relaying denied".
+        // The address may still be valid, so retry later.
         Some(_) if detail.contains(" 5.7.") => {
             DeliveryError::Deferred { detail, misconfigured: true }
         }

@@ -51,7 +51,8 @@ impl Channel {
 fn append(file: &Path, line: &str) -> io::Result<()> {
     let mut open =
         OpenOptions::new().read(true).append(true).create(true).mode(0o600).open(file)?;
-    // A partial line left by a crash or a full disk must not corrupt this one.
+    // If a crash or a full disk left the file's last line incomplete, start a new line first, so
+    // that this one is not corrupted.
     let mut last = [b'\n'];
     open.read_at(&mut last, open.metadata()?.len().saturating_sub(1))?;
     let prefix = if last == [b'\n'] { "" } else { "\n" };

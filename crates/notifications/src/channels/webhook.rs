@@ -111,13 +111,13 @@ fn classify(status: StatusCode, retry_after: Option<Duration>) -> DeliveryError 
     let unavailable =
         |misconfigured, detail| DeliveryError::Unavailable { detail, misconfigured, retry_after };
     match status.as_u16() {
-        // The address or the secret is wrong. In Standard Webhooks, 410 means that the whole
-        // endpoint is gone.
+        // These statuses mean that the webhook's URL or secret is wrong. In the Standard Webhooks
+        // specification, 410 means that the whole endpoint is gone.
         300..=399 | 401 | 405 | 407 | 410 => unavailable(true, detail),
         _ if retry_after.is_some() => unavailable(false, detail),
         429 | 502 | 504 => unavailable(false, detail),
-        // Receivers return these codes both when one person is unknown and when the address or
-        // signature is wrong, so defer only this message.
+        // 403 and 404 can mean either that the receiver does not know this one person or that the
+        // URL or signature is wrong, so defer only this message.
         403 | 404 => DeliveryError::Deferred { detail, misconfigured: true },
         408 | 425 | 500.. => DeliveryError::Deferred { detail, misconfigured: false },
         _ => DeliveryError::Rejected { detail },

@@ -14,10 +14,10 @@ pub enum State {
     Held,
     /// A hold that a waiting list offers.
     Offered,
-    /// A hold on a slot that has since been closed.
+    /// A hold whose slot has since been closed.
     Lapsed,
-    /// Booked after the patient had a cancellation. The patient has not been told of the new
-    /// booking yet.
+    /// The patient had an appointment cancelled and now has this new booking, but has not been told
+    /// of it yet.
     Rebooked,
     /// Booked.
     #[default]
@@ -44,7 +44,8 @@ pub enum Mode {
     /// The booking has not been read yet, and the journal does not state the modality.
     #[default]
     Unread,
-    /// Like `Unread`, but the modality has changed since it was booked.
+    /// The booking has not been fetched yet, but the journal shows that its modality has changed
+    /// since it was booked.
     UnreadChanged,
     /// An ordinary visit.
     Clinic,
@@ -59,7 +60,7 @@ pub enum Mode {
 }
 
 impl Mode {
-    /// Whether the patient goes to no facility.
+    /// Returns whether the patient attends from home, without going to a facility.
     pub const fn is_from_home(self) -> bool {
         matches!(self, Self::Video | Self::Telephone)
     }
@@ -95,8 +96,8 @@ impl VisitDetails {
             (_, State::Held) => false,
             (known, current) if current.is_ended() => known != current,
             (State::Closed, State::Closed) | (State::Lapsed, State::Lapsed) => moved,
-            // A change from held or offered to booked is not news by itself, since the patient or
-            // their desk confirmed the hold.
+            // A change from held or offered to booked needs no message by itself, since the patient
+            // or their desk confirmed the hold.
             (State::Held | State::Offered | State::Booked, State::Booked)
             | (State::Offered, State::Offered) => {
                 moved || self.facility != current.facility || self.mode_differs(current)
@@ -121,7 +122,7 @@ impl VisitDetails {
 pub struct Attempt {
     /// The message's id.
     pub id: String,
-    /// The facts that it stated.
+    /// The details of the visit that the message stated.
     pub facts: VisitDetails,
 }
 
@@ -130,34 +131,36 @@ pub struct Attempt {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Appointment {
-    /// The start of its visit, in seconds of Unix time.
+    /// The start of the visit that this booking belongs to, in Unix seconds.
     pub start: u64,
-    /// The number of its visit's first booking.
+    /// The ID of the first booking of the visit that this booking belongs to.
     pub number: u64,
     /// Where the patient goes, `facilities/{clues}`.
     pub facility: String,
     /// The time zone of `facility`.
     pub zone: String,
-    /// `{agenda}-{index}` of each participant, separated by spaces.
+    /// The booked slots, one per participant, each written as `{agenda}-{index}` and separated by
+    /// spaces.
     pub slot: String,
-    /// A hash of the patient's number; 0 if unknown.
+    /// A hash of the patient's person ID; 0 if unknown.
     pub patient: u64,
-    /// The revision at which it was granted.
+    /// The revision at which the booking was granted.
     pub granted: u64,
     /// The revision of the booking's last change. It is part of the message ID of a change notice.
     pub version: u64,
-    /// What the patient knows, from the last message or else from making the booking.
+    /// The details of the visit as the patient knows them, from the last message or else from
+    /// making the booking.
     pub known: VisitDetails,
     /// Whether the patient is expected to attend. It is false while the slot is only held, and
     /// after the patient has arrived.
     pub booked: bool,
-    /// Whether the journal shows it as cancelled or moved away.
+    /// Whether the journal shows that the booking was cancelled or transferred.
     #[serde(skip_serializing_if = "is_default")]
     pub ended: bool,
     /// Whether the slot was offered to the patient from a waiting list.
     #[serde(skip_serializing_if = "is_default")]
     pub offered: bool,
-    /// Whether the booking must be read again.
+    /// Whether the booking may have changed and must be fetched from the cluster again.
     #[serde(skip_serializing_if = "is_default")]
     pub dirty: bool,
     /// Whether the booking was changed by someone other than the patient, who may therefore need a
@@ -168,7 +171,7 @@ pub struct Appointment {
     /// notice is needed.
     #[serde(skip_serializing_if = "is_default")]
     pub unsure: bool,
-    /// Whether any message about it was delivered.
+    /// Whether any message about this booking was delivered.
     #[serde(skip_serializing_if = "is_default")]
     pub notified: bool,
     /// Whether the receiver permanently rejected the last message.
@@ -177,10 +180,10 @@ pub struct Appointment {
     /// The lead time of the last reminder sent, in hours before the start.
     #[serde(skip_serializing_if = "is_default")]
     pub sent: Option<u16>,
-    /// The highest version used in a message ID.
+    /// The highest `version` that has been used in the ID of a change notice about this booking.
     #[serde(skip_serializing_if = "is_default")]
     pub announced: u64,
-    /// The last message, unless its delivery was confirmed.
+    /// The last message that was sent about this booking, if its delivery has not been confirmed.
     #[serde(skip_serializing_if = "is_default")]
     pub attempt: Option<Attempt>,
     /// When a failed message may be retried.
@@ -189,12 +192,12 @@ pub struct Appointment {
 }
 
 impl Appointment {
-    /// Its start in local time, in RFC 3339.
+    /// Returns the appointment's start in local time, in RFC 3339.
     pub fn local_start(&self) -> String {
         rfc3339::format_local(Moment::from_seconds(self.start), zone(&self.zone))
     }
 
-    /// Whether the patient has, or may have, received a message about it.
+    /// Returns whether the patient has, or may have, received a message about this appointment.
     pub const fn is_announced(&self) -> bool {
         self.notified || self.unsure || self.attempt.is_some()
     }

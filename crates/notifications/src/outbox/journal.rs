@@ -1,5 +1,5 @@
-//! Applies journal events to the outbox. An event only marks which bookings to read again; message
-//! content comes from their current state (`plan`).
+//! Applies journal events to the outbox. An event only marks which bookings must be fetched again.
+//! The `plan` module then writes the messages from the bookings' current state.
 
 use super::appointment::{Appointment, Mode, State, VisitDetails};
 use super::{Outbox, hash};
@@ -22,9 +22,9 @@ use wire::v1::{
 struct Change<'a> {
     details: &'a CommitmentChange,
     event: &'a Event,
-    /// Whether the patient needs a message even if they have had none about this booking. It is
-    /// false for changes that the patient made and for old changes, which they are assumed to know
-    /// about.
+    /// Whether the patient must be told of this change even if no message about this booking was
+    /// sent before. It is false for changes that the patient made and for old changes, which the
+    /// patient is assumed to know about.
     is_notifiable: bool,
 }
 
@@ -92,10 +92,10 @@ impl Outbox {
         }
     }
 
-    /// When a patient is to be told that booking `id` ended, also schedules a confirmation of their
-    /// most recently granted booking, which is probably its replacement. A desk makes the new
-    /// booking before it cancels the old one, and accepting a waiting-list offer ends the
-    /// appointment that it replaces.
+    /// When a patient is to be told that booking `id` ended, also schedules a confirmation of the
+    /// patient's most recently granted booking, which is probably the replacement. This is because
+    /// a desk makes the new booking before it cancels the old one, and accepting a waiting-list
+    /// offer ends the appointment that the offer replaces.
     fn confirm_replacement(&mut self, id: u64, revision: u64) {
         // Only a visit's first booking matters here, because the end of a later slot of the visit
         // is not announced separately.
@@ -117,7 +117,9 @@ impl Outbox {
         });
     }
 
-    /// Applies the last closure or reopening of each slot, and each facility's last new schedule.
+    /// Marks the appointments that are affected by schedule changes. `slots` holds the last event
+    /// that closed or reopened each slot, and `schedules` holds each facility's last event that set
+    /// a schedule.
     fn change_schedules(
         &mut self,
         slots: &BTreeMap<String, &Event>,
@@ -190,7 +192,8 @@ impl Outbox {
         let Some(entry) = self.stored.appointments.get(&details.id) else { return };
         let is_rebooked = details.kind() == Kind::Booked && self.has_cancellation(entry.patient);
         if details.kind() == Kind::Booked && !is_rebooked && !entry.is_announced() {
-            // The patient confirmed a hold: this is like a new booking.
+            // The patient confirmed a hold that no message has mentioned, so treat it as a new
+            // booking, which needs no change notice.
             self.update(&[details.id], |entry| {
                 (entry.booked, entry.known.state, entry.version) =
                     (true, State::Booked, event.revision);
@@ -198,7 +201,8 @@ impl Outbox {
             self.touch_related(details.id, event.revision);
             return;
         }
-        // The patient was asked to confirm an offer, and it was withdrawn early by staff.
+        // Whether staff withdrew a waiting-list offer early, after the patient had been asked to
+        // confirm it.
         let withdraws_offer = details.status() == Status::Released
             && is_notifiable
             && (entry.offered && !entry.booked && entry.is_announced());
@@ -238,7 +242,8 @@ impl Outbox {
         if new.start <= now.seconds() && from.is_none() {
             return;
         }
-        // Participants' bookings that start together are one appointment.
+        // If another booking that was granted together with this one has the same start, such as
+        // another teleconsultation participant's, add this slot to that appointment.
         let earlier = details.id.saturating_sub(details.joint_index.into())..details.id;
         let mut joined = self.stored.appointments.range_mut(earlier);
         if let Some((_, first)) = joined.find(|(_, other)| other.start == new.start) {

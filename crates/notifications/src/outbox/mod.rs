@@ -1,5 +1,6 @@
-//! The upcoming appointments, the messages sent for each, and the journal position. They share one
-//! file that is replaced atomically, so they are always consistent.
+//! The outbox: the upcoming appointments, the messages sent for each, and how far the journal has
+//! been read. All three are stored in one file that is replaced atomically, so they are always
+//! consistent.
 
 pub mod appointment;
 pub mod backoff;
@@ -49,13 +50,15 @@ pub struct Stored {
     pub facility: String,
     /// The next revision to read; 0 before the first read.
     pub next: u64,
-    /// Whether the outbox is new and has not yet reached the end of the journal. It may replace a
-    /// lost outbox, so it cannot know which earlier changes were announced.
+    /// Whether the outbox is new and has not yet read the journal to its end. A new outbox may be
+    /// replacing a lost one, so it cannot know which earlier changes the patients were already told
+    /// about.
     pub rebuilding: bool,
     /// Whether the outbox was converted from the legacy format and its patient hashes have not been
     /// filled in yet.
     pub lacks_patients: bool,
-    /// A hash of the channel's settings.
+    /// A hash of the delivery channel's settings, used to detect that the operator has changed
+    /// them.
     pub channel: u64,
     /// When the channel may be used again.
     pub backoff: Backoff,
@@ -74,7 +77,8 @@ pub struct Due {
 }
 
 impl Outbox {
-    /// Opens the outbox of a facility, or of all; creates it if it is missing.
+    /// Opens the outbox for `facility`, or for all facilities if it is `None`. Starts an empty
+    /// outbox if the file does not exist.
     pub fn open(file: &Path, facility: Option<Clues>) -> Result<Self, LocalError> {
         let lock = lock(file)?;
         let facility = facility.map(|clues| format!("facilities/{clues}")).unwrap_or_default();

@@ -22,7 +22,7 @@ use wire::v1::{self, CommitmentStatus as Status, Modality, Role};
 /// The start of the first slot: 2027-01-15 at 09:00 in Mexico City.
 pub const FIRST_START: u64 = 1_800_025_200;
 pub const HOUR: u64 = 3_600;
-/// Slots of each agenda in a day; they last half an hour.
+/// The number of half-hour slots that each agenda has in a day.
 pub const SLOTS_A_DAY: u32 = 4;
 /// The name, time zone and telephone of each sample facility.
 pub const FACILITIES: [[&str; 3]; 2] = [
@@ -65,12 +65,12 @@ pub struct Booking {
     pub slot: Slot,
     pub status: Status,
     pub modality: Modality,
-    /// The bookings that were granted with it.
+    /// The IDs of the bookings that were granted together with this one.
     group: Vec<u64>,
     ended: Option<u64>,
 }
 
-/// What happens to the next message.
+/// A failure to inject into the delivery of the next message.
 #[derive(Clone, Debug)]
 pub enum Fault {
     Fails(DeliveryError),
@@ -91,7 +91,8 @@ pub struct Fake {
     pub faults: RefCell<VecDeque<Option<Fault>>>,
     /// The id of every request to the receiver.
     pub requests: RefCell<Vec<String>>,
-    /// What patients received: the receiver drops ids that it has seen.
+    /// The messages that patients received. The receiver drops any message whose ID it has already
+    /// seen.
     pub inbox: RefCell<Vec<Reminder>>,
     pub warnings: RefCell<Vec<String>>,
     pub revision: u64,
@@ -118,7 +119,8 @@ impl Fake {
         id
     }
 
-    /// Moves bookings. The ledger ends the old ones before or after it grants the new ones.
+    /// Moves bookings to new slots. The ledger may end the old bookings before or after it grants
+    /// the new ones; `ends_first` selects the order.
     pub fn transfer(&mut self, from: &[u64], slots: &[Slot], ends_first: bool) -> Vec<u64> {
         self.revision += 1;
         let end = |fake: &mut Self| from.iter().for_each(|id| fake.put(*id, Status::Transferred));
@@ -137,11 +139,12 @@ impl Fake {
         self.revision += 1;
         self.put(offer, Status::Booked);
         self.put(replaced, Status::Transferred);
-        // A further event may repeat the status.
+        // Add a second event that repeats the replaced booking's status, as the journal may do.
         self.record(replaced, Kind::Unspecified, None);
     }
 
-    /// Cancels bookings, or undoes that, in one command.
+    /// Sets the status of several bookings in one revision, for example to cancel them or to undo a
+    /// cancellation.
     pub fn set_status(&mut self, ids: &[u64], status: Status) {
         self.revision += 1;
         ids.iter().for_each(|id| self.put(*id, status));

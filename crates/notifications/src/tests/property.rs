@@ -50,7 +50,7 @@ struct World {
     fake: Fake,
     rng: StdRng,
     patients: Vec<Patient>,
-    /// Each outbox and its facility.
+    /// The path of each outbox file, and the facility that it serves (`None` for all).
     outboxes: Vec<(PathBuf, Option<&'static str>)>,
     log: Vec<String>,
 }
@@ -69,7 +69,7 @@ impl World {
         Patient { person, shape, seen: self.truth(&ids), ids }
     }
 
-    /// Only an open slot can be booked.
+    /// Reopens any of these slots that are closed, so that they can be booked.
     fn open(&mut self, slots: &[Slot]) {
         for slot in slots {
             if self.fake.closed.contains(slot) {
@@ -141,7 +141,8 @@ impl World {
         counts
     }
 
-    /// Lets every backoff end and delivers everything; then checks each patient.
+    /// Advances the clock past every backoff and delivers all pending messages. Then checks that
+    /// each patient's last message matches the true state of their visit.
     fn check(&mut self, seed: u64) {
         self.fake.now += HOUR;
         for outbox in 0..self.outboxes.len() {

@@ -19,7 +19,8 @@ struct Test {
 }
 
 impl Test {
-    /// Starts this many hours before the first slot, with an outbox that has read the journal.
+    /// Creates a test whose clock is `hours` before the first slot, with an outbox that has already
+    /// read the journal.
     fn new(hours: u64) -> Self {
         let folder = tempfile::tempdir().expect("a temporary directory");
         let (fake, file) = (Fake::new(hours), folder.path().join("outbox"));
@@ -32,7 +33,7 @@ impl Test {
         self.fake.remind(&self.file, None, self.quiet)
     }
 
-    /// Runs a round; returns the id of each request.
+    /// Runs a round of reminders and returns the ID of each message that it tried to deliver.
     fn round(&self) -> Vec<String> {
         self.counts();
         self.fake.requests.take()

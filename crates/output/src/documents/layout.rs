@@ -64,7 +64,8 @@ impl Document {
         self.y += 5_000;
     }
 
-    /// Adds a section heading, on a new page if its content would not fit below it.
+    /// Adds a section heading. Starts a new page first if there would be too little room for
+    /// content below the heading.
     pub fn section(&mut self, title: &str) {
         self.ensure_space(24_000);
         self.y += 2_200;
@@ -154,7 +155,7 @@ impl Document {
         self.pages
     }
 
-    /// Starts a new page if this height does not fit on the current one.
+    /// Starts a new page if content of the given `height` does not fit on the current page.
     fn ensure_space(&mut self, height: u32) {
         if self.y + height <= BOTTOM {
             return;
@@ -204,7 +205,7 @@ fn wrap(text: &str, width: u32) -> Vec<String> {
     wrap_as(text, width, VALUE.0, false)
 }
 
-/// Wraps text to this width. A word that is wider is split.
+/// Wraps `text` into lines that fit `width`. A word that is wider than a line is split.
 fn wrap_as(text: &str, width: u32, size: u32, is_bold: bool) -> Vec<String> {
     let fits = |line: &str| text_width_um(line, size, is_bold) <= width;
     let mut lines = Vec::new();

@@ -196,7 +196,8 @@ impl fmt::Debug for Note {
 }
 
 impl Note {
-    /// Maximum size of a note, in bytes: the capacity of an envelope.
+    /// Maximum size of a note, in bytes. It equals the capacity of an envelope, the encrypted
+    /// container in which the note is sent.
     pub const BYTES_MAX: usize = ENVELOPE_PLAINTEXT_BYTES_MAX;
 
     /// Parses and validates a note.

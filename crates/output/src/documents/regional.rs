@@ -9,7 +9,8 @@ use maud::{Markup, html};
 /// A snapshot of a region's free beds.
 #[derive(Clone, Debug)]
 pub struct RegionalBedList {
-    /// The states, by their two-letter CLUES prefix.
+    /// The Mexican states in the region, each given by the two-letter prefix of its facility codes
+    /// (CLUES).
     pub states: Vec<String>,
     /// The time of the snapshot, in the region's local time with its zone.
     pub read_at: String,
@@ -131,8 +132,8 @@ fn table(wards: &[Ward], has_distance: bool, language: Language) -> Markup {
     }
 }
 
-/// Renders a blank table for transfers made during the outage, with the data needed to enter them
-/// later. It has no column for patient names.
+/// Renders a blank table in which staff write down the transfers made during an outage, with the
+/// data needed to enter them into cupo later. The table has no column for patient names.
 fn blank_table(language: Language) -> Markup {
     let heads = [
         t!(language, "document-time"),

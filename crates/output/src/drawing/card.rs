@@ -20,7 +20,8 @@ const COLUMNS: u32 = 2;
 /// Rows of cards per sheet.
 const ROWS: u32 = 4;
 
-/// Side of the QR code, including the quiet zone. The text uses the remaining width.
+/// Side length of the QR code, including its blank border. The card's text uses the remaining
+/// width.
 const CODE_UM: u32 = 46_000;
 
 /// Margin between the card's edge and its text.

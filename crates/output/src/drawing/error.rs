@@ -13,12 +13,12 @@ pub enum PictureError {
         /// The actual length in bytes.
         bytes: usize,
     },
-    /// The module size is zero or too large.
+    /// The requested size of a QR module (square dot) is zero or too large.
     Pixels {
         /// The requested pixels per module.
         module_pixels: u32,
     },
-    /// There are no cards or too many.
+    /// The number of cards for a sheet is zero or more than fit on it.
     Cards {
         /// The number of cards.
         cards: usize,
@@ -44,5 +44,6 @@ impl Bilingual for PictureError {
 /// Cards on one sheet of letter paper (215.9 × 279.4 mm): two columns of four.
 pub const SHEET_CARDS_MAX: usize = 8;
 
-/// Maximum pixels per side of a QR module. More makes no visible difference.
+/// Maximum pixels per side of a QR module (square dot). A higher resolution would make no visible
+/// difference.
 pub const MODULE_PIXELS_MAX: u32 = 64;

@@ -56,14 +56,14 @@ const SYMBOLS: [(char, u8, u16); 36] = [
     ('∑', 229, 713),
 ];
 
-/// The width assumed for characters that are not in the tables, in thousandths of the font size. It
-/// is about that of the widest characters.
+/// The width assumed for characters that are not in the width tables, in thousandths of the font
+/// size. It is roughly the width of the widest characters.
 const WIDEST: u16 = 1_000;
 
 /// The font that contains a character, and the character's code in it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Encoded {
-    /// A code in the text fonts (WinAnsi).
+    /// A code in Helvetica or Helvetica Bold, which use the WinAnsi encoding.
     Letter(u8),
     /// A code in the Symbol font.
     Symbol(u8),
@@ -157,7 +157,7 @@ mod tests {
     #[test]
     fn text_width_matches_font_metrics() {
         assert_eq!(text_width_um("", 3_000, false), 0);
-        // M, i and a space: 833 + 222 + 278.
+        // The widths of `M`, `i` and a space add up to 833 + 222 + 278.
         assert_eq!(text_width_um("Mi ", 1_000, false), 1_333);
         assert_eq!(text_width_um("Mi ", 1_000, true), 1_389);
         assert_eq!(text_width_um("ñÁ", 2_000, false), text_width_um("nA", 2_000, false));

@@ -24,7 +24,7 @@ const QUIET_MODULES: u32 = 4;
 /// worn cards.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct QrImage {
-    /// Modules per side, excluding the quiet zone.
+    /// The number of modules (the code's square dots) per side, excluding the blank border.
     modules: u32,
     dark: Vec<bool>,
 }
@@ -48,13 +48,13 @@ impl QrImage {
         Ok(Self { modules, dark })
     }
 
-    /// Returns the modules per side, including the quiet zone.
+    /// Returns the number of modules (the code's square dots) per side, including the blank border.
     #[must_use]
     pub fn side_modules(&self) -> u32 {
         self.modules + 2 * QUIET_MODULES
     }
 
-    /// Renders the code as shapes, with `module_um` micrometres per module.
+    /// Renders the QR code as shapes. Each module (square dot) is `module_um` micrometres wide.
     #[must_use]
     pub fn drawing(&self, module_um: u32) -> Drawing {
         let side = self.side_modules() * module_um;
@@ -102,7 +102,8 @@ impl QrImage {
         Ok(file)
     }
 
-    /// Returns whether a module is dark. Coordinates include the quiet zone.
+    /// Returns whether the module (square dot) at this column and row is dark. The coordinates
+    /// include the blank border.
     fn is_dark(&self, column: u32, row: u32) -> bool {
         let inside = |at: u32| at.checked_sub(QUIET_MODULES).filter(|at| *at < self.modules);
         let (Some(x), Some(y)) = (inside(column), inside(row)) else { return false };

@@ -34,8 +34,9 @@ pub enum Cell {
     },
     /// Yes or no.
     Flag(bool),
-    /// A time with its time zone. Its column's key must be `time` or `moment`, or end in `_time`.
-    /// Machine-readable formats add the local time under the same key plus `_local`.
+    /// A time with its time zone. The key of a column that holds such cells must be `time` or
+    /// `moment`, or end in `_time`. Machine-readable formats add a field with the local time, named
+    /// by appending `_local` to the column's key.
     Time {
         /// The timestamp in RFC 3339, for programs.
         timestamp: String,

@@ -27,9 +27,9 @@ pub enum Format {
 /// One column of a table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Column {
-    /// Its key in JSON and CSV, the same in every language.
+    /// The column's key in JSON and CSV, the same in every language.
     pub key: &'static str,
-    /// Its title in a table.
+    /// The column's title in a human-readable table.
     pub titles: Message,
 }
 
@@ -82,8 +82,8 @@ impl<W: Write> Printer<W> {
         self.rows(&sheet.with(rows.iter().cloned()))
     }
 
-    /// Like [`Self::records`], but takes rows that carry their own columns, so it is not generic
-    /// over the table.
+    /// Like [`Self::records`], but takes `Rows`, which include their column definitions, so no
+    /// `TableSchema` is needed.
     ///
     /// # Errors
     /// Returns any error from the writer.

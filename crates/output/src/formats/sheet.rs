@@ -31,7 +31,7 @@ pub struct Rows {
 }
 
 impl<T> TableSchema<T> {
-    /// Only for use by [`sheet!`].
+    /// Creates a schema from its columns. Only for use by [`sheet!`].
     #[doc(hidden)]
     #[must_use]
     pub const fn of(columns: &'static [Column]) -> Self {
@@ -57,7 +57,7 @@ impl<T> TableSchema<T> {
 }
 
 impl<T> Row<T> {
-    /// Only for use by [`sheet!`].
+    /// Creates a row from its cells. Only for use by [`sheet!`].
     #[doc(hidden)]
     #[must_use]
     pub const fn of(cells: Vec<Cell>) -> Self {

@@ -10,8 +10,8 @@ use wire::v1;
 use wire::v1::event::Happening;
 
 sheet! {
-    /// A node's signed journal head and whether its signature is valid, or the error from fetching
-    /// the head.
+    /// A table row for a node's signed journal head and whether its signature is valid, or for the
+    /// error from fetching the head.
     pub HEAD head(address: &str, response: Result<(&v1::SignedHead, bool), &str>) {
         let values = |extract: fn(&v1::SignedHead) -> Cell| {
             response.map_or(Cell::Empty, |(head, _)| extract(head))
@@ -49,7 +49,7 @@ sheet! {
 }
 
 sheet! {
-    /// A verified export.
+    /// A table row that summarises a verified journal export.
     pub EXPORT export(report: &Report) {
         let header = &report.header;
         "cluster" t!("column-export-cluster") => Cell::text(&header.cluster);
@@ -132,7 +132,8 @@ mod tests {
         assert_eq!((&values[2], &values[6..8]), (&json!("desk"), &expected[..]));
         assert_eq!(values[8], json!("consent:7"));
         assert_eq!(values[10], json!("OCIMB000011"), "the author's facility");
-        // Registry staff access data without an institution or a legal basis.
+        // When staff of the person registry access data, the event has no institution or legal
+        // basis, so both cells are empty.
         let values = row(&shown("", None));
         assert_eq!((&values[6], &values[8]), (&json!(null), &json!(null)));
     }

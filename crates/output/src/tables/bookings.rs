@@ -64,8 +64,8 @@ sheet! {
         "fencing" t!("column-commitment-fencing") =>
             if commitment.fencing == 0 { Cell::Empty } else { Cell::Number(commitment.fencing) };
         "undecided_time" t!("column-commitment-undecided-time") => time(&commitment.undecided_time);
-        // If a decision is pending, show the command that records it. Only the patient can make
-        // that decision.
+        // If the patient has yet to decide whether to keep or release the booking, show the command
+        // that records the decision. Only the patient can make it.
         "decide_with" t!("column-commitment-decide-with") =>
             commitment.undecided_time.as_ref().map_or(Cell::Empty, |_| {
                 Cell::Text(format!("cupo consent decide {} --disposal keep|release", commitment.id))
@@ -84,7 +84,8 @@ sheet! {
 }
 
 sheet! {
-    /// A stranded booking and its best alternative, with times in the facility's time zone.
+    /// A table row for a stranded booking (one whose slot was removed) and its best alternative
+    /// slot, with times in the facility's time zone.
     pub STRANDED stranded(entry: &v1::StrandedBooking) {
         let booking = entry.booking.clone().unwrap_or_default();
         let next = entry.places.first();

@@ -12,26 +12,26 @@ use wire::v1;
 pub enum ServerStatus<'a> {
     /// A member that responds.
     Member {
-        /// The cluster's membership entry.
+        /// The server's entry in the cluster's member list.
         member: &'a v1::Member,
-        /// The status that it reports.
+        /// The status that the server reports.
         status: &'a v1::GetStatusResponse,
     },
     /// A member or configured address that does not respond.
     Unresponsive {
-        /// The cluster's membership entry, if any.
+        /// The server's entry in the cluster's member list, if it has one.
         member: Option<&'a v1::Member>,
-        /// The last error seen from it.
+        /// The last error from trying to reach the server.
         last_error: Texts<String>,
     },
     /// A node that responds but is not a member: it was removed or has not joined yet.
     NonMember {
-        /// The status that it reports.
+        /// The status that the node reports.
         status: &'a v1::GetStatusResponse,
     },
     /// A node that responds before the cluster has been bootstrapped.
     Uninitialized {
-        /// The status that it reports.
+        /// The status that the node reports.
         status: &'a v1::GetStatusResponse,
     },
 }
@@ -94,7 +94,8 @@ sheet! {
 }
 
 sheet! {
-    /// The feature level that a member supports, and whether it is the newest.
+    /// A table row for the highest feature level that a cluster member supports, and whether that
+    /// level reaches `newest`.
     pub MEMBER_LEVEL member_level(member: &v1::MemberLevel, newest: u32) {
         let supported = Some(member.known_level).filter(|level| *level > 0);
         let problem = Some(&member.problem).filter(|problem| !problem.is_empty());
@@ -157,7 +158,8 @@ sheet! {
 }
 
 sheet! {
-    /// A written checkpoint, or the error in writing it.
+    /// A table row for the checkpoint that a server saved, or for the error that prevented saving
+    /// it.
     pub SNAPSHOT snapshot(address: &str, response: Result<&v1::SaveSnapshotResponse, &str>) {
         let (revision, digest, problem) = match response {
             Ok(saved) => (Cell::Number(saved.revision), Cell::text(&saved.digest), Cell::Empty),
@@ -171,7 +173,8 @@ sheet! {
 }
 
 sheet! {
-    /// The result of a state verification, or its error.
+    /// A table row for the result of verifying a server's state, or for the error that prevented
+    /// the verification.
     pub VERIFIED verified(address: &str, response: Result<&v1::VerifySnapshotResponse, &str>) {
         let field = |extract: fn(&v1::VerifySnapshotResponse) -> Cell| {
             response.map_or(Cell::Empty, extract)

@@ -137,7 +137,8 @@ fn subject(change: &v1::PersonChange) -> String {
         }
         Kind::PolicyPut => format!("policies/{number}"),
         Kind::FeedTaken => format!("institutions/{}/parts/{number}", change.institution_code),
-        // Registry staff access data without an institution.
+        // When staff of the person registry access data, the event names no institution, so there
+        // is no resource name.
         Kind::Disclosed if change.institution_code.is_empty() => String::new(),
         Kind::AffiliationChanged | Kind::Denied | Kind::Disclosed => {
             format!("institutions/{}", change.institution_code)

@@ -33,7 +33,8 @@ pub fn decision_change(entry: &v1::Event) -> Option<&v1::ReferralChange> {
 }
 
 sheet! {
-    /// A routing decision, and whether its recomputed costs match.
+    /// A table row for a referral's routing decision, including whether recomputing its costs gave
+    /// the recorded values.
     pub DECISION decision(entry: &v1::Event) {
         let change = decision_change(entry).cloned().unwrap_or_default();
         let routing = change.decision.clone().unwrap_or_default();

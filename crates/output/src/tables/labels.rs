@@ -1,4 +1,5 @@
-//! Labels for enum values. Most codes are the protobuf names in lower case, without their prefix.
+//! Labels for enum values. Each label has a translated text and a machine-readable code, which is
+//! usually the protobuf name in lower case without its prefix.
 
 use crate::formats::Cell;
 use i18n::t;
@@ -70,7 +71,7 @@ enum_labels! {
         Third: "third", t!("word-level-third");
     }
 
-    /// Returns the label of a report's freshness.
+    /// Returns the label that says how recent a ward's last bed report is.
     freshness(v1::Freshness) {
         Unspecified: "unspecified", t!("word-freshness-unspecified");
         Fresh: "fresh", t!("word-freshness-fresh");
@@ -78,7 +79,8 @@ enum_labels! {
         Silent: "silent", t!("word-freshness-silent");
     }
 
-    /// Returns the label of a bed registration status.
+    /// Returns the label that says whether a ward's registered number of beds is proposed or
+    /// confirmed.
     registration(v1::RegistrationStatus) {
         Unspecified: "unspecified", t!("word-registration-unspecified");
         Proposed: "proposed", t!("word-registration-proposed");

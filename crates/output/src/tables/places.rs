@@ -12,7 +12,7 @@ use wire::names::code;
 use wire::v1;
 
 sheet! {
-    /// A cost breakdown, in minutes of travel time.
+    /// A table row that breaks down a candidate place's ranking cost, in minutes of travel time.
     pub COST cost(candidate: &v1::Candidate) {
         let cost = candidate.cost.unwrap_or_default();
         "place" t!("column-cost-place") => Cell::text(&candidate.place);
@@ -50,7 +50,8 @@ fn distance(metres: Option<u32>) -> Cell {
     metres.map_or(Cell::Empty, |metres| Cell::Distance { metres: metres.into() })
 }
 
-/// Returns a row for each search relaxation that finds a place.
+/// Returns a row for each way of relaxing a search, such as a larger radius, that would find a
+/// place.
 #[must_use]
 pub fn remedies(message: &v1::Remedies) -> Vec<Row<REMEDY>> {
     let all = [

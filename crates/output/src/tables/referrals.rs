@@ -60,7 +60,8 @@ pub(super) fn search_radius(routing: &v1::Decision) -> Cell {
     routing.within_seconds.map_or(Cell::Empty, minutes)
 }
 
-/// Describes a need with the labels of the matching service kind.
+/// Describes the bed or appointment that a referral needs, using the labels of the matching service
+/// kind.
 fn need_cell(need: Option<&v1::Need>) -> Cell {
     use v1::need::Kind as Needed;
     use v1::service_kind::Kind;
@@ -141,7 +142,8 @@ fn rules_version(suggestion: Option<&v1::Suggestion>) -> Cell {
 }
 
 sheet! {
-    /// A triage rule that matched. Only its number is shown if the server has a different rule set.
+    /// A table row for a triage rule that matched. If `rule` is `None` because the server has a
+    /// different rule set, only the rule's number is shown.
     pub TRIAGE_RULE triage_rule(number: u32, rule: Option<&v1::TriageRule>, language: Language) {
         let field = |extract: fn(&v1::TriageRule) -> Cell| rule.map_or(Cell::Empty, extract);
         "number" t!("column-triage-rule-number") => Cell::Number(number.into());
@@ -156,7 +158,7 @@ sheet! {
     }
 }
 
-/// Returns a row for each matching rule, in `language`.
+/// Returns a row for each triage rule that led to `suggestion`, with its text in `language`.
 #[must_use]
 pub fn triage_rules(
     suggestion: Option<&v1::Suggestion>,
@@ -202,7 +204,8 @@ sheet! {
 }
 
 sheet! {
-    /// A candidate and the inputs to its cost.
+    /// A table row for one candidate service of a routing decision, with the inputs to its ranking
+    /// cost.
     pub DECISION_ROW decision_row(row: &v1::DecisionRow) {
         "service" t!("column-decision-row-service") => Cell::text(&row.service);
         "cost_minutes" t!("column-decision-row-cost-minutes") => minutes(row.total_seconds);

@@ -275,7 +275,7 @@ sheet! {
 }
 
 sheet! {
-    /// An appointment in a practitioner's day.
+    /// A table row for one appointment in a practitioner's list for the day.
     pub PRACTITIONER_VISIT practitioner_visit(entry: &v1::Commitment) {
         let time = |time: &Option<Timestamp>| times::time(time.as_ref(), &entry.time_zone);
         "slot_start_time" t!("column-practitioner-visit-slot-start-time") =>
@@ -292,7 +292,8 @@ sheet! {
     }
 }
 
-/// Returns a service's exceptions and the holidays that it observes, sorted by first date.
+/// Returns rows for a service's schedule exceptions, blocked times and observed holidays, sorted by
+/// first date.
 #[must_use]
 pub fn exceptions(schedule: &v1::Schedule) -> Vec<Row<EXCEPTION>> {
     let observes_holidays = schedule.shifts.iter().any(|shift| !shift.on_holidays);

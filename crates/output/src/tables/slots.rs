@@ -20,7 +20,8 @@ sheet! {
 }
 
 sheet! {
-    /// The facility that has a day with free slots.
+    /// The column with the facility's name, which `CLINIC_DAY` puts before each day with free
+    /// slots.
     CLINIC clinic(candidate: &v1::Candidate) {
         "display_name" t!("column-clinic-display-name") =>
             Cell::text(&candidate.facility_display_name);

@@ -12,7 +12,8 @@ use prost_types::Timestamp;
 /// The zone argument for times that belong to no facility, which are shown in Mexico City time.
 pub const NO_FACILITY: &str = "";
 
-/// Returns a time at a facility in `zone`. Machine-readable output has the zone's UTC offset.
+/// Returns a time cell for a facility in `zone`. Machine-readable output gives the time with that
+/// zone's UTC offset.
 #[must_use]
 pub fn time(time: Option<&Timestamp>, zone: &str) -> Cell {
     match moment(time, zone) {

@@ -1,4 +1,4 @@
-//! The table of ward bed counts, whose columns can be read back as a report.
+//! The table of ward bed counts. Its output can be used as the input file of a bed report.
 
 use super::{labels, times};
 use crate::formats::Cell;
@@ -8,8 +8,8 @@ use wire::names::code;
 use wire::v1;
 
 sheet! {
-    /// The last bed count of a ward, timed in the facility's time zone. `cupo ward report` accepts
-    /// the columns up to `available` as input.
+    /// A table row for the last bed count of a ward, with its time in the facility's time zone.
+    /// `cupo ward report` accepts the columns up to `available` as input.
     pub WARD ward(beds: &v1::Capacity, zone: &str) {
         let count = |extract: fn(&v1::BedCount) -> u32| {
             beds.beds.as_ref().map_or(Cell::Empty, |counted| Cell::Count(extract(counted).into()))

@@ -1,9 +1,10 @@
-//! Compares a node's identity keys with the keys that generated the people's link tokens in a
-//! ledger.
+//! Compares a node's identity keys with the keys that generated the link tokens (pseudonymous
+//! identifiers) of the people in a ledger.
 //!
-//! A token names the version of its key but not the key, so the comparison uses key fingerprints
-//! that were recorded with the data. Only versions that a registered person still depends on
-//! matter: keys may be added, and retired once every person has a newer token.
+//! A token stores the version of its key but not the key, so the comparison uses key fingerprints
+//! that were recorded with the data. Only key versions that a registered person still depends on
+//! matter: keys may be added, and a key may be retired once every person has a token from a newer
+//! one.
 
 use ledger::View;
 use ledger::model::Link;
@@ -16,20 +17,21 @@ pub type Fingerprints = BTreeMap<u32, u64>;
 /// The result of checking a set of keys against the people in a ledger.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct KeyCheck {
-    /// A key version that some person's token uses, and whose given key differs from the recorded
-    /// one. The scan stops at the first such version.
+    /// A key version that some person's token uses, and for which the key being checked differs
+    /// from the key recorded with the data. The scan stops at the first such version.
     pub mismatched_version: Option<u32>,
-    /// A key version that was not given, and the number of people whose tokens all use versions
-    /// that were not given.
+    /// Set if some people have no token for any of the keys being checked: one key version that
+    /// their tokens need, and the number of such people.
     pub missing: Option<(u32, u64)>,
-    /// Whether any person has a token whose key version was given.
+    /// Whether any person has a token whose key version is among the keys being checked.
     pub any_present: bool,
-    /// Whether some person has tokens for given keys, but none of those keys has a recorded
-    /// fingerprint to check it against.
+    /// Whether some person has tokens for the keys being checked, but no fingerprint was recorded
+    /// for any of those key versions, so the keys cannot be verified.
     pub unverified: bool,
 }
 
-/// Compares the `given` keys with the `recorded` ones. Reads every person.
+/// Compares the fingerprints of the `given` identity keys with those `recorded` with the data, for
+/// the key versions that people's tokens use. Scans every person in the ledger.
 #[must_use]
 pub fn compare(view: &View, recorded: &Fingerprints, given: &Fingerprints) -> KeyCheck {
     let differs = |version: &u32| {
@@ -73,7 +75,8 @@ mod tests {
     use ledger::{Operation, Outcome};
     use std::num::NonZeroU128;
 
-    /// Returns a ledger with one person for each list of key versions.
+    /// Returns a ledger with one person for each list in `versions`. The person has a link token
+    /// for each key version in that list.
     fn people(versions: &[&[u8]]) -> View {
         let mut country = SyntheticCountry::new(1);
         for (number, versions) in (1..).zip(versions) {

@@ -1,12 +1,13 @@
 //! Serialises a ledger into chunks of records, and restores it.
 //!
 //! Start at [`write()`] and [`Restoration`]. A checkpoint is written from a clone of the ledger, on
-//! any thread, with one chunk in memory at a time. The consumer of the chunks sets the pace.
+//! any thread, with one chunk in memory at a time. The next chunk is built only after the caller
+//! has consumed the previous one.
 //!
 //! Invariants: each table is divided into regions, which are ranges of record IDs, and each region
 //! starts a new chunk. So an unchanged region gives the same bytes in the next checkpoint and is
-//! not stored again. A restored ledger has the digest of the one that was written, or it is
-//! rejected.
+//! not stored again. A restored ledger is rejected unless it has the same digest as the ledger that
+//! was written.
 //!
 //! Not covered here: files, hashes and manifests (see `store`). State derived from other records is
 //! not written.
@@ -26,9 +27,9 @@ use ledger::{Ledger, Meta, RestoreError, Restorer};
 
 /// Facilities per chunk, about 200 bytes each.
 const FACILITIES_PER_CHUNK: u64 = 1_024;
-/// Services per chunk, about 80 bytes each if they have a ward. Between two checkpoints, bed
-/// reports change wards all over the country, so nearly every chunk changes and smaller chunks
-/// would save nothing.
+/// Services per checkpoint chunk. A service with a ward takes about 80 bytes. Smaller chunks would
+/// save no writes: between two checkpoints, bed reports change wards all over the country, so
+/// nearly every chunk would still have to be rewritten.
 const SERVICES_PER_CHUNK: u64 = 2_048;
 /// Agendas per chunk, about 40 bytes each.
 const AGENDAS_PER_CHUNK: u64 = 4_096;
@@ -36,14 +37,16 @@ const AGENDAS_PER_CHUNK: u64 = 4_096;
 const COMMITMENTS_PER_CHUNK: u64 = 2_048;
 /// Ended commitments per chunk, about 12 bytes each.
 const ENDED_PER_CHUNK: u64 = 16_384;
-/// The average number of cached responses to unique requests per chunk, about 50 bytes each.
+/// The average number of cached responses per checkpoint chunk, for requests identified by a UUID
+/// (`RequestId::Unique`). Each takes about 50 bytes.
 const UNIQUES_PER_CHUNK: u128 = 4_096;
-/// The average number of bulk streams per chunk, about 35 bytes each.
+/// The average number of bulk streams (sequences of numbered requests) per checkpoint chunk, about
+/// 35 bytes each.
 const STREAMS_PER_CHUNK: u128 = 4_096;
 /// Referrals per chunk, about 500 bytes each with offers and decision.
 const REFERRALS_PER_CHUNK: u64 = 512;
-/// The maximum number of a stream's cached responses in one record, which is called a run. Each
-/// response takes about 35 bytes.
+/// The maximum number of cached responses of one bulk stream that are stored together in one
+/// checkpoint record, called a run. Each response takes about 35 bytes.
 const RECEIPTS_PER_RUN: u64 = 1_024;
 /// The average number of runs (see [`RECEIPTS_PER_RUN`]) per chunk.
 const RUNS_PER_CHUNK: u128 = 8;
@@ -116,8 +119,8 @@ fn write_commitments<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
 }
 
 /// Writes the cached responses to requests, and the bulk streams. Their IDs are random and sparse,
-/// so fixed ranges of IDs would not work as regions. Instead, a new region starts at each ID that
-/// is a multiple of the desired average number of records per chunk.
+/// so chunks cannot cover fixed ranges of IDs. Instead, a new region, and with it a new chunk,
+/// starts at each ID that is a multiple of the desired average number of records per chunk.
 fn write_requests<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     ledger: &Ledger,
     chunker: &mut Chunker<F>,
@@ -142,8 +145,8 @@ fn write_requests<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
         let mut receipts = content.outcomes.iter_from(0).peekable();
         while let Some((first, _)) = receipts.peek() {
             let run = first / RECEIPTS_PER_RUN;
-            // Stream IDs end in random bits, so this value is pseudo-random but stable between
-            // checkpoints.
+            // This key decides whether a new chunk starts here. Stream IDs end in random bits, so
+            // the key is pseudo-random, yet the same in every checkpoint.
             let boundary_key = stream.wrapping_add(run.into());
             if boundary_key.is_multiple_of(RUNS_PER_CHUNK) {
                 region = boundary_key;
@@ -320,7 +323,7 @@ impl Restoration {
     /// Returns the restored ledger.
     ///
     /// # Errors
-    /// Fails if it differs from the one that was written.
+    /// Fails if the restored ledger differs from the one that the checkpoint was written from.
     pub fn finish(self) -> Result<Ledger, RestorationError> {
         Ok(Ledger::from_restorer(self.restorer)?)
     }

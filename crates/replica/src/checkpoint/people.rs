@@ -5,11 +5,12 @@ use crate::codec::Record;
 use ledger::Ledger;
 use ledger::model::{CommitmentId, ConsentId, ConsentRequestId, JustificationId, OrderId};
 
-/// The average number of people per chunk, about 60 bytes each. The few million people who change
-/// between two checkpoints are spread evenly over all chunks, so smaller chunks would be more
-/// numerous and save little.
+/// The average number of people per checkpoint chunk, about 60 bytes each. The few million people
+/// who change between two checkpoints are spread evenly over all chunks, so with smaller chunks
+/// nearly as much data would have to be rewritten.
 const PEOPLE_PER_CHUNK: u32 = 1 << 12;
-/// Revoked credentials are grouped by expiry, this many days per chunk. Each takes about 25 bytes.
+/// The number of expiry days whose revoked credentials share one checkpoint chunk. Each revoked
+/// credential takes about 25 bytes.
 const VOIDED_DAYS_PER_CHUNK: u16 = 8;
 /// Policy versions per chunk. Each takes a few kilobytes and never changes.
 const POLICIES_PER_CHUNK: u32 = 32;
@@ -35,8 +36,9 @@ fn write_register<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     ledger: &Ledger,
     chunker: &mut Chunker<F>,
 ) -> Result<(), E> {
-    // Person IDs are random and sparse, so a person's region is the leading bits of their ID. Use
-    // as many bits as give about `PEOPLE_PER_CHUNK` people per region.
+    // Person IDs are random and sparse, so people are grouped into regions, each starting a new
+    // chunk, by the leading bits of their ID. Use as many bits as give about `PEOPLE_PER_CHUNK`
+    // people per region.
     let region_bits = (ledger.people_count() / u64::from(PEOPLE_PER_CHUNK)).max(1).ilog2();
     for (number, person) in ledger.people_from(0) {
         let region = number.key().checked_shr(u128::BITS - region_bits).unwrap_or_default();

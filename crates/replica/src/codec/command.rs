@@ -13,7 +13,8 @@ use ledger::{Command, Operation};
 use prost::encoding::WireType;
 use std::ops::RangeInclusive;
 
-/// The field numbers reserved for operations, other than the tick.
+/// The field numbers of a command that are reserved for operations. `Tick` is the exception: it
+/// uses field 1.
 const OPERATION_FIELDS: RangeInclusive<u32> = 10..=255;
 
 /// The typical size of a command, enough for a booking without reallocating.

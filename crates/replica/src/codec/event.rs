@@ -14,8 +14,9 @@ use prost::encoding::WireType;
 /// The typical size of an encoded event.
 const EVENT_BYTES_TYPICAL: usize = 80;
 
-/// The first event's revision and timestamp. Each event stores its own as offsets from these,
-/// because the events of one entry share a timestamp and have close revisions.
+/// The revision and timestamp of the first event in a batch. Every event stores its revision and
+/// timestamp as offsets from these, because the events of one log entry share a timestamp and have
+/// close revisions.
 #[derive(Clone, Copy)]
 struct Base {
     revision: u64,

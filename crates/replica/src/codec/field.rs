@@ -1,4 +1,5 @@
-//! Field modes: required, optional, repeated, or another type's fields inlined into the message.
+//! The ways in which a protobuf field can be encoded, one module each: singular, optional,
+//! repeated, or with another type's fields inlined into the enclosing message.
 
 use super::error::DecodeError;
 use super::value::Value;
@@ -145,8 +146,8 @@ pub(super) mod fixed {
     }
 }
 
-/// A message whose fields are inlined into the enclosing message. Its number is that of its first
-/// field.
+/// A message whose fields are inlined into the enclosing message. In a field table, it is listed
+/// under the number of its first field.
 pub(super) mod inline {
     use super::{DecodeError, Input, WireType};
     use crate::codec::message::Message;

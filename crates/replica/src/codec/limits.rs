@@ -4,8 +4,9 @@
 /// replication, and a lagging follower reads it in one piece.
 pub const ENTRY_BYTES_MAX: usize = 16 * 1024 * 1024;
 
-/// The maximum size of a command. A facility with all its services and codes is well below this,
-/// and a hold with the maximum number of items and candidates takes a tenth of it.
+/// The maximum size of an encoded command, in bytes. A command that registers a facility with all
+/// its services and codes is well below this limit, and a hold with the maximum number of items and
+/// candidates takes a tenth of it.
 pub const COMMAND_BYTES_MAX: usize = 1024 * 1024;
 
 /// The maximum size of the results of one entry's commands. The largest result is a rejection that

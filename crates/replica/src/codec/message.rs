@@ -28,7 +28,8 @@ pub(super) trait Oneof: Sized {
     ) -> Result<Option<Self>, DecodeError>;
 }
 
-/// Reads the fields of a table into a value.
+/// Decodes a struct or enum variant from protobuf bytes, given the number, mode and name of each of
+/// its fields.
 macro_rules! read_fields {
     ($input:expr, $make:path { $($number:literal $mode:ident $field:ident),* }
         derived { $($derived:ident),* }) => {{

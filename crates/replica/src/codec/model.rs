@@ -72,7 +72,8 @@ listed! {
     };
 }
 
-/// An ended commitment's status is encoded as this plus the ending's number.
+/// The wire number of an ended commitment's status is this constant plus the number of its
+/// `Ending`.
 const ENDED: u8 = 10;
 
 /// The number of low bits that encode a place's kind.
@@ -119,8 +120,9 @@ impl Value for Place {
     }
 }
 
-/// Nearly every commitment is granted on its own (index 0 in a group of 1), so that position counts
-/// as zero and is not written.
+/// Encodes a commitment's position among the commitments granted together. Nearly every commitment
+/// is granted alone (index 0 in a group of 1), so that position is treated as the zero value and is
+/// not written.
 impl Value for GroupPosition {
     const WIRE: WireType = WireType::Varint;
 

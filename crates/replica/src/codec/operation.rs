@@ -110,7 +110,8 @@ choices! {
 
 choice_messages!(CredentialChange, ConsentAnswer);
 
-/// Encodes a hold's duration in seconds. An absent field means an immediate booking.
+/// Encodes `Terms::Hold` as its duration in seconds. `Terms::Book`, an immediate booking, is
+/// encoded by omitting the field.
 impl Value for Terms {
     const WIRE: WireType = WireType::Varint;
 

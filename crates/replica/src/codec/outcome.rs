@@ -14,7 +14,8 @@ use prost::encoding::WireType;
 /// The typical size of an encoded result.
 const APPLIED_BYTES_TYPICAL: usize = 24;
 
-/// The field number of a rejection among the outcomes.
+/// The field number of `Outcome::Rejected`. The other fields of that message are the variants of
+/// `Done`.
 const REJECTED_FIELD: u32 = 15;
 
 /// Encodes the results of commands, in order.
@@ -76,13 +77,14 @@ choices! {
         12 Withdrawn { 1 one kept, 2 one released, 3 one undecided },
         13 Order(order),
         14 Policy(version),
-        // 15 is `REJECTED_FIELD`.
+        // Field number 15 is skipped, because rejections use it (`REJECTED_FIELD`).
         16 Referral { 1 one referral, 2 one stage, 3 one round, 4 maybe commitment },
         17 Series { 1 one first, 2 one booked },
     }
 }
 
-/// The numbers of rejections and their fields come from the ledger's own table.
+/// Defines the encoding of `Rejection`, taking the numbers of its variants and fields from the
+/// ledger's own table of rejections.
 macro_rules! rejection_codec {
     (pub enum Rejection { $($(#[$_about:meta])* $number:literal $name:ident
         $({ $($(#[$_which:meta])* $key:literal $mode:ident $field:ident: $_type:ty,)* })?,
@@ -150,8 +152,9 @@ bounds! {
     51 Schedule, 52 Waiters, 53 WaitingTime, 54 Visits
 }
 
-/// Encodes the index of the chosen candidate for each item, one byte each, without trailing zeros.
-/// Usually there is one item and its first candidate is chosen, so nothing is written.
+/// Encodes which candidate place was chosen for each item of a hold, as one index byte per item,
+/// without trailing zeros. Usually a hold has one item and gets its first candidate, so nothing is
+/// written.
 impl Value for [u8; ITEMS_MAX] {
     const WIRE: WireType = WireType::LengthDelimited;
 

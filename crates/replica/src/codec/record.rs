@@ -16,7 +16,8 @@ use ledger::model::{
 use ledger::{CachedOutcome, Feed, Journal, Meta};
 use std::ops::RangeInclusive;
 
-/// The field numbers reserved for tables, including future ones.
+/// The field numbers of a checkpoint chunk that are reserved for record types (one per ledger
+/// table), including future ones.
 const TABLE_FIELDS: RangeInclusive<u32> = 2..=255;
 
 /// One record of a checkpoint.
@@ -45,7 +46,7 @@ pub(crate) enum Record {
     Calendar { owner: CalendarOwner, calendar: Calendar },
 }
 
-/// The cached response to one command of a stream.
+/// The cached response to one command of a bulk stream, with the command's sequence number.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct StreamReceipt {
     pub sequence: u64,

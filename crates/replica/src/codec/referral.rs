@@ -146,10 +146,11 @@ listed! {
     };
 }
 
-/// A declined offer's answer is encoded as this plus the reason's number.
+/// The wire number of `OfferAnswer::Refused` is this constant plus the number of its
+/// `DeclineReason`.
 const DECLINED_BASE: u8 = 10;
 
-/// A closed referral's stage is encoded as this plus the reason's number.
+/// The wire number of `Stage::Closed` is this constant plus the number of its `CloseReason`.
 const CLOSED: u8 = 20;
 
 impl Value for InitialOffering {

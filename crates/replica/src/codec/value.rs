@@ -209,8 +209,8 @@ fixed! {
         |bits: u64| Fingerprint(bits.to_be_bytes());
 }
 
-/// The format version of a top-level message. It comes first, and an unknown one is rejected
-/// immediately, so that nothing after it is misread.
+/// The format version of a top-level message. It is the message's first field, and an unknown
+/// version is rejected immediately, so that nothing after it is misread.
 #[derive(Clone, Copy)]
 pub(super) struct Format;
 
@@ -238,8 +238,8 @@ impl Value for Format {
     }
 }
 
-/// Encodes a feature level. An unknown one is rejected immediately, because data of that level
-/// would be misread.
+/// Encodes a feature level. Decoding rejects an unknown level immediately, because this version
+/// would misread data written at that level.
 impl Value for FeatureLevel {
     const WIRE: WireType = WireType::Varint;
 
@@ -314,7 +314,7 @@ bytes! {
     Sealed: sealed => sealed.bytes(), bytes => Self::new(bytes);
 }
 
-/// An `Arc` is transparent on the wire.
+/// An `Arc<V>` is encoded exactly like the `V` inside it.
 impl<V: Value> Value for Arc<V> {
     const WIRE: WireType = V::WIRE;
 

@@ -47,9 +47,9 @@ pub struct Replica {
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(8);
 /// The timeout for a requested checkpoint.
 const CHECKPOINT_TIMEOUT: Duration = Duration::from_secs(300);
-/// How long a backup waits for the history index to reach the checkpoint's revision. If it does
-/// not, the backup lacks the state of the journal's Merkle tree, and the tree of a cluster restored
-/// from it starts from empty.
+/// How long a backup waits for the history index to reach the checkpoint's revision. After this
+/// timeout, the backup is made without the state of the journal's Merkle tree, so a cluster
+/// restored from it starts a new, empty tree.
 const HISTORY_TIMEOUT: Duration = Duration::from_secs(5);
 /// The polling interval while waiting for the history index.
 const HISTORY_POLL_INTERVAL: Duration = Duration::from_millis(100);
@@ -128,15 +128,16 @@ impl Replica {
         }
     }
 
-    /// Returns this node's newest view, which may be stale.
+    /// Returns this node's newest view (a read-only snapshot of the ledger), which may be stale.
     #[must_use]
     pub fn view(&self) -> Arc<View> {
         self.inner.core.published.view()
     }
 
-    /// Calls `read` with this node's newest state, which may be stale. No log entries are applied
-    /// while `read` runs, so use [`Replica::view`] for anything but a quick lookup. A view does not
-    /// block applying, but makes the ledger copy the data that it then changes.
+    /// Calls `read` with this node's newest ledger state, which may be stale. No log entries are
+    /// applied while `read` runs, so use [`Replica::view`] for anything but a quick lookup. Holding
+    /// a view does not block log entries, but forces the ledger to copy any data that it changes
+    /// while the view is held.
     pub fn look_up<T>(&self, read: impl FnOnce(&View) -> T) -> T {
         self.inner.core.published.with_ledger(read)
     }
@@ -221,7 +222,7 @@ impl Replica {
     }
 
     /// Returns a page of the events about a person, newest first. `merged_ids` lists the IDs of
-    /// merged duplicates.
+    /// duplicate person records that were merged into this person; their events are included.
     ///
     /// # Errors
     /// Same as [`Replica::history`].
@@ -357,7 +358,7 @@ impl Replica {
         }
     }
 
-    /// Returns this node's view of itself and its cluster.
+    /// Returns the status of this node and of its cluster, as this node sees them.
     #[must_use]
     pub fn status(&self) -> Status {
         self.inner.status()
@@ -377,8 +378,9 @@ impl Replica {
         Arc::new(ClusterClock { clocks, metrics })
     }
 
-    /// Returns the time since this node's view was last confirmed as current. This is
-    /// [`Status::age`] alone, for callers that check it on every request.
+    /// Returns the time since this node's ledger state was last confirmed to be up to date. This is
+    /// the same value as [`Status::age`], without building the whole status, for callers that check
+    /// it on every request.
     #[must_use]
     pub fn age(&self) -> Option<Duration> {
         self.inner.core.published.age(Instant::now())

@@ -36,8 +36,9 @@ pub(crate) struct Opened {
 /// pending.
 const CHECKPOINT_QUEUE_MAX: usize = 64;
 
-/// Opens the stores and starts their writers. The checkpoint's ledger is returned separately, so
-/// that it has one owner: a second reference would force a copy on every change.
+/// Opens the stores and starts their writers. The ledger restored from the checkpoint is returned
+/// outside `Opened`, so that it has a single owner: the ledger is copy-on-write, and a second
+/// reference would force a copy on every change.
 pub(crate) fn open(
     settings: &Settings,
     dependencies: &Dependencies,
@@ -116,13 +117,12 @@ fn restore(
     Ok((ledger, metadata.meta()))
 }
 
-/// Rewinds the journal to the checkpoint. The later batches are written again when the log is
-/// applied.
+/// Rewinds the journal to the checkpoint's revision. The later batches are written again when the
+/// raft log is replayed.
 ///
-/// The journal can start after the checkpoint, if power was lost while it was being fetched from a
-/// peer whose journal was pruned. In that case the journal is reset to the checkpoint, with an
-/// empty note (the summary of earlier batches). The real note arrives when the journal is fetched
-/// again.
+/// The journal can start after the checkpoint, if power was lost while this node was fetching a
+/// peer's pruned journal. In that case the journal is reset to the checkpoint, with an empty note
+/// (the summary of earlier batches). The real note arrives when the journal is fetched again.
 fn rewind(journal: &mut Journal, ledger: &Ledger) -> Result<(), StartError> {
     let base = JournalEnd { revision: ledger.revision().0, head: ledger.journal().head };
     if journal.beginning().base.revision > base.revision {

@@ -120,9 +120,9 @@ impl Inner {
         metrics.current_term > 0 || metrics.last_log_index.is_some()
     }
 
-    /// Guard G5: consensus calls are accepted only if this node's store ID is the one in the
-    /// caller's membership. Otherwise a node that lost its disk could vote twice in a term, and
-    /// forget entries that it had acknowledged.
+    /// Rejects a consensus call unless this node's store ID is the one that the caller's membership
+    /// list records for it. Otherwise a node that lost its disk could vote twice in a term, and
+    /// forget entries that it had acknowledged. (This is raft safety guard G5.)
     fn check_store(&self, call: PeerCall, header: PeerHeader) -> Result<(), PeerError> {
         if !call.is_consensus() || header.store == self.settings.store {
             return Ok(());
@@ -132,9 +132,9 @@ impl Inner {
             ?call,
             "peer call rejected: it is addressed to a different store of this node"
         );
-        // An initialised store keeps running, because the caller may simply not know yet that this
-        // store replaced an older one. But no peer can know an empty store, so if this one is
-        // empty, the node must have lost its data.
+        // If this node's store is initialised, keep running: the caller may simply not know yet
+        // that this store replaced an older one. If the store is empty, the caller knows an earlier
+        // store of this node, so the node must have lost its data and has to stop.
         if !self.is_initialised() {
             (self.core.fatal)(Fatal::DiskLost { node: self.settings.node });
         }

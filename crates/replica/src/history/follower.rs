@@ -19,8 +19,8 @@ use store::journal::{Batch, JournalReader, chain};
 pub struct IndexingRate {
     /// The average number of events to index per second.
     pub events_per_second: u32,
-    /// A step ends once the number of events plus journal batches that it has read reaches this. A
-    /// batch is never split between steps.
+    /// One indexing step ends once the number of events plus the number of journal batches that it
+    /// has read reaches this limit. A batch is never split between steps.
     pub events_per_step: usize,
 }
 
@@ -64,14 +64,15 @@ pub struct JournalFollower {
 }
 
 impl JournalFollower {
-    /// Creates the follower of a history. Each history must have only one.
+    /// Creates the follower that indexes the journal into `history`. Each `History` must have only
+    /// one follower.
     #[must_use]
     pub const fn new(history: Arc<History>, rate: IndexingRate) -> Self {
         Self { history, rate, changes: Vec::new() }
     }
 
-    /// Indexes some events, or prepares the index for that. Discards an index that is unusable or
-    /// does not match the journal.
+    /// Performs one indexing step: indexes the next events of the journal, or first opens or
+    /// initialises the index. Discards an index that is unusable or does not match the journal.
     ///
     /// # Errors
     /// Fails if the journal cannot be read or an index operation fails. The next step retries.
@@ -138,7 +139,9 @@ impl JournalFollower {
         let backfilled = trail::backfill(index, journal, self.rate.events_per_step)?;
         let backfill_lag = mark.revision.saturating_sub(trail::complete_through(index)?);
         if end.revision <= mark.revision {
-            // After a restart, the journal may still be catching up to the index's mark.
+            // After a restart, the journal may end before the last indexed revision until the log
+            // has been replayed. That is not a mismatch, so compare the chain heads only when the
+            // revisions are equal.
             let matches_journal = end.revision < mark.revision || end.head == mark.head;
             let step = StepResult {
                 events: backfilled,
@@ -180,7 +183,8 @@ impl JournalFollower {
         Ok(StepResult { events: 0, revision, behind, rebuilt: false })
     }
 
-    /// Reads batches after the mark. Returns `None` if the journal does not continue from it.
+    /// Reads the journal batches after `mark` (the last indexed position) and collects their index
+    /// changes. Returns `None` if the journal does not continue from `mark`.
     fn read_batches(
         &mut self,
         journal: &JournalReader,
@@ -209,8 +213,8 @@ impl JournalFollower {
     }
 }
 
-/// Returns whether a batch continues the hash chain from the mark, which shows that the mark is on
-/// the chain.
+/// Returns whether `batch` continues the hash chain from `mark`, the last indexed position. If it
+/// does, the index matches the journal up to that position.
 fn continues_chain(batch: &Batch, mark: Mark) -> bool {
     batch.first == mark.revision + 1
         && chain(&mark.head, batch.first, batch.last, &batch.payload) == batch.head
@@ -220,8 +224,8 @@ fn continues_chain(batch: &Batch, mark: Mark) -> bool {
 struct PendingChanges {
     changes: Vec<Change>,
     events: usize,
-    /// The number of batches read. They count as work too, because most bed reports change nothing
-    /// and so produce batches without events.
+    /// The number of journal batches read. Batches count towards the step's work limit as well as
+    /// events, because most bed reports change nothing and so produce batches without events.
     batches: usize,
     mark: Mark,
     tree: TreeState,
@@ -260,7 +264,8 @@ pub(super) fn value_of(event: &Event) -> Vec<u8> {
     encode_events(std::slice::from_ref(event)).to_vec()
 }
 
-/// Returns an event's index keys, each with whether the event is stored as its value.
+/// Returns the index keys of an event. Each comes with a flag: true if the encoded event is stored
+/// as the key's value, false if the value is empty.
 pub(super) fn keys(event: &Event, ordinal: u32) -> impl Iterator<Item = (Vec<u8>, bool)> {
     let person_key = event
         .kind

@@ -126,7 +126,8 @@ pub(super) fn trail_prefix(trail: Trail) -> Vec<u8> {
     }
 }
 
-/// Returns a key that sorts just before a trail's events up to this revision.
+/// Returns the key from which to scan an audit trail for its events at or before `revision`. Trails
+/// sort newest first, so it sorts just before those events.
 pub(super) fn trail_through(trail: Trail, revision: Revision) -> Vec<u8> {
     concat(&[&trail_prefix(trail), &(!revision.0).to_be_bytes()])
 }
@@ -151,7 +152,7 @@ pub(super) fn tree() -> Vec<u8> {
     vec![TREE]
 }
 
-/// Returns the key of the tree's pruned prefix.
+/// Returns the key of the summary of the Merkle tree's pruned leaves.
 pub(super) fn pruned_prefix() -> Vec<u8> {
     vec![PRUNED_PREFIX]
 }

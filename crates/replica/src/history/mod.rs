@@ -52,8 +52,8 @@ pub const ENTRY_EVENTS_MAX: usize = 64;
 const _: () = assert!(PAGE_ENTRIES_MAX as u64 <= store::limits::INDEX_RANGE_MAX);
 const _: () = assert!(ENTRY_EVENTS_MAX as u64 <= store::limits::INDEX_RANGE_MAX);
 
-/// The read side of the history. Any number of threads can query it while a [`JournalFollower`]
-/// adds to it.
+/// Answers queries about the history of bookings and referrals, from an index of the journal. Any
+/// number of threads can query it while a [`JournalFollower`] adds to the index.
 pub struct History {
     storage: Box<dyn IndexStorage>,
     /// The index, or `None` while there is no usable one.
@@ -74,7 +74,7 @@ impl History {
         self.index.read().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Closes the index. The next step reopens it.
+    /// Closes the index. The next indexing step reopens it.
     fn close(&self) {
         *self.index.write().unwrap_or_else(PoisonError::into_inner) = None;
     }

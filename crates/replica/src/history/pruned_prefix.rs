@@ -11,26 +11,27 @@ use store::journal::JournalEnd;
 /// The summary of the pruned part of the tree.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct PrunedPrefix {
-    /// The last pruned revision, and the chain head there.
+    /// The last pruned revision, and the head of the journal's hash chain at that revision.
     pub mark: Mark,
     /// The number of pruned events.
     pub events: u64,
     /// The timestamp of the last pruned event.
     pub moment: Moment,
-    /// The frontier of the tree over the pruned batches.
+    /// The Merkle tree over the pruned batches, reduced to the roots of its complete subtrees.
     pub frontier: Frontier,
 }
 
 impl PrunedPrefix {
     const FIXED_BYTES: usize = 8 * 4 + 32;
 
-    /// Returns the prefix of a journal that has never been pruned.
+    /// Returns the empty summary, for a journal that has never been pruned.
     pub fn genesis() -> Self {
         let (frontier, moment) = (Frontier::default(), Moment::ZERO);
         Self { mark: Mark::GENESIS, events: 0, moment, frontier }
     }
 
-    /// Reads the prefix stored in an index.
+    /// Reads the summary of the pruned batches from an index. Returns the empty summary if none is
+    /// stored.
     pub fn read(index: &dyn Index) -> Result<Self, IndexError> {
         let Some(value) = index.get(&key::pruned_prefix())? else {
             return Ok(Self::genesis());
@@ -45,7 +46,8 @@ impl PrunedPrefix {
         Revision(self.mark.revision + 1)
     }
 
-    /// Returns the root of a pruned subtree, if it is one of the peaks.
+    /// Returns the root of the `index`-th subtree of `2^level` pruned leaves. Returns `None` unless
+    /// it is one of the largest complete subtrees (peaks), because only their roots are kept.
     pub fn node(&self, level: u32, index: u64) -> Option<Hash> {
         let size = self.frontier.size();
         let mut peaks = self.frontier.peaks().iter();

@@ -13,7 +13,8 @@ use store::index::{Index, IndexError, Pair};
 pub struct HistoryQuery {
     /// The subject of the query.
     pub subject: HistorySubject,
-    /// For a person: the IDs of merged duplicates, whose bookings are included.
+    /// For a query by person: the IDs of duplicate person records that were merged into that
+    /// person. Their bookings are included.
     pub merged: Vec<PersonId>,
     /// The previous page's token. `None` for the first page.
     pub after: Option<HistoryToken>,
@@ -90,15 +91,16 @@ impl History {
     ///
     /// # Errors
     /// Fails if the index is not open, the token belongs to another query, or the index cannot be
-    /// read. In the last case, the follower's next step rebuilds it.
+    /// read. In the last case, the next indexing step rebuilds the index.
     pub fn query(&self, query: &HistoryQuery) -> Result<HistoryPage, HistoryError> {
         let index = self.index();
         let index = index.as_deref().ok_or(HistoryError::NotReady)?;
         self.flag_if_unusable(read_page(index, query))
     }
 
-    /// Returns the result unchanged, but flags the index for a rebuild if the error shows that it
-    /// is unusable. The follower touches only new data and would never notice.
+    /// Returns `result` unchanged, but flags the index for a rebuild if the error shows that the
+    /// index is unusable. Queries must report this, because the indexer touches only new data and
+    /// would never notice corruption in older entries.
     pub(super) fn flag_if_unusable<T>(
         &self,
         result: Result<T, HistoryError>,
@@ -182,8 +184,9 @@ impl PageRange {
         Ok(Self { prefix, after, limit, revision })
     }
 
-    /// Reads the page, treating keys with a prefix in `merged` as if they had this range's prefix.
-    /// Merged people thus have one history, in one order.
+    /// Reads the key-value pairs of this page. `merged` holds the key prefixes of people who were
+    /// merged into the queried person. Their keys are treated as if they had this range's prefix,
+    /// so that all their entries form one history, in one order.
     pub(super) fn read(
         &self,
         index: &dyn Index,
@@ -203,7 +206,8 @@ impl PageRange {
             );
         }
         pairs.sort_unstable_by(|(one, _), (other, _)| one.cmp(other));
-        // An event about both people is returned once.
+        // An event that is indexed under two merged people, such as the merge itself, is returned
+        // only once.
         pairs.dedup_by(|(one, _), (other, _)| one == other);
         pairs.truncate(usize::try_from(self.limit).unwrap_or(usize::MAX));
         Ok(pairs)
@@ -244,7 +248,8 @@ fn bookings_page(
         let more_pairs =
             index.range(&key::commitment_prefix(commitment), None, ENTRY_EVENTS_MAX as u64)?;
         let events = read_events(more_pairs, range.revision)?;
-        // A commitment granted after the first page was read has no events at the pinned revision.
+        // All pages are read as of the first page's revision. A commitment granted after that
+        // revision has no events by then, and is skipped.
         if !events.is_empty() {
             entries.push(HistoryEntry { commitment, events });
         }

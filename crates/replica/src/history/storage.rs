@@ -21,15 +21,16 @@ pub trait IndexStorage: Send + Sync {
 /// Stores the index in its own directory.
 #[derive(Clone, Debug)]
 pub struct DirectoryStorage {
-    /// The directory. The same name with a suffix is used while the index is created or discarded.
+    /// The index's directory. While an index is being created or discarded, it temporarily has this
+    /// path plus a suffix.
     pub path: PathBuf,
 }
 
 impl IndexStorage for DirectoryStorage {
     fn open(&self) -> Result<Box<dyn Index>, IndexError> {
-        // Accept any mark here. The follower checks the mark against the journal's chain instead,
-        // because after a restart it may have to wait until the journal reaches the mark's
-        // revision.
+        // Accept any mark (last indexed journal position) here. `JournalFollower` checks the mark
+        // against the journal later, because after a restart the journal may not have reached the
+        // mark's revision yet.
         let accept_any_mark = |_: &Mark| true;
         Ok(Box::new(SledIndex::open(&self.path, &accept_any_mark)?))
     }

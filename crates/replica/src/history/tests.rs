@@ -403,7 +403,8 @@ fn rebuilt_index_equals_incrementally_built_one() {
     assert_eq!(contents(&history), original);
 }
 
-/// Storage whose index opens at a given mark, with one undecodable event.
+/// Test storage whose index opens as if it were built up to the given journal position, and
+/// contains one undecodable event.
 struct PreparedStorage(Mark);
 
 const LEFT_OVER: [u8; 9] = *b"c\0\0\0\0\0\0\0\x09";

@@ -1,7 +1,8 @@
 //! Audit trails: the events of a staff member, of a facility, or of revoked consents.
 //!
-//! An index written by an older version has no trails for that period. It stays in use while they
-//! are backfilled.
+//! An index built by an older version of cupo lacks the trail entries for the events that it
+//! indexed. Such an index stays in use while the missing entries are added from the journal
+//! (backfilled).
 
 use super::follower::{value_of, with_ordinals};
 use super::pruned_prefix::PrunedPrefix;
@@ -24,8 +25,8 @@ pub enum Trail {
     /// Revoked consents.
     Withdrawals,
     /// The events that publish, block, unblock or drop an agenda's slots. This trail and
-    /// [`Trail::Schedule`] contain only events that were indexed by a version of cupo that supports
-    /// calendar sequence numbers.
+    /// [`Trail::Schedule`] may be incomplete: they lack the events that were indexed by older
+    /// versions of cupo, which did not support calendar sequence numbers.
     Agenda(AgendaId),
     /// The publications of a service's schedule.
     Schedule(ServiceId),

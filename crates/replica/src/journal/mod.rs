@@ -1,5 +1,5 @@
-//! The journal's single writer. Applying entries waits for it only if its queue is full.
-//! Checkpoints wait until the journal is durable up to their revision.
+//! The journal's single writer. Applying log entries waits for the writer only if the writer's
+//! queue is full. A checkpoint waits until the journal is durable up to the checkpoint's revision.
 
 pub(crate) mod leaves;
 
@@ -24,7 +24,8 @@ pub(crate) enum Request {
     BackgroundSync,
     /// Prune the oldest segments through this revision, and store the note that summarises them.
     Remove(u64, Vec<u8>),
-    /// Discard the journal and restart it at this start, received from another node.
+    /// Discard the whole journal and continue from this starting point, which was received from
+    /// another node.
     Reset(JournalStart),
 }
 

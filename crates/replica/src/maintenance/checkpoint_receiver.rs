@@ -18,7 +18,7 @@ use store::journal::{JournalEnd, JournalReader, JournalStart};
 use store::limits::NOTE_BYTES_MAX;
 use tokio::sync::{mpsc, oneshot};
 
-/// The maximum number of missing hashes per response.
+/// The maximum number of hashes of missing checkpoint chunks that one response lists.
 const HASHES_MAX: usize = 4_096;
 /// The timeout for fetching one page of the journal.
 const PAGE_TIMEOUT: Duration = Duration::from_secs(5);
@@ -37,7 +37,8 @@ pub(crate) struct CheckpointReceiver {
 enum State {
     #[default]
     Idle,
-    /// The ledger of this manifest is being restored, and its journal fetched.
+    /// The ledger is being restored from the checkpoint with this encoded manifest, and the journal
+    /// up to that checkpoint is being fetched.
     Preparing(Bytes),
     /// The checkpoint is ready to install.
     Ready(Bytes, Box<Ledger>),
@@ -67,13 +68,13 @@ pub(crate) struct JournalMessage {
 /// The start of a journal.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct JournalStartMessage {
-    /// The number of its first segment.
+    /// The number of the journal's first segment.
     #[prost(uint64, tag = "1")]
     pub segment: u64,
-    /// The revision before its first batch.
+    /// The revision before the journal's first batch.
     #[prost(uint64, tag = "2")]
     pub revision: u64,
-    /// The chain head at that revision.
+    /// The head of the journal's hash chain at `revision`.
     #[prost(bytes = "bytes", tag = "3")]
     pub head: Bytes,
     /// SHA-256 of the segment before the first one.
@@ -105,7 +106,7 @@ impl JournalStartMessage {
     }
 }
 
-/// The events of one entry.
+/// One journal batch: the encoded events of the revisions `first..=last`.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct BatchMessage {
     #[prost(uint64, tag = "1")]
@@ -198,8 +199,8 @@ impl CheckpointReceiver {
         };
     }
 
-    /// Restores the ledger, then fetches the journal up to it, because a node that may vote must
-    /// have the whole journal.
+    /// Restores the ledger from the received checkpoint, then fetches the leader's journal up to
+    /// the ledger's revision, because a node that may vote must have the whole journal.
     async fn fetch(&self, manifest: Bytes, from: &Member) -> Result<Box<Ledger>, String> {
         let ledger =
             self.call_worker(|reply| checkpoint_worker::Request::Restore(manifest, reply)).await?;

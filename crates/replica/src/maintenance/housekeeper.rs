@@ -77,7 +77,8 @@ async fn take_checkpoints(raft: &Raft, growth: &LogGrowth, policy: CheckpointPol
 async fn sync_journal(journal: &mpsc::Sender<journal::Request>) {
     loop {
         tokio::time::sleep(JOURNAL_SYNC_INTERVAL).await;
-        // If the queue is full, sync next time. If it is closed, other senders report that.
+        // If the journal writer's queue is full, skip this sync; the next iteration tries again. If
+        // the queue is closed, other senders report the error.
         drop(journal.try_send(journal::Request::BackgroundSync));
     }
 }
@@ -97,7 +98,7 @@ async fn monitor_disk_space(
     }
 }
 
-/// Guard G4: if raft stops on its own, the node must stop too.
+/// Stops the node with a fatal error if raft stops on its own. (This is raft safety guard G4.)
 async fn monitor_raft(
     mut metrics: watch::Receiver<Metrics>,
     stopping: watch::Receiver<bool>,

@@ -37,9 +37,10 @@ pub(crate) const TASK: &str = "history";
 
 /// The polling interval once the index has caught up with the journal.
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
-/// The ratio of sleep to work while the index is behind. sled takes tens of microseconds per event,
-/// ten times as long as applying it, so an unthrottled catch-up would take CPU from bookings. A
-/// sixteenth of a core is more than enough for the country's 1,000 events per second.
+/// While the history index is behind, the indexer sleeps this many times as long as it worked. sled
+/// takes tens of microseconds to index an event, ten times as long as the ledger takes to apply it,
+/// so an unthrottled catch-up would take CPU from bookings. The resulting sixteenth of a core is
+/// more than enough for the country's 1,000 events per second.
 const SLEEP_PER_WORK: u32 = 15;
 /// The delay after a failed step.
 const RETRY_DELAY: Duration = Duration::from_secs(5);
@@ -128,8 +129,9 @@ impl Driver {
         Ok(POLL_INTERVAL)
     }
 
-    /// Returns what must be retained, or `None` if everything is. It uses the log's time, so that a
-    /// clock jump cannot delete data early.
+    /// Returns which events must be retained, or `None` if nothing may be pruned. The cutoff is
+    /// computed from the timestamp of the last applied log entry, not from the system clock, so
+    /// that a clock jump cannot delete data early.
     fn retention(&self) -> Option<Retention> {
         let view = self.published.view();
         let (_, policy) = view.policy()?;

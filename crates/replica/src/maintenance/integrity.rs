@@ -128,7 +128,8 @@ mod tests {
         );
     }
 
-    /// A flipped bit is detected in either store, and its file is named.
+    /// A flipped bit is detected in a checkpoint as well as in the journal, and the report names
+    /// the corrupt file.
     #[test]
     fn corruption_is_reported_with_its_file() {
         for file in ["checkpoints/00000001.pack", "journal/00000001.seg"] {

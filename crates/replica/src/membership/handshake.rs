@@ -183,7 +183,8 @@ mod tests {
         for (node, peer, jurisdiction, level, expected) in rows {
             let mut settings = Settings::new(NodeId(node), peer, 1, 6);
             settings.residency.local = jurisdiction.parse().unwrap_or(Jurisdiction::MEXICO);
-            // During key rotation, only one node has key version 2.
+            // The handshake also has key version 2, which this node lacks. That happens during key
+            // rotation and must be accepted.
             settings.identity_keys = [(1, u64::from(level == 3)), (2, 7)].into();
             let handshake = HandshakeMessage { level, ..HandshakeMessage::new(&settings, false) };
             let own = [(1, 0)].into();

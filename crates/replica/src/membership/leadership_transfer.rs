@@ -25,7 +25,8 @@ pub(crate) struct ElectMessage {
     pub term: u64,
 }
 
-/// Both sides of a leadership transfer.
+/// Transfers leadership between nodes. It implements both the outgoing leader's side and the
+/// successor's side.
 #[derive(Clone)]
 pub(crate) struct LeadershipTransfer {
     pub core: Core,
@@ -38,13 +39,14 @@ pub(crate) struct LeadershipTransfer {
 
 /// How long to wait for in-flight entries to replicate before a transfer.
 const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(1);
-/// An extra wait after the lease, because other followers' leases may expire slightly later.
+/// An extra wait after the old leader's lease expires on this node, because it may expire slightly
+/// later on other followers.
 const MARGIN: Duration = Duration::from_millis(10);
 /// The maximum number of elections that a node starts when the outgoing leader asks it to take
 /// over.
 const ATTEMPTS: u32 = 8;
-/// How long a node that is a poor candidate lets the other nodes campaign first, as a number of
-/// leases since the leader's last message. It is enough for two elections.
+/// How long a node with a nearly full disk waits for other nodes to campaign first, measured in
+/// leader leases since the leader's last message. It is long enough for two elections.
 const DEFER_LEASES: u32 = 4;
 
 impl LeadershipTransfer {

@@ -1,5 +1,5 @@
-//! Feature levels: finds the level that each member supports, and raises the cluster's once all
-//! support the new one.
+//! Feature levels: finds the level that each member supports, and raises the cluster's level once
+//! every member supports the new one.
 
 use crate::core::Core;
 use crate::error::{ProposeError, RaiseError};

@@ -150,8 +150,8 @@ impl MembershipManager {
         leader.ok_or(MembershipError::NoQuorum { retry_after: NO_QUORUM_RETRY })
     }
 
-    /// Adds a node as a learner, or updates the address of a member that still has its data. Then
-    /// waits until it has caught up.
+    /// Adds a node as a learner or, if it is already a member and still has its data, updates its
+    /// address. Then waits until the node has caught up with the log.
     async fn catch_up(&self, member: &Member) -> Result<(), MembershipError> {
         let store = handshake::request(&self.core, member).await?.store();
         let (members, recorded) = {
@@ -163,7 +163,8 @@ impl MembershipManager {
         if let Some(existing) = others {
             return Err(MembershipError::Duplicate { existing: existing.clone() });
         }
-        // A member with a different store has lost its data and its votes, so it needs a new ID.
+        // A known member that reports a different store ID has lost its data and its votes, so it
+        // must rejoin under a new node ID.
         if recorded.is_some_and(|recorded| recorded != store) {
             return Err(MembershipError::Duplicate { existing: member.clone() });
         }
@@ -318,13 +319,14 @@ impl ChangeMessage {
 /// The result of a membership change.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct ChangeResponseMessage {
-    /// 0 for success, otherwise the error's number.
+    /// 0 for success, otherwise the number that identifies the `MembershipError` variant.
     #[prost(uint32, tag = "1")]
     pub kind: u32,
     /// The node that the error is about.
     #[prost(message, optional, tag = "2")]
     pub member: Option<MemberMessage>,
-    /// An extra number for the error: a second node ID, feature levels or a key version.
+    /// A numeric detail of the error. Depending on `kind`, it is a second node ID, two feature
+    /// levels packed together, or an identity key's version.
     #[prost(uint64, tag = "3")]
     pub other: u64,
     /// The error's text.

@@ -36,8 +36,9 @@ impl Clocks {
         self.clock.monotonic()
     }
 
-    /// Records a member's reported time. The message was delayed in transit, so the recent sample
-    /// that implies the latest time is the most accurate.
+    /// Records a member's reported time, unless a recent sample implies a later time. Delays in
+    /// transit only make a sample look earlier, so the sample that implies the latest time is the
+    /// most accurate.
     pub fn samples(&self, node: NodeId, moment: Moment) {
         if moment == Moment::ZERO || node == self.node {
             return;
@@ -53,16 +54,17 @@ impl Clocks {
         }
     }
 
-    /// Returns the latest time that a majority of the voters have reached, or `None` if there are
-    /// too few samples.
+    /// Returns the latest time that the clocks of a majority of the voters have reached, or `None`
+    /// if there are too few clock samples.
     pub fn quorum_time(&self, voters: &[NodeId]) -> Option<Moment> {
         let majority = voters.len() / 2 + 1;
         self.estimates(voters).into_iter().rev().nth(majority - 1)
     }
 
-    /// Returns whether this node's clock is too far from the median for it to lead. Returns false
-    /// with fewer than three samples: two nodes cannot tell which of their clocks is wrong, and
-    /// timestamps are bounded by the quorum time whichever leads.
+    /// Returns whether this node's clock is too far from the median of the voters' clocks for it to
+    /// lead. Returns false with fewer than three clocks to compare: two nodes cannot tell which of
+    /// their clocks is wrong, and whichever node leads, its timestamps cannot run far ahead of a
+    /// majority of the clocks.
     pub fn is_skewed(&self, voters: &[NodeId]) -> bool {
         let estimates = self.estimates(voters);
         if estimates.len() < 3 {

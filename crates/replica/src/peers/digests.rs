@@ -17,8 +17,8 @@ pub(crate) struct Digests {
 
 #[derive(Default)]
 struct State {
-    /// The number of the last interval (the revision divided by `DIGEST_INTERVAL`) for which a
-    /// digest was recorded.
+    /// Digests are recorded once per `DIGEST_INTERVAL` revisions. This is the revision of the last
+    /// recorded digest, divided by `DIGEST_INTERVAL`.
     last_interval: u64,
     own: BTreeMap<Revision, Digest>,
     others: BTreeMap<Revision, BTreeMap<NodeId, Digest>>,
@@ -38,8 +38,9 @@ pub(crate) enum DigestComparison {
 }
 
 impl Digests {
-    /// Reports that an entry ended at `revision`. One digest is recorded per interval, at the first
-    /// entry that ends in it, which is the same entry on all nodes.
+    /// Notes that an applied log entry ended at `revision`, and records the ledger's digest if this
+    /// is the first entry to end in its interval of `DIGEST_INTERVAL` revisions. All nodes thus
+    /// record digests at the same revisions.
     pub fn record_entry_end(&self, revision: Revision, digest: impl FnOnce() -> Digest) {
         let interval = revision.0 / DIGEST_INTERVAL;
         let mut state = self.lock();

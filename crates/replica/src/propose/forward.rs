@@ -91,8 +91,9 @@ pub(crate) enum ForwardOutcome {
 /// respond for commands that it had committed.
 const GRACE: Duration = Duration::from_millis(100);
 
-/// Forwards a group and waits until its last caller's deadline, or until a new leader is elected. A
-/// leader that lost power or its network never responds, so there is no point in waiting longer.
+/// Forwards a group of calls to the leader. Waits for the response until the latest of the callers'
+/// deadlines, or until a new leader is elected. In that case the old leader may have lost power or
+/// its network and never respond, so there is no point in waiting longer.
 pub(crate) async fn forward(core: Core, leader: Member, group: Vec<Submission>) -> ForwardResult {
     let now = Instant::now();
     let deadline = group.iter().map(|submission| submission.deadline).max().unwrap_or(now);
@@ -174,9 +175,10 @@ impl ForwardResult {
     }
 }
 
-/// Validates forwarded commands. Each must be decodable, or no node could apply its entry. Returns
-/// whether all have a request ID, or `None` if one needs a feature level that the sender has seen
-/// but this node has not yet.
+/// Checks that each forwarded command can be decoded, because otherwise no node could apply its log
+/// entry. Returns `Some` with whether all commands have a request ID. Returns `None` if a command
+/// needs a higher feature level than `current_level`, which happens when the sender has seen the
+/// level raised and this node has not yet.
 ///
 /// # Errors
 /// A description of the invalid input.

@@ -44,8 +44,8 @@ pub(crate) struct Proposer {
 /// The proposer's mutable state.
 struct ProposerState {
     queue: VecDeque<Submission>,
-    /// The groups in flight under the current leadership. Each future yields the group's ticket
-    /// (its ID in `PendingProposals`) and whether openraft accepted the group.
+    /// The groups of commands in flight in this node's current term as leader. Each future yields
+    /// the group's ticket (its ID in `PendingProposals`) and whether openraft accepted the group.
     groups: FuturesUnordered<BoxFuture<'static, (u64, bool)>>,
     /// The groups still in flight from this node's earlier terms as leader.
     previous_groups: FuturesUnordered<BoxFuture<'static, (u64, bool)>>,
@@ -54,7 +54,8 @@ struct ProposerState {
     timestamper: Option<(u64, Timestamper)>,
     /// The earliest time at which commands are forwarded again.
     retry_at: Instant,
-    /// The earliest time at which the next tick may be proposed.
+    /// The earliest time at which the next tick (a command that only fires due timers) may be
+    /// proposed.
     next_tick: Instant,
 }
 
@@ -124,9 +125,10 @@ impl Proposer {
         }
     }
 
-    /// Yields before sending a group while none is in flight, so that ready tasks on this thread
-    /// can add their commands to it. A call that just missed the group would have to wait until it
-    /// is committed, and the next group would be just as small.
+    /// If no group of commands is in flight, yields before the next group is sent, so that ready
+    /// tasks on this thread can add their commands to it. Otherwise a call that just missed the
+    /// group would have to wait until the group is committed, and the following group would be just
+    /// as small.
     async fn gather(&mut self, state: &mut ProposerState) {
         let mut waiting = 0;
         for _ in 0..GATHER_YIELDS_MAX {
@@ -164,8 +166,8 @@ impl Proposer {
             Role::Leader(term, voters) if !self.core.gate.is_transferring_leadership() => {
                 if state.timestamper.is_none_or(|(leading, _)| leading != *term) {
                     state.stop_leading();
-                    // The ledger has applied all earlier terms by now, so its timestamp is the
-                    // log's latest.
+                    // By now the ledger has applied the entries of all earlier terms, so the
+                    // ledger's timestamp is the latest in the log.
                     let last = self.core.published.position().moment;
                     let timestamper = Timestamper::begin(last, &self.core.clocks, voters);
                     state.timestamper = timestamper.map(|timestamper| (*term, timestamper));
@@ -265,9 +267,9 @@ impl ProposerState {
         }
     }
 
-    /// Returns whether a group may be proposed now. A group always may if none is in flight.
-    /// Otherwise it must be large, because each group costs every node a write and a sync
-    /// regardless of its size.
+    /// Returns whether a group of commands may be proposed now. That is always allowed if no group
+    /// is in flight. Otherwise enough commands must be queued for a large group, because each group
+    /// costs every node a write and a sync regardless of its size.
     fn may_propose(&self) -> bool {
         let mut commands = 0;
         let mut is_large = || {
@@ -279,7 +281,8 @@ impl ProposerState {
         self.groups.is_empty() || (self.groups.len() < GROUPS_IN_FLIGHT_MAX && is_large())
     }
 
-    /// Takes the next group from the queue: as many calls as fit, in order, and at least one.
+    /// Takes the next group (the commands for one log entry) from the queue: as many queued calls
+    /// as fit, in order, and at least one.
     fn next_group(&mut self) -> Vec<Submission> {
         let now = Instant::now();
         let (mut commands, mut bytes) = (0, 0);

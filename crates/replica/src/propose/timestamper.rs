@@ -12,8 +12,8 @@ use std::time::Duration;
 pub(crate) struct Timestamper {
     /// The last timestamp assigned.
     last: Moment,
-    /// The quorum-confirmed time at the start of the term. `base_at` is the monotonic time of that
-    /// instant.
+    /// The time at the start of this leader's term, as confirmed by the clocks of a majority of the
+    /// voters. `base_at` is the monotonic time of that instant.
     base: Moment,
     base_at: Duration,
 }

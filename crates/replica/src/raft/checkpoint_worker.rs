@@ -91,8 +91,8 @@ impl CheckpointWorker {
         Ok(writer.finish(&metadata.encode_to_vec())?)
     }
 
-    /// Garbage-collects old checkpoints. If there is no space to move their live chunks, the next
-    /// checkpoint retries.
+    /// Deletes old checkpoints and the chunks that only they need. If there is no disk space to
+    /// copy the chunks that must be kept, this is retried after the next checkpoint.
     fn collect_garbage(&mut self) {
         if let Err(error) = self.checkpoints.collect() {
             tracing::warn!(%error, "checkpoint: failed to remove old checkpoints; will retry");
@@ -102,8 +102,9 @@ impl CheckpointWorker {
         }
     }
 
-    /// Stops the node if a sync has failed, including during the install of a peer's checkpoint.
-    /// Otherwise no install could succeed until a restart, and the leader would retry forever.
+    /// Stops the node if a sync of the checkpoint store has failed, including during the install of
+    /// a peer's checkpoint. The store rejects all writes after such a failure, so no install could
+    /// succeed until a restart, and the leader would retry forever.
     fn check_disk(&mut self) {
         if let Err(error) = self.checkpoints.check_usable()
             && !self.failure_reported
@@ -123,8 +124,8 @@ impl CheckpointWorker {
     }
 
     /// Finishes the install of the checkpoint with this manifest. That install is reopened first,
-    /// because another leader may have started sending a different checkpoint meanwhile, which this
-    /// node's journal does not match yet.
+    /// because another leader may meanwhile have started sending a different checkpoint. Finishing
+    /// the other one would be wrong, since this node's journal does not match it yet.
     fn finish(&mut self, manifest: &[u8]) -> Result<Arc<Checkpoint>, WorkerError> {
         self.resume(manifest)?;
         self.checkpoints.finish_install().map_err(WorkerError::other)
@@ -281,8 +282,8 @@ mod tests {
             let files = disk.list("checkpoints").unwrap();
             let manifests = files.iter().filter(|name| name.ends_with(".manifest")).count();
             assert!(manifests <= CHECKPOINTS_RETAINED, "{files:?}");
-            // At most two checkpoints remain, in packs that are at least half live, so they use
-            // less than four times the size of one.
+            // At most two checkpoints remain, and at least half of each pack file is still in use,
+            // so the disk usage is less than four times the size of one checkpoint.
             let size: u64 = newest.chunks.iter().map(|chunk| u64::from(chunk.length)).sum();
             assert!(disk.used_bytes() < 4 * size, "{} for {size}", disk.used_bytes());
         }

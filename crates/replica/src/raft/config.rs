@@ -37,8 +37,8 @@ pub(crate) type RaftStorageError = StorageError<u64>;
 pub(crate) struct Node {
     /// The address at which peers reach the member.
     pub address: String,
-    /// The store ID that the member joined with. A node with the same ID but another store has lost
-    /// its data and its votes.
+    /// The ID of the data store that the member had when it joined. A node with the same node ID
+    /// but another store ID has lost its data and its votes.
     pub store: u128,
 }
 
@@ -47,12 +47,12 @@ pub(crate) struct Node {
 pub(crate) struct Proposal {
     /// The encoded entry.
     pub entry: Bytes,
-    /// The group's ID on the proposing node, and 0 on other nodes. It is never sent or stored, and
-    /// tells the state machine which callers wait for the entry.
+    /// On the proposing node, the ID of this group of commands, by which the state machine finds
+    /// the callers that wait for the entry. It is never sent or stored, so it is 0 on other nodes.
     pub ticket: u64,
-    /// The term in which the entry was timestamped, if it has a ticket. The entry must not be
-    /// appended in a later term, because another leader may have assigned later timestamps
-    /// meanwhile.
+    /// The term in which the entry was timestamped. It is meaningful only on the proposing node,
+    /// where `ticket` is not 0. The entry must not be appended in a later term, because another
+    /// leader may have assigned later timestamps meanwhile.
     pub term: u64,
 }
 

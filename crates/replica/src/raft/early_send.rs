@@ -2,16 +2,17 @@
 //!
 //! openraft 0.9 replicates entries only after they are synced locally. Both can happen in parallel,
 //! because an entry is committed once any majority has synced it (Ongaro, "Consensus: Bridging
-//! Theory and Practice", 10.2.1). A leader that loses power before it has synced them must not lead
-//! again in the same term, or it would write other entries at their indices (guard G1).
+//! Theory and Practice", 10.2.1). A leader that loses power before it has synced its entries must
+//! not lead again in the same term, or it would write other entries at the same indices. Guard G1
+//! in `raft::log` prevents that.
 
 use crate::raft::appends::AppendStream;
 use crate::raft::config::{Entry, LogId};
 use std::sync::{Arc, PoisonError, RwLock, Weak};
 use tokio::sync::Mutex;
 
-/// The append streams on which entries may be sent early: those of this node's recent terms as
-/// leader.
+/// The streams to peers on which the leader may send entries before its own disk has synced them.
+/// They are the streams from this node's recent terms as leader.
 #[derive(Default)]
 pub(crate) struct EarlySend(RwLock<Vec<Weak<Mutex<AppendStream>>>>);
 

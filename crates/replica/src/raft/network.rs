@@ -37,7 +37,8 @@ pub(crate) struct NetworkFactory {
     pub clocks: Arc<Clocks>,
     pub checkpoints: CheckpointReader,
     pub heartbeat: Duration,
-    /// The registry in which new append streams are listed for early sending.
+    /// The registry of the streams on which entries are sent before the leader's own disk has
+    /// synced them. Each new client adds its stream to it.
     pub early_send: Arc<EarlySend>,
     /// The raft metrics, set once raft has started.
     pub metrics: Arc<OnceLock<watch::Receiver<Metrics>>>,
@@ -194,9 +195,9 @@ impl RaftClient {
     /// Sends heartbeats during a checkpoint transfer. openraft sends the peer nothing else
     /// meanwhile, and a voter without heartbeats would start an election and unseat its leader.
     ///
-    /// Returns, which aborts the transfer, once the peer knows a newer leader. openraft would let a
-    /// former leader keep sending, and a node that is offered two different checkpoints would never
-    /// install either.
+    /// This function returns only when the peer knows a newer leader, and the caller then aborts
+    /// the transfer. openraft would let a former leader keep sending, and a node that is offered
+    /// two different checkpoints would never install either.
     async fn send_heartbeats(&self, vote: Vote) -> Unreachable {
         let message = AppendMessage { vote: Some(vote.into()), ..AppendMessage::default() };
         loop {

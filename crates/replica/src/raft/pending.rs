@@ -32,7 +32,8 @@ impl PendingProposals {
         (Self { state: Mutex::default(), requeued }, receiver)
     }
 
-    /// Registers a group that is about to be proposed, and returns its ticket.
+    /// Registers a group of commands that is about to be proposed, and returns the ID (ticket)
+    /// assigned to it.
     pub fn register(&self, group: Vec<Submission>) -> u64 {
         let mut state = self.lock();
         state.last_ticket += 1;
@@ -79,9 +80,9 @@ impl PendingProposals {
         }
     }
 
-    /// Handles a truncation of the log from `index`. The outcome of the groups at the removed
-    /// positions is unknown: with five voters, another node may still have their entries and become
-    /// the leader.
+    /// Handles a truncation of the log from `index`. The outcome of the groups of commands at the
+    /// removed positions is unknown: in a cluster of five voters, for example, another node may
+    /// still have their entries, become the leader, and commit them.
     pub fn on_truncate(&self, index: u64) {
         let mut state = self.lock();
         let positions = state.positions.split_off(&index);
@@ -91,8 +92,9 @@ impl PendingProposals {
         self.mark_unknown(groups.into_iter().flatten().collect());
     }
 
-    /// Handles a checkpoint that replaced all entries up to `index`. Whether it includes the groups
-    /// at those positions is unknown.
+    /// Handles the install of a checkpoint that replaced all entries up to `index`. The groups of
+    /// commands proposed at those positions get an unknown outcome, because the checkpoint does not
+    /// show whether they were applied.
     pub fn on_checkpoint_install(&self, index: u64) {
         let mut state = self.lock();
         let mut groups = Vec::new();

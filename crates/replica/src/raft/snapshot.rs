@@ -41,8 +41,9 @@ pub(crate) struct CheckpointMetaMessage {
     /// In a backup: the cluster ID, 16 bytes.
     #[prost(bytes = "bytes", tag = "3")]
     pub cluster: Bytes,
-    /// Set only in a backup: the note (`JournalStart::note`) to store in a new journal that starts
-    /// after this checkpoint.
+    /// Set only in a backup: the summary of the journal up to this checkpoint
+    /// (`JournalStart::note`). A restore stores it in the new journal that starts after the
+    /// checkpoint.
     #[prost(bytes = "bytes", tag = "4")]
     pub note: Bytes,
     /// In a backup: the fingerprints of the node's identity keys, by version.
@@ -99,8 +100,8 @@ impl RaftSnapshotBuilder<RaftTypes> for CheckpointBuilder {
             }
         };
         let meta = CheckpointMetaMessage::of(&checkpoint).map_err(machine_error)?.meta();
-        // The checkpoint is now durable, so the log may be purged up to its last entry, and no
-        // earlier than now (guard G2).
+        // The checkpoint is now durable, so allow the log to be purged up to the checkpoint's last
+        // entry. This must not be allowed any earlier (guard G2 in `raft::log`).
         let index = meta.last_log_id.map_or(0, |id| id.index);
         self.checkpointed_index.send_if_modified(|covered| {
             let advanced = index > *covered;

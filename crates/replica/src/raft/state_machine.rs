@@ -113,8 +113,9 @@ impl StateMachine {
         Ok(responses)
     }
 
-    /// Adds an entry's events to the journal's chain and to the watch buffer, and returns their
-    /// pages. A reader that sees a revision can then watch from it.
+    /// Adds a log entry's events to the journal's hash chain and to the buffer that watchers read,
+    /// so that a reader that sees a revision can also watch from it. Returns the events as batches
+    /// to append to the journal.
     fn record(&self, ledger: &mut Ledger, commands: usize, events: Vec<Event>) -> Vec<Page> {
         let (last, moment) = (ledger.revision(), ledger.moment());
         let chained = journal::chain_events(ledger, commands, events);
@@ -201,9 +202,9 @@ impl RaftStateMachine<RaftTypes> for StateMachine {
         I::IntoIter: Send,
     {
         if self.context.pending.is_empty() {
-            // No caller waits on this node, so yield to let the append response reach the leader
-            // first. The leader's callers wait for that response, while no caller waits for this
-            // node to apply.
+            // No caller is waiting for this node to apply entries, so yield first to let this
+            // follower's append response reach the leader. The leader's callers are waiting for
+            // that response.
             tokio::task::yield_now().await;
         }
         let mut responses = Vec::new();

@@ -16,7 +16,7 @@ pub(crate) type SubmissionResult = Result<Vec<Applied>, ProposeError>;
 pub(crate) struct Submission {
     /// Each command, encoded.
     pub commands: Vec<Bytes>,
-    /// Their total size in bytes.
+    /// The total size of the encoded commands, in bytes.
     pub bytes: usize,
     /// Whether every command has a request id for deduplication, so that resending is safe.
     pub idempotent: bool,
@@ -35,11 +35,11 @@ pub(crate) struct Submission {
 #[derive(Clone, Debug)]
 pub(crate) struct Stage(Arc<AtomicU8>);
 
-/// Queued; nothing has left this node.
+/// The call is queued, and its commands have not left this node.
 const QUEUED: u8 = 0;
-/// Sent; it may already have been applied.
+/// The call's commands were sent, and may already have been applied.
 const IN_FLIGHT: u8 = 1;
-/// The caller gave up before it was sent, so it will never be sent.
+/// The caller gave up before the commands were sent, so they will never be sent.
 const ABANDONED: u8 = 2;
 
 impl Stage {
@@ -97,10 +97,12 @@ impl Submission {
 
     /// Sends the response to the caller.
     pub fn respond(self, response: SubmissionResult) {
-        // Every other error guarantees that nothing was applied.
+        // If an earlier attempt may have been applied, replace any error with `OutcomeUnknown`,
+        // because every other error promises that nothing was applied.
         let unknown = response.is_err() && self.uncertain;
         let response = if unknown { Err(ProposeError::OutcomeUnknown) } else { response };
-        // A caller that has disconnected can retry with the same request id.
+        // Ignore a send error. It means that the caller has disconnected, and the caller can retry
+        // with the same request ID.
         drop(self.response.send(response));
     }
 }

@@ -20,7 +20,7 @@ pub(crate) enum Request {
         first: u64,
         /// The encoded entries.
         entries: Vec<Payload>,
-        /// The committed mark, if it has changed.
+        /// The encoded ID of the last committed entry, if it has changed.
         committed: Option<Payload>,
         /// The callback to run once the entries are durable.
         flushed: LogFlushed<RaftTypes>,
@@ -29,7 +29,7 @@ pub(crate) enum Request {
     Vote(Payload, Done),
     /// Remove entries from this index on.
     Truncate(u64, Done),
-    /// Purge entries up to this index. The payload is the purge mark.
+    /// Purge entries up to this index. The payload is the encoded log ID of the last purged entry.
     Purge(u64, Payload, Done),
     /// Sync and respond. This is the last request before the process exits.
     Finish(Done),

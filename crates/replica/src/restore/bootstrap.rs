@@ -27,7 +27,8 @@ pub struct Bootstrap {
     pub address: String,
     /// The ID of the node's new store.
     pub store: u128,
-    /// The new incarnation, which must be greater than that of every source.
+    /// The new incarnation, which must be greater than that of every backup and data directory
+    /// being restored from.
     pub incarnation: u64,
     /// The current time.
     pub now: Moment,
@@ -62,8 +63,9 @@ impl Recovery {
         let last = self.ledger.revision().0;
         let first = numbers::begin(&mut self.ledger, bootstrap.incarnation, bootstrap.now);
         self.ledger.adopt_newest_level();
-        // One empty batch covers the lost revisions, so the chain continues and no revision is used
-        // twice.
+        // Append one batch without events that covers all revisions between the recovered state and
+        // the new incarnation's first revision. The hash chain thus continues, and no lost revision
+        // number is used again.
         let head = journal.append(last + 1, first - 1, &codec::encode_events(&[]))?;
         self.ledger
             .set_journal_head(ledger::Journal { events: self.ledger.journal().events, head });
@@ -94,7 +96,8 @@ impl Recovery {
 
     fn write_checkpoint(&self, disk: &Arc<dyn Disk>, to: &Bootstrap) -> Result<(), StoreError> {
         let index = self.last.map_or(1, |last| last.index.max(1));
-        // Term 0 precedes all others, so every future leader is elected in this incarnation.
+        // Record the checkpoint in raft term 0. It precedes all other terms, so every later leader
+        // must be elected in the new incarnation.
         let last = Some(LogIdMessage { term: 0, node: 0, index });
         let (id, store) = (to.node.0, encode_store_id(to.store));
         let membership = MembershipMessage {

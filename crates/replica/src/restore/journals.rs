@@ -58,7 +58,8 @@ impl Recovery {
         Ok(())
     }
 
-    /// Replays one batch if it is the next in the chain. The inner error gives the reason why not.
+    /// Replays one journal batch if it is the next in the hash chain. If the batch is not replayed,
+    /// the inner `Err` gives the reason.
     fn replay_batch(
         &mut self,
         name: &str,

@@ -15,7 +15,8 @@ use store::log::LogReader;
 /// The number of bytes of entries to read at a time.
 const READ_BYTES: u64 = 4 << 20;
 
-/// Returns whether a log starts at the first entry and was never purged.
+/// Returns whether a raft log still has every entry from index 0 on, so that it can be replayed
+/// without a checkpoint.
 pub(super) fn is_complete(log: &LogReader) -> bool {
     let state = log.state();
     state.first == Some(0) && state.purge.is_none()
@@ -40,9 +41,9 @@ fn end_if_continues(log: &LogReader, from: Option<LogId>) -> Option<LogId> {
 }
 
 impl Recovery {
-    /// Applies the most advanced log that continues the recovered state: the one with which a node
-    /// would win an election. Entries not known to be committed are applied too, because with the
-    /// other nodes lost they may have been acknowledged.
+    /// Applies the most advanced surviving log that continues the recovered state: the log with
+    /// which a node would win an election. Entries not known to be committed are applied too,
+    /// because the lost nodes may have committed them and acknowledged them to clients.
     pub(super) fn replay_log(&mut self, opened: &[OpenedSource]) -> Result<(), RecoveryError> {
         let same_incarnation =
             opened.iter().filter(|source| source.incarnation == self.ledger.incarnation());

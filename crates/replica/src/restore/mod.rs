@@ -35,7 +35,7 @@ use store::disk::{Disk, OverlayDisk};
 use store::journal::{Journal, JournalOptions, JournalReader};
 use store::log::{Log, LogOptions, LogReader};
 
-/// A surviving source of a lost cluster's data.
+/// A backup or data directory that survives from a lost cluster.
 pub struct RecoverySource {
     /// The source's name in messages.
     pub name: String,
@@ -79,10 +79,10 @@ pub enum RecoveryError {
         /// The backup's name.
         name: String,
     },
-    /// No source contains a usable state.
+    /// None of the backups and data directories contains a usable state.
     #[error("there is no state to restore from: {}", problems.join("; "))]
     NoState {
-        /// The problems found in the sources.
+        /// The problems found while reading the backups and data directories.
         problems: Vec<String>,
     },
 }
@@ -91,11 +91,12 @@ pub enum RecoveryError {
 pub struct Recovery {
     ledger: Ledger,
     last: Option<LogId>,
-    /// The journal pages after the initial checkpoint.
+    /// The journal batches produced by recovery after the checkpoint that it started from.
     pages: Vec<Page>,
-    /// A journal that leads up to that checkpoint.
+    /// A surviving journal that leads up to the checkpoint that recovery started from, if there is
+    /// one.
     history: Option<JournalReader>,
-    /// The journal's end at that checkpoint.
+    /// The journal's revision and chain head at the checkpoint that recovery started from.
     base: store::journal::JournalEnd,
     /// The note (`JournalStart::note`) for a new journal that starts at the checkpoint. It is used
     /// if no surviving journal leads up to the checkpoint.
@@ -106,34 +107,35 @@ pub struct Recovery {
 /// A report on what a state was recovered from, and what is known to be missing.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RecoveryReport {
-    /// The name of the source of the initial checkpoint. Empty if there was none.
+    /// The name of the backup or data directory whose checkpoint recovery started from. Empty if
+    /// recovery started without a checkpoint.
     pub source: String,
-    /// The revision of the initial checkpoint.
+    /// The revision of the checkpoint that recovery started from.
     pub source_revision: Revision,
     /// The revision of the recovered state.
     pub revision: Revision,
     /// The timestamp of the last recovered entry.
     pub moment: Moment,
-    /// The highest incarnation among the sources.
+    /// The highest incarnation in the backups and data directories being restored from.
     pub incarnation: u64,
     /// The number of log entries applied after the checkpoint.
     pub log_entries: u64,
-    /// How many of those entries were not known to be committed. They may still have been
-    /// acknowledged.
+    /// How many of the `log_entries` were not known to be committed. They may still have been
+    /// acknowledged to clients.
     pub unconfirmed_entries: u64,
     /// The number of revisions recovered only from a journal.
     pub journal_revisions: u64,
     /// The bookings in the journal that could not be recovered, because the journal does not
     /// describe their places.
     pub lost_commitments: Vec<CommitmentId>,
-    /// The number of other events that the journal has too little detail to replay: people,
-    /// consents, referrals.
+    /// The number of journal events, other than bookings, that could not be replayed because the
+    /// journal has too little detail about them: events about people, consents and referrals.
     pub lost_events: u64,
     /// Whether the journal before the checkpoint was recovered too.
     pub has_history: bool,
     /// The fingerprints of identity keys that the backups record; older backups record none.
     pub identity_keys: Fingerprints,
-    /// The errors met while reading the sources.
+    /// The errors that occurred while reading the backups and data directories.
     pub problems: Vec<String>,
 }
 

@@ -16,7 +16,8 @@ use ledger::model::Moment;
 /// cannot exhaust the 32-bit IDs.
 const AGENDA_RANGES: u64 = 16;
 
-/// Starts the new incarnation of a ledger, and returns its first number.
+/// Starts the new incarnation of a ledger, and returns the number from which its revisions and IDs
+/// continue.
 pub(super) fn begin(ledger: &mut Ledger, incarnation: u64, now: Moment) -> u64 {
     let first = first_number(ledger, incarnation, now);
     let agendas = extra_agendas(incarnation.saturating_sub(ledger.incarnation()), now);
@@ -34,7 +35,8 @@ pub(super) fn first_number(ledger: &Ledger, incarnation: u64, now: Moment) -> u6
         now.max(start).plus_seconds(margin).micros() - start.micros()
     };
     let by_clock = numbers_since(Moment::from_seconds(RESTORED_NUMBERS_EPOCH_SECONDS), incarnation);
-    // `by_backup` decides the result only if a clock was far off, now or during an earlier restore.
+    // `by_backup` counts from the backup's timestamp, and is added to the backup's highest ID. That
+    // sum exceeds `by_clock` only if a clock was far off, now or during an earlier restore.
     let by_backup =
         numbers_since(ledger.moment(), incarnation.saturating_sub(ledger.incarnation()));
     by_clock.max(ledger.highest_id().saturating_add(by_backup))

@@ -23,8 +23,8 @@ pub struct Dependencies {
     pub clock: Arc<dyn Clock>,
     /// The executor for blocking work.
     pub background: Arc<dyn Background>,
-    /// Called once when this node must stop. The binary exits immediately and its supervisor
-    /// restarts it, because otherwise the node would appear alive while unable to work.
+    /// Called once when this node must stop. The binary then exits immediately and its process
+    /// supervisor restarts it, because otherwise the node would appear alive while unable to work.
     pub fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
 }
 

@@ -42,11 +42,11 @@ pub struct TaskGroup(Arc<Mutex<TaskGroupState>>);
 struct TaskGroupState {
     tasks: Vec<AbortHandle>,
     rng: StdRng,
-    /// The number of tasks at which finished ones are next removed.
+    /// When the task list grows to this length, finished tasks are removed from it.
     sweep_at: usize,
 }
 
-/// The minimum number of tasks before finished ones are removed.
+/// The minimum length that the task list must reach before finished tasks are removed from it.
 const SWEEP_MIN: usize = 256;
 
 impl TaskGroup {

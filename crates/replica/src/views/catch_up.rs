@@ -18,7 +18,8 @@ pub(crate) struct CatchUpRequest {
     pub after: Revision,
     /// The iterator left from this watcher's previous request, if any.
     pub batches: Option<Batches>,
-    /// The response channel. It gets `None` if the journal does not continue from that revision.
+    /// The response channel. It gets `None` if the journal has no readable events right after
+    /// revision `after`.
     pub reply: oneshot::Sender<Option<CatchUpPage>>,
 }
 
@@ -37,7 +38,8 @@ impl Worker for CatchUpWorker {
                 continue;
             }
             let page = batches.and_then(|batches| read_page(batches, after));
-            // The journal may have grown since the iterator was created.
+            // If the previous iterator yields nothing, read with a new one, because the journal may
+            // have grown since the previous one was created.
             let page = page.or_else(|| read_page(self.0.read_from(after.next().0), after));
             completions.push(move || drop(reply.send(page)));
         }

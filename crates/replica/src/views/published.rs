@@ -73,7 +73,8 @@ struct State {
 struct Freshness {
     /// The latest time at which this state is known to have included everything committed.
     fresh_at: Option<Instant>,
-    /// A later confirmation, with the index that must be applied before it counts.
+    /// A newer confirmation of leadership that cannot be used yet: its time, and the commit index
+    /// that this node must apply before `fresh_at` can advance to that time.
     pending: Option<(Instant, u64)>,
 }
 
@@ -134,8 +135,9 @@ impl PublishedState {
     pub fn record_confirmation(&self, began: Instant, committed: u64) {
         let applied = self.position().index;
         let mut freshness = self.freshness.lock().unwrap_or_else(PoisonError::into_inner);
-        // Keep an earlier pending confirmation. If each new one replaced it, a lagging node would
-        // never reach the index of the pending confirmation.
+        // If an earlier confirmation is still waiting for its commit index to be applied, keep it.
+        // If each new confirmation replaced it, a node that always lags would never reach the
+        // pending index, and its view would never count as fresh.
         freshness.pending.get_or_insert((began, committed));
         freshness.resolve_pending(applied);
         if applied >= committed {

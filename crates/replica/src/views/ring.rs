@@ -34,11 +34,12 @@ struct State {
 
 /// The result of a lookup in the ring.
 pub(crate) enum Lookup {
-    /// The next entry's events.
+    /// The events of the next log entry after the requested revision.
     Next(EventBatch),
     /// There are no later entries.
     UpToDate,
-    /// The next entry was evicted. The buffer starts after this revision.
+    /// The events right after the requested revision were evicted from the buffer. The value is the
+    /// revision after which the buffer now starts.
     Evicted(Revision),
 }
 

@@ -30,8 +30,8 @@ pub struct Watch {
     after: Revision,
     /// Catch-up from the journal, used while the ring buffer does not reach back far enough.
     catch_up: CatchUp,
-    /// Whether the watch has reached the ring buffer. If it later needs an entry that the buffer
-    /// has evicted, the consumer is too slow.
+    /// Whether the watch has caught up to the in-memory buffer of recent events. If it later needs
+    /// events that the buffer has evicted, the consumer is too slow and the watch fails.
     caught_up: bool,
     _permit: WatchPermit,
 }
@@ -80,7 +80,8 @@ impl WatchRegistry {
         if after > newest {
             return Err(WatchError::Ahead { newest });
         }
-        // A client of an earlier incarnation may have seen events that were lost in the restore.
+        // Reject a watch that starts before the latest restore, because the client may have seen
+        // events that were lost in that restore.
         let restored = self.published.with_ledger(|view| view.restorations().last().copied());
         if let Some(restored) = restored.filter(|restored| after.0 + 1 < restored.first) {
             return Err(WatchError::Compacted { first: Revision(restored.first) });
@@ -120,7 +121,8 @@ impl Watch {
             if *self.registry.stopping.borrow() {
                 return Err(WatchError::Stopping);
             }
-            // Mark as seen before polling, so that a concurrent update is not missed.
+            // Mark the current log position as seen before looking for events, so that an update
+            // that arrives in between still wakes the `select!` below.
             self.positions.borrow_and_update();
             if let Some(next) = self.poll_next().await? {
                 self.after = next.through;
@@ -186,7 +188,7 @@ impl Watch {
     }
 }
 
-/// Returns the entry without its events up to and including revision `after`.
+/// Returns `batch` with only the events that come after revision `after`.
 fn events_after(mut batch: EventBatch, after: Revision) -> EventBatch {
     let delivered = batch.events.partition_point(|event| event.revision <= after);
     if delivered > 0 {

@@ -78,7 +78,7 @@ async fn rolling_upgrade_is_reversible_until_level_is_raised() {
     world.assert_nothing_fatal();
 }
 
-/// Covers a level recorded in the log and one recorded in a checkpoint.
+/// Tests both places that can hold a newer feature level: first the raft log, then a checkpoint.
 #[tokio::test(start_paused = true)]
 async fn older_binary_rejects_newer_data_without_changing_it() {
     let mut world = World::new(3).await;

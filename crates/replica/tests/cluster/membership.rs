@@ -188,8 +188,8 @@ async fn disk_rolled_back_to_a_backup_is_detected() {
     world.put(leader).await;
 }
 
-/// A disk from before the node joined lists no members, so the node has no peer to ask whether it
-/// was rolled back.
+/// A disk copied before the node joined the cluster lists no members, so a node restarted from it
+/// has no peer to ask whether it was rolled back. The rollback must still be detected.
 #[tokio::test(start_paused = true)]
 async fn disk_rolled_back_to_before_joining_is_detected() {
     let mut world = World::new(3).await;

@@ -92,12 +92,12 @@ async fn watch_delivers_each_event_once_and_resumes() {
 #[tokio::test(start_paused = true)]
 async fn events_evicted_from_the_ring_come_from_the_journal() {
     let mut world = World::with_settings(1, |settings| settings.ring.events = 4).await;
-    // More entries than one journal read returns.
+    // Write more entries than one read of the journal returns.
     let last = CATCH_UP_ENTRIES_MAX as u64 + 40;
     for _ in 0..last {
         world.put(1).await;
     }
-    // The journal exposes only durable entries.
+    // Wait for the journal to sync, because its readers see only durable entries.
     pause(1_000).await;
     let mut watch = world.node(1).watch(Revision(3)).unwrap();
     let mut received = Vec::new();
@@ -140,8 +140,8 @@ async fn skewed_clock_is_corrected_by_peers() {
     world.put(1).await;
     for hours in [6, -6] {
         world.clocks[&1].skew_millis.store(hours * 3_600_000, Ordering::Relaxed);
-        // Wait for this node's own clock readings from before the skew changed to expire. The
-        // peers' readings count immediately.
+        // Wait for the samples of this node's clock that were taken before the skew changed to
+        // expire. The samples of the peers' clocks count immediately.
         pause(20_000).await;
         let [own, other] = [1, 2].map(|id| world.node(id).clock().now().micros());
         assert!(own.abs_diff(other) < 1_000_000, "{own} {other}");

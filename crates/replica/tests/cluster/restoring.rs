@@ -144,7 +144,8 @@ async fn surviving_log_or_journal_is_replayed_onto_a_backup() {
             disk.remove(&format!("{directory}/{name}")).unwrap();
         }
     };
-    // (removed directories, revisions recovered from the journal only)
+    // Each row is (directories removed from the surviving disk, number of revisions recovered only
+    // from the journal).
     let rows: [(&[&str], u64); 3] =
         [(&["checkpoints"], 0), (&["checkpoints", "log"], 20), (&["checkpoints", "journal"], 0)];
     for (removed, from_journal) in rows {

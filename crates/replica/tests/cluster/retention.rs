@@ -1,5 +1,5 @@
-//! The journal is retained for as long as the policy specifies, measured in log time, and then
-//! pruned.
+//! Tests that the journal is retained for as long as the policy specifies, measured by the
+//! timestamps of log entries, and is then pruned.
 
 use crate::world::{World, in_seconds, member, pause, propose};
 use ledger::model::{
@@ -128,7 +128,8 @@ async fn expired_journal_is_pruned_on_every_node() {
         assert_eq!(tree_head(&world, *id), tree_head(&world, leader));
     }
 
-    // After a restart the journal is still pruned, and watches report the compaction.
+    // After a restart the journal is still pruned, and a watch from a pruned revision fails with
+    // `Compacted`.
     world.crash(leader).await;
     world.start(leader).await;
     world.converge().await;
@@ -142,8 +143,9 @@ async fn expired_journal_is_pruned_on_every_node() {
     assert_eq!(batch.events[0].revision, first_retained);
     assert!(world.node(leader).check_integrity().is_intact());
 
-    // A returning node and a new node start their journals at the same revision as the other nodes,
-    // even if a power cut interrupted an earlier attempt to do so.
+    // A returning node and a new node must start their journals at the same revision as the other
+    // nodes. For the returning node, first simulate an earlier attempt to do so that a power cut
+    // interrupted.
     let disk: Arc<dyn Disk> = Arc::new(world.disks[&offline].clone());
     let options = JournalOptions { segment_bytes: SEGMENT_BYTES };
     let mut journal = Journal::open(disk, "journal", &options).unwrap();

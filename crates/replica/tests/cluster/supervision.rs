@@ -42,7 +42,8 @@ impl IndexStorage for FaultyIndex {
     }
 }
 
-/// Starts node 1 from a disk with the faulty network, and returns it with its fatal errors.
+/// Starts node 1 from `disk`, using `FaultyNetwork`. Returns the replica and the list that collects
+/// its fatal errors.
 async fn start(
     world: &World,
     disk: MemoryDisk,

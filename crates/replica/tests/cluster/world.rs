@@ -19,7 +19,7 @@ use store::identity::{Identity, claim_identity};
 
 pub const CLUSTER_IDENTITY: ClusterIdentity = ClusterIdentity { cluster: 7, fingerprint: [3; 32] };
 
-/// A date in 2027.
+/// The time at which the simulated clocks start, in Unix seconds (a date in 2027).
 const START_SECONDS: u64 = 1_800_000_000;
 
 /// The in-memory network and its partitions.
@@ -240,7 +240,7 @@ impl World {
         self.mesh.nodes.lock().unwrap().keys().copied().collect()
     }
 
-    /// Waits for a leader that is not cut off and has a quorum.
+    /// Waits until a node that is not isolated is the leader, and returns its ID.
     pub async fn leader(&self) -> u64 {
         for _ in 0..2_000 {
             for id in self.nodes() {

@@ -9,7 +9,8 @@ use crate::geo::sphere::{Point, chord_squared};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-/// Maximum items per bucket. Scanning this many costs no more than another split.
+/// Maximum items per bucket (a leaf of the tree). Scanning this many items costs no more than
+/// descending one more level would.
 const BUCKET_SIZE: usize = 16;
 
 /// Initial capacity of a search's priority queue.
@@ -74,7 +75,8 @@ impl<T: Positioned> KdTree<T> {
         let mut queue: BinaryHeap<QueueEntry> = BinaryHeap::with_capacity(QUEUE_CAPACITY);
         let mut results: Vec<F> = Vec::with_capacity(QUEUE_CAPACITY);
         queue.extend((!self.nodes.is_empty()).then_some(Reverse((0, 0))));
-        // A yielded node stays in the queue and is expanded on the next call.
+        // The tree node whose distance bound was yielded last. It stays at the top of the queue,
+        // and the next call replaces it with its children or items.
         let mut entered = None;
         std::iter::from_fn(move || {
             match entered.take().map(|node| self.contents(node)) {
@@ -130,8 +132,9 @@ enum NodeContents<'a, T> {
     Items(&'a [T]),
 }
 
-/// A queue entry: the squared distance and index of a node or result. Results are numbered after
-/// the nodes. Distances are non-negative, so their bit patterns sort correctly.
+/// An entry of the search's priority queue: a squared distance (as `f64` bits) and the index of a
+/// tree node or of a result. Result indexes start after the last node index. Distances are
+/// non-negative, so their bit patterns sort in numeric order.
 type QueueEntry = Reverse<(u64, usize)>;
 
 /// Returns the range of items that a node covers, given the total number of items.
@@ -162,8 +165,9 @@ impl Bounds {
         (0..3).max_by(|a, b| length(a).total_cmp(&length(b))).unwrap_or_default()
     }
 
-    /// Returns the squared distance to the nearest point of the box. It uses the same formula as
-    /// for an item, so rounding never puts an item before its box.
+    /// Returns the squared distance from `from` to the nearest point of the box. It uses the same
+    /// formula as for an item, so rounding never makes an item appear nearer than the box that
+    /// contains it.
     fn chord_squared(&self, from: &Point) -> f64 {
         let nearest = [0, 1, 2].map(|axis| from[axis].max(self.min[axis]).min(self.max[axis]));
         chord_squared(&nearest, from)

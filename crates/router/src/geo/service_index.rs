@@ -148,7 +148,8 @@ impl ServiceIndex {
         nearest.find_map(|(_, facility)| facility)
     }
 
-    /// Returns an indexed service, or `None` if it was closed or added later.
+    /// Returns an indexed service, or `None` if it was closed or did not exist yet when the index
+    /// was built.
     pub(crate) fn service(&self, id: ServiceId) -> Option<&IndexedService> {
         self.services.get(id.0 as usize)?.as_ref()
     }

@@ -20,8 +20,9 @@ fn radians(degrees_e6: i32) -> f64 {
     (f64::from(degrees_e6) / 1e6).to_radians()
 }
 
-/// Below this half-chord length (a distance of 127 km), the first terms of the Taylor series give
-/// the arcsine to within the last two bits.
+/// The threshold for using `near_asin`, as half the chord length on the unit sphere (a distance of
+/// 127 km). Below it, the first terms of the Taylor series give the arcsine to within the last two
+/// bits.
 const NEAR: f64 = 0.01;
 
 /// Converts a squared chord length to the surface distance in metres.
@@ -62,7 +63,8 @@ mod tests {
         check((19_432_608, -99_133_208), (32_533_489, -117_018_204), 2_304_000, 10_000);
         // Points on either side of the date line are close.
         check((0, 179_999_000), (0, -179_999_000), 222, 2);
-        // The result is continuous where the formula changes.
+        // The result is accurate on both sides of `NEAR`, where `metres` switches from the Taylor
+        // series to the exact arcsine.
         for step in -50..50_i32 {
             let half = NEAR + f64::from(step) * 1e-9;
             let exact = 2.0 * libm::asin(half) * EARTH_METRES;

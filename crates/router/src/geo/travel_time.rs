@@ -11,8 +11,9 @@ const TOWN_METRES: u64 = 10_000;
 /// The next part of a trip, driven at country-road speed, in metres.
 const COUNTRY_METRES: u64 = 50_000;
 
-/// Returns how many seconds a bed stays reserved for a patient with this travel time: the default,
-/// or the travel time plus half the default if that is longer, up to the maximum.
+/// Returns how many seconds a bed stays reserved for a patient with this travel time. That is
+/// `ARRIVAL_SECONDS_DEFAULT` or, if longer, the travel time plus half of that default, capped at
+/// `ARRIVAL_SECONDS_MAX`.
 pub(crate) fn arrival_seconds(travel_seconds: u32) -> u32 {
     let half = ARRIVAL_SECONDS_DEFAULT / 2;
     travel_seconds.max(half).saturating_add(half).min(ARRIVAL_SECONDS_MAX)
@@ -81,8 +82,9 @@ impl<'a> TravelEstimator<'a> {
         saturating_u32(self.adjust_for_night(by_day))
     }
 
-    /// Returns a lower bound on the travel time for this distance, in any direction. It is
-    /// monotonic in the distance, so that a search can stop early.
+    /// Returns a lower bound on the travel time for this distance, in any direction. The bound
+    /// never decreases as the distance grows, so an outward search can stop as soon as it is too
+    /// high.
     pub fn min_seconds(&self, metres: u32) -> u32 {
         let by_day = if self.measured.is_some() {
             self.straight_line_seconds(metres)

@@ -22,14 +22,15 @@ pub(crate) struct Prefilter<'a> {
     pub query: &'a Query,
 }
 
-/// Evaluates services for one query at one time, and caches what they have in common.
+/// Evaluates services for one query at one time. It caches the legal-basis check per institution,
+/// since many services share the result.
 pub(crate) struct Evaluator<'a> {
     pub view: &'a View,
     pub query: &'a Query,
     pub now: Moment,
     pub routing: &'a Routing,
     pub travel: TravelEstimator<'a>,
-    /// Whether only travel time counts.
+    /// Whether the query is an emergency, in which case the cost is the travel time alone.
     pub emergency: bool,
     /// Whether to ignore the legal basis, to find out what consent would change.
     pub ignore_legal_basis: bool,
@@ -113,8 +114,9 @@ impl<'a> Evaluator<'a> {
         })
     }
 
-    /// Returns a lower bound of a service's cost from its distance, minimum load and earliest
-    /// opening, without reading its record.
+    /// Returns a lower bound of a service's cost without reading the service's record. It uses the
+    /// distance, a lower bound of the occupancy, and `opens`, a lower bound for the start of the
+    /// first free slot.
     pub fn min_cost(&self, metres: Option<u32>, load_permille: u16, opens: Moment) -> u32 {
         let travel_metres = metres.filter(|_| !self.query.is_remote());
         let travel_seconds =
@@ -125,9 +127,9 @@ impl<'a> Evaluator<'a> {
         Cost::of(&cost_inputs, self.routing, self.emergency).total()
     }
 
-    /// Returns a lower bound for the start of a service's next free slot. Returns `Moment::ZERO`
-    /// (no bound) if the requester is at that facility's own counter, which can also book walk-in
-    /// slots.
+    /// Returns a lower bound for the start of a service's next free slot. The stored bound ignores
+    /// walk-in slots, so this returns `Moment::ZERO` (no bound) if the requester works at the
+    /// facility's own counter and can book those slots.
     pub fn earliest_opening(&self, service: ServiceId, at: FacilityId) -> Moment {
         if self.query.booker.counter == Some(at) {
             Moment::ZERO
@@ -268,9 +270,9 @@ impl<'a> Evaluator<'a> {
             self.legal_checks.push((institution, legal_check));
             legal_check
         };
-        // The check above holds for the present, so check again for the time of use: the legal
-        // basis may end before the visit or before a distant patient arrives, and the patient's
-        // coverage may end before the day of the visit.
+        // The check above is for the current time. Check again for the time when the place would be
+        // used: the legal basis may end before the visit or before a distant patient arrives, and
+        // the patient's coverage may end before the day of the visit.
         let arrival = now.plus_seconds(arrival_seconds(travel_seconds).into());
         let visit = |start| HoldTarget { starts_at: start, valid_beyond: start, ..at };
         let known = self.query.requester.person.is_some();
@@ -304,7 +306,8 @@ impl<'a> Evaluator<'a> {
         if self.query.availability_only && self.query.requester.person.is_none() {
             return Ok(None);
         }
-        // Consent can be requested only for the present.
+        // Count on requesting consent only in a check for the current time, not in one that
+        // simulates the day of a future visit.
         let request_consent = self.query.requester.request_consent && at.now == self.now;
         let request_consent =
             request_consent && !self.query.denied_institutions.contains(&at.institution);
@@ -346,7 +349,7 @@ pub(crate) fn agendas<'a>(
     service.agendas.iter().filter_map(|id| Some((*id, view.agenda(*id)?)))
 }
 
-/// Returns those of the intervals in which an agenda has a slot.
+/// Returns the time intervals, out of `intervals`, in which at least one slot of the agenda starts.
 pub(crate) fn intervals_with_slots<'a>(
     agenda: &'a Agenda,
     mut intervals: &'a [(Moment, Moment)],

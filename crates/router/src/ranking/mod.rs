@@ -124,8 +124,8 @@ struct Search<'a> {
     best: Vec<Candidate>,
     limit: usize,
     excluded: ExclusionCounts,
-    /// A lower bound on the first free slot of any unvisited service that could still rank among
-    /// the best.
+    /// A lower bound on the start time of the first free slot at any service that the search has
+    /// not visited yet and that could still rank among the best.
     first_slot_lower_bound: Moment,
 }
 
@@ -166,8 +166,8 @@ impl<'a> Search<'a> {
         let (mut by_time, from) =
             (prefilter.view.services_by_opening(class).peekable(), sphere::point(near));
         // `by_time` lists services by their earliest free slot, but ignores walk-in slots, which a
-        // requester can book at their own facility's counter. So that list is used only at
-        // distances beyond the requester's facility.
+        // requester can book at their own facility's counter. So the search relies on that list
+        // only once it has moved past the distance of the requester's facility.
         let counter = prefilter.query.booker.counter.and_then(|id| prefilter.view.facility(id));
         let counter =
             counter.map(|own| sphere::chord_squared(&sphere::point(own.profile.position), &from));
@@ -207,8 +207,10 @@ impl<'a> Search<'a> {
         self.count_skipped(&skipped, |search, metres| search.is_beyond(metres));
     }
 
-    /// Splits off the first `limit` services that may have free capacity, and returns them with the
-    /// rest. Without a distance limit all of them will be read, so they are prefetched together.
+    /// Takes from `remaining` the first `limit` services that may have free capacity, and
+    /// prefetches their records into the CPU cache together, since the search will read them all.
+    /// Returns those services and the rest of the iterator. Takes none if the query limits distance
+    /// or travel time.
     fn prefetch_first<'b, I>(&self, mut remaining: I) -> (Vec<I::Item>, I)
     where
         I: Iterator<Item = (f64, Option<(&'b IndexedService, u16)>)>,
@@ -223,14 +225,15 @@ impl<'a> Search<'a> {
         (first, remaining)
     }
 
-    /// Adds the skipped services within range to the exclusion counts.
+    /// Adds the reasons of the `skipped` services to the exclusion counts, except for services at a
+    /// distance for which `is_beyond` is true.
     fn count_skipped(
         &mut self,
         skipped: &[(f64, Exclusion)],
         is_beyond: impl Fn(&Self, u32) -> bool,
     ) {
-        // Anything nearer than a service in range is also in range, so few distances need to be
-        // computed.
+        // Remember the farthest distance known to be in range and the nearest known to be out of
+        // range. Only distances between the two need to be converted to metres and checked.
         let (mut within, mut beyond) = (f64::NEG_INFINITY, f64::INFINITY);
         for (squared, reason) in skipped.iter().copied() {
             if within < squared && squared < beyond {
@@ -248,8 +251,8 @@ impl<'a> Search<'a> {
         Prefilter { view: self.evaluator.view, query: self.evaluator.query }
     }
 
-    /// Compares a service with the best candidates so far. Does not read its record if its travel
-    /// time and minimum load already rule it out.
+    /// Evaluates a service and adds it to the best candidates if it ranks among them. Skips reading
+    /// the service's record if a lower bound of its cost already rules it out.
     fn consider(&mut self, entry: &IndexedService, metres: Option<u32>, load_permille: u16) {
         let first_slot = match self.evaluator.query.need.kind {
             NeedKind::Bed { .. } => Moment::ZERO,
@@ -273,7 +276,8 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Returns whether there are already enough candidates with a lower cost.
+    /// Returns whether the search already has `limit` candidates, all of which cost less than
+    /// `cost`.
     fn is_outranked(&self, cost: impl FnOnce(&Evaluator<'_>) -> u32) -> bool {
         self.best.len() >= self.limit
             && self.best.last().is_none_or(|worst| cost(&self.evaluator) > worst.cost.total())

@@ -27,13 +27,14 @@ pub struct Query {
     pub availability_only: bool,
     /// The caller who would book. Slots in quotas that this caller may not use are excluded.
     pub booker: Booker,
-    /// The requester's queue priority, if the place would be taken immediately. A place counts as
-    /// full if a higher-priority patient is invited to it.
+    /// The requester's queue priority, set if the place found would be held or booked immediately.
+    /// A place then counts as full if its remaining capacity is reserved for open invitations of
+    /// higher-priority patients.
     pub priority: Option<QueuePriority>,
     /// The acceptable times for slots. `None` accepts any time.
     pub time_preference: Option<Arc<dyn TimePreference>>,
-    /// Additional visits needed at the same facility and on the same day (the same interval of
-    /// `time_preference`).
+    /// Additional visits that the patient needs at the same facility on the same day. A day here is
+    /// one of the intervals that `time_preference` returns.
     pub extra_visits: Vec<ServiceKind>,
     /// Maximum distance in a straight line, in metres; 0 for any.
     pub radius_metres: u32,
@@ -48,7 +49,8 @@ pub struct Query {
     /// Institutions for which the patient has already denied consent. Consent is not requested for
     /// them again.
     pub denied_institutions: Vec<InstitutionCode>,
-    /// Whether full wards are included, as far as the policy allows.
+    /// Whether to include full wards, as long as the policy allows them to take one more patient
+    /// over capacity.
     pub include_full: bool,
     /// Whether to count exclusion reasons for the services that the search skipped.
     pub count_exclusions: bool,

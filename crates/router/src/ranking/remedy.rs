@@ -28,7 +28,7 @@ pub struct Remedies {
     pub without_ventilator: Option<Candidate>,
     /// The best bed with neither isolation nor a ventilator, if dropping only one is not enough.
     pub without_both: Option<Candidate>,
-    /// Whether no facility has such a place at all, free or occupied.
+    /// Whether no open service in the country offers this kind of place at all, free or occupied.
     pub not_offered_anywhere: bool,
     /// The nearest service whose waiting list the patient can join, if no appointment was found.
     pub waiting_list: Option<ServiceId>,
@@ -61,12 +61,14 @@ pub fn remedies(
         }
         NeedKind::Bed { .. } => None,
     };
-    // The search visited every service that could beat the best. If none was excluded for lack of a
-    // legal basis, consent changes nothing.
+    // The search already visited every service that could beat its best candidate. So unless it
+    // excluded one for lack of a legal basis, searching again as if the patient had consented would
+    // find nothing better.
     let denied = [Exclusion::NeedsPermission, Exclusion::NotPermitted];
     let denied = denied.into_iter().any(|reason| ranking.excluded.count(reason) > 0);
-    // These are only suggestions for the requester to decide on. A place that does not meet the
-    // need is never booked.
+    // Search again without a bed requirement (isolation or ventilator). The results are only
+    // suggestions for the requester to decide on; a bed that does not meet the need is never booked
+    // automatically.
     let without = |drop: fn(&mut NeedKind) -> bool| {
         let mut kind = best_only.need.kind;
         let drops = best.is_none() && drop(&mut kind);

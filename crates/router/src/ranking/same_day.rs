@@ -32,7 +32,8 @@ impl Evaluator<'_> {
         let days = self.query.intervals(self.view, service, window);
         let mut days = &days[..];
         loop {
-            // Skip to the first day by which every kind of visit has had a free slot.
+            // Find the first free slot of each kind of visit, and skip to the day of the latest of
+            // these. No earlier day can have all the visits.
             let mut soonest = Moment::ZERO;
             for services in &wanted {
                 soonest =
@@ -47,7 +48,8 @@ impl Evaluator<'_> {
         }
     }
 
-    /// Returns the extra visits that go with a candidate.
+    /// Returns a place for each of the query's extra visits, at the candidate's facility and on the
+    /// same day as the candidate's slot.
     pub fn extra_visits(&self, candidate: &Candidate) -> Vec<Candidate> {
         let NeedKind::Slot { earliest, latest, .. } = self.query.need.kind else { return vec![] };
         let next = Moment::from_micros(self.now.micros().saturating_add(1));
@@ -69,7 +71,8 @@ impl Evaluator<'_> {
         visits.min_by_key(|(_, start)| *start)
     }
 
-    /// Returns one visit for each entry of `wanted`, in the same order. Their times may be in any
+    /// Finds non-overlapping slots within `day`, one for each entry of `wanted` (the services that
+    /// can provide one visit). The result is in the order of `wanted`, which need not be time
     /// order.
     fn fit_visits(&self, wanted: &[Vec<&Service>], day: (Moment, Moment)) -> Option<Vec<Visit>> {
         if wanted.is_empty() {

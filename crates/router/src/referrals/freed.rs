@@ -1,7 +1,8 @@
 //! Finds the next referral for a place that has just become free.
 //!
-//! This does not slow down bookings: the leader's worker scans the commitments that ended since its
-//! last pass, and only for places that a referral is waiting for.
+//! The leader's background worker does this, so it does not slow down bookings. It scans the
+//! commitments that ended since its last pass, and considers only places that a referral is waiting
+//! for.
 
 use crate::geo::service_index::ServiceIndex;
 use crate::referrals::competing::could_get_place;
@@ -9,14 +10,15 @@ use ledger::View;
 use ledger::model::{CommitmentId, Moment, Place, ReferralId, ServiceId};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Maximum ended commitments scanned per pass, keeping the newest. The regular search covers any
-/// others.
+/// Maximum ended commitments scanned per pass; if there are more, only the newest are scanned.
+/// Places freed by the others are found when referrals are next planned as usual.
 const ENDED_MAX: u64 = 1_024;
 
 /// Maximum waiting referrals scanned per service and pass, in queue order.
 const SCANNED_MAX: usize = 256;
 
-/// Maximum waiting referrals checked per pass, at a few microseconds each.
+/// Maximum waiting referrals checked for a freed place in one pass, across all services. Each check
+/// takes a few microseconds.
 const CHECKED_MAX: usize = 1_024;
 
 /// The scan position in the queue of ended commitments. It is `None` before the first pass, which

@@ -11,9 +11,9 @@ use ledger::model::{
 };
 use ledger::operations::{InitialOffering, Offering, TriageReferral};
 
-/// Returns an offering that immediately books a bed nearer than the one held for the patient, if
-/// the new triage makes the case an emergency. The offering is empty if there is no nearer bed, or
-/// if no bed is held, in which case the normal search applies.
+/// If a new triage level makes a referral an emergency, returns an offering that immediately books
+/// a bed nearer than the one held for the patient. The offering is empty if there is no nearer bed.
+/// It is also empty if no bed is held, since the normal search then finds one.
 #[must_use]
 pub fn plan_nearer_bed(
     index: &ServiceIndex,

@@ -151,14 +151,15 @@ fn query(view: &View, referral: &Referral, triage: Triage, emergency: bool) -> Q
         referral_times(view).map_or(0, |referral_times| usize::from(referral_times.invitations));
     let considered = PLACES_CONSIDERED.max(invited).min(DECISION_ROWS_MAX);
     Query {
-        // An emergency does not wait for a consent request to be answered.
+        // Do not request consent in an emergency, because the patient cannot wait for the answer.
         requester: Requester {
             person: referral.person,
             triage: Some(triage),
             request_consent: !emergency,
         },
-        // An invitation takes no place: the ward itself chooses among the patients invited to it.
-        // So a search for invitations needs no queue priority.
+        // The priority keeps a search from taking capacity that is reserved for higher-priority
+        // invitations. Invitations need no priority, because they take no place: the ward itself
+        // chooses among the patients invited to it.
         priority: (offer_mode(triage, emergency) != OfferMode::Invited)
             .then(|| referral.queue_priority()),
         skipped_services,

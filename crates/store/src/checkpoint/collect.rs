@@ -10,9 +10,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 impl Checkpoints {
-    /// Removes all but the newest two checkpoints, deletes packs without live chunks, and rewrites
-    /// packs that are less than half live. Retains the chunks of checkpoints that a reader holds
-    /// and of an install in progress. Returns the number of bytes freed.
+    /// Removes all but the newest two checkpoints, deletes pack files without live chunks, and
+    /// rewrites pack files in which less than half of the bytes are live. A chunk is live if it
+    /// belongs to a remaining checkpoint, a checkpoint that a reader holds, or an install in
+    /// progress. Returns the number of bytes freed.
     pub fn collect(&mut self) -> Result<u64, StoreError> {
         self.check_usable()?;
         let before = self.packed_bytes();
@@ -26,8 +27,8 @@ impl Checkpoints {
             .map(|(p, _)| *p)
             .collect();
         self.move_live_chunks(&sparse)?;
-        // Decide by references, not by live bytes: a pack with only empty chunks has no live bytes
-        // but may still be needed.
+        // Delete a pack only if no live chunk is in it. Counting live bytes is not enough: a pack
+        // with only empty chunks has no live bytes, but may still be needed.
         let referenced = self.referenced_packs();
         let dead: Vec<u64> =
             self.shared.read().packs.keys().copied().filter(|p| !referenced.contains(p)).collect();
@@ -70,7 +71,7 @@ impl Checkpoints {
         live
     }
 
-    /// Returns the number of live bytes in each pack.
+    /// Returns, for each pack, the total size in bytes of its chunks that must be retained.
     fn live_bytes(&self) -> BTreeMap<u64, u64> {
         let live = self.live_chunks();
         let mut bytes: BTreeMap<u64, u64> = BTreeMap::new();

@@ -49,7 +49,8 @@ impl Checkpoints {
         install.flat_map(|install| install.missing.keys().copied()).collect()
     }
 
-    /// Returns the metadata and chunks of the checkpoint being installed.
+    /// Returns the metadata and the chunk list of the checkpoint being received from a peer, if
+    /// any.
     pub fn installing(&self) -> Option<(&[u8], &[Chunk])> {
         let install = self.install.as_ref()?;
         Some((&install.manifest.meta, &install.manifest.chunks))
@@ -84,7 +85,7 @@ impl Checkpoints {
         Ok(self.record_sync_failure(added)?)
     }
 
-    /// Makes the received checkpoint durable and the newest.
+    /// Makes the checkpoint received from a peer durable. It becomes the newest checkpoint.
     ///
     /// # Errors
     /// [`InstallError::Incomplete`] if chunks are missing.

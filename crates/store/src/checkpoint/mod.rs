@@ -34,8 +34,8 @@ pub struct Checkpoints {
     next_pack: u64,
     next_checkpoint: u64,
     install: Option<Install>,
-    /// Removed checkpoints that a reader may still hold. Their chunks are retained until it drops
-    /// them.
+    /// Removed checkpoints that a reader may still hold. Their chunks are retained until the last
+    /// reader drops the checkpoint.
     retired: Vec<Weak<Checkpoint>>,
     /// The file whose sync failed. Once set, all writes are rejected.
     failed: Option<String>,
@@ -70,7 +70,8 @@ impl Checkpoints {
                 next_pack = next_pack.max(number + 1);
             } else if let Some(number) = parse_file_number(&name, ".part") {
                 if state.packs.contains_key(&number) {
-                    // The pack was salvaged, but power was lost before this file was removed.
+                    // The intact chunks of this `.part` file were already copied to a finished
+                    // pack, but power was lost before the file was removed.
                     disk.remove(&file)?;
                     continue;
                 }
@@ -159,7 +160,7 @@ impl Checkpoints {
         Ok(pack)
     }
 
-    /// Makes a pack durable and indexes its chunks.
+    /// Makes a pack (a file of chunks) durable, and adds its chunks to the in-memory index.
     fn seal(&mut self, pack: &mut PackWriter) -> Result<(), StoreError> {
         let sealed = pack.seal(&*self.disk, &self.directory);
         let frames = self.record_sync_failure(sealed)?;

@@ -114,9 +114,10 @@ pub(super) fn scan_pack(
 
 /// Turns the intact part of an unfinished pack into a finished pack, and returns its chunks.
 ///
-/// The bytes are rewritten because, after a failed sync, the OS keeps serving data that never
-/// reached the disk, and another sync would not write it. (Opening a segment does the same.) If
-/// there is no space for the rewrite, the chunks are fetched again.
+/// The bytes are copied to a new file because, after a failed sync, the OS keeps serving data that
+/// never reached the disk, and another sync would not write that data. (Opening a segment rewrites
+/// data for the same reason.) If there is no space for the copy, the unfinished pack is deleted,
+/// and its chunks must be fetched from a peer again.
 pub(super) fn salvage(
     disk: &dyn Disk,
     directory: &str,
@@ -158,7 +159,8 @@ fn copy_prefix(disk: &dyn Disk, file: &str, size: u64, to: &str) -> Result<(), S
     handle.sync()
 }
 
-/// Reads frames up to the first invalid one, and returns them with the offset where they end.
+/// Scans a pack file up to the first invalid chunk. Returns the positions of the valid chunks, and
+/// the file offset at which they end.
 fn scan(
     disk: &dyn Disk,
     file: &str,

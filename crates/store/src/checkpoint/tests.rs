@@ -14,7 +14,7 @@ fn chunk(name: u64) -> Vec<u8> {
     vec![name as u8; 300 + name as usize]
 }
 
-/// Writes a checkpoint whose chunks are the given numbers.
+/// Writes a checkpoint with one test chunk for each number in `chunks`.
 fn write(checkpoints: &mut Checkpoints, chunks: &[u64]) -> Result<Arc<Checkpoint>, StoreError> {
     let mut writer = checkpoints.write()?;
     for number in chunks {

@@ -51,7 +51,8 @@ impl<'a> CheckpointWriter<'a> {
         Ok(hash)
     }
 
-    /// Makes the checkpoint durable and the newest: chunks first, then the manifest.
+    /// Makes the checkpoint durable, syncing its chunks first and then its manifest. It becomes the
+    /// newest checkpoint.
     pub fn finish(mut self, meta: &[u8]) -> Result<Arc<Checkpoint>, StoreError> {
         self.manifest.meta = meta.to_vec();
         self.manifest.check_limits()?;

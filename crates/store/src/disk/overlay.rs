@@ -6,9 +6,9 @@ use crate::limits::BLOCK_BYTES;
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-/// A disk that lets a store be opened without modifying the underlying files. Opening a store
-/// truncates torn tails and removes unfinished files, which must not happen to the remaining data
-/// of a lost cluster.
+/// A copy-on-write disk that lets a store be opened without modifying the underlying files. Opening
+/// a store truncates partly written records and removes unfinished files, and must not do that to
+/// the files that remain after a cluster is lost.
 pub struct OverlayDisk {
     lower: Arc<dyn Disk>,
     upper: MemoryDisk,
@@ -30,7 +30,8 @@ impl OverlayDisk {
         self.upper.size(file).is_ok()
     }
 
-    /// Returns the layer that holds a file.
+    /// Returns the disk that holds `file`: the in-memory layer if the file is there, otherwise the
+    /// underlying disk.
     fn layer_of(&self, file: &str) -> Result<&dyn Disk, StoreError> {
         if self.is_in_upper(file) {
             Ok(&self.upper)

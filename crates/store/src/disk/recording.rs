@@ -48,8 +48,8 @@ impl RecordingDisk {
         Self { inner, base: memory.fork(0), recording: Arc::default() }
     }
 
-    /// Returns the number of recorded changes, which is the largest `cut` that selects a distinct
-    /// crash point.
+    /// Returns the number of recorded changes. This is the largest useful `cut` argument of
+    /// `crash_image`.
     pub fn steps(&self) -> usize {
         self.recording().steps.len()
     }

@@ -67,7 +67,8 @@ pub enum IndexError {
         /// The check that failed.
         reason: String,
     },
-    /// A batch would move the mark backwards.
+    /// A batch's mark (journal position) is neither ahead of nor equal to the position that the
+    /// index has reached.
     #[error("the index is at revision {current}, so a batch for revision {actual} comes too late")]
     OutOfOrder {
         /// The index's current revision.
@@ -85,11 +86,13 @@ pub type Pair = (Vec<u8>, Vec<u8>);
 
 /// An ordered map from bytes to bytes that tracks the revision it reflects.
 pub trait Index: Send + Sync {
-    /// Atomically applies all changes, in order, and updates the mark.
+    /// Atomically applies all changes, in order, and stores `mark` as the journal position that the
+    /// index has reached.
     ///
     /// # Errors
-    /// [`IndexError::OutOfOrder`] unless the mark's revision advances or the mark is unchanged. An
-    /// unchanged mark is allowed for pruning.
+    /// [`IndexError::OutOfOrder`] unless `mark` has a higher revision than the stored mark, or
+    /// equals the stored mark. An equal mark is allowed so that old entries can be pruned without
+    /// indexing a new revision.
     fn apply_batch(&self, changes: &[Change], mark: Mark) -> Result<(), IndexError>;
 
     /// Returns the value of a key.
@@ -104,7 +107,7 @@ pub trait Index: Send + Sync {
         limit: u64,
     ) -> Result<Vec<Pair>, IndexError>;
 
-    /// Returns the index's current mark.
+    /// Returns the journal position up to which the index is built.
     fn mark(&self) -> Result<Mark, IndexError>;
 
     /// Makes all applied changes durable, if the index is persistent.

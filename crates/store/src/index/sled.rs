@@ -24,8 +24,9 @@ pub struct SledIndex {
 }
 
 impl SledIndex {
-    /// Opens the index in the directory `path`, or creates it at revision 0. `matches_journal` must
-    /// return whether the mark matches the journal's head at that revision.
+    /// Opens the index in the directory `path`, or creates it at revision 0. The callback
+    /// `matches_journal` receives the index's mark, and must return whether the mark's hash is the
+    /// journal's head hash at the mark's revision.
     ///
     /// # Errors
     /// [`IndexError::Unusable`] if the caller must call [`SledIndex::reset`] and rebuild the index.
@@ -109,8 +110,8 @@ impl Index for SledIndex {
         Mark::decode(&bytes).ok_or_else(corrupt)
     }
 
-    /// Also syncs sled's file, because sled's own flush only reaches the operating system. Frequent
-    /// flushes reduce the work to redo after a restart.
+    /// Flushes sled and then syncs its file, because sled's own flush only hands the data to the
+    /// operating system. Frequent flushes reduce the work to redo after a restart.
     fn flush(&self) -> Result<(), IndexError> {
         self.database.flush().map_err(unusable)?;
         let file = self.path.join("db");

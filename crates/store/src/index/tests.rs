@@ -74,7 +74,8 @@ fn rejected_batch_changes_nothing() {
             assert_eq!(index.mark().expect("usable"), mark(5));
             assert_eq!(index.get(b"a").expect("usable").as_deref(), Some(&b"1"[..]));
         }
-        // Pruning leaves the mark unchanged.
+        // A batch that only prunes old entries passes the same mark (journal position) again, which
+        // must be accepted.
         index
             .apply_batch(&[Change::Remove { key: b"a".to_vec() }], mark(5))
             .expect("an unchanged mark is allowed");

@@ -7,7 +7,7 @@ use sha2::{Digest, Sha256};
 /// The head of a hash chain: a SHA-256 hash.
 pub type Head = [u8; 32];
 
-/// The head before the first batch.
+/// The head of the hash chain before the first batch.
 pub const GENESIS: Head = [0; 32];
 
 /// The domain separator for chain hashes.

@@ -27,11 +27,12 @@ use std::sync::Arc;
 /// The stream name stored in each segment.
 const STREAM: &str = "journal";
 
-/// Journal settings. They must be equal on all nodes of a cluster, so that segments roll at the
-/// same revisions.
+/// Journal settings. They must be equal on all nodes of a cluster, so that every node starts a new
+/// segment file at the same revisions.
 #[derive(Debug, Clone)]
 pub struct JournalOptions {
-    /// The size at which a segment is sealed, in bytes.
+    /// The size in bytes at which a segment file is sealed (closed to further writes) and the next
+    /// one is started.
     pub segment_bytes: u64,
 }
 
@@ -41,12 +42,12 @@ impl Default for JournalOptions {
     }
 }
 
-/// The end of a journal: its last revision and the chain head there.
+/// The end of a journal: its last revision, and the head of its hash chain at that revision.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct JournalEnd {
     /// The last revision of the last batch, or 0 if there is none.
     pub revision: u64,
-    /// The head of the chain after that batch.
+    /// The head of the hash chain after the last batch.
     pub head: Head,
 }
 
@@ -62,8 +63,8 @@ pub struct Journal {
 }
 
 impl Journal {
-    /// Opens the journal in `directory`, or creates one at revision 0. Reads only the last segment;
-    /// [`JournalReader::verify`] reads all of them.
+    /// Opens the journal in `directory`, or creates one at revision 0. Reads the batches of only
+    /// the last segment file; [`JournalReader::verify`] reads every segment.
     pub fn open(
         disk: Arc<dyn Disk>,
         directory: &str,
@@ -253,7 +254,8 @@ impl Journal {
 
 const REWIND: &str = "the revision to rewind to";
 
-/// Checks that base revisions increase from one segment to the next.
+/// Checks that the segments' base revisions (the revision before each segment's first batch)
+/// increase from one segment to the next.
 fn check_order(segments: &Segments, stream: &Stream) -> Result<(), StoreError> {
     let headers: Vec<&Header> =
         segments.sealed().chain(std::iter::once(segments.active())).collect();

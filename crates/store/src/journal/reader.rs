@@ -28,7 +28,8 @@ struct ReadPosition {
     offset: u64,
 }
 
-/// The number of cached read positions: about the number of concurrent readers.
+/// The maximum number of cached read positions, chosen to be about the number of concurrent
+/// readers.
 const READ_POSITIONS_MAX: usize = 32;
 
 /// A snapshot of the journal's durable state.
@@ -107,7 +108,8 @@ impl Shared {
     }
 }
 
-/// A sealed segment, identified by its content hash.
+/// A sealed segment: a journal file that is complete and no longer written to, identified by its
+/// content hash.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SealedSegment {
     /// The segment's number in the journal, counting from 1.

@@ -7,9 +7,9 @@ use crate::segments::{Stream, list_segments, read_header, remove_segments_below}
 use std::sync::Arc;
 
 impl Journal {
-    /// Opens the readable part of a journal: its newest run of consecutive segments. Other segments
-    /// and corrupt ones are deleted, so use this only on a copy or an overlay. Returns `None` if
-    /// nothing is left.
+    /// Opens the readable part of a damaged journal: its newest run of consecutively numbered
+    /// segments. Corrupt segments and those before that run are deleted, so use this only on a copy
+    /// of the data or on a copy-on-write disk. Returns `None` if no segment is left.
     ///
     /// # Errors
     /// Fails on a disk error.

@@ -1,8 +1,9 @@
-//! The start of a journal: genesis, or a later point once its oldest segments have been pruned.
+//! The start of a journal: revision 0 (genesis), or a later point once its oldest segments have
+//! been pruned.
 //!
-//! A file next to the segments records the start. It is written before any segment is deleted. So
-//! an interrupted pruning is completed on the next open, and segments lost in any other way are
-//! detected.
+//! A file next to the segments records the start, and is written before any segment is deleted. The
+//! next open can therefore complete an interrupted pruning, and detect segments that were lost in
+//! any other way.
 
 use super::batch::{GENESIS, Head};
 use super::{Journal, JournalEnd};
@@ -25,9 +26,10 @@ pub struct JournalStart {
     pub segment: u64,
     /// The revision and chain head before the first batch.
     pub base: JournalEnd,
-    /// SHA-256 of the segment before the first one; zeros at genesis.
+    /// SHA-256 of the last pruned segment, or zeros if the journal has never been pruned.
     pub previous_digest: [u8; 32],
-    /// The caller's opaque summary of the pruned batches. Empty at genesis.
+    /// The caller's opaque summary of the pruned batches. Empty if the journal has never been
+    /// pruned.
     pub note: Vec<u8>,
 }
 
@@ -70,7 +72,8 @@ impl JournalStart {
         (valid && segment > 0).then(|| Self { segment, base, previous_digest, note: note.to_vec() })
     }
 
-    /// Reads the start from the journal's directory. Returns genesis if the file does not exist.
+    /// Reads the file that records where the journal starts. If the file does not exist, the
+    /// journal was never pruned, and the start is at revision 0.
     pub(super) fn read(disk: &dyn Disk, stream: &Stream) -> Result<Self, StoreError> {
         let file = join(&stream.directory, FILE);
         let size = match disk.size(&file) {

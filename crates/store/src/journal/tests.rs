@@ -290,8 +290,9 @@ fn lagging_journal_resets_to_a_peers_start() {
             disk.power_cut();
             joining = open(&disk).expect("sound");
         }
-        // The node's own checkpoint may be older than that start. The journal is then reset to the
-        // checkpoint's revision, with segment numbers that it has not used yet.
+        // The node's own checkpoint may be older than the start of the peer's journal. The node's
+        // journal is then reset to the checkpoint's revision, with segment numbers that it has not
+        // used yet.
         let older = JournalEnd { revision: 4, head: [4; 32] };
         let older_start = JournalStart { base: older, note: Vec::new(), ..beginning };
         joining.reset_to(older_start).expect("the disk has free space");

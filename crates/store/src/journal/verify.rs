@@ -80,7 +80,8 @@ fn verify_segment(
         end = JournalEnd { revision: batch.last, head };
         Ok(())
     };
-    // The writer may be in the middle of a record after `stop`, which looks like a torn tail.
+    // If `stop` is set, allow a partly written record at the end of the file, because the writer
+    // may still be appending after that revision.
     replay_segment(disk, file, number, stop.is_some(), &mut visit)?;
     Ok(end)
 }

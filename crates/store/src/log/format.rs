@@ -13,11 +13,13 @@ pub(super) enum Kind {
     Entry = 1,
     /// A truncation. The payload is the first index to remove.
     Truncate = 2,
-    /// A purge of all entries up to an index. The payload is that index, then the caller's mark.
+    /// A purge of all entries up to an index. The payload is that index, then the opaque bytes that
+    /// the caller passed to `purge_to`.
     Purge = 3,
     /// A vote. The payload is the vote's bytes.
     Vote = 4,
-    /// A committed mark. The payload is the mark's bytes.
+    /// A record of how far the log is committed. The payload is the opaque bytes that the caller
+    /// passed to `save_committed`.
     Committed = 5,
 }
 

@@ -158,7 +158,8 @@ impl Log {
         Ok(())
     }
 
-    /// Replaces the stored committed mark. It is durable after [`Log::sync`].
+    /// Replaces the stored committed mark, an opaque record of how far the log is committed. It is
+    /// durable after [`Log::sync`].
     pub fn save_committed(&mut self, committed: &[u8]) -> Result<(), StoreError> {
         let bytes = committed.len() as u64;
         StoreError::check_limit("a committed mark", bytes, RECORD_BYTES_MAX / 2)?;
@@ -191,8 +192,8 @@ impl Log {
             let first = state.first_position();
             let needed = first.map_or(active, |position| u64::from(position.segment));
             assert!(needed <= active);
-            // Delete nothing if there is no purge mark, because missing leading segments would then
-            // look like corruption.
+            // Delete no segment if the log has never been purged: without a purge record, missing
+            // leading segments would look like corruption on the next open.
             if state.purge.is_some() { needed } else { 0 }
         };
         let mut removed = 0;
@@ -234,7 +235,8 @@ impl Log {
         self.segments.roll(base, [0; 64], &opening)
     }
 
-    /// Publishes the written offset to readers, or marks the log as failed.
+    /// Tells readers how far the active segment's file has been written or, after a failed sync,
+    /// that the log has failed.
     fn publish_status<T>(&self, result: &Result<T, StoreError>) {
         let mut state = self.shared.write();
         if self.segments.check_usable().is_err() {

@@ -17,18 +17,19 @@ pub struct Entry {
     pub payload: Payload,
 }
 
-/// A snapshot of a log's bounds, vote and marks.
+/// A snapshot of a log's first and last index, its raft vote, and how far it is purged and
+/// committed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LogState {
     /// Index of the first live entry.
     pub first: Option<u64>,
     /// Index of the last live entry.
     pub last: Option<u64>,
-    /// The last purged index, and the mark stored with it.
+    /// The last purged index, and the opaque bytes that the caller stored with it.
     pub purge: Option<(u64, Payload)>,
     /// The newest vote.
     pub vote: Option<Payload>,
-    /// The newest committed mark.
+    /// The newest record of how far the log is committed, as the caller saved it.
     pub committed: Option<Payload>,
 }
 
@@ -44,7 +45,8 @@ impl LogReader {
         Self { shared }
     }
 
-    /// Returns the log's bounds, vote and marks.
+    /// Returns the log's first and last index, its raft vote, and how far it is purged and
+    /// committed.
     pub fn state(&self) -> LogState {
         let state = self.shared.read();
         LogState {

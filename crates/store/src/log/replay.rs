@@ -1,7 +1,7 @@
 //! Rebuilds a log's state from its records, oldest first.
 //!
-//! The first segments may have been deleted. The first entries then have no predecessor, and a
-//! later purge mark must cover the missing entries. This can be checked only after the last record.
+//! The oldest segments may have been deleted, and their entries with them. That is valid only if a
+//! later purge record covers the missing entries, which can be checked only after the last record.
 
 use super::Payload;
 use super::format::{Kind, split_index};

@@ -244,7 +244,7 @@ fn full_disk_rejects_writes_and_log_recovers() {
     assert_eq!(state.last, Some(5), "a failed group leaves no entries");
 }
 
-/// One call against the log and its model.
+/// An operation that the property test applies to both the log and an in-memory model of it.
 #[derive(Debug, Clone)]
 enum Call {
     Append { count: u64, size: usize },

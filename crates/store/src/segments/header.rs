@@ -16,9 +16,10 @@ pub(crate) type Tag = [u8; 64];
 pub(crate) struct Header {
     /// The segment's number in the stream, counting from 1 without gaps.
     pub(crate) number: u64,
-    /// The stream's counter (log index or journal revision) just before the first record.
+    /// The log index or journal revision just before the segment's first record.
     pub(crate) base: u64,
-    /// Stream-specific data.
+    /// Stream-specific data. The journal stores its chain head and the previous segment's SHA-256
+    /// here; the log stores zeros.
     pub(crate) tag: Tag,
 }
 

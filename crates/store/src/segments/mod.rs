@@ -40,7 +40,7 @@ pub(crate) struct Stream {
     pub(crate) extra_file: &'static str,
     /// The size at which the stream should roll to a new segment, in bytes.
     pub(crate) segment_bytes: u64,
-    /// Whether a running SHA-256 of each segment is computed as it is written.
+    /// Whether a running SHA-256 of each segment is computed while the segment is written.
     pub(crate) hashed: bool,
     /// The number of zero bytes to preallocate at a time. 0 disables preallocation.
     pub(crate) preallocate_bytes: u64,
@@ -75,7 +75,7 @@ impl Position {
 pub(crate) struct Segments {
     disk: Arc<dyn Disk>,
     stream: Stream,
-    /// The sealed segments, oldest first.
+    /// The headers of the sealed (completed) segments, oldest first.
     sealed: VecDeque<Header>,
     active: Active,
     /// The file whose sync failed. Once set, all operations fail.
@@ -109,7 +109,7 @@ impl Segments {
         self.sealed.iter()
     }
 
-    /// Returns the end of the records written to the active segment's file.
+    /// Returns the offset in the active segment's file at which the written records end.
     pub(crate) fn written(&self) -> u64 {
         self.active.written
     }
@@ -119,7 +119,8 @@ impl Segments {
         self.size() == HEADER_BYTES as u64
     }
 
-    /// Returns whether the active segment has reached its size limit and should be rolled.
+    /// Returns whether the active segment has reached its size limit, so that the next segment
+    /// should be started.
     pub(crate) fn should_roll(&self) -> bool {
         self.size() >= self.stream.segment_bytes && !self.active_is_empty()
     }

@@ -1,4 +1,5 @@
-//! Opens a stream: finds its segments, verifies them, and truncates a torn tail.
+//! Opens a stream: finds its segments, verifies them, and removes a partly written record from the
+//! end of the last one.
 
 use super::header::{HEADER_BYTES, Header};
 use super::scan::{Scanned, Scanner, bytes_before_zeros, later_record_proves_corruption};
@@ -41,7 +42,8 @@ pub(crate) struct ScannedSegments {
     stream: Stream,
     /// The sealed segments, oldest first.
     sealed: VecDeque<Header>,
-    /// The last segment and the end of its last intact record, if there is any segment.
+    /// The last segment's header and the offset at which its last intact record ends. `None` if
+    /// there are no segments.
     last: Option<(Header, u64)>,
 }
 
@@ -190,8 +192,8 @@ pub(crate) fn replay_segment(
     }
 }
 
-/// Returns whether the invalid bytes at `offset` are just the end of the last segment: preallocated
-/// zeros, or a torn write.
+/// Returns whether the invalid bytes at `offset` are a harmless end of the last segment, rather
+/// than corruption: preallocated zeros, or a write interrupted by a power cut.
 fn is_torn(
     disk: &dyn Disk,
     file: &str,

@@ -9,7 +9,8 @@ use store::journal::{Journal, JournalEnd, JournalOptions, JournalStart};
 
 pub struct JournalSubject;
 
-/// The chain heads written at each revision, and the last revision that must survive.
+/// What must hold after a power cut: the journal reaches at least revision `end`, and its chain
+/// head is one of the `heads` written at its last revision.
 #[derive(Clone, Default)]
 pub struct JournalGuarantee {
     end: u64,
@@ -95,12 +96,14 @@ impl Subject for JournalSubject {
     }
 }
 
-/// Returns the note for a pruning up to `revision`. It is empty at genesis.
+/// Returns the test note that is stored when the journal is pruned up to `revision`. The note is
+/// empty for revision 0, where nothing is pruned.
 fn note(revision: u64) -> Vec<u8> {
     if revision == 0 { Vec::new() } else { revision.to_le_bytes().to_vec() }
 }
 
-/// Prunes some of the oldest segments, which never affects the confirmed end.
+/// Prunes some of the oldest segments. Pruning does not change the last revision that must survive
+/// a power cut.
 fn prune_some(journal: &mut Journal, rng: &mut Random) -> Result<(), StoreError> {
     let sealed = journal.reader().sealed();
     match sealed.get(rng.below(sealed.len() as u64 + 1) as usize) {
@@ -109,7 +112,8 @@ fn prune_some(journal: &mut Journal, rng: &mut Random) -> Result<(), StoreError>
     }
 }
 
-/// Resets the journal to a point past its end, as a lagging node does. The end never moves back.
+/// Resets the journal to a revision past its end, as a lagging node does. The journal's last
+/// revision therefore only increases.
 fn reset_past_end(
     journal: &mut Journal,
     guarantee: &mut JournalGuarantee,

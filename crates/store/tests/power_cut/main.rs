@@ -14,7 +14,8 @@ use store::checkpoint::Checkpoints;
 use store::disk::{Disk, MemoryDisk, RecordingDisk};
 use store::log::{Log, LogOptions, Payload};
 
-/// The default number of cuts per structure. Each is followed by another during recovery.
+/// The default number of power cuts per storage structure under test. Each is followed by another
+/// cut during recovery.
 const CUTS: u64 = 200;
 
 /// The maximum number of operations before a power cut.
@@ -38,20 +39,23 @@ impl Random {
     }
 }
 
-/// A structure under test: its workload, and the check after a cut.
+/// A storage structure under test (log, journal or checkpoints): its workload, and the check to run
+/// after a power cut.
 trait Subject {
     /// The data that had been confirmed durable at some point.
     type Guarantee: Clone + Default;
 
     /// Opens the structure on `disk` and performs up to [`OPERATIONS_MAX`] random operations.
-    /// Returns each guarantee with the number of recorded steps at which it was given.
+    /// Returns the states that were confirmed durable along the way, each with the number of disk
+    /// changes recorded by then.
     fn run_workload(
         disk: &RecordingDisk,
         previous: &Self::Guarantee,
         rng: &mut Random,
     ) -> Result<Vec<(usize, Self::Guarantee)>, StoreError>;
 
-    /// Opens a crash image and checks it against a guarantee. The error describes what was lost.
+    /// Opens a disk as a crash left it, and checks that the data in `guarantee` survived. The error
+    /// describes what was lost.
     fn check(disk: Arc<dyn Disk>, guarantee: &Self::Guarantee) -> Result<(), String>;
 }
 
@@ -66,8 +70,8 @@ fn run<S: Subject>(seed: u64, fake_syncs: bool) -> Result<(), String> {
         let guarantees = S::run_workload(&disk, &guarantee, &mut rng)
             .map_err(|error| format!("work in round {round}: {error}"))?;
         let cut = rng.below(disk.steps() as u64 + 1) as usize;
-        // Take the last guarantee given before the cut. If this round gave none by then, the
-        // previous one still applies.
+        // Take the last state that was confirmed durable before the power cut. If this round
+        // confirmed none by then, the state from the previous round still applies.
         guarantee =
             guarantees.into_iter().rfind(|(step, _)| *step <= cut).map_or(guarantee, |(_, p)| p);
         let image =
@@ -88,8 +92,9 @@ fn run<S: Subject>(seed: u64, fake_syncs: bool) -> Result<(), String> {
     Ok(())
 }
 
-/// Usually cuts power. Sometimes only kills the process, leaving unsynced data for the next power
-/// cut.
+/// Returns the disk as a crash after `cut` changes would leave it. The crash is usually a power
+/// cut. One time in four, only the process is killed, which leaves unsynced data exposed to the
+/// next power cut.
 fn cut_at(disk: &RecordingDisk, cut: usize, rng: &mut Random) -> Result<MemoryDisk, String> {
     let (kill, seed) = (rng.below(4) == 0, rng.below(u64::MAX));
     let image = if kill { disk.image_after_kill(cut, seed) } else { disk.crash_image(cut, seed) };
@@ -226,7 +231,8 @@ impl Subject for LogSubject {
                 guarantees.push((disk.steps(), state.clone()));
             }
         }
-        // Later writes may also survive, so the check must know about them.
+        // Writes made after a sync may also survive a power cut, so give every guarantee the full
+        // list of written payloads.
         let written = state.written;
         guarantees.iter_mut().for_each(|(_, guarantee)| guarantee.written.clone_from(&written));
         Ok(guarantees)
@@ -416,7 +422,8 @@ fn data_loss_is_detected_when_syncs_are_fake() {
     expect_loss::<CheckpointSubject>();
 }
 
-/// A control that uses none of this crate's structures: append, sync and count bytes.
+/// A control experiment on the simulated disk alone, without a log, journal or checkpoints: appends
+/// to a plain file, syncs it, and counts the runs that lose synced bytes.
 #[test]
 fn plain_appends_are_lost_only_when_syncs_are_fake() {
     let lost = |fake_syncs: bool| {

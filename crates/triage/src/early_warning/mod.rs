@@ -9,7 +9,8 @@ pub(crate) type Band = (i16, u8);
 /// Points for supplemental oxygen.
 const OXYGEN_POINTS: u8 = 2;
 
-/// Points for not being alert.
+/// The early warning points scored by a patient whose level of consciousness is anything other than
+/// alert.
 const NOT_ALERT_POINTS: u8 = 3;
 
 /// The scoring bands of each measure.

@@ -22,7 +22,8 @@ fn with(measure: Measure, value: i16) -> Findings {
 #[test]
 fn measures_score_as_in_the_chart() {
     use Measure::{HeartRate, OxygenSaturation, RespiratoryRate, Systolic, TemperatureTenths};
-    // Each value is the last of its band or the first of the next.
+    // The chart lists (value, points) pairs at the edges of each scoring band, so that every
+    // boundary is tested from both sides.
     let chart: [(Measure, &[(i16, u8)]); 5] = [
         (
             RespiratoryRate,

@@ -7,8 +7,8 @@ use i18n::{Message, t};
 use ledger::model::Triage;
 use ledger::model::Triage::{Blue, Green, Orange, Red, Yellow};
 
-/// The version of the table. Increment it for any change to the table or to the early warning
-/// bands. Rule numbers are specific to a version.
+/// The version of the rule table. Increment it for any change to the table or to the scoring bands
+/// of the early warning score. Rule numbers are specific to a version.
 pub const VERSION: u32 = 4;
 
 /// The oldest version whose rule numbers have the same meaning as in this one.

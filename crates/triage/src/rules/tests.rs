@@ -28,9 +28,10 @@ use ledger::model::Triage::{self, Green, Orange, Red, Yellow};
 const OBSERVED: &str = "Triage obstétrico, Observación (second-hand: slides)";
 const INTERVIEW: &str = "Triage obstétrico, Interrogatorio (second-hand: slides)";
 const VITAL: &str = "Triage obstétrico, Signos vitales (second-hand: slides)";
-/// Cites a form in a clinic application that has the same rows as the slides. It is used where the
-/// slides end or do not show a cell's column. It is weak evidence, because it adapts the table: its
-/// yellow blood pressure starts at 121/81, not at 131/91.
+/// The citation for a triage form in a clinic application, which has the same rows as the slides
+/// cited above. It is used where the slides end or do not show a cell's colour. It is weak
+/// evidence, because the form adapts the chart: its yellow blood pressure starts at 121/81, not at
+/// 131/91.
 const FORM: &str = "Triage obstétrico (second-hand: an adapted form)";
 
 /// WHO, "Emergency Triage Assessment and Treatment (ETAT). Manual for participants" (2005), as
@@ -39,7 +40,8 @@ const MANUAL_67: &str = "ETAT manual 2005, Chart 2, p. 67 (second-hand)";
 /// WHO, "Pocket book of hospital care for children" (2nd edition, 2013), as copied in
 /// github.com/fhir-fli/orbweaver, `assets/topics/who_triage_chart2.yaml`.
 const BOOK_6: &str = "Pocket book 2013, Chart 2, p. 6 (second-hand)";
-/// The same book, as cited in github.com/clay-good/sophiewell.com, `docs/spec-v1547.md`.
+/// WHO, "Pocket book of hospital care for children" (2nd edition, 2013), as cited in
+/// github.com/clay-good/sophiewell.com, `docs/spec-v1547.md`.
 const BOOK_2_TO_6: &str = "Pocket book 2013, pp. 2-6 (second-hand)";
 
 /// The citation, the chart cell, the colour of its column, and the rule table's result.
@@ -63,8 +65,8 @@ enum Finding {
     Awake(Consciousness),
 }
 
-/// Findings cannot record that a sign is absent, so such cells are tested with an alert patient
-/// without signs.
+/// The case for chart cells that say a sign is absent, such as "no convulsions". Findings cannot
+/// record an absence, so the case is an alert patient without signs.
 const NO_SIGN: Case = Meets(&[Awake(Alert)], None);
 /// The one sign `PreeclampsiaSymptoms` covers several cells of the chart.
 const PREECLAMPSIA: Case = Meets(&[Has(Sign::PreeclampsiaSymptoms)], Some(Red));
@@ -120,8 +122,8 @@ const OBSTETRIC: &[Row] = &[
     (FORM, "a chronic illness", Yellow, NoFinding),
     (FORM, "no chronic illness", Green, NO_SIGN),
 
-    // The slides write ranges with < and >. The endpoints are read as inclusive, or they would fit
-    // no cell.
+    // The source slides write ranges with < and >. The endpoints are read as inclusive, because
+    // otherwise a value on an endpoint would belong to no cell of the chart.
     (VITAL, "160/110 or more", Red, Meets(&[Is(Systolic, 160)], Some(Red))),
     (VITAL, "160/110 or more", Red, Meets(&[Is(Diastolic, 110)], Some(Red))),
     (VITAL, "131/91 to 159/109", Yellow, Meets(&[Is(Systolic, 159)], Some(Yellow))),
@@ -202,7 +204,8 @@ const ETAT: &[Row] = &[
 
     (BOOK_6, "under 2 months", Yellow, Meets(&[Is(AgeMonths, 0), Awake(Alert)], Some(Orange))),
     (BOOK_6, "under 2 months", Yellow, Meets(&[Is(AgeMonths, 1), Awake(Alert)], Some(Orange))),
-    // The rule requires one finding besides the age.
+    // The rule for infants under 2 months requires one finding besides the age, so the age alone
+    // gives no suggestion.
     (BOOK_6, "under 2 months", Yellow, Below(&[Is(AgeMonths, 1)], None)),
     // The chart gives no threshold for fever or for pain, so these values are examples.
     (BOOK_6, "very high temperature", Yellow,
@@ -263,8 +266,8 @@ fn check(rows: &[Row], patient: &Findings, source: Source) -> Vec<&'static str> 
     unmatched.iter().map(|rule| rule.description.texts().en).collect()
 }
 
-/// Maps a level to the three colours of both sources: orange counts as yellow, and no suggestion as
-/// green.
+/// Maps a triage level to the three colours that the obstetric and ETAT charts use: orange counts
+/// as yellow, and no suggestion as green.
 fn colour_of(level: Option<Triage>) -> Triage {
     match level {
         Some(Red) => Red,

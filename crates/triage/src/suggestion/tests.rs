@@ -19,7 +19,8 @@ fn adult() -> Findings {
     Findings { age_months: Some(480), ..Findings::default() }
 }
 
-/// Returns an adult with all seven parameters recorded and a score of 0.
+/// Returns an adult with all seven parameters of the early warning score recorded, and a score of
+/// 0.
 fn healthy_adult() -> Findings {
     Findings {
         respiratory_rate: Some(16),

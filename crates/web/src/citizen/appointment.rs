@@ -17,7 +17,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let (commitment, id) = (&booking.commitment, with("id", booking.commitment.id));
     let remote = teleconsultation::details(context, &booking).await?;
     let mut successor = None;
-    // A booking that was moved before feature level 9 does not name its successor.
+    // A booking that was moved before feature level 9 does not name the booking that replaced it,
+    // so search the patient's bookings for that one.
     if commitment.status() == Status::Transferred && commitment.transferred_to.is_empty() {
         let mut own = super::own_permissions(context).await?.commitments.into_iter();
         successor = own.find(|entry| code(&entry.transferred_from) == commitment.id.to_string());
@@ -91,8 +92,8 @@ fn actions(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
                 }
             }
             @if let Some(position) = booking.destination().position.filter(|_| !is_remote) {
-                // An external link that the user chooses to follow. It sends only the facility's
-                // position.
+                // Link to an external map. Nothing is sent there unless the user follows the link,
+                // and then only the facility's position.
                 @let map = with("mlat", position.latitude)
                     .with("mlon", position.longitude)
                     .with("zoom", 16);

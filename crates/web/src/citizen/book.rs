@@ -45,7 +45,7 @@ fn next_url(context: &RequestContext<'_>, name: &str, answer: impl std::fmt::Dis
     answers(context).with(name, answer).to_url("book")
 }
 
-/// Renders the first unanswered question.
+/// Renders the booking wizard's first unanswered question.
 pub async fn next_question(context: &RequestContext<'_>) -> PageResult {
     if !context.fields.has("for") {
         specialty_page(context, "for")
@@ -153,7 +153,9 @@ async fn place(context: &RequestContext<'_>) -> PageResult {
             Bookings.search_places(SearchPlacesRequest {
                 need: need.clone(),
                 hours,
-                // Consent cannot be requested during a move or between two same-day bookings.
+                // Include places that need the patient's consent only for a verified account and a
+                // single new booking. Consent cannot be requested when moving an appointment or
+                // booking two on the same day.
                 ask: context.caller.verified && !moves && also.is_none(),
                 same_day: also.into_iter().collect(),
                 limit: PLACES_SHOWN,
@@ -283,7 +285,8 @@ pub async fn hours(context: &RequestContext<'_>) -> PageResult {
         .await
 }
 
-/// Renders the review page. A user who returns here after booking is redirected to the booking.
+/// Renders the page on which the user reviews the chosen slot before booking it. A user who returns
+/// here after booking is redirected to the booking.
 pub async fn check(context: &RequestContext<'_>) -> PageResult {
     let (slot, own) =
         (hours::find_slot(context).await?, super::own_permissions(context).await?.commitments);

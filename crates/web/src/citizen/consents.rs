@@ -88,7 +88,8 @@ pub async fn dispute(context: &RequestContext<'_>) -> PageResult {
     layout::redirect("permissions?reported=1")
 }
 
-/// Lists the reads of the patient's data, and decisions about them, by other people.
+/// Lists the events in which other people read the patient's data or made decisions about the
+/// patient.
 pub async fn access_log(context: &RequestContext<'_>) -> PageResult {
     let (mut all, mut from) = (Vec::new(), context.fields.text("from").to_owned());
     // Fetch several pages, because most events are the patient's own and are filtered out. Every

@@ -10,7 +10,8 @@ use maud::html;
 use output::drawing::QrImage;
 use wire::v1::{self, CredentialStatus};
 
-/// The validity of an on-screen code, in days. It is short because screenshots are easily shared.
+/// How long the credential's on-screen QR code is valid, in days. It is short because screenshots
+/// are easily shared.
 const VALID_DAYS: u32 = 7;
 
 /// Fetches the user's registry record. Returns an empty one for an unverified account.
@@ -22,7 +23,8 @@ pub async fn person(context: &RequestContext<'_>) -> Result<v1::Person, PageErro
     Ok(rpc!(context, People.get_person(GetPersonRequest { person }))?.person.unwrap_or_default())
 }
 
-/// Signs the user's credential code, or returns the text that explains why there is none.
+/// Signs a short-lived copy of the user's credential for the on-screen QR code, or returns the
+/// message that explains why there is none.
 fn sign_credential(
     context: &RequestContext<'_>,
     person: &v1::Person,

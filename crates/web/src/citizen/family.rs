@@ -17,14 +17,15 @@ use wire::v1::RepresentationKind;
 const OWN_ACCOUNT_PAGES: [&str; 6] =
     ["credential", "code.png", "subscription", "family", "dismiss", "whom"];
 
-/// Pages about consents and history, which helpers may not open.
+/// Pages about consents and history. A representative of the kind `Helper`, who may only book,
+/// cannot open them.
 const NO_HELPER_PAGES: [&str; 4] = ["permissions", "seen", "receipt", "verify"];
 /// Pages that need a verified account.
 const VERIFIED_PAGES: [&str; 6] =
     ["subscription", "credential", "family", "permissions", "seen", "receipt"];
 
-/// Switches the request to act for the person in its path. Returns whether the page is available to
-/// representatives.
+/// Switches the request to act for the represented person that its `for-KEY/` path identifies.
+/// Returns whether the requested page is available to representatives.
 pub fn act_for(context: &mut RequestContext<'_>) -> Result<bool, PageError> {
     let representation =
         context.caller.represents.iter().find(|entry| key(entry) == context.subject_key).cloned();
@@ -33,7 +34,8 @@ pub fn act_for(context: &mut RequestContext<'_>) -> Result<bool, PageError> {
     })?;
     context.acting_for = Some(representation.clone());
     context.present_patient = Uuid::from_slice(&representation.person).unwrap_or_default().into();
-    // A helper cannot give consent, just like an unverified account.
+    // A representative of the kind `Helper` cannot give consent, so treat them like an unverified
+    // account, which cannot either.
     context.caller.verified = representation.kind() != RepresentationKind::Helper;
     context.caller.person = representation.person;
     context.caller.represents.clear();
@@ -74,7 +76,8 @@ pub async fn choose_patient(context: &RequestContext<'_>) -> PageResult {
 /// Renders the people that the user represents, and the user's representatives.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let representatives = credential::person(context).await?.representatives;
-    // The read above was linearizable, so this read, which follows it, is up to date too.
+    // The read above was linearizable, so the server has caught up and this second read is also up
+    // to date.
     let represented = crate::request::caller::caller(context, &context.token).await?.represents;
     let list = |title: Message, cards: Vec<Markup>| {
         html! {

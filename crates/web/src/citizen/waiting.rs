@@ -1,5 +1,5 @@
-//! The patient's waiting lists. A slot offered from a list is a hold, and appears on the home page
-//! like any other hold.
+//! The patient's waiting lists. A slot offered from a waiting list is held for the patient, and
+//! appears on the home page like any other hold.
 
 use super::{book, credential};
 use crate::components::{booking, forms, layout, places};
@@ -20,7 +20,8 @@ fn approximate_distance(from: v1::Position, latitude: f64, longitude: f64) -> u6
     (((latitude - from.latitude).powi(2) + east.powi(2)).sqrt() * 1e4) as u64
 }
 
-/// Lists the nearest facilities of the user's institution that offer the service, full or not.
+/// Lists the nearest facilities of the user's institution that offer the service, whether or not
+/// they have free slots.
 pub async fn nearby_facilities(context: &RequestContext<'_>) -> PageResult {
     let need = book::need(context)?;
     let (need_label, from) = (context.need(Some(&need)), need.near.unwrap_or_default());

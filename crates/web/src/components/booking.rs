@@ -17,14 +17,15 @@ use wire::v1::{self, BasisKind, CommitmentStatus as Status, Modality};
 pub struct BookingView {
     /// The hold or booking.
     pub commitment: v1::Commitment,
-    /// Its facility.
+    /// The facility at which the place is held or booked.
     pub facility: v1::Facility,
-    /// The teleconsultation that it belongs to.
+    /// The teleconsultation that the booking belongs to, if any.
     pub teleconsultation: Option<v1::Teleconsultation>,
     /// The facility on the patient's end of a teleconsultation. Unset in the ward portal, where
     /// each facility sees its own booking.
     patient_facility: Option<v1::Facility>,
-    /// The other holds of the same atomic group that the user may see.
+    /// The other holds that were granted together with this one, limited to those that the user may
+    /// see.
     group_holds: Vec<Self>,
 }
 
@@ -38,7 +39,7 @@ pub fn url(id: impl std::fmt::Display) -> String {
     with("id", id).to_url("booking")
 }
 
-/// Returns the URL of the first grant in a response.
+/// Returns the URL of the page of the first hold or booking that a response grants.
 pub fn grant_url(response: &v1::GrantResponse) -> String {
     url(response.grants.first().map_or(0, |grant| grant.id))
 }
@@ -55,7 +56,8 @@ impl BookingView {
         Self::fetch(context, id).await.map(Some)
     }
 
-    /// Fetches a booking by ID, with the other holds of its group.
+    /// Fetches a hold or booking by ID. For a hold, also fetches the other holds that were granted
+    /// together with it.
     pub async fn fetch_with_group(
         context: &RequestContext<'_>,
         id: u64,
@@ -72,7 +74,7 @@ impl BookingView {
         Ok(fetched)
     }
 
-    /// Creates a list entry, with only the data for its slip.
+    /// Creates a view for use in a list, without teleconsultation details or related holds.
     const fn list_entry(commitment: v1::Commitment, facility: v1::Facility) -> Self {
         Self {
             commitment,
@@ -261,8 +263,8 @@ impl BookingView {
         }
     }
 
-    /// Renders the follow-ups of an ended booking: a link to its successor, or for staff a button
-    /// to undo the cancellation.
+    /// Renders the next steps for an ended booking: a link to the booking that replaced it or, for
+    /// staff, a button to undo the cancellation.
     fn follow_ups(&self, context: &RequestContext<'_>) -> Markup {
         let (commitment, successor) = (&self.commitment, code(&self.commitment.transferred_to));
         let is_staff = matches!(context.portal, Some(Portal::Desk | Portal::Ward));

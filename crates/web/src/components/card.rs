@@ -14,13 +14,13 @@ use wire::v1::person_reference::Person;
 /// input is read as a scanned credential.
 const TYPED_CHARACTERS_MAX: usize = 36;
 
-/// Returns today's date as used for credential validity.
+/// Returns today's date, in the form used to check a credential's validity.
 pub fn today(context: &RequestContext<'_>) -> Day {
     ledger::model::Day::of(context.now).into()
 }
 
-/// Parses a credential code, a CURP or a person's ID. Also returns the credential's generation, or
-/// 0 for the other two.
+/// Parses a scanned credential, a CURP or a person's ID. Also returns the credential's generation
+/// number, which is 0 for a CURP or an ID.
 pub fn identify(context: &RequestContext<'_>, text: &str) -> Result<(Person, u32), PageError> {
     let invalid = |text: Message| PageError::InvalidInput(context.translate(text).to_owned());
     if let Ok(number) = values::person(text.trim()) {
@@ -50,13 +50,14 @@ pub fn identify(context: &RequestContext<'_>, text: &str) -> Result<(Person, u32
     ))
 }
 
-/// Returns the last digits of a person's ID, enough to distinguish the patients of one desk or
-/// family.
+/// Returns the last digits of a person's ID, which are enough to tell apart the patients at one
+/// desk or in one family.
 pub fn short_id(number: &[u8]) -> String {
     number.iter().skip(14).map(|byte| format!("{byte:02X}")).collect()
 }
 
-/// Returns the ID of the demo patient, since demo users have no credential.
+/// Returns the person ID of the demo's patient, so that demo users, who have no credential to scan,
+/// can select a patient.
 pub async fn demo_person(context: &RequestContext<'_>) -> Option<Uuid> {
     let token = crate::request::caller::demo_token(context, Portal::Citizen).await?;
     Uuid::from_slice(&crate::request::caller::caller(context, &token).await.ok()?.person).ok()

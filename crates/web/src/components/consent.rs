@@ -21,8 +21,8 @@ use wire::v1::{self, Channel};
 /// may be moved or a stay extended.
 const DAYS_AFTER_VISIT: u64 = 30;
 
-/// Returns how the patient's statement is given: in their own account, or at the counter with the
-/// user as witness.
+/// Returns how the patient gives a consent statement: through their own account in the citizen
+/// portal, or else at the counter with the signed-in staff member as witness.
 pub fn consent_statement(context: &RequestContext<'_>) -> Option<v1::Utterance> {
     let clerk = context.caller.author.filter(|_| context.portal != Some(Portal::Citizen));
     let channel = if clerk.is_some() { Channel::Counter } else { Channel::App };
@@ -54,7 +54,8 @@ pub fn is_in_force(context: &RequestContext<'_>, consent: &v1::Consent) -> bool 
 /// Renders the institutions, purposes and end date of a consent or a judicial order.
 pub fn scope(context: &RequestContext<'_>, scope: Option<&v1::Scope>) -> Markup {
     let scope = scope.cloned().unwrap_or_default();
-    // The end is exclusive: a scope that ends at midnight lasts through the day before.
+    // The end time is exclusive, so step back one microsecond: a consent that ends at midnight is
+    // shown as valid through the day before.
     let last = Moment::from_micros(datetime::moment(scope.until_time).micros().saturating_sub(1));
     let until = context.day_of(timestamp(last), NO_FACILITY);
     html! {
@@ -153,7 +154,8 @@ pub fn request_card(context: &RequestContext<'_>, hold: &BookingView) -> Markup 
     }
 }
 
-/// Records the patient's answer. On consent, also confirms the hold if the user created it.
+/// Records the patient's answer to a consent request. If the patient consents, also confirms the
+/// hold, provided that the signed-in user created it.
 pub async fn answer(context: &RequestContext<'_>) -> PageResult {
     let until_time = context.fields.parsed("until").map(Moment::from_seconds).and_then(timestamp);
     let granted = until_time.is_some();

@@ -83,7 +83,9 @@ impl RequestContext<'_> {
         tables::zone_label(name).into_language(self.language)
     }
 
-    /// Renders a text with the time elapsed in place of `{}`. The page's script keeps it ticking.
+    /// Renders a text that includes the time elapsed since `time`. The closure `text` builds the
+    /// text around the placeholder that it is given. The page's script keeps the elapsed time up to
+    /// date.
     pub fn elapsed(&self, text: impl FnOnce(&str) -> String, time: Option<Timestamp>) -> Markup {
         let text = text("{}");
         let (before, after) = text.split_once("{}").unwrap_or((&text, ""));

@@ -18,7 +18,7 @@ impl RequestContext<'_> {
     }
 
     /// Converts a parse error to an invalid-input error that names the field, for forms with
-    /// several.
+    /// several fields.
     pub fn invalid_field(&self, label: &str, error: &input::values::ValueError) -> PageError {
         PageError::InvalidInput(format!("{label}: {}", error.texts().into_language(self.language)))
     }

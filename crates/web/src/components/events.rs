@@ -63,7 +63,8 @@ pub fn describe(context: &RequestContext<'_>, event: &v1::Event) -> String {
     }
     match &change.purposes[..] {
         [] => text,
-        // Omit the purposes of a read that needed no legal basis.
+        // Omit the purposes if the data was read without acting for an institution, which needs no
+        // legal basis.
         _ if change.kind() == person_change::Kind::Disclosed
             && change.institution_code.is_empty() =>
         {

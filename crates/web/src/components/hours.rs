@@ -38,7 +38,7 @@ impl From<TimePreference> for Message {
     }
 }
 
-/// The page size of the list of days, and of the list of times within a day.
+/// The page sizes of the list of days (14) and of the list of times within a day (48).
 const PAGE_SIZES: [i32; 2] = [14, 48];
 
 /// Returns the hours filter selected by the `part` field, an index into [`TimePreference`].
@@ -63,7 +63,8 @@ pub fn quota_suffix(context: &RequestContext<'_>, quota: i32) -> String {
     }
 }
 
-/// Returns a suffix with the time at the user's own facility, if it differs.
+/// Returns a suffix that gives `time` in the local time of the user's own facility, `here`. It is
+/// empty if the clocks there and in `zone` agree.
 pub fn own_time_suffix(
     context: &RequestContext<'_>,
     time: Option<prost_types::Timestamp>,
@@ -203,8 +204,8 @@ fn choice(
     )
 }
 
-/// Returns the slot identified by `service`, `start` and optionally `by`, preferring one with free
-/// capacity.
+/// Returns the slot identified by the request fields `service`, `start` and optionally `by` (the
+/// practitioner). If several slots match, prefers one with free capacity.
 pub async fn require_slot(context: &RequestContext<'_>) -> Result<v1::Slot, PageError> {
     find_slot(context)
         .await?

@@ -1,4 +1,5 @@
-//! The server-sent event stream that signals a screen to reload its page. It carries no data.
+//! The server-sent event stream that tells an open page to refresh itself. The events carry no data
+//! about what changed.
 
 use crate::components::layout;
 use crate::limits::{LIVE_KEEP_ALIVE, LIVE_STREAM_LIFETIME, LIVE_UPDATE_INTERVAL};
@@ -18,8 +19,8 @@ pub fn for_resource(context: &RequestContext<'_>, name: String) -> PageResult {
     events(context, name, LIVE_KEEP_ALIVE, KEEP_ALIVE_EVENT)
 }
 
-/// Returns a stream that signals a change at every update interval, for screens that show the whole
-/// country.
+/// Returns a stream that signals a change at every update interval, whether or not anything
+/// changed. It is for pages that show the whole country.
 pub fn always(context: &RequestContext<'_>) -> PageResult {
     events(context, String::new(), Duration::ZERO, CHANGED)
 }
@@ -37,9 +38,9 @@ fn events(
         let changed = timeout(wait, changes.next()).await;
         Some((changed.map_or(Some(on_idle), |changed| changed.map(|()| CHANGED))?, changes))
     });
-    // Start with a change, in case one happened between loading the page and opening the stream.
-    // Jitter the lifetime, so that screens opened together, as after a restart, do not reconnect
-    // together.
+    // Send a change event first, in case something changed between loading the page and opening the
+    // stream. Randomise the stream's lifetime, so that pages opened at the same time, such as after
+    // a restart, do not all reconnect at once.
     let lifetime = LIVE_STREAM_LIFETIME.mul_f64(rand::random_range(0.5..1.0));
     let all = stream::iter([CHANGED]).chain(later).take_until(sleep(lifetime));
     let body = axum::body::Body::from_stream(all.map(Ok::<_, Infallible>));

@@ -1,6 +1,7 @@
 //! Receipts: a server's signed proof that a revision is in the journal, and the page that verifies
-//! one. A receipt holds only hashes, because a journal batch also concerns other people. The
-//! booking's event at that revision is looked up with the user's own permissions.
+//! one. A receipt holds only hashes, because the journal batch that it covers also has events about
+//! other people. To show the booking's event at that revision, the page looks it up with the user's
+//! own permissions.
 
 use crate::components::{events, forms, layout};
 use crate::request::context::RequestContext;
@@ -62,7 +63,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 }
 
 fn parse(text: &str) -> Option<(u64, Option<u64>, v1::ProveResponse)> {
-    // Mail clients wrap long lines.
+    // Remove all whitespace from the proof, because mail clients wrap long lines.
     let line: String = text.split_once(PROOF_PREFIX)?.1.split_whitespace().collect();
     let fields = Fields::read(line.as_bytes());
     let proof = v1::ProveResponse::decode(&BASE64.decode(fields.text("proof")).ok()?[..]).ok()?;

@@ -6,7 +6,7 @@ use crate::request::error::PageResult;
 use i18n::t;
 use maud::html;
 
-/// Renders the buttons that create or revoke the URL.
+/// Renders the buttons that create or revoke the calendar subscription URL.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let fields = context.fields.only(&["service"]);
     let body = html! {
@@ -23,7 +23,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     context.page(t!(context, "web-appointments-calendar"), body)
 }
 
-/// Creates or revokes the URL.
+/// Creates or revokes the calendar subscription URL.
 pub async fn create_or_revoke(context: &RequestContext<'_>) -> PageResult {
     let service = context.fields.text("service").to_owned();
     if context.fields.has("end") {
@@ -43,7 +43,7 @@ pub async fn create_or_revoke(context: &RequestContext<'_>) -> PageResult {
     context.page(t!(context, "web-appointments-calendar"), body)
 }
 
-/// Serves the calendar identified by the `secret` field. It omits facility names as well as
+/// Serves the calendar identified by the `secret` field. Its entries omit facility names and
 /// specialties, because third-party calendar servers fetch it.
 pub async fn feed(context: &RequestContext<'_>) -> PageResult {
     let response = rpc!(

@@ -1,4 +1,5 @@
-//! One patient at the desk: identification, care need, and available places.
+//! A case, which is one patient's visit to the desk: identification, care need, and available
+//! places.
 
 use crate::components::booking::BookingView;
 use crate::components::forms::{self, TextInput};
@@ -18,7 +19,8 @@ use output::tables::labels;
 use wire::v1::person_reference::Person;
 use wire::v1::{self, BasisKind, ErrorReason};
 
-/// Opens a case from a credential or CURP, registering the patient if needed.
+/// Opens a case (one patient's visit to the desk) from a scanned credential or a CURP, registering
+/// the patient if needed.
 pub async fn open(context: &RequestContext<'_>) -> PageResult {
     let typed = context.fields.text("card").trim();
     if !context.fields.has("unknown")
@@ -49,8 +51,8 @@ async fn url_for_number(context: &RequestContext<'_>, typed: &str) -> Option<Str
     Some(with("id", id).to_url(if is_booking { "booking" } else { "referral" }))
 }
 
-/// Renders links to the holds, bookings and referrals made for the same patient in other cases
-/// saved in this browser.
+/// Renders links to the holds, bookings and referrals made for the same patient in earlier visits
+/// to the desk (cases) that this browser has saved.
 pub fn earlier_case_links(context: &RequestContext<'_>, case: &Case) -> Markup {
     let mut all = Case::all(context);
     all.retain(|other| {
@@ -119,19 +121,22 @@ async fn identify(context: &RequestContext<'_>) -> Result<Case, PageError> {
     Ok(case.with("covered", &covered).with("permitted", permitted))
 }
 
-/// Returns the URL of the hold, booking or referral created for a case.
+/// Returns the URL of the hold, booking or referral that was created during this desk visit
+/// (`case`), if any.
 pub fn created_url(case: &Case) -> Option<String> {
     case.0.has("made").then(|| format!("{HOME}{}", case.0.text("made")))
 }
 
-/// Returns the case in the `case` field.
+/// Returns the saved desk visit that the request's `case` field names. Fails if this browser no
+/// longer has it.
 pub fn require_case(context: &RequestContext<'_>) -> Result<Case, PageError> {
     Case::from_request(context).ok_or_else(|| {
         PageError::InvalidInput(t!(context, "web-desk-patient-record-no-longer").to_owned())
     })
 }
 
-/// A case with its parsed need and triage level.
+/// A patient's visit to the desk (a case), with the care need and triage level parsed from the
+/// clerk's input.
 struct CaseNeed {
     case: Case,
     need: v1::Need,
@@ -162,8 +167,8 @@ fn case_query(context: &RequestContext<'_>) -> Fields {
     context.fields.only(&["case", "need"])
 }
 
-/// Accepts the typed need. It goes into the URL only if it parses, because other text might contain
-/// a name.
+/// Handles the care need that the clerk typed. The text goes into the URL only if it parses as a
+/// need, because other text might contain a patient's name.
 pub async fn submit_need(context: &RequestContext<'_>) -> PageResult {
     let Ok(case_need) = CaseNeed::read(context) else { return Box::pin(page(context)).await };
     case_need.case.with("need", context.fields.text("need")).save(context);
@@ -179,7 +184,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         ))
         .await;
     };
-    // If the search fails, the clerk can still enter another need.
+    // Show a failed search as an error on the input, so that the clerk can enter another need.
     let searched = async || search(context, &CaseNeed::read(context)?).await;
     let (results, error) = match context.fields.has("need") {
         true => searched().await.map_or_else(

@@ -60,7 +60,8 @@ pub async fn record(context: &RequestContext<'_>) -> PageResult {
         Purpose::Teleconsultation,
         Purpose::ReferralDocuments,
     ];
-    // Round to whole days, so that a resubmitted form is the same request.
+    // Count the validity from the start of today instead of from now, so that resubmitting the form
+    // produces an identical request.
     let until =
         ledger::model::Day::of(context.now).start().plus_seconds((VALID_DAYS + 1) * DAY_SECONDS);
     let scope = v1::Scope {
@@ -153,7 +154,8 @@ fn find(context: &RequestContext<'_>, error: Option<&str>) -> PageResult {
     )
 }
 
-/// Marks the patient of the consent `id` as present in later calls, and returns the consent's ID.
+/// Marks the patient who gave the consent in the `id` field as present at the desk for the later
+/// calls of this request. Returns the consent's ID.
 async fn mark_patient_present(context: &RequestContext<'_>) -> Result<u64, PageError> {
     let record = fetch_consent(context).await?;
     context.present_patient.get_or_init(|| Uuid::from_slice(&record.person).unwrap_or_default());
@@ -174,7 +176,8 @@ pub async fn withdraw(context: &RequestContext<'_>) -> PageResult {
     layout::redirect(&url(id))
 }
 
-/// Reports that a patient covered by this institution did not give the consent `id`.
+/// Records the patient's report that they did not give the consent in the `id` field. The patient
+/// must be covered by this desk's institution.
 pub async fn dispute(context: &RequestContext<'_>) -> PageResult {
     let id = mark_patient_present(context).await?;
     rpc_write!(context, Consents.dispute_consent(DisputeConsentRequest { id }))?;

@@ -56,9 +56,10 @@ routes! {
     GET "live" => stream;
 }
 
-/// Finds the case named in the path and marks its patient as present at the desk in every call.
-/// Returns whether the page may be served under a case's path. Only pages about existing bookings
-/// may be, so that no other patient is served in this patient's name.
+/// Finds the case (one patient's visit to the desk) that the URL path names, and marks its patient
+/// as present at the desk in every call of this request. Returns whether the requested page may be
+/// served under a case's path. Only pages about existing bookings may, so that no other patient is
+/// served in this patient's name.
 pub fn enter_case(context: &mut RequestContext<'_>) -> bool {
     let case =
         Case::all(context).into_iter().find(|entry| entry.0.text("case") == context.subject_key);
@@ -140,8 +141,8 @@ async fn worklists(
     context: &RequestContext<'_>,
     facility: &v1::Facility,
 ) -> Result<Markup, PageError> {
-    // List the whole state, because a self-referral has no origin and is shown at every desk in its
-    // state.
+    // List the referrals of the facility's whole state, because a citizen's self-referral has no
+    // referring facility and is shown at every desk in its state.
     let state = wire::names::code(&facility.name).get(..2).unwrap_or_default();
     let mut all = rpc_list!(
         context,
@@ -166,8 +167,8 @@ async fn worklists(
         }
         _ => t!("web-desk-arrived"),
     };
-    // The listed referrals do not identify their patients, but the cases saved in this browser can
-    // label the ones referred from here.
+    // The listed referrals do not identify their patients. Take the patient's label from the cases
+    // (recent patients) saved in this browser, for referrals that were made here.
     let cases = Case::all(context);
     let row = |entry: &v1::Referral| {
         let to = with("id", entry.id).to_url("referral");

@@ -1,4 +1,5 @@
-//! Books several places at once: a teleconsultation with a local room and station, or a series.
+//! Books several places at once: a teleconsultation together with a consulting room and a
+//! telemedicine station at the desk's facility, or a series of visits.
 
 use super::case;
 use crate::components::{booking, datetime, forms, hours, places};
@@ -15,8 +16,8 @@ use output::tables;
 use wire::time::timestamp;
 use wire::v1::{self, service_kind::Kind};
 
-/// How much earlier than a teleconsultation the slot of its local room or station may start, in
-/// seconds.
+/// The slot of the local consulting room or telemedicine station may start up to this many seconds
+/// before the teleconsultation.
 const EARLIER_SECONDS: u64 = 3_600;
 
 /// Renders the forms for booking the slot in the `service` and `start` fields as a series or, for a

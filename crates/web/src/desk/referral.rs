@@ -11,7 +11,7 @@ use maud::{Markup, html};
 use output::tables::labels;
 use wire::v1::{self, CloseReason, ReferralStage as Stage};
 
-/// The selectable travel times until arrival, in minutes.
+/// The choices offered for the patient's remaining travel time, in minutes.
 const TRAVEL_MINUTES: [u16; 6] = [15, 30, 60, 120, 240, 480];
 
 /// Fetches the referral in the `id` field.
@@ -118,7 +118,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     context.live_page(&t!(context, "web-desk-referral-id", id = referral.id), &stream, body)
 }
 
-/// Explains why no offer is open, with a link to alternatives.
+/// Explains why a referral that is still searching has no open offer, with a link to alternative
+/// places.
 fn search_status(context: &RequestContext<'_>, referral: &v1::Referral) -> Markup {
     let case = Case::all(context).into_iter().find(|case| case.person() == referral.person);
     html! {

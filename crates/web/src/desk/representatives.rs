@@ -80,8 +80,8 @@ pub async fn add(context: &RequestContext<'_>) -> PageResult {
 async fn record(context: &RequestContext<'_>, case: &Case) -> Result<(), PageError> {
     let (identifier, _) = card::identify(context, context.fields.text("card"))?;
     let mut person = reference_by_id(&case.person());
-    // Identify the child by CURP if one is entered. The date on which they come of age can only be
-    // derived from the CURP, which the registry does not store.
+    // Identify the child by CURP if one is entered. The server needs the CURP to work out when the
+    // child comes of age, and the registry does not store it.
     if context.fields.has("curp") {
         person = person_reference(card::identify(context, context.fields.text("curp"))?.0);
         if fetch_person(context, person.clone()).await?.number != case.person() {

@@ -69,13 +69,14 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         } }
     };
     let stream = with("of", "booking").with("id", booking.commitment.id).to_url("live");
-    // Every read goes into the patient's access log, so refresh live only while a consent request
-    // is pending.
+    // Refresh the page live only while a consent request is pending, because each refresh is a read
+    // that goes into the patient's access log.
     let stream = booking.pending_consent_request().map(|_| stream);
     Ok(context.render_layout(&booking.title(context), stream.as_deref(), &body))
 }
 
-/// Renders the patient's label: the one saved in their case, or else the last digits of their ID.
+/// Renders a short label for the patient: the one saved in this browser when they came to the desk,
+/// or else the last digits of their ID.
 pub fn patient_label(context: &RequestContext<'_>, person: &[u8]) -> Markup {
     let case = Case::all(context).into_iter().find(|case| case.person() == person);
     html! { @if !person.is_empty() { p { strong {
@@ -92,7 +93,8 @@ pub async fn move_to(context: &RequestContext<'_>) -> PageResult {
     layout::redirect(&booking::move_to(context, &slot.name).await?)
 }
 
-/// Lists the bookings of the patient at the desk. They can be opened while the patient is present.
+/// Lists the bookings of the patient who is at the desk. The clerk can open these bookings while
+/// the patient is present.
 pub async fn patient_bookings(context: &RequestContext<'_>) -> PageResult {
     let case = Case::from_request(context).ok_or(PageError::NotFound)?;
     let person = reference_by_id(&case.person());

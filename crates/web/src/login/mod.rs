@@ -93,7 +93,8 @@ async fn page(context: &RequestContext<'_>, portal: Portal, error: Option<&str>)
             (forms::main_button("sign-in", next.clone().with("trial", 1),
                 t!(context, "web-login-enter-demo")))
         }
-        // Use links, because the content security policy forbids forms that lead to another site.
+        // Offer the identity providers as links instead of forms, because the content security
+        // policy forbids forms that lead to another site.
         @for (number, name) in &available {
             @let to = next.clone().with("number", number).to_url("provider");
             p { a.button.main href=(to) { (t!(context, "web-login-sign-name", name)) } }

@@ -62,8 +62,8 @@ pub async fn start_sign_in(context: &RequestContext<'_>, workplace: Portal) -> P
     let query = with("response_type", "code")
         .with("redirect_uri", redirect_uri(context, number))
         .with("state", state)
-        // Desks are shared, so force re-authentication: a user who signed out must not be signed in
-        // again silently.
+        // Desk computers are shared, so make the provider ask for credentials again: a user who
+        // signed out must not be signed back in silently.
         .with("prompt", "login");
     let query = pkce.challenge().into_iter().fold(query, |all, (name, text)| all.with(name, text));
     let page = call_provider(context, number, move |provider, config| {
@@ -86,8 +86,8 @@ pub async fn callback(context: &RequestContext<'_>) -> PageResult {
     let code = context.fields.text("code").to_owned();
     let state_matches =
         login_state.has("state") && login_state.text("state") == context.fields.text("state");
-    // Show the provider's error only if the state matches. Otherwise any link could put its own
-    // text on this page.
+    // Show the provider's error only if the OAuth `state` parameter matches the one in this
+    // browser's cookie. Otherwise any link could put its own text on this page.
     if state_matches && context.fields.has("error") {
         let name =
             if number == LLAVE_MX { LLAVE_MX_NAME } else { &configured(context, number)?.name };
@@ -166,8 +166,8 @@ async fn call_provider<T: Send + 'static>(
     call: impl FnOnce(&Provider, &settings::Provider) -> Result<T, SignInError> + Send + 'static,
 ) -> Result<T, PageError> {
     let (index, settings_entry) = (number.wrapping_sub(1), configured(context, number)?);
-    // Call the services first, so that this request counts against the rate limit of the client's
-    // address.
+    // Make a call to the cluster's API first, so that this request counts against the rate limit of
+    // the client's address.
     crate::request::caller::caller(context, "").await?;
     let failed = || {
         PageError::InvalidInput(t!(
@@ -203,7 +203,8 @@ fn configured<'a>(
     context.site.settings.config.provider.get(number.wrapping_sub(1)).ok_or(PageError::NotFound)
 }
 
-/// Shows the provider's own error if it sent one. Network errors are only logged.
+/// Converts a sign-in failure to a page error. It includes the provider's own error if the provider
+/// sent one; the details of network errors are only logged.
 fn failure(context: &RequestContext<'_>, name: &str, error: &SignInError) -> PageError {
     PageError::InvalidInput(match error {
         SignInError::Rejected { error, .. } => t!(context, "web-rejected-sign", name, error),

@@ -32,7 +32,8 @@ async fn selected_institution(context: &RequestContext<'_>) -> Result<v1::Instit
     all.find(|item| code(&item.name) == context.fields.text("of")).ok_or(PageError::NotFound)
 }
 
-/// Renders the holidays of the institution in `of`, or else the list of institutions.
+/// Renders the holidays of the institution whose code is in the `of` query field or, without that
+/// field, the list of institutions.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     if context.fields.has("of") {
         return render(context, None).await;

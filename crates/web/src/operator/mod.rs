@@ -41,8 +41,8 @@ const MAP: [&str; 6] = [
 const ABBREVIATIONS: &str = "Ags BC BCS Camp Coah Col Chis Chih CDMX Dgo Gto Gro Hgo Jal Méx Mich \
     Mor Nay NL Oax Pue Qro QRoo SLP Sin Son Tab Tamps Tlax Ver Yuc Zac";
 
-/// The number of overdue referrals on the national dashboard. A state's page and the `all` field
-/// show more.
+/// The maximum number of overdue referrals listed on the national dashboard. More are listed on a
+/// state's page, or if the query has the `all` field.
 const OVERDUE_ON_DASHBOARD: usize = 3;
 
 async fn stream(context: &RequestContext<'_>) -> PageResult {

@@ -13,7 +13,8 @@ use output::Cell;
 use output::tables::{self, labels};
 use wire::v1;
 
-/// The values of the hidden field `form`.
+/// The values of the hidden field `form`, which tells the server whether the ward form or the
+/// clinic form was submitted.
 const WARD: &str = "ward";
 const CLINIC: &str = "clinic";
 

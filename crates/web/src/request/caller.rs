@@ -16,9 +16,10 @@ pub async fn caller(
     response.map(tonic::Response::into_inner).map_err(PageError::Rpc)
 }
 
-/// Returns the demo's token for a portal. It is given out only if the server already trusts this
-/// unauthenticated caller with everything, and only if the request's host is local, which excludes
-/// another site whose name resolves to this machine.
+/// Returns the token that signs a visitor in to a portal in demo mode. Returns `None` unless the
+/// server already trusts this unauthenticated caller with everything and the request's `Host` is a
+/// loopback name or address. The host check keeps the token from another website whose name
+/// resolves to this machine.
 pub async fn demo_token(context: &RequestContext<'_>, portal: Portal) -> Option<String> {
     let folder =
         context.site.settings.config.trial_logins.as_ref().filter(|_| context.is_local())?;

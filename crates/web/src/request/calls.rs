@@ -102,8 +102,9 @@ impl RequestContext<'_> {
         MetadataMap::from_headers(headers)
     }
 
-    /// Returns the request ID for one of the writes that a form makes. `step` is the zero-based
-    /// index of that write, so that each gets its own ID derived from the form's.
+    /// Returns the request ID for one of the writes that a form submission makes. `step` is the
+    /// zero-based index of that write. Each step gets a different ID, derived from the form's
+    /// `request` field.
     pub fn request_id(&self, step: u32) -> Result<String, PageError> {
         let form = self.required_field::<Uuid>("request")?.as_u128();
         Ok(Uuid::from_u128(wire::convert::request::row_uuid(form, step)).to_string())

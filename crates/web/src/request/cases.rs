@@ -1,6 +1,6 @@
-//! Cases: the patients that a staff member is currently working on. The URL holds a random case ID
-//! that only this browser's cookie maps to a patient, so that tabs never mix up patients and links
-//! identify no one.
+//! Cases: the patients that a staff member is currently working on. The URL holds a random case ID,
+//! and only this browser's cookie maps that ID to a patient. Browser tabs therefore never mix up
+//! patients, and a URL does not reveal who the patient is.
 
 use crate::limits::{CASES_MAX, COOKIE_BYTES_MAX};
 use crate::request::context::RequestContext;

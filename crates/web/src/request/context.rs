@@ -36,11 +36,12 @@ pub struct RequestContext<'a> {
     pub portal: Option<Portal>,
     /// The last segment of the path.
     pub page: String,
-    /// The `X` of a path `for-X/page`, which stands for the person that the page is about;
-    /// otherwise empty. Links are relative, so they stay with that person and tabs never mix people
-    /// up.
+    /// For a path `for-X/page`, the key `X`, which identifies the person that the page is about;
+    /// empty for other paths. Relative links keep the `for-X/` prefix, so each browser tab stays on
+    /// its own person.
     pub subject_key: String,
-    /// The representation under which a citizen is acting for another person, if any.
+    /// If the signed-in citizen is acting on behalf of another person, the record that authorises
+    /// them to do so.
     pub acting_for: Option<v1::Representation>,
     /// The form's fields, or the query's if there is no form.
     pub fields: Fields,
@@ -61,7 +62,8 @@ pub struct RequestContext<'a> {
 }
 
 impl<'a> RequestContext<'a> {
-    /// Creates the context from everything but the body.
+    /// Creates the context from the request's URL and headers. The body is read later, by
+    /// `read_form`.
     pub fn new(site: &'a WebUi, services: Routes, head: Parts) -> Self {
         let path = head.uri.path().strip_prefix(ROOT).unwrap_or_default();
         let portal_page =
@@ -182,8 +184,8 @@ impl<'a> RequestContext<'a> {
         self.translation.map_or(self.language.tag(), |custom| &custom.tag)
     }
 
-    /// Returns the page to go back to, relative to [`RequestContext::home`]: this one, or the one
-    /// that submitted the form.
+    /// Returns the page to go back to, relative to [`RequestContext::home`]: the current page or,
+    /// for a POST, the page that submitted the form.
     pub fn back_url(&self) -> String {
         if !self.is_post() {
             let path = self.head.uri.path().strip_prefix(&self.home());

@@ -22,7 +22,7 @@ pub enum PageError {
     NotFound,
     /// The form was submitted from another site.
     CrossSite,
-    /// A list exceeds the page limit.
+    /// A list RPC returned more than `PAGES_MAX` pages of results.
     TooLong,
 }
 

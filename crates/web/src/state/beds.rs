@@ -15,7 +15,7 @@ pub struct BedTotals {
     pub beds: u64,
     /// Wards whose report is late or missing.
     pub late: u64,
-    /// Bookings without a bed.
+    /// The number of bookings in excess of the beds that the wards have for them.
     pub overcommitted: u64,
 }
 
@@ -53,8 +53,9 @@ impl CountrySnapshot {
         Self(wards.iter().filter_map(entry).collect())
     }
 
-    /// Sums the wards of a state (empty for all) and an area (0 for all), grouped by a range of
-    /// CLUES characters: the first two are the state, the next three the institution.
+    /// Sums the bed totals of the wards in `state` (empty for all states) and `area` (0 for all
+    /// areas). The sums are grouped by the `letters` range of the facility's CLUES code: `0..2`
+    /// groups by state, `2..5` by institution.
     pub fn group_by(
         &self,
         letters: std::ops::Range<usize>,
@@ -71,6 +72,7 @@ impl CountrySnapshot {
     }
 }
 
-/// A cache of the latest snapshot, and of earlier ones taken while a screen was open.
+/// A cache of the latest snapshot of nationwide bed totals, and of earlier snapshots from which the
+/// trend is computed. Snapshots are taken only while someone views the dashboard.
 #[derive(Default)]
 pub struct SnapshotCache(pub(crate) Mutex<VecDeque<(Instant, Arc<CountrySnapshot>)>>);

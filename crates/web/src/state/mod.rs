@@ -21,7 +21,8 @@ pub struct WebUi {
     pub(crate) changes: Box<Changes>,
     pub(crate) providers: providers::ProviderCache,
     pub(crate) country: beds::SnapshotCache,
-    /// A hash of the stylesheet, script and logo, so that browsers can cache them indefinitely.
+    /// A hash of the stylesheet, script and logo. Asset URLs include it and so change with the
+    /// content, which lets browsers cache the assets indefinitely.
     pub(crate) version: String,
     pub(crate) style: String,
 }

@@ -104,7 +104,8 @@ pub async fn current_counts(
     context: &RequestContext<'_>,
     name: &str,
 ) -> Result<(v1::Capacity, BedCounts), PageError> {
-    // The bookings read below are this facility's, so reject other facilities' wards.
+    // Reject a ward of another facility, because the counts below are computed from the bookings of
+    // the caller's facility.
     if crate::request::calls::facility_of(name)
         != context.facility(&context.caller.facility).await?.name
     {
@@ -121,9 +122,10 @@ pub async fn current_counts(
     Ok((ward, count))
 }
 
-/// Reports a count, or "unchanged" if `count` is `None`, and returns the revision. The count
-/// carries the request's start time, which is before [`current_counts`] read the ward, so patients
-/// who arrive in between are still deducted from the available beds.
+/// Reports a ward's bed count, or "unchanged" if `count` is `None`, and returns the resulting
+/// ledger revision. The count is timestamped with the start of this HTTP request, before
+/// [`current_counts`] read the ward, so that a patient who arrives between that read and this
+/// report is still deducted from the available beds.
 pub async fn report(
     context: &RequestContext<'_>,
     name: &str,
@@ -212,7 +214,8 @@ fn count_form(
     context.page(&context.kind(ward.kind), forms::form("count", fields, content))
 }
 
-/// Submits a full count, unless an arrival or another count came after the form was opened.
+/// Submits a full bed count. If a patient arrived or another count was reported since the form was
+/// opened, shows the form again instead.
 pub async fn submit_count(context: &RequestContext<'_>) -> PageResult {
     let (ward, count) = current_counts(context, context.fields.text("ward")).await?;
     let retry = |error: &str| count_form(context, &ward, count, Some(error));

@@ -1,4 +1,5 @@
-//! A ward's beds counted in six states. A tap moves one bed between two of them.
+//! The number of a ward's beds in each of six states. Staff move one bed from one state to another
+//! by pressing a button.
 
 use i18n::{Message, t};
 use wire::v1::{self, CommitmentStatus};
@@ -40,8 +41,9 @@ pub struct BedCounts {
     pub by_state: [u32; 6],
     /// Empty beds that the last report did not list as available, excluding the blocked ones.
     pub not_offered: u32,
-    /// The number of patients who arrived since the last report in excess of its free beds. It is
-    /// unknown which beds they took, so no bed can be moved until a recount.
+    /// The number of patients who arrived since the last report, beyond the number of free beds in
+    /// that report. It is unknown which beds these patients took, so no bed's state can be changed
+    /// until the ward is recounted.
     pub unplaced: u32,
     /// The number of admitted patients who have a booking. Their beds can be emptied only by
     /// discharging the booking, not with the buttons that move a bed.
@@ -153,14 +155,15 @@ mod tests {
         });
         assert_eq!(BedCounts::from_report(&ward, &all).by_state, [1, 4, 0, 0, 0, 0]);
 
-        // Three of the four occupants have a booking and must be discharged through it, so only one
-        // bed can be emptied directly.
+        // Three of the four occupants have a booking, and their beds are emptied only by
+        // discharging that booking. So `moved` can empty only one bed.
         let left =
             BedCounts::from_report(&ward, &all).moved(BedState::Occupied, BedState::Dirty).unwrap();
         assert_eq!(left.moved(BedState::Occupied, BedState::Dirty), None);
         assert_eq!(left.vacated().unwrap().by_state, [1, 2, 2, 0, 0, 0]);
 
-        // One more arrival than free beds: the patient may be in the bed being cleaned.
+        // One more patient arrives than there are free beds. That patient may be in the bed counted
+        // as being cleaned, so that bed cannot be marked free.
         let ward = v1::Capacity { beds: Some(v1::BedCount { cleaning: 1, ..beds }), ..ward };
         all.extend([5, 6].map(|number| entry(number, CommitmentStatus::Arrived)));
         let count = BedCounts::from_report(&ward, &all);

@@ -150,8 +150,9 @@ pub async fn record(context: &RequestContext<'_>) -> PageResult {
     )
 }
 
-/// Undoes a mistaken arrival. If a count already includes the patient, asks for a recount, since
-/// only a check of the bed shows whether it is empty.
+/// Undoes an arrival that was recorded by mistake. If the ward's last bed count already includes
+/// the patient, redirects to the recount form, since staff must look at the bed to know whether it
+/// is empty.
 async fn undo_arrival(context: &RequestContext<'_>) -> PageResult {
     let commitment = BookingView::from_id_field(context).await?.commitment;
     let (name, recorded) = (commitment.name.clone(), Status::Arrived.into());
@@ -172,7 +173,8 @@ async fn undo_arrival(context: &RequestContext<'_>) -> PageResult {
 async fn discharge(context: &RequestContext<'_>) -> Result<v1::ChangeResponse, PageError> {
     let commitment = BookingView::from_id_field(context).await?.commitment;
     let (ward, count) = beds::current_counts(context, &commitment.service).await?;
-    // Do not report for a ward whose reports are stale: that would make it look up to date.
+    // If the ward has stopped reporting (`Silent`), send no bed count, because that would make its
+    // old numbers look up to date.
     let should_report =
         commitment.status() == Status::Arrived && ward.freshness() != v1::Freshness::Silent;
     let after = count.vacated().filter(|_| should_report);

@@ -200,7 +200,8 @@ fn settings(
     }
 }
 
-/// Applies one of the schedule forms. If bookings would be stranded, asks for confirmation first.
+/// Applies the submitted schedule change. If the change would leave existing bookings without a
+/// slot (stranded), asks for confirmation first.
 pub async fn change(context: &RequestContext<'_>) -> PageResult {
     match Box::pin(apply_change(context, false)).await {
         Ok(_) => layout::redirect(&url(context)),

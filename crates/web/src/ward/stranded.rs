@@ -10,7 +10,8 @@ use i18n::t;
 use maud::{Markup, html};
 use wire::v1;
 
-/// The prefix of the form field, followed by a booking ID, that holds the booking's destination.
+/// The prefix of the form fields `to-{booking ID}`. Each such field holds the slot to which that
+/// booking is to be moved.
 const DESTINATION_PREFIX: &str = "to-";
 
 /// Renders a facility's stranded bookings, each with its best alternative.
@@ -72,7 +73,8 @@ pub async fn move_one(context: &RequestContext<'_>) -> PageResult {
     layout::redirect(&url(context))
 }
 
-/// Moves each booking to the slot that the list showed, and reports each outcome.
+/// Moves each stranded booking in the submitted form to the slot that was suggested for it, and
+/// shows the outcome of each move.
 pub async fn move_all(context: &RequestContext<'_>) -> PageResult {
     let moves = context
         .fields

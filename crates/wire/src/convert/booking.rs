@@ -42,8 +42,9 @@ pub fn book(view: &View, input: &v1::BookRequest) -> Result<Hold, InputError> {
     })
 }
 
-/// Converts the request's `another` flag, which allows a second, conflicting booking. Below the
-/// feature level that rejects such conflicts the flag has no effect, so it is left unset.
+/// Converts the request's `another` flag, which lets a patient have a second, conflicting booking.
+/// If the cluster's feature level does not reject such conflicts yet, the flag has no effect, so it
+/// is left unset.
 fn allow_conflict_flag(view: &View, input: bool) -> AddedField<bool> {
     AddedField((input && view.level().supports(Feature::PatientConflicts)).then_some(true))
 }
@@ -103,8 +104,8 @@ pub(crate) fn check_count(field: &str, actual: usize, max: usize) -> Result<(), 
     }
 }
 
-/// Converts granted places to messages. `choice_of(item, candidate)` returns the place at those two
-/// indexes in the original request.
+/// Converts the places that the ledger granted to messages. `choice_of(item, candidate)` must
+/// return the place that the original request listed as that candidate of that item.
 #[must_use]
 pub fn grants(
     view: &View,

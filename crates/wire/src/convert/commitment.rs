@@ -34,8 +34,8 @@ pub const fn ending_message(ending: Ending) -> v1::CommitmentStatus {
     }
 }
 
-/// Parses the mistakenly recorded status that a correction undoes. Returns the ending, or `None`
-/// for `Arrived`.
+/// Parses the mistakenly recorded status that a correction undoes. Returns the `Ending` if the
+/// status ended the booking (fulfilled, no-show or cancelled), or `None` if it is `Arrived`.
 ///
 /// # Errors
 /// Fails if the status is not one that can be corrected.
@@ -121,8 +121,9 @@ pub fn teleconsultation(view: &View, id: CommitmentId) -> Option<(Modality, Opti
     teleconsultation_at(view, view.service_of(specialist.place)?.0, specialist.modality())
 }
 
-/// Like [`teleconsultation`], but takes the specialist's service and `set`, the modality chosen on
-/// the booking, if any.
+/// Like [`teleconsultation`], returns a teleconsultation's modality and the contact details of the
+/// specialist's `service`. `set` is the modality chosen for the booking, if any, and overrides the
+/// service's default.
 #[must_use]
 pub fn teleconsultation_at(
     view: &View,
@@ -146,8 +147,8 @@ fn slot_times(view: &View, place: Place) -> Option<(Moment, Moment)> {
     match place {
         Place::Bed(_) => None,
         Place::Slot(slot) => {
-            // If the slot has been evicted, its facility's time zone may be unknown too, so report
-            // no times.
+            // Report no times if the ledger no longer has the slot, because the time zone needed to
+            // display them may then be unknown too.
             let shape = view.agenda(slot.agenda).filter(|agenda| agenda.has_slot(slot))?.shape;
             Some((shape.slot_start(slot.index), shape.slot_end(slot.index)))
         }

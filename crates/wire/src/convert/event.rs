@@ -312,8 +312,8 @@ fn grant(view: &View, event: &EventKind) -> v1::CommitmentChange {
     }
 }
 
-/// Builds a commitment change for an event that does not include the place, which is looked up in
-/// the view.
+/// Builds the `CommitmentChange` message for an event that does not record the commitment's place.
+/// The place is looked up in the view, and omitted if the view no longer has the commitment.
 fn change_from_view(
     view: &View,
     kind: commitment_change::Kind,
@@ -340,8 +340,8 @@ fn change_from_view(
     }
 }
 
-/// Fills in the patient and legal basis of a crossing (care at another institution). They are taken
-/// from the event, since the view may no longer have them.
+/// Fills in the patient and legal basis of a crossing (care at an institution that does not cover
+/// the patient). Both are taken from the event, since the view may no longer have them.
 fn with_crossing(
     change: v1::CommitmentChange,
     crossing: Option<&Crossing>,

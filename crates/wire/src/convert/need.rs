@@ -1,4 +1,5 @@
-//! Conversion of needs to and from messages.
+//! Converts a `Need` (the kind of bed or appointment that a patient requires) to and from its
+//! message.
 
 use crate::convert::{catalogue, place, service};
 use crate::input::{FieldError, Problem};
@@ -8,7 +9,8 @@ use ledger::model::{Moment, Need, NeedKind, Sex};
 /// Default search window for slots, in seconds: thirty days.
 pub const SLOT_WINDOW_SECONDS_DEFAULT: u64 = 30 * 86_400;
 
-/// Parses a need. The slot window starts at `now` by default.
+/// Parses a need: the kind of bed or appointment that a patient requires. For an appointment, the
+/// search window starts at `now` unless the input sets a start.
 ///
 /// # Errors
 /// Fails if a field is invalid.

@@ -315,7 +315,8 @@ pub fn order_message(id: OrderId, order: &Order) -> v1::Order {
     }
 }
 
-/// Converts a pending justification of emergency care at another institution to a message.
+/// Converts a pending justification to a message. A justification is owed by staff who declared an
+/// emergency to give a patient care at another institution.
 #[must_use]
 pub fn justification_message(
     id: JustificationId,

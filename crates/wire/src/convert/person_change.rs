@@ -75,7 +75,8 @@ pub(crate) fn message(event: &EventKind) -> Option<v1::PersonChange> {
     })
 }
 
-/// Returns the fields that every change has.
+/// Returns a `PersonChange` message with only the fields common to all kinds of event: the kind,
+/// the person and the commitment ID.
 fn base_message(event: &EventKind, kind: Kind) -> v1::PersonChange {
     v1::PersonChange {
         kind: kind.into(),

@@ -11,8 +11,8 @@ const SLOT_NUMBER_MAX: u64 = (1 << 49) - 1;
 /// The largest place number that encodes a bed.
 const BED_NUMBER_MAX: u64 = (u32::MAX as u64) << 1;
 
-/// Encodes a place as a number. A bed is twice its service's number; a slot is twice (agenda ×
-/// 65,536 + index), plus one.
+/// Encodes a place as a number whose lowest bit tells beds from slots. A bed is `2 × service ID`; a
+/// slot is `2 × (agenda ID × 65,536 + slot index) + 1`.
 #[must_use]
 pub const fn number(place: Place) -> u64 {
     match place {

@@ -50,8 +50,8 @@ pub fn facility(view: &View, field: &str, name: &str) -> Result<Option<FacilityI
     names::facility(view, field, name).map(Some)
 }
 
-/// Parses a referral's need. The cluster widens the search itself, so the caller may not set a
-/// radius or institutions.
+/// Parses a referral's need (the kind of bed or appointment required). The caller may not set a
+/// search radius or institutions, because the cluster chooses and widens the search area itself.
 fn read_need(
     input: &v1::Need,
     now: Moment,
@@ -93,8 +93,8 @@ fn round_position(position: Position) -> Position {
     }
 }
 
-/// Returns the triage suggestion: either one from an external rule set, or one computed here from
-/// the findings.
+/// Returns the suggested triage level: either the suggestion that the caller supplies from its own
+/// rule set, or one computed here from the clinical findings. Supplying both is an error.
 fn resolve_suggestion(
     input: Option<&v1::Suggestion>,
     findings_input: Option<&v1::Findings>,
@@ -220,7 +220,8 @@ pub fn close(input: &v1::CloseReferralRequest) -> Result<CloseReferral, FieldErr
     Ok(CloseReferral { referral, exit })
 }
 
-/// Parses a counter-referral, which has either a follow-up visit or a reason.
+/// Parses a counter-referral, which sends a patient back to the referring facility. It has either
+/// candidate places for a follow-up visit, or a reason why no visit is booked.
 ///
 /// # Errors
 /// Fails if a field is invalid or names an unknown resource, or if both a visit and a reason are

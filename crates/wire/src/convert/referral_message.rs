@@ -15,8 +15,9 @@ pub fn full_message(view: &View, id: ReferralId, referral: &Referral) -> v1::Ref
     let passed =
         referral.skipped_services.iter().map(|service| names::service_name(view, *service));
     let position = view.queue_position(id);
-    // This referral may be waiting for another referral of the same patient that already has a
-    // place. In an emergency a nearer place replaces that one, but the patient keeps it until then.
+    // A queued referral may be waiting for another referral of the same patient that already has a
+    // place. Report that other referral in an emergency too: a nearer place will replace its place,
+    // but the patient keeps it until then.
     let other = || view.other_placed_referrals(id, referral).next().map(|(other, _)| other);
     let waits_for = position.and_then(|_| view.blocking_referral(id).or_else(other));
     v1::Referral {
@@ -56,7 +57,8 @@ pub fn conflicting_beds(view: &View, id: ReferralId, referral: &Referral) -> Vec
     resource_names.take(ledger::limits::LISTED_CONFLICTS_MAX).collect()
 }
 
-/// Converts a referral for lists, without the decision, ended offers or queue position.
+/// Converts a referral to the short message used in listings, which omits the routing decision, the
+/// offers that have ended and the queue position.
 #[must_use]
 pub fn summary_message(view: &View, id: ReferralId, referral: &Referral) -> v1::Referral {
     let owner = owner(referral.stage, referral.escalated.is_some());
@@ -123,7 +125,8 @@ pub fn pending_offer_message(
     }
 }
 
-/// Returns the resource name of the hold or booking that backs a referral at a stage.
+/// Returns the resource name of a referral's commitment: `holds/{id}` or `bookings/{id}`, depending
+/// on the referral's stage.
 #[must_use]
 pub fn backing_commitment_name(stage: Stage, id: CommitmentId) -> String {
     names::commitment_name(stage.commitment_status().unwrap_or(Status::Booked), id)

@@ -21,7 +21,7 @@ pub fn uuid(field: &str, text: &str) -> Result<u128, FieldError> {
 }
 
 /// Returns a request's creation time from its UUIDv7. Defaults that depend on the current time are
-/// computed from it, so that every retry of the request gets the same values.
+/// computed from this time instead, so that every retry of the request gets the same values.
 #[must_use]
 pub const fn creation_time(uuid: u128) -> Moment {
     Moment::from_micros(uuid_millis(uuid) * 1_000)

@@ -15,13 +15,14 @@ use ledger::model::{
 const HORIZON_DAYS_DEFAULT: u16 = 90;
 /// Maximum booking horizon, in days; enough for a yearly check-up.
 pub const HORIZON_DAYS_MAX: u16 = 366;
-/// Default minute of the day at which the next day opens for booking. It is in the morning so that
-/// patients need not stay up until midnight.
+/// The default time, in minutes after midnight, at which one more day of slots becomes bookable. It
+/// is in the morning so that patients need not stay up until midnight.
 const RELEASE_MINUTE_DEFAULT: u16 = 7 * 60;
 const DAY_MINUTES: u16 = 24 * 60;
 /// Maximum weeks between two sessions or visits.
 pub const YEAR_WEEKS: u16 = 52;
-/// The placeholder in a video link for an appointment's room.
+/// The placeholder in a video link template that is replaced by each appointment's own video room
+/// name.
 pub const ROOM_PLACEHOLDER: &str = "{room}";
 
 /// Returns the schedule that results from applying a publish request to the existing one.
@@ -92,7 +93,8 @@ fn text(
     Text::new(input).map_err(|error| FieldError::new(field, Problem::Text(error)))
 }
 
-/// Parses how many of a shift's `slots` slots are reserved for each quota.
+/// Parses how many of a shift's slots are reserved for each quota (walk-in, desk, app, first visit,
+/// follow-up). The total may not exceed `slots`, the number of slots in the shift.
 fn quotas(input: v1::Quotas, slots: u16) -> Result<AddedField<Quotas>, FieldError> {
     let counts = [input.walk_in, input.desk, input.app, input.first_visit, input.follow_up];
     let sum: u64 = counts.into_iter().map(u64::from).sum();
@@ -138,8 +140,8 @@ pub fn shift(input: &v1::Shift) -> Result<Shift, FieldError> {
     })
 }
 
-/// Parses a schedule exception into its dates and times and, unless it is a closure, its extra
-/// session.
+/// Parses a schedule exception, which is either a closure or an extra session. Returns the dates
+/// and times that it covers and, for an extra session, the shift to add.
 ///
 /// # Errors
 /// Fails if a field is missing or out of range, or the dates are in the past.

@@ -86,7 +86,8 @@ fn invalid_place_names_give_specific_errors() {
     check(name, unknown("facilities/OCIMB000034", Rejection::UnknownFacility));
     let name = "facilities/OCIMB000022/services/ward";
     check(name, unknown(name, Rejection::UnknownService));
-    // An agenda missing from the view is left for the ledger to check.
+    // A slot name is accepted even if its agenda is missing from the view, because the ledger
+    // checks the slot later.
     let new = Place::Slot(SlotId { agenda: AgendaId(7), index: 0 });
     assert_eq!(names::place(&view, "name", "facilities/OCIMB000010/slots/7-0"), Ok(new));
     let name = "facilities/OCIMB000022/slots/0-0";

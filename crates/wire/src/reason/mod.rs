@@ -14,8 +14,8 @@ use ledger::{Limit, Rejection};
 /// The domain of every [`ErrorReason`] in a google.rpc.ErrorInfo.
 pub const DOMAIN: &str = "cupo.mx";
 
-/// Returns the public error reason for a ledger rejection, which is the reason with the same
-/// number.
+/// Returns the public error reason for a ledger rejection. Each rejection maps to the `ErrorReason`
+/// that has the same numeric value.
 #[must_use]
 pub fn from_rejection(rejection: &Rejection) -> ErrorReason {
     ErrorReason::try_from(i32::from(rejection.number())).unwrap_or(ErrorReason::Internal)
@@ -27,7 +27,8 @@ pub fn catalogue_entry(reason: ErrorReason) -> &'static Reason {
     Reason::from_number(reason.into())
 }
 
-/// Returns a reason's name as used in ErrorInfo, without the prefix.
+/// Returns a reason's name as used in `google.rpc.ErrorInfo`: the enum value's name without the
+/// `ERROR_REASON_` prefix.
 #[must_use]
 pub fn name(reason: ErrorReason) -> &'static str {
     strip_prefix(reason.as_str_name(), "ERROR_REASON_")

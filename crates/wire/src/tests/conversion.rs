@@ -201,7 +201,8 @@ proptest! {
     }
 }
 
-/// Guards against a vacuous property test in which every message is rejected.
+/// Checks that many random messages convert successfully. If all were rejected, the property tests
+/// would prove nothing.
 #[test]
 fn many_random_messages_are_accepted() {
     let view = ledger();

@@ -27,7 +27,8 @@ fn generate(out_dir: &Path) {
     std::fs::write(out_dir.join("cupo.v1.bin"), &public).expect("the output directory is writable");
     std::fs::write(out_dir.join("changing.rs"), mutating_request_list(&public))
         .expect("the output directory is writable");
-    // Peer messages are not exposed through reflection.
+    // Compile the peer protocol separately, so that it is left out of the descriptors served
+    // through reflection.
     let peers = compile(&[root.join("cupo/internal/v1/peer.proto")]);
     for bytes in [public, peers] {
         let mut set = FileDescriptorSet::decode(bytes.as_slice())
@@ -68,7 +69,8 @@ fn remove_async_trait(code: &str) -> String {
     output
 }
 
-/// Rewrites unary calls to go through `unary.rs`.
+/// Rewrites the generated code so that unary calls use the raw-bytes codec in `unary.rs`, which
+/// keeps tonic's call code from being compiled again for each method.
 fn use_raw_codec(code: &str) -> String {
     const CODEC: &str = "tonic_prost::ProstCodec::default()";
     const CLIENT: &str = "crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), \

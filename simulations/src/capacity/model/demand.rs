@@ -95,7 +95,8 @@ impl Volumes {
         VISITS_A_DAY * self.beds * self.scale_permille / (BEDS * 1_000)
     }
 
-    /// Returns each facility's weight on a day, increased during a surge.
+    /// Returns each facility's relative share of the demand on `day`: `weight` × 100, scaled by the
+    /// factor of any demand surge in the facility's state on that day.
     fn weights(&self, day: u32, weight: impl Fn(&Origin) -> u32) -> Vec<u32> {
         let all = self.origins.iter().map(|facility| {
             let surges = self.surges.iter().filter(|surge| {
@@ -108,7 +109,9 @@ impl Volumes {
         all.collect()
     }
 
-    /// Samples the number of patients, from a binomial distribution around the expected value.
+    /// Samples the day's number of patients from a binomial distribution. Its mean is
+    /// `kind.expected`, scaled by the sum of the day's facility weights divided by `usual`, their
+    /// sum without surges.
     fn sample_count(&self, rng: &mut SeededRng, kind: &DemandKind<'_>, usual: u64) -> u64 {
         let weight: u64 = kind.weights.iter().map(|weight| u64::from(*weight)).sum();
         let expected = (kind.expected * weight).checked_div(usual).unwrap_or(0);

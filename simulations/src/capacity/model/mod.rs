@@ -42,7 +42,8 @@ const INITIAL_OCCUPANCY_PERMILLE: u32 = 520;
 /// days use the streams from 0 up.
 const INITIAL_OCCUPANCY_STREAM: u64 = u64::MAX;
 
-/// Returns Monday, 1 March 2027. Booking and exchange between institutions start in that year.
+/// Returns the first simulated day: Monday, 1 March 2027. In that year, booking and the exchange of
+/// patients between institutions start.
 fn first_day() -> LocalDate {
     LocalDate::new(2027, 3, 1).expect("a date")
 }
@@ -98,8 +99,9 @@ pub fn state_of_letters(letters: &str) -> Option<u8> {
     position.and_then(|position| u8::try_from(position + 1).ok())
 }
 
-/// Replaces a facility's institution with its parent institution. Returns `None` if the parent is
-/// not one of the three institutions in the exchange.
+/// Replaces a facility's institution with the parent that includes it: IMSS, ISSSTE or
+/// IMSS-Bienestar, the three institutions that exchange patients. Returns `None` if the facility
+/// belongs to none of them.
 fn assign_institution(mut facility: Establishment) -> Option<Establishment> {
     let institution = parent_institution(facility.record.profile.institution.as_str())?;
     facility.record.profile.institution = institution;

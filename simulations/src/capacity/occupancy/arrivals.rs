@@ -11,7 +11,8 @@ use synthetic::SeededRng;
 /// away, so its occupancy understates the real arrivals.
 pub const FULL_PERCENT: u8 = 95;
 
-/// Number of earlier non-full days used to estimate the arrivals while a hospital is full.
+/// While a hospital is full, its arrivals are estimated from this many of the latest days on which
+/// it was not full.
 pub const UNCENSORED_DAYS: usize = 28;
 
 /// Maximum ratio of estimated arrivals to discharges while a hospital is full. The estimate is
@@ -98,7 +99,8 @@ impl Arrivals {
                     need: self.need,
                     triage: if urgent { Triage::Orange } else { Triage::Yellow },
                     consent_threshold: u16::try_from(rng.between(1, 1_000)).unwrap_or(1_000),
-                    // Uniform from one third to five thirds of the mean.
+                    // The length of stay is uniformly distributed from one third to five thirds of
+                    // the mean stay.
                     stay_seconds: self.stay_seconds / 3 + rng.below(self.stay_seconds / 3 * 4),
                     max_wait_seconds: MAX_WAIT_SECONDS,
                     seed: u64::try_from(rng.bits() >> 64).unwrap_or(0),
@@ -160,10 +162,11 @@ mod tests {
         // At a constant occupancy, arrivals equal discharges: 50 patients who stay 10 days give 5 a
         // day.
         assert_eq!(of(&[50; 4], 100, 10), [5, 5, 5, 5]);
-        // The rise to 60 adds ten arrivals on the first day. After the drop to 40, there are no
-        // arrivals until discharges have made up for the drop.
+        // The rise from 50 % to 60 % adds ten arrivals to the usual five on the first day. After
+        // the drop to 40 %, no arrivals are counted until the usual discharges have accounted for
+        // the drop.
         assert_eq!(of(&[50, 60, 40, 40, 40, 40], 100, 10), [15, 0, 0, 0, 0, 2]);
-        // Fractions are carried: half a patient a day.
+        // Half a patient a day gives one arrival every second day, because fractions carry over.
         assert_eq!(of(&[50; 6], 10, 10), [0, 1, 0, 1, 0, 1]);
         // A hospital without data has no arrivals.
         assert_eq!(of(&[50, -1, -1, 50], 100, 10), [5, 0, 0, 5]);

@@ -11,7 +11,8 @@ use ledger::operations::{PutFacility, PutService};
 use sha2::{Digest, Sha256};
 use synthetic::{Establishment, SeededRng};
 
-/// Minimum number of beds of the simulated kind.
+/// The minimum number of beds of the simulated kind (see `Beds`) that a hospital is assumed to
+/// have.
 pub const BEDS_MIN: u32 = 2;
 
 /// Mean number of beds of an IMSS hospital: 56,753 in 276 hospitals (2022).
@@ -27,7 +28,7 @@ const OTHER_BEDS: u32 = 60;
 /// Maximum distance of a hospital from its town centre, in micro-degrees: about 5 km.
 const TOWN_RADIUS: u32 = 45_000;
 
-/// A hospital of the replay.
+/// A real hospital whose reported occupancy is replayed in the simulation.
 pub struct Hospital {
     pub establishment: Establishment,
     pub institution: InstitutionCode,

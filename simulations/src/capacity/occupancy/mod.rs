@@ -48,8 +48,8 @@ pub enum Beds {
 }
 
 impl Beds {
-    /// Returns how many of a hospital's beds per thousand were of this kind and used for
-    /// respiratory patients in the COVID-19 epidemic. Assumed.
+    /// Returns the assumed share of a hospital's beds, per thousand, that were of this kind and
+    /// used for respiratory patients during the COVID-19 epidemic.
     const fn permille(self) -> u32 {
         match self {
             Self::Ventilator => 100,

@@ -19,7 +19,7 @@ const DATA_SOURCE: &str = "the daily Red IRAG files in the GitHub repository \
 
 /// The contents of the data files.
 pub struct OccupancyData {
-    /// Hospitals of the three institutions that reported enough data.
+    /// The hospitals of IMSS, ISSSTE and IMSS-Bienestar that reported enough data.
     pub hospitals: Vec<ReportedHospital>,
     /// The reasons for excluding other hospitals, each with a count.
     pub excluded: Vec<(&'static str, usize)>,
@@ -65,7 +65,9 @@ struct UnitRow {
     camas_max: Option<u32>,
 }
 
-/// Reads the three files from a directory.
+/// Reads the facility catalogue, the hospital list and the daily occupancy from the directory
+/// `data`. Keeps the occupancy of this kind of `beds` for `days` days, starting at day `first`
+/// (counted from 1970).
 pub fn read(data: &Path, beds: Beds, first: u64, days: u32) -> Result<OccupancyData, String> {
     let units: Vec<UnitRow> = rows(data, "clues_imss_bienestar.csv")?;
     let bands: BTreeMap<String, (u32, Option<u32>)> = units

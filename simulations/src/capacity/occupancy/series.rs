@@ -1,9 +1,10 @@
 //! One hospital's cleaned daily occupancy.
 
-/// Maximum number of days for which a missing value repeats the last one.
+/// Maximum number of consecutive days without a report that are filled in with the last reported
+/// value.
 pub const CARRIED_DAYS: usize = 14;
 
-/// Minimum number of values for a hospital to be included.
+/// Minimum number of days on which a hospital must have reported to be included in the simulation.
 pub const REPORTS_MIN: usize = 30;
 
 /// One hospital's reported occupancy, in percent, for every day of the replay.

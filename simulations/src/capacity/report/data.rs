@@ -90,8 +90,8 @@ pub fn days(scenario: &Scenario, results: &[ModeResult]) -> Result<String, Strin
     to_csv(&["exchange", "lane", "day", "asked", "wanting"], rows)
 }
 
-/// Returns the publishable exchange balance by mode and state, with totals. Suppressed cells are
-/// empty.
+/// Returns, as CSV, how many patients of each institution were treated by each other one, by
+/// exchange mode and state, with totals. Counts that are suppressed for privacy are left empty.
 pub fn balance(scenario: &Scenario, results: &[ModeResult]) -> Result<String, String> {
     let (codes, states) = (scenario.codes(), scenario.states());
     let sum = [String::from("all")];

@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 
 const WIDTH: u32 = 960;
 const HEIGHT: u32 = 480;
-/// The height of a state's bars.
+/// The height, in pixels, of each state's row in the bar chart.
 const STATE_HEIGHT: u32 = 30;
 const FONT: &str = "sans-serif";
 const INK: RGBColor = RGBColor(40, 40, 40);
@@ -70,7 +70,7 @@ pub fn days(scenario: &Scenario, results: &[ModeResult]) -> Result<String, Strin
         .flat_map(|result| days.iter().map(|day| result.counters.day(category, *day)[1]));
     let max_count = max_count.max().unwrap_or(0).max(1);
     let last = u32::try_from(days.len()).unwrap_or(u32::MAX);
-    // A single day makes no line, so draw it as a point.
+    // If the plot covers only one day, there is no line to draw, so give its point a visible size.
     let point = if last == 1 { 4 } else { 0 };
     render_svg(HEIGHT, |area| {
         let title = format!("Without a timely, nearby place, by day: {}", category_label(category));

@@ -1,7 +1,7 @@
 //! The assumed behaviour of facilities and patients, sampled from each patient's own seed.
 //!
-//! A sample depends only on the patient, the service and its purpose. So a hospital gives a patient
-//! the same answer in every exchange mode.
+//! A random sample depends only on the patient, the service and what the sample decides
+//! (`Purpose`). So a hospital gives a patient the same answer in every exchange mode.
 
 use crate::capacity::Patient;
 use ledger::model::ServiceId;
@@ -25,7 +25,7 @@ pub const DEPARTURE_SECONDS: u64 = 1_800;
 /// No-shows per thousand visits.
 pub const NO_SHOW_PERMILLE: u32 = 100;
 
-/// The purpose of a random sample.
+/// What a random sample decides: a facility's answer to an offer, or whether the patient shows up.
 #[derive(Clone, Copy)]
 enum Purpose {
     Answer = 1,

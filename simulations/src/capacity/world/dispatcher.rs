@@ -31,7 +31,7 @@ impl World<'_> {
 
     pub(super) fn run_planning(&mut self, now: Moment) {
         if self.next_planning != Some(now) {
-            return; // An earlier planning pass was scheduled in place of this one.
+            return; // This scheduled planning pass was superseded by an earlier one, so skip it.
         }
         self.next_planning = None;
         let clock = Duration::from_micros(now.micros() / CLOCK_SLOWDOWN);

@@ -147,7 +147,8 @@ impl World<'_> {
     }
 }
 
-/// Builds a command authored by `role`. Each role has a single principal.
+/// Builds a command whose author has this `role`. The simulation uses one principal (user number)
+/// per role.
 fn command_as(role: Role, operation: Operation) -> Command {
     let author = Author { principal: role as u64, role };
     Command { author: Some(author), ..Command::unkeyed(operation) }

@@ -17,7 +17,7 @@ use ledger::operations::{
 use ledger::{Command, Done, Operation, Outcome, ReferralEvent};
 use std::num::NonZeroU128;
 
-/// The witness of consents given at a counter.
+/// The principal (user number) of the staff member who witnesses the consents given at a counter.
 const WITNESS: u64 = 1;
 
 /// Duration of a visit, in seconds.
@@ -47,7 +47,8 @@ impl World<'_> {
 
     fn admission_commands(&mut self, patient: &Patient) -> Vec<Command> {
         self.people += 1;
-        // Real person numbers are random, and the registry relies on their even distribution.
+        // Put the patient's random seed in the high bits of the person number, because real person
+        // numbers are random and the registry relies on their even distribution.
         let number = u128::from(patient.seed) << 64 | u128::from(self.people);
         let person = PersonId(NonZeroU128::MIN.saturating_add(number));
         let sequence = self.feeds.entry(patient.home).or_default();
@@ -102,7 +103,8 @@ impl World<'_> {
 
     pub(super) fn on_referral_event(&mut self, now: Moment, id: ReferralId, event: &ReferralEvent) {
         match event {
-            // A notification needs no answer.
+            // A `Notified` offer only informs the facility of a patient who is coming, so it needs
+            // no answer.
             ReferralEvent::Offered { kind: OfferKind::Notified(_), .. } => {}
             ReferralEvent::Offered { offer, service, .. } => {
                 self.on_offer(now, id, *offer, *service)
@@ -135,7 +137,8 @@ impl World<'_> {
     }
 
     pub(super) fn answer(&mut self, now: Moment, referral: ReferralId, offer: u32, accepts: bool) {
-        // Another facility may have accepted first, or the patient may have given up.
+        // Ignore the answer if the offer is no longer open: another facility may have accepted
+        // first, or the patient may have given up.
         let record = self.ledger.referral(referral).and_then(|referral| referral.offer(offer));
         if !record.is_some_and(|offer| offer.answer.is_open()) {
             return;

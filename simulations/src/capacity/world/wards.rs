@@ -56,7 +56,8 @@ impl World<'_> {
         Some(Operation::BlockSlots(BlockSlots { agenda, first: 0, count, blocked: true }))
     }
 
-    /// Publishes the next week of agendas or, on the first day, the whole horizon.
+    /// Publishes appointment slots: on the first day for the whole bookable period, and later for
+    /// one more week at its end.
     fn publish(&mut self, now: Moment) {
         let ahead = u16::try_from(VISIT_LATEST_SECONDS / 86_400).unwrap_or(WEEK) + WEEK;
         let mut operations = Vec::new();

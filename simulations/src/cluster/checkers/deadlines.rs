@@ -13,8 +13,8 @@ pub fn check(history: &History) -> Vec<String> {
         for event in events {
             violations.extend(apply(event, &mut held));
         }
-        // Entries without events are invisible here, so an overdue hold is detected at the next
-        // event.
+        // Log entries that produce no events do not appear in the journal, so an overdue hold is
+        // detected only at the next event.
         if let Some(event) = events.last() {
             violations.extend(overdue(&held, event.moment, event.revision.0));
         }

@@ -7,14 +7,15 @@ use store::limits::CHECKPOINTS_RETAINED;
 /// Extra log entries tolerated beyond the checkpoint interval. Some entries do not count towards
 /// that interval: elections, membership changes, and entries written while a checkpoint is taken.
 const UNCOVERED_SLACK: u64 = 60;
-/// Extra log entries tolerated beyond the retention limit, because purging can lag.
+/// How many log entries a node may keep beyond its configured `retained_entries`, because purging
+/// can lag.
 const PURGE_SLACK: u64 = 2;
 
 pub fn check(evidence: &Evidence) -> Vec<String> {
     let mut violations = Vec::new();
     for history in &evidence.histories {
         let (node, now, policy) = (history.node, history.log, history.checkpoint);
-        // The recovery check already reports a node that never became idle.
+        // Skip a node that never became idle, because the `Healing` checker already reports it.
         let Some(idle) = evidence.idle_logs.get(&node).copied() else { continue };
         let uncovered = idle.last.saturating_sub(idle.checkpointed);
         if uncovered > policy.log_entries + UNCOVERED_SLACK {
@@ -24,7 +25,8 @@ pub fn check(evidence: &Evidence) -> Vec<String> {
                  are not covered"
             ));
         }
-        // A restarted node may have missed a purge, so check only after its next checkpoint.
+        // Check log retention only if the node took another checkpoint after becoming idle, because
+        // a restart may have interrupted its previous purge.
         let retained = now.checkpointed.saturating_sub(now.purged);
         if now.checkpointed > idle.checkpointed && retained > policy.retained_entries + PURGE_SLACK
         {

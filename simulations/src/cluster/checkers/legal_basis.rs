@@ -45,7 +45,7 @@ struct LegalState {
     requests: BTreeMap<u64, (PersonId, Moment)>,
     /// The institutions of the places that each consent request is about.
     request_institutions: BTreeMap<u64, BTreeSet<InstitutionCode>>,
-    /// Emergencies that require a justification.
+    /// The patient of each emergency that staff must justify afterwards, by justification number.
     emergencies: BTreeMap<u64, PersonId>,
     /// Live commitments that have a patient.
     live: BTreeMap<CommitmentId, LiveCommitment>,
@@ -206,7 +206,8 @@ impl LegalState {
         }
     }
 
-    /// Checks that an action was lawful under the basis that it names.
+    /// Returns a violation if `action` on commitment `id` is at an institution that does not cover
+    /// the patient and `basis` is not a valid legal basis for it.
     fn check_action(
         &self,
         event: &Event,
@@ -325,13 +326,14 @@ impl LegalState {
                 self.requests.get(&number).is_some_and(|(person, _)| *person == live.person)
             }
             BasisKind::Emergency => self.emergencies.get(&number) == Some(&live.person),
-            // A `Kept` basis carries the number of the earlier basis that ended.
+            // A `Kept` basis means that the booking was kept after its earlier legal basis ended.
+            // Its `reference` is the number of that earlier basis.
             BasisKind::Kept => {
                 let kinds = [BasisKind::Consent, BasisKind::JudicialOrder, BasisKind::Emergency];
                 let withdrawn =
                     kinds.iter().any(|kind| self.ended_bases.contains(&(*kind, number)));
-                // There may be no earlier basis, if the booking is at the patient's own institution
-                // and their coverage ends before the visit starts.
+                // A kept booking may have had no earlier basis, if it is at the patient's own
+                // institution and their coverage ends before the visit starts.
                 withdrawn || !self.covers(live.person, live.institution, live.start)
             }
         }

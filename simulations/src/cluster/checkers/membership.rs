@@ -4,7 +4,8 @@
 use super::Evidence;
 
 pub fn check(evidence: &Evidence) -> Vec<String> {
-    // The recovery check already reports an unfinished replacement.
+    // Skip the check if the cluster did not recover, because the `Healing` checker already reports
+    // an unfinished node replacement.
     if !evidence.healed {
         return Vec::new();
     }

@@ -42,17 +42,17 @@ pub enum Checker {
     Reports,
     /// Every acknowledged write took effect, and no rejected one did.
     Acknowledged,
-    /// A request is rejected as taken only if there was no free capacity.
+    /// Checks that a request is rejected with `Taken` only if its slots had no free capacity.
     Refusals,
     /// The log order is consistent with real time.
     Order,
-    /// Each revision has one state digest.
+    /// Checks that all reads of the same revision return the same state digest.
     Digests,
     /// Watchers see every event exactly once.
     Watchers,
-    /// The voters are exactly the existing nodes.
+    /// Checks that the raft voters are exactly the nodes that still exist.
     Membership,
-    /// The log's time follows the majority of clocks.
+    /// Checks that log timestamps follow the majority of the nodes' clocks, not a single wrong one.
     Time,
     /// Nothing panics.
     Panics,
@@ -62,10 +62,11 @@ pub enum Checker {
     Deadlines,
     /// Neither the log nor the checkpoints grow without limit.
     Growth,
-    /// No care crosses institutions without a legal basis.
+    /// Checks that no patient is cared for by another institution without a legal basis, such as
+    /// consent.
     Permission,
-    /// Each search has at most one acceptance, each referral at most one place, and every referral
-    /// ends.
+    /// Checks that each search for a place has at most one accepted offer, that each referral has
+    /// at most one place, and that every referral ends.
     Referral,
     /// No personal identifier appears on a disk or in a message.
     Identity,
@@ -117,14 +118,15 @@ pub struct Evidence {
     pub idle_logs: BTreeMap<u64, LogStatus>,
     /// Whether the cluster recovered and became idle.
     pub healed: bool,
-    /// Whether so many clocks were far ahead that the log's time may have followed them.
+    /// Whether so many of the nodes' clocks were set far ahead that the log's timestamps may have
+    /// followed those wrong clocks.
     pub clocks_skewed: bool,
 }
 
 /// Runs all checkers and returns the violations.
 pub fn check(evidence: &Evidence, client_history: &ClientHistory) -> Vec<Violation> {
-    // Check against the longest history, so that a lagging node is reported once and not for every
-    // event it lacks.
+    // Use the longest journal as the committed history, so that a lagging node causes one violation
+    // instead of one for every event that it lacks.
     let longest = evidence.histories.iter().max_by_key(|history| history.revision);
     let Some(committed) = longest else {
         let no_history = String::from("no node has a history");

@@ -50,7 +50,7 @@ struct Tracker {
 
 #[derive(Default)]
 struct ReferralState {
-    /// The round of the last decision.
+    /// The round number of the referral's last routing decision, which ranks the candidate places.
     round: Option<u32>,
     /// Open offers, each with the commitment that holds its place.
     open: BTreeMap<u32, Option<CommitmentId>>,

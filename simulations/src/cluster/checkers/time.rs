@@ -7,9 +7,10 @@ use ledger::Event;
 use ledger::model::Moment;
 use std::collections::BTreeMap;
 
-/// How far a log timestamp may be ahead of true time, in addition to clock drift. It is the sum of
-/// the one second that the leader may be ahead, a small jump of most clocks (`FAR_AHEAD_SECONDS`),
-/// and a margin of half a second.
+/// How far a log timestamp may be ahead of true time, in microseconds, in addition to clock drift.
+/// It is the sum of one second (how far the leader may run ahead of the majority of clocks),
+/// `FAR_AHEAD_SECONDS` (the largest forward jump that does not count as skew), and a margin of half
+/// a second.
 const AHEAD_MICROS: u64 = (1 + FAR_AHEAD_SECONDS) * 1_000_000 + 500_000;
 
 pub fn check(events: &[Event], requests: &[RecordedRequest], clocks_skewed: bool) -> Vec<String> {

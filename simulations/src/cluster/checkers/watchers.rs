@@ -13,7 +13,8 @@ pub fn check(history: &History, watch_logs: &[(Vec<Event>, u64)], healed: bool) 
                 "watcher {number} reached revision {through}, but {committed} is committed"
             ));
         }
-        // A watcher may be ahead of the journals, which were read earlier, or behind them.
+        // Compare only up to the revision that both the watcher and the journal have reached. The
+        // watcher may be behind, or ahead because the journal was read earlier.
         let through = history.revision.min(*through);
         let upto = |events: &[Event]| events.partition_point(|event| event.revision.0 <= through);
         let (seen, happened) = (&seen[..upto(seen)], &history.events[..upto(&history.events)]);

@@ -32,7 +32,7 @@ impl Callers {
             let pause = rng.random_range(20..=self.pause_millis_max);
             tokio::time::sleep(Duration::from_millis(pause)).await;
             let Some((_, replica)) = context.mesh.random_node(&mut rng) else { continue };
-            // The view that the operation is based on may be stale.
+            // Generate the operation from this node's view of the ledger, which may be stale.
             let Some((author, operation)) = (self.generate)(&replica.view(), &mut rng) else {
                 continue;
             };

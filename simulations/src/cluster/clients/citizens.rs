@@ -18,7 +18,7 @@ use rand::Rng;
 use rand::seq::IndexedRandom;
 use rand_chacha::ChaCha8Rng;
 
-/// A revocation picks from this many of the newest consents.
+/// The consent to revoke is picked from this many of the newest consents.
 const RECENT_CONSENTS: u64 = 24;
 
 /// The callers that grant, revoke and answer consents and enter orders.
@@ -40,7 +40,8 @@ fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
             let unsigned = unsigned.filter(|(_, order)| order.countersigned_by.is_none());
             let orders: Vec<_> = unsigned.map(|(id, _)| id).collect();
             let order = *orders.choose(rng)?;
-            // Sometimes countersign as officer 700, who entered the order, which must be rejected.
+            // One time in six, countersign as officer 700. The ledger must reject that, because the
+            // same officer entered the order.
             let second = officer(if rng.random_ratio(1, 6) { 700 } else { 701 });
             (second, Operation::CountersignOrder(CountersignOrder { order }))
         }
@@ -116,7 +117,8 @@ fn answer(view: &View, rng: &mut ChaCha8Rng) -> Option<Operation> {
     }))
 }
 
-/// Generates a decision for a booking that awaits one.
+/// Generates the patient's decision to keep or release a booking whose legal basis has ended, or
+/// `None` if no booking awaits such a decision.
 fn decide(view: &View, rng: &mut ChaCha8Rng) -> Option<Operation> {
     let all = view.commitments_from(CommitmentId(0));
     let waiting = all.filter(|(_, commitment)| {

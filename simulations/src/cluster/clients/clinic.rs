@@ -98,7 +98,7 @@ fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
     Some((Author { principal: 4_000, role: Role::Facility }, operation))
 }
 
-/// Books two random slots of the open weeks.
+/// Generates an operation that books a series of two random slots within the first `weeks` weeks.
 fn random_series(rng: &mut ChaCha8Rng, weeks: u64) -> Operation {
     let all = (0..weeks).flat_map(|week| (0..SLOTS).map(move |slot| start(week, slot)));
     let starts = all.choose_multiple(rng, 2);
@@ -117,8 +117,8 @@ fn start(week: u64, slot: u64) -> Moment {
     Moment::from_seconds(START_SECONDS + 72_000 + offset)
 }
 
-/// Generates one session per week, usually complete and sometimes closed, with quotas on the first
-/// slots.
+/// Generates one consultation session for each of these weeks, with random quotas. Most sessions
+/// have all their slots, some lack a few, and some have none.
 fn hours(rng: &mut ChaCha8Rng, weeks: Range<u64>) -> (Vec<AgendaShape>, AddedField<Sessions>) {
     let [walk_in, desk, app, first_visit, follow_up] = [(); 5].map(|()| rng.random_range(0..2));
     let quotas = Quotas { walk_in, desk, app, first_visit, follow_up };

@@ -70,7 +70,8 @@ pub struct Desk {
     rng: ChaCha8Rng,
     request_count: u64,
     owned: Vec<OwnedCommitment>,
-    /// Commitments that the desk recently stopped tracking, for use by `send_outdated`.
+    /// Commitments that the desk recently stopped tracking. `send_outdated` sends operations for
+    /// them, as a user with an outdated page would.
     given_up: Vec<OwnedCommitment>,
     /// The highest revision in any response.
     last_revision: Revision,
@@ -100,7 +101,7 @@ enum Stage {
 const MAX_STALENESS: Duration = Duration::from_millis(1_000);
 /// Timeout of one attempt.
 const ATTEMPT_TIMEOUT: Duration = Duration::from_millis(1_500);
-/// Number of given-up commitments that a desk remembers.
+/// Maximum number of entries in a desk's `given_up` list of commitments that it no longer tracks.
 const GIVEN_UP_MAX: usize = 8;
 
 impl Desk {
@@ -186,8 +187,8 @@ impl Desk {
             Some(Applied { outcome: Outcome::Done(_), .. }) if next_stage.is_some() => {
                 self.owned[index].stage = next_stage.unwrap_or(stage);
             }
-            // Rejected for lack of a legal basis. The commitment is still live, and consent may be
-            // granted later.
+            // The operation was rejected for lack of a legal basis. Keep tracking the commitment,
+            // since it is still live and the patient may consent later.
             Some(Applied { outcome: Outcome::Rejected(rejection), .. })
                 if rejection.denial().is_some() || rejection == Rejection::PersonMissing => {}
             // Stop tracking the commitment: it has ended, the operation was rejected for good, or
@@ -220,7 +221,8 @@ impl Desk {
 
     async fn book(&mut self) {
         if self.rng.random_ratio(1, 10) {
-            // The desk does not track its referrals.
+            // Request a referral instead of a place. The desk does not follow it up; the
+            // `REFERRERS` clients do.
             let principal = self.next_principal();
             let mut referral = request(&mut self.rng);
             // Half of the referrals come with initial offers planned in advance. The others leave
@@ -228,7 +230,8 @@ impl Desk {
             let advised = self.rng.random_ratio(1, 2);
             let found = self.context.mesh.random_node(&mut self.rng).filter(|_| advised);
             if let Some((_, replica)) = found {
-                // This node's view may be stale, in which case the cluster repeats the search.
+                // Plan the initial offers from this node's view. If that view is stale, the cluster
+                // searches for a place again.
                 let (view, author) = (replica.view(), Author { principal, role: Role::Desk });
                 let atlas = ServiceIndex::build(&view);
                 referral.initial_offering =

@@ -18,9 +18,9 @@ use std::num::NonZeroU128;
 
 /// Number of people.
 pub const PEOPLE: u32 = 24;
-/// Interval between the start times of consecutive policy versions, in microseconds. In some
-/// versions the consent rule applies only from that start time, and such a version may be installed
-/// before or after that time.
+/// Each policy version has a start time of its version number times this many microseconds into the
+/// run. In every third version, consent is a valid legal basis only from that time, which may fall
+/// before or after the version is installed.
 const STEP_MICROS: u64 = 3_000_000;
 
 /// Returns one of the two institutions, by the parity of `number`. Even-numbered people and
@@ -54,8 +54,8 @@ pub fn bootstrap_commands() -> Vec<Command> {
     commands
 }
 
-/// Generates a feed part that activates or suspends the coverage of one of the institution's
-/// people.
+/// Generates an affiliation feed message with one line, which activates or suspends the coverage of
+/// a random person of this institution.
 pub fn coverage_change(rng: &mut ChaCha8Rng, institution: u32, sequence: u64) -> Operation {
     let number = 2 * rng.random_range(0..PEOPLE / 2) + institution;
     let suspended = rng.random_ratio(1, 3);
@@ -101,7 +101,7 @@ pub fn order_scope() -> Scope {
     }
 }
 
-/// Maximum number of patients sent to a full ward.
+/// The policy's limit on how many emergency patients may be sent to a ward that is already full.
 pub const OVERCAPACITY_MAX: u32 = 2;
 
 /// Returns the policy with this version number. Consent is a valid legal basis in every version,

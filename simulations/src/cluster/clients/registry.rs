@@ -15,7 +15,8 @@ use std::time::Duration;
 /// Timeout of one request.
 const REQUEST_TIMEOUT: Duration = Duration::from_millis(800);
 
-/// Until `until`, repeatedly confirms a ward's initial number of beds, plus or minus one.
+/// Until the time `until`, repeatedly sets a random ward's confirmed number of beds to `BEDS - 1`,
+/// `BEDS` or `BEDS + 1`.
 pub async fn vary_capacity(context: ClientContext, mut rng: ChaCha8Rng, until: Instant) {
     while Instant::now() < until {
         let pause = rng.random_range(1_000..=5_000);

@@ -13,12 +13,13 @@ use rand_chacha::ChaCha8Rng;
 use replica::{Instant, ProposeError, Replica};
 use std::time::Duration;
 
-/// The visitors' client number.
+/// The client number under which visitors' requests appear in the recorded history.
 const CLIENT: u32 = 1_000;
 /// Timeout of one request.
 const REQUEST_TIMEOUT: Duration = Duration::from_millis(800);
 
-/// Sends one visitor's request after another until `until`.
+/// Until the time `until`, sends one hold request after another, each from a new visitor (a one-off
+/// client that never retries) and to a random node.
 pub async fn run_visitors(context: ClientContext, rng: ChaCha8Rng, until: Instant) {
     let mut visitor = Visitor::new(context, rng);
     while Instant::now() < until {
@@ -35,7 +36,7 @@ pub async fn run_visitors(context: ClientContext, rng: ChaCha8Rng, until: Instan
 pub struct Visitor {
     context: ClientContext,
     rng: ChaCha8Rng,
-    /// The last visitor's unique principal.
+    /// The principal (author number) of the last visitor. Each visitor gets a new one.
     number: u64,
 }
 

@@ -73,7 +73,8 @@ impl Ward {
         let service = ward(self.facility);
         let state = view.service(service)?.ward.as_ref()?.clone();
         if state.last_number < self.accounted {
-            // This view is older than the previous one, so skip it.
+            // This node's view has fewer of the ward's commitments than the last report accounted
+            // for, so it is too stale to report from.
             return None;
         }
         // Pause, so that a bed can be granted between the read and the report.
@@ -84,8 +85,8 @@ impl Ward {
         let Registered::Confirmed(beds) = state.registered else { return None };
         let overlooked = self.context.mutant == Some(Mutant::WardsOverlookCommitments);
         let free = if overlooked { beds } else { beds.saturating_sub(live) };
-        // Occasionally lower the watermark (`accounted_through`), to exercise the rejection of a
-        // report whose watermark goes back.
+        // Occasionally report an `accounted_through` that is one too low, to exercise the ledger's
+        // rejection of a report that accounts for fewer commitments than the previous one.
         let slip = u64::from(self.rng.random_ratio(1, 16));
         Some(Report {
             service,

@@ -32,7 +32,8 @@ impl WatchLog {
     }
 }
 
-/// Occasionally picks a revision within a batch at which to disconnect and resume.
+/// One time in eight, returns a revision in the middle of `batch`. The watcher then disconnects
+/// after that revision and resumes from it.
 fn cut_point(batch: &EventBatch, rng: &mut ChaCha8Rng) -> Option<Revision> {
     let revisions = batch.events.iter().map(|event| event.revision);
     let earlier: Vec<_> = revisions.filter(|revision| *revision < batch.through).collect();

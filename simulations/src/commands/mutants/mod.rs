@@ -28,7 +28,8 @@ pub struct Arguments {
     /// Run only every Nth source mutant
     #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u64).range(1..))]
     every: u64,
-    /// Offset that selects and rotates the source mutants
+    /// Offset into the list of source mutants; changes which ones --every selects and which runs
+    /// first
     #[arg(long, default_value_t = 0)]
     turn: u64,
     #[command(flatten)]

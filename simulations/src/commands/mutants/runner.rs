@@ -16,19 +16,19 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
-/// The crates that are compiled with optimisation in the copy: those that use the most CPU. A
-/// mutant is caught within a few seeds, so optimising more crates would cost more build time than
-/// it saves in run time.
+/// The crates that are compiled with optimisation in the mutated copy of the source: those that use
+/// the most CPU. A mutant is caught within a few seeds, so optimising more crates would cost more
+/// build time than it saves in run time.
 const OPTIMIZED: [&str; 3] = ["ledger", "replica", "store"];
-/// Number of seeds of the control run without a mutant, which shows that the checkers do not always
-/// fail. Other commands run many more.
+/// Number of seeds in the control run, which has no mutant and shows that the checkers pass on
+/// correct code. A few suffice, because other commands run many more seeds without a mutant.
 const CONTROL_SEEDS: &str = "60";
 /// Timeout for one mutant. Beyond it, a run is considered hung.
 const MUTANT_TIMEOUT: Duration = Duration::from_secs(600);
 /// Interval for polling the child processes.
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
-/// The binary built from the copy.
+/// The `simulations` binary built from the copy of the source that contains all mutants.
 struct MutantBuild {
     program: PathBuf,
 }
@@ -86,7 +86,7 @@ pub fn run_mutants(
 }
 
 impl MutantBuild {
-    /// Creates the copy with all mutants and builds it.
+    /// Copies the source, adds all mutants to the copy, and builds it.
     fn open() -> Result<Self, String> {
         let program = std::env::current_exe().map_err(|error| error.to_string())?;
         // The binary is in `target/PROFILE`, so its grandparent is the target directory.
@@ -97,7 +97,8 @@ impl MutantBuild {
         Ok(Self { program: built.join("debug/simulations") })
     }
 
-    /// Spawns the copy's binary with the mutant of this number, or with none.
+    /// Spawns the mutated binary with these arguments, and with the mutant of this number switched
+    /// on, if any.
     fn start(&self, mutant: Option<usize>, arguments: &[&str]) -> Result<Child, String> {
         let mut command = Command::new(&self.program);
         command.args(arguments).stdout(Stdio::piped()).stderr(Stdio::null());
@@ -179,7 +180,8 @@ impl MutantRun {
     }
 }
 
-/// Updates the copy to the current source with all mutants applied.
+/// Updates the directory `copy` to the project's current source with all mutants added. Unchanged
+/// files are not rewritten.
 fn sync_copy(copy: &Path) -> Result<(), String> {
     let failed = |path: &Path, error| format!("{}: {error}", path.display());
     let changed = apply_all(&load_mutants()?)?;
@@ -217,7 +219,8 @@ fn build(copy: &Path, built: &Path, target_dir: &Path) -> Result<(), String> {
     let wanted = ["--workspace", "--bin", "simulations"];
     command.current_dir(copy).args(["build", "--locked", "--quiet"]).args(wanted);
     command.env("CARGO_TARGET_DIR", built).env("CARGO_BUILD_BUILD_DIR", target_dir);
-    // Give every crate of the copy different profile settings, or its artefacts would overwrite the
+    // Give every crate of the mutated copy profile settings that differ from the normal build's.
+    // The two share a build directory, so the copy's artefacts would otherwise overwrite the
     // original's.
     let crates = fs::read_dir(copy.join("crates")).map_err(|error| format!("crates: {error}"))?;
     let crates = crates.flatten().map(|entry| entry.file_name().to_string_lossy().into_owned());
@@ -234,8 +237,8 @@ fn build(copy: &Path, built: &Path, target_dir: &Path) -> Result<(), String> {
     Err(format!("the mutated source in {} does not build:\n{stderr}", copy.display()))
 }
 
-/// Lists the project's files, except for cargo settings, which the copy inherits from its parent
-/// directories.
+/// Lists the project's files to copy. `.cargo/` is left out, because the copy is inside the target
+/// directory and inherits cargo's settings from its parent directories.
 fn sources() -> Result<Vec<PathBuf>, String> {
     let mut command = Command::new("git");
     command.current_dir(root()).args(["ls-files", "-z", "--cached", "--others"]);

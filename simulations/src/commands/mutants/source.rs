@@ -30,11 +30,11 @@ pub struct SourceMutant {
 /// The simulation that must catch a mutant.
 #[derive(Debug, PartialEq, Eq)]
 pub enum Tier {
-    /// The model test, by a mismatch.
+    /// The model test must catch the mutant, as a mismatch between the ledger and the model.
     Model,
-    /// The cluster simulation, through a violation found by one of these checkers. Other violations
-    /// do not count: for example, a node that fails to start does not show that a lost booking
-    /// would be detected.
+    /// The cluster simulation must catch the mutant, as a violation found by one of these checkers.
+    /// Other violations do not count: for example, a node that fails to start does not show that a
+    /// lost booking would be detected.
     Cluster(Vec<Checker>),
 }
 

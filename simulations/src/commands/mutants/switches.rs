@@ -13,8 +13,9 @@ use std::path::{Path, PathBuf};
 /// The environment variable with the number of the active mutant. If it is unset, none is active.
 pub const VARIABLE: &str = "SIMULATIONS_BUG";
 
-/// Source of the function that reads the variable once per process. It is appended to every mutated
-/// crate, some of which are otherwise `no_std`.
+/// The source of `planted()`, which returns the number of the active mutant, read once per process
+/// from `SIMULATIONS_BUG`. It is appended to every mutated crate, and declares `extern crate std`
+/// because some of those crates are `no_std`.
 const SELECTOR_SOURCE: &str = r#"
 fn planted() -> usize {
     extern crate std;
@@ -51,7 +52,8 @@ pub fn apply_all(mutants: &[SourceMutant]) -> Result<BTreeMap<PathBuf, String>, 
     Ok(files)
 }
 
-/// Returns a file's text with a function body for each of its mutants.
+/// Returns a file's text with its mutants added: the body of each mutated function becomes a
+/// `match` on the active mutant, with one modified body per mutant and the original as the default.
 fn add_switches(mut text: String, edits: &[(usize, &Edit)]) -> Result<String, String> {
     let (always, edits): (Vec<_>, Vec<_>) = edits.iter().partition(|(_, edit)| edit.always);
     for (_, edit) in always {

@@ -13,7 +13,8 @@ impl Model {
         let commitment = find_commitment(self, id)?;
         self.check_named_person(commitment.person)?;
         let Some(owner) = commitment.author else { return Ok(commitment.clone()) };
-        // A caller who names a facility may not act on another facility's patients.
+        // If the caller's context names a facility, the facility role does not authorise acting on
+        // a commitment at another facility.
         let service = self.service_of(commitment.place).and_then(|id| self.services.get(&id));
         let here = service.map(|service| service.facility);
         let elsewhere =

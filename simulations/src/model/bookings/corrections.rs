@@ -10,9 +10,10 @@ use ledger::model::{
 use ledger::{Done, Rejection};
 
 impl Model {
-    /// Applies a correction. Undoing a cancellation also restores the bookings that were cancelled
-    /// with it: all the others of its group, or else the correction fails, and as many later visits
-    /// of its series as possible.
+    /// Undoes a booking status that was recorded by mistake. Undoing a cancellation also restores
+    /// the bookings that were cancelled with it. Those that were granted in the same group must all
+    /// be restored, or the correction fails. Later visits of the same series are restored where
+    /// possible.
     pub(crate) fn correct(&mut self, operation: &Correct) -> Result<Done, Rejection> {
         let booking = self.commitments.get(&operation.commitment).cloned();
         let Some(booking) = booking.filter(|_| operation.ended == Some(Ending::Cancelled)) else {

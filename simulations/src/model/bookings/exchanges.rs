@@ -112,7 +112,8 @@ impl Model {
         Ok(basis)
     }
 
-    /// Updates the referral's accepted offer as if the new place had been offered.
+    /// If booking `id` belongs to a referral, updates that referral's accepted offer to the
+    /// booking's current place and legal basis, as if that place had been offered.
     fn update_accepted_offer(&mut self, id: CommitmentId) {
         let booking = self.commitments[&id].clone();
         let Some(referral) = booking.extras.referral else { return };

@@ -114,7 +114,8 @@ impl Model {
         Ok(Granted { first, fencing, items, choices })
     }
 
-    /// Checks what does not depend on the patient or the places.
+    /// Checks the parts of a hold request that do not depend on the patient or the places: size
+    /// limits, the reason for overcapacity, and the total number of commitments.
     fn check_hold_request(&self, operation: &Hold) -> Result<(), Rejection> {
         if let Some(limit) = exceeded_limit(operation) {
             return Err(Rejection::OutOfBounds { bound: limit });
@@ -130,7 +131,8 @@ impl Model {
         Ok(())
     }
 
-    /// Builds the access request of a hold for one place.
+    /// Builds the `AccessRequest` with which the legal basis is checked for holding or booking
+    /// `place`.
     fn hold_access_request(&self, operation: &Hold, place: Place) -> AccessRequest {
         let action = if operation.terms == Terms::Book { Action::Book } else { Action::Hold };
         // An anonymous caller cannot declare an emergency.
@@ -292,7 +294,8 @@ impl Model {
         }
     }
 
-    /// Returns the booking to transfer, if the transfer is allowed.
+    /// Returns the booking that `operation` would transfer, or a rejection if the request is out of
+    /// bounds or the booking cannot be transferred on its own.
     fn transferable_booking(&self, operation: &Transfer) -> Result<Commitment, Rejection> {
         let limit = if !(1..=CANDIDATES_MAX).contains(&operation.candidates.len()) {
             Some(Limit::Candidates)
@@ -335,9 +338,10 @@ impl Model {
     ) -> Result<Granted, Rejection> {
         let patient = self.patient(booking.person)?;
         self.check_alive(booking.person)?;
-        // Pass on the booking's emergency or consent basis. An emergency still applies after the
-        // transfer, and a consent backed only by a staff statement, which covers a single booking,
-        // still covers the moved booking.
+        // Carry the booking's current legal basis over to the new place if it is an emergency or a
+        // consent. An emergency still applies after a transfer. A consent whose only evidence is a
+        // staff statement covers just one booking, and the moved booking must count as that same
+        // one.
         let carries =
             |basis: &Basis| [BasisKind::Emergency, BasisKind::Consent].contains(&basis.kind);
         let current = booking.extras.basis.filter(carries);
@@ -422,7 +426,8 @@ impl Model {
     }
 }
 
-/// Sets the reference of all bases of one kind.
+/// Sets `reference` (the ID of the consent request or justification) on every legal basis of this
+/// `kind` in `bases`.
 fn set_references(bases: &mut [Option<Basis>], kind: BasisKind, reference: u64) {
     bases.iter_mut().flatten().filter(|basis| basis.kind == kind).for_each(|basis| {
         basis.reference = reference;

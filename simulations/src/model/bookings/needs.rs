@@ -81,7 +81,8 @@ impl Model {
         }
     }
 
-    /// Closes the person's referrals and releases their holds where `is_needless` returns true.
+    /// Closes the person's open referrals, and releases their holds, for which `is_needless`
+    /// returns true. It is called with the place for a hold, and with the ID for a referral.
     fn end_searches(
         &mut self,
         person: PersonId,

@@ -126,8 +126,8 @@ impl Model {
         first
     }
 
-    /// Links a transferred booking and its successor to each other, and keeps them in the same
-    /// series.
+    /// Records `new` as the successor of the transferred booking `old`, and `old` as the origin of
+    /// `new`. The new booking joins the old one's series, if any.
     pub(crate) fn link_successor(&mut self, old: CommitmentId, new: CommitmentId) {
         if self.level.0 >= 9 {
             let series = self.commitments[&old].extras.series;

@@ -62,7 +62,8 @@ impl Model {
         Ok(Done::Facility(id))
     }
 
-    /// Returns the one facility that the operation's codes refer to, if any.
+    /// Returns the registered facility that the operation's CLUES or aliases identify, if any.
+    /// Fails if they identify different facilities.
     fn facility_by_codes(&self, operation: &PutFacility) -> Result<Option<FacilityId>, Rejection> {
         let mut codes = vec![operation.clues];
         codes.extend(operation.aliases.iter().map(|alias| alias.clues));
@@ -146,7 +147,8 @@ impl Model {
             ward: put.profile.kind.is_bed().then(Ward::default),
         });
         let (Some(ward), Some(beds)) = (&mut service.ward, put.beds) else { return };
-        // An operator's confirmed bed count takes precedence over the catalogue.
+        // Keep a bed count that is already confirmed, instead of overwriting it with the imported
+        // one.
         if matches!(ward.registered, Registered::Confirmed(_)) {
             return;
         }

@@ -31,8 +31,9 @@ impl Model {
         Ok(Done::Plain)
     }
 
-    /// Returns the legal basis for a place. A ward's reserved beds are for its own institution's
-    /// patients, except in an emergency or by judicial order.
+    /// Returns the legal basis on which `person` may get `place`. Fails with `Reserved` if the
+    /// patient is from another institution and only the beds that the ward reserves for its own
+    /// institution's patients are left. Emergencies and judicial orders may use those beds.
     pub(crate) fn basis_at(
         &self,
         person: PersonId,
@@ -59,8 +60,9 @@ impl Model {
         Ok(permitted)
     }
 
-    /// Returns the searching referrals that suit a service, except those that have skipped it.
-    /// Emergencies come first, and then the others by request time, adjusted for triage.
+    /// Returns the referrals that are searching for a place and that service `id` suits, except
+    /// those whose search has excluded that service. Emergencies come first, and then the others by
+    /// request time, adjusted for triage level.
     #[must_use]
     pub fn queue_for(&self, id: ServiceId) -> Vec<ReferralId> {
         let Some(service) = self.services.get(&id) else { return Vec::new() };

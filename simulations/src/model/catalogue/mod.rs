@@ -180,7 +180,8 @@ impl Model {
     }
 }
 
-/// Rejects if any commitment is live, and lists the first ones.
+/// Returns a `HasCommitments` rejection, with their count and first few IDs, unless the list of
+/// `live` commitments is empty.
 pub(super) fn reject_if_live(live: &[CommitmentId]) -> Result<(), Rejection> {
     if live.is_empty() {
         return Ok(());

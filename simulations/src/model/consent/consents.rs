@@ -76,7 +76,8 @@ impl Model {
         Ok(id)
     }
 
-    /// Creates one consent request that covers all these access requests.
+    /// Opens one request for the patient's consent that covers all of `accesses`. Returns its ID
+    /// and the deadline for the answer.
     pub(crate) fn request_consent(
         &mut self,
         person: PersonId,
@@ -85,7 +86,8 @@ impl Model {
         let waiting = self.consent_requests.iter().filter(|(_, request)| request.person == person);
         let waiting: Vec<_> = waiting.map(|(id, _)| *id).collect();
         if waiting.len() >= CONSENT_REQUESTS_PER_PERSON_MAX {
-            // Evict a request that no hold depends on any more.
+            // The person is at the limit of open consent requests, so make room by evicting one
+            // that no hold depends on any more.
             let idle = |id: &&ConsentRequestId| {
                 self.dependants_of(BasisKind::ConsentRequest, id.0).is_empty()
             };
@@ -97,8 +99,8 @@ impl Model {
         let seconds = self.policies.last().map_or(0, |policy| policy.answer_seconds);
         let deadline = self.moment.plus_seconds(u64::from(seconds));
         let institutions: BTreeSet<_> = accesses.iter().map(|access| access.institution).collect();
-        // For a bed, make the consent cover two more hours: a held bed may be confirmed up to two
-        // hours from now, and its arrival window starts only then.
+        // For a bed, ask for consent that lasts two hours longer. The hold may be confirmed up to
+        // two hours from now, and the time allowed for the patient's arrival starts only then.
         let longest = accesses.iter().map(|access| match access.valid_beyond == access.starts_at {
             true => access.valid_beyond,
             false => access.valid_beyond.plus_seconds(2 * 3_600),
@@ -151,7 +153,8 @@ impl Model {
 
         self.consent_requests.remove(&operation.request);
         for id in dependants {
-            // The hold may have just been released together with its group.
+            // Skip a hold that an earlier iteration already withdrew together with the rest of its
+            // group.
             if self.commitments[&id].status != Status::Held {
                 continue;
             }

@@ -10,8 +10,8 @@ use ledger::model::{
 use ledger::operations::{CloseConsentDispute, CountersignConsent, DisputeConsent};
 use ledger::{Done, Rejection};
 
-/// Returns the consent's attestation if its evidence is a staff statement that has not been
-/// countersigned.
+/// Returns the consent's attestation (the record of its evidence) if the only evidence is one staff
+/// member's statement that the patient consented, which no second person has countersigned.
 pub(crate) fn lone_statement(consent: &Consent) -> Option<Attestation> {
     let statement = consent.attestation.0.filter(|item| item.evidence == Evidence::StaffStatement);
     statement.filter(|statement| statement.countersigned_by.is_none())

@@ -94,7 +94,9 @@ impl Model {
         if visits { AccessRequest { purpose: Purpose::Booking, ..access } } else { access }
     }
 
-    /// Returns the legal basis for an access request, or `None` if it does not cross institutions.
+    /// Returns the legal basis on which `access.institution` may act for person `id`, or `None` if
+    /// none is needed because that institution covers the person or there is no policy. Fails if a
+    /// basis is needed and none applies.
     pub(crate) fn authorise(
         &self,
         id: PersonId,
@@ -126,7 +128,8 @@ impl Model {
             if access.action == Action::Book && self.has_mutant(ModelMutant::UnansweredConfirmed) {
                 return Ok(Some(request_basis));
             }
-            // A pending consent request is the most useful reason to report.
+            // Put `AwaitingAnswer` first, because only the first reason is returned and an
+            // unanswered consent request is the most useful one to the caller.
             reasons.insert(0, Rejection::AwaitingAnswer { request });
         }
         let (institution, purpose) = (access.institution, access.purpose);
@@ -197,9 +200,9 @@ impl Model {
         let active = own.filter(|(_, consent)| is_active(consent.revoked));
         let usable: Vec<_> =
             active.filter(|(id, _)| self.has_sufficient_evidence(**id, access)).collect();
-        // Order of preference: consents that are not just a staff statement without a
-        // countersignature, then the statement that this commitment already uses, then any other
-        // statement.
+        // Rank the consents, lowest first. 0: consents with better evidence than one staff member's
+        // statement. 1: a consent with only such a statement that this commitment already depends
+        // on. 2: any other consent with only such a statement.
         let rank = |id, consent| {
             lone_statement(consent).map_or(0, |_| 2 - u8::from(continues(access, id)))
         };
@@ -230,9 +233,10 @@ impl Model {
         }
     }
 
-    /// Returns the ID of the newest consent or order whose scope covers the request and lasts as
-    /// long as the request needs. If all covering scopes end too early, the error has the latest
-    /// expiry.
+    /// Returns the ID of the newest consent or judicial order in `scopes` that covers the
+    /// institution and purpose of `access` and stays valid beyond `access.valid_beyond`. If all
+    /// that cover it expire too early, the error is `PermissionTooShort` with the latest of their
+    /// expiry times.
     fn newest_covering<'a>(
         &self,
         scopes: impl Iterator<Item = (u64, &'a Scope)>,
@@ -300,8 +304,8 @@ impl Model {
                     }
                     (found, _) => found?,
                 };
-                // Skip the limit of commitments per basis on arrival, so that an arriving patient
-                // is never turned away because of it.
+                // On arrival, skip the limit on how many commitments may depend on one legal basis,
+                // so that it never turns an arriving patient away.
                 if action != Action::Receive {
                     self.check_basis_change(current, found)?;
                 }
@@ -318,7 +322,8 @@ impl Model {
 }
 
 impl Model {
-    /// Checks that `more` commitments may be added to a consent or order.
+    /// Checks that `more` additional commitments may depend on this consent or judicial order
+    /// without exceeding `COMMITMENTS_PER_BASIS_MAX`.
     pub(crate) fn check_basis_limit(&self, basis: &Basis, more: usize) -> Result<(), Rejection> {
         let counted = matches!(basis.kind, BasisKind::Consent | BasisKind::JudicialOrder);
         let dependants = self.dependants_of(basis.kind, basis.reference).len();
@@ -328,8 +333,8 @@ impl Model {
         Ok(())
     }
 
-    /// Checks the limit of commitments per basis when a commitment moves from its `current` basis
-    /// to `found`.
+    /// If a commitment's legal basis changes from `current` to a different one, `found`, checks
+    /// that `found` is not already at its limit of dependent commitments.
     pub(crate) fn check_basis_change(
         &self,
         current: Option<Basis>,

@@ -72,8 +72,9 @@ impl Model {
         let order = self.orders.get_mut(&operation.order).ok_or(Rejection::UnknownOrder)?;
         let erased = self.people[&order.person].status == PersonStatus::Erased;
         let ended = order.ended != Moment::ZERO;
-        // An expired order still links a court case to a person. If that person was erased, the
-        // order may still be ended, which clears its issuer and case.
+        // An expired order normally cannot be ended. The exception is an order about an erased
+        // person that still names its court case: ending it clears the issuer and the case, so that
+        // they are no longer linked to that person.
         let nothing_left = !erased || order.case.is_empty();
         if ended || order.scope.until <= self.moment && nothing_left {
             return Err(Rejection::OrderOver);

@@ -44,7 +44,8 @@ impl Model {
         Ok(Done::Plain)
     }
 
-    /// Creates the pending justification for a cross-institution emergency, and returns its ID.
+    /// Records that `author` must justify, by the policy's deadline, an emergency that was treated
+    /// at another institution. Returns the ID of that pending justification.
     pub(crate) fn require_justification(
         &mut self,
         person: PersonId,

@@ -41,7 +41,8 @@ impl Model {
         });
     }
 
-    /// Keeps a booking on the basis of the patient's decision.
+    /// Sets a booking's legal basis to `Kept`, so that it stays valid although its earlier basis
+    /// has ended.
     pub(crate) fn keep_booking(&mut self, id: CommitmentId) {
         let policy = self.policy().map(|(version, _)| version);
         let reference = self.commitments[&id].extras.basis.map_or(0, |lost| lost.reference);
@@ -73,8 +74,9 @@ impl Model {
             let booked = match self.commitments[id].status {
                 Status::Booked => true,
                 Status::Held => false,
-                // A patient who has arrived keeps the place. Change the basis to `Kept`, so that
-                // the retracted emergency cannot justify a later transfer.
+                // The emergency was retracted, but a patient who has arrived keeps the place.
+                // Change the legal basis to `Kept`, so that the emergency cannot be the basis of a
+                // later transfer.
                 Status::Arrived if kind == BasisKind::Emergency => {
                     self.keep_booking(*id);
                     continue;
@@ -96,7 +98,8 @@ impl Model {
         Done::Withdrawn { kept, released, undecided }
     }
 
-    /// Makes a booking await the patient's decision for as long as the policy allows.
+    /// Marks a booking that lacks a legal basis as awaiting the patient's decision to keep or
+    /// release it, until the policy's deadline.
     fn await_decision(&mut self, id: CommitmentId) {
         let seconds = self.policies.last().map_or(0, |policy| policy.decide_seconds);
         let until = self.moment.plus_seconds(u64::from(seconds));
@@ -187,8 +190,9 @@ impl Model {
         Ok(Done::Withdrawn { kept: 1, released: 0, undecided: 0 })
     }
 
-    /// Handles a decision that timed out: the policy's default applies, unless there is a legal
-    /// basis by now.
+    /// Handles a booking whose patient did not decide in time whether to keep it. If it has a legal
+    /// basis by now, that basis is recorded. Otherwise, a booking whose earlier basis ended is kept
+    /// or withdrawn as the policy's default says, and a booking that never had a basis stays.
     pub(crate) fn on_decision_timer(&mut self, id: CommitmentId) {
         if self.commitments[&id].extras.basis.is_none() {
             let found = self.basis_at_start(id).ok().flatten();

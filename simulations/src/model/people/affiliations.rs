@@ -1,4 +1,5 @@
-//! Affiliation feeds: numbered parts, each applied once and in order.
+//! Affiliation feeds, in which each institution reports the people it covers. A feed is sent in
+//! numbered parts, each applied once and in order.
 
 use crate::model::Model;
 use ledger::limits::{AFFILIATIONS_PER_PERSON_MAX, FEED_LINES_MAX};
@@ -6,7 +7,7 @@ use ledger::model::{Affiliation, Coverage, Day, InstitutionCode, Moment, PersonI
 use ledger::operations::{AffiliationLine, FeedAffiliations};
 use ledger::{Done, Limit, Rejection};
 
-/// The progress of an institution's feed.
+/// The progress of an institution's affiliation feed, in which it reports the people it covers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Feed {
     /// The sequence number of the last part.
@@ -84,7 +85,8 @@ impl Model {
         Some(true)
     }
 
-    /// Resolves the person of a feed line. An unknown person with a link is registered.
+    /// Returns the person that a line of an affiliation feed is about. If the line has an
+    /// identifier token (`link`) that no one has yet, registers a new person with it first.
     fn resolve_feed_line(&mut self, line: &AffiliationLine) -> Option<PersonId> {
         let linked = line.link.and_then(|link| self.person_by_link(&link));
         if linked.is_none() && line.link.is_some() {

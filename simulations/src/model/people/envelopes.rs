@@ -18,7 +18,8 @@ impl Model {
         let institution = self.access_request(booking.place, Action::Disclose, 0).institution;
         let purpose = Purpose::ReferralDocuments;
         let extras = &booking.extras;
-        // An emergency allows opening the envelope of its own booking.
+        // If the booking's legal basis is an emergency, its facility may open the booking's
+        // envelope without any further basis.
         let emergency = extras.basis.is_some_and(|basis| basis.kind == BasisKind::Emergency);
         let opens = emergency
             && extras.decision_deadline.is_none()

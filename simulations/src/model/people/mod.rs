@@ -29,7 +29,7 @@ pub struct Person {
     pub links: Vec<Link>,
     /// The affiliation with each institution.
     pub affiliations: BTreeMap<InstitutionCode, Affiliation>,
-    /// The person's newest credential.
+    /// The person's newest credential (health card).
     pub credential: Option<Credential>,
     /// The person that this record was merged into.
     pub merged_into: Option<PersonId>,
@@ -48,7 +48,8 @@ impl Model {
         }
     }
 
-    /// Returns the person that a link resolves to.
+    /// Returns the person who has this `link`, the keyed token of a personal identifier such as a
+    /// CURP.
     #[must_use]
     pub fn person_by_link(&self, link: &Link) -> Option<PersonId> {
         let mut people = self.people.iter();

@@ -5,14 +5,15 @@ use ledger::Rejection;
 use ledger::model::{CommitmentId, Feature, PersonId, Role};
 
 impl Model {
-    /// Returns whether the caller context names a different person.
+    /// Returns whether the caller acts for someone other than `person`. Returns false if either
+    /// person is absent.
     fn names_another(&self, person: Option<PersonId>) -> bool {
         let resolve = |id| self.resolve_person(id).unwrap_or(id);
         let named = self.caller.person.0.zip(person);
         named.is_some_and(|(named, person)| resolve(named) != resolve(person))
     }
 
-    /// Rejects the request if the caller context names a different person.
+    /// Fails with `OtherPerson` if the caller acts for someone other than `person`.
     pub(crate) fn check_named_person(&self, person: Option<PersonId>) -> Result<(), Rejection> {
         if self.names_another(person) { Err(Rejection::OtherPerson) } else { Ok(()) }
     }

@@ -92,8 +92,9 @@ impl Model {
         Ok(Done::Person(pair[0]))
     }
 
-    /// Checks that a representative may perform this operation. A missing role is left for the
-    /// operation itself to reject.
+    /// If the caller acts as a person's representative, checks that the representation is valid and
+    /// permits this operation. If the author lacks the required role, the check passes and the
+    /// operation itself rejects the command.
     pub(crate) fn check_representative(&self, operation: &Operation) -> Result<(), Rejection> {
         let has_role = operation.roles(self.level).allows(self.author);
         let Some(representative) = self.caller.representative.0.filter(|_| has_role) else {

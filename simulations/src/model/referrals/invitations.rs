@@ -1,5 +1,5 @@
-//! Keeps free capacity for referrals that have an open invitation to a place, against requests of
-//! lower priority.
+//! Protects the free places that referrals have an open invitation for, so that lower-priority
+//! requests cannot take them. An invitation is an offer to a facility for which no place is held.
 
 use crate::model::{Model, ModelMutant};
 use ledger::Rejection;

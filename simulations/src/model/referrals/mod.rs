@@ -174,8 +174,9 @@ impl Model {
             referral.escalated = None;
         }
         if is_emergency {
-            // A facility is only notified of an emergency and need not answer, so services that
-            // were skipped for not answering become eligible again.
+            // The referral is now an emergency, which a facility is only notified of and need not
+            // answer. So services that were excluded for not answering an offer become eligible
+            // again.
             let Referral { offers, skipped_services, .. } = &mut referral;
             skipped_services.retain(|service| {
                 let last = offers.iter().rfind(|offer| offer.service == *service);
@@ -206,7 +207,7 @@ impl Model {
         let own = caller.principal == referral.author.principal;
         let is_allowed = own || caller.role == Role::Facility || caller.role == Role::Operator;
         let is_allowed = is_allowed || self.is_self_request(referral.person);
-        // Desks handle the referrals that citizens requested themselves.
+        // Any desk may act on a referral that a citizen requested directly.
         let is_allowed =
             is_allowed || referral.author.role == Role::Citizen && caller.role == Role::Desk;
         let at_origin = referral.origin.is_some() && referral.origin == self.caller.facility.0;

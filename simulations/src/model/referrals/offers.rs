@@ -13,7 +13,7 @@ use ledger::model::{
 use ledger::operations::{AnswerOffer, OfferReply, Terms};
 use ledger::{Done, Rejection};
 
-/// The reason for accepting a patient over capacity.
+/// The reason that a facility gives for accepting a patient although it has no free place.
 type OvercapacityReason = Text<REASON_BYTES_MAX>;
 
 impl Model {
@@ -205,7 +205,7 @@ impl Model {
         });
     }
 
-    /// Excludes a service from the rest of this search.
+    /// Excludes a service from the rest of the search for a place for referral `id`.
     pub(crate) fn skip_service(&mut self, id: ReferralId, service: ServiceId) {
         if self.has_mutant(ModelMutant::DeclinedOfferedAgain) {
             return;

@@ -146,7 +146,8 @@ impl Model {
     pub(crate) fn on_arrival(&mut self, booking: CommitmentId) {
         let Some(id) = self.commitments[&booking].extras.referral else { return };
         if self.referrals[&id].stage == Stage::Returned {
-            // The patient is back at the origin.
+            // The patient has arrived for the return visit at the referring facility, which
+            // completes the referral.
             return self.close_referral(id, CloseReason::Returned);
         }
         let now = self.moment;
@@ -158,9 +159,10 @@ impl Model {
         });
     }
 
-    /// Updates the records after booking `from` was transferred to `to`. Keeps the modality where
-    /// it still applies, and moves any referral to the new booking, with its patient in transit
-    /// again.
+    /// Updates the records after booking `from` was transferred to `to`. Copies the
+    /// teleconsultation modality (video, telephone or in person) if it still applies. If the
+    /// booking belongs to a referral, moves the referral to the new booking and expects the patient
+    /// to arrive again.
     pub(crate) fn on_transferred(&mut self, from: CommitmentId, to: CommitmentId) {
         let (old, new) = (self.commitments[&from].clone(), &self.commitments[&to]);
         let visits = old.extras.modality.0 == Some(ledger::model::Modality::InPerson);
@@ -241,7 +243,8 @@ impl Model {
         }
     }
 
-    /// Resolves a facility through merges.
+    /// Returns the facility that `facility` was merged into, or `facility` itself if it was not
+    /// merged.
     fn resolve_facility(&self, facility: FacilityId) -> FacilityId {
         self.directory[&self.facilities[&facility].clues]
     }

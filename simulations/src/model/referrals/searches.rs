@@ -30,8 +30,9 @@ impl Model {
         Ok(self.referral_result(operation.referral))
     }
 
-    /// Makes offers from the initial offering sent with a referral, acting without an author. An
-    /// offering that no longer applies is ignored.
+    /// Makes offers for the candidate places that were sent along with a referral request or triage
+    /// (`advice`). The offers are made without an author. If the candidates are no longer valid,
+    /// nothing happens.
     pub(crate) fn apply_initial_offering(&mut self, id: ReferralId, advice: &InitialOffering) {
         let Some(advice) = &advice.0 else { return };
         if self.offering_limit_exceeded(advice).is_none()
@@ -156,7 +157,8 @@ impl Model {
         Ok(numbers)
     }
 
-    /// Filters invitations to those with a legal basis, and records the basis in each.
+    /// Returns the offers for which the patient has a legal basis or needs none, and records the
+    /// basis in each. Fails with the first rejection if that leaves none of the offers.
     fn lawful_invitations(
         &self,
         referral: &Referral,
@@ -228,8 +230,8 @@ impl Model {
     /// Returns whether a ward has as many patients over capacity as the policy allows.
     fn is_at_overcapacity_limit(&self, ward: ServiceId) -> bool {
         let Some(overcapacity) = self.referral_times().overcapacity.0 else { return false };
-        // Count only patients sent since the ward last had free beds, because all earlier patients
-        // had a bed by then.
+        // Count only patients sent since the ward last had free beds (`eased_through`). Any patient
+        // sent over capacity before then must have got a bed by then.
         let eased = self.services[&ward].ward.as_ref().map_or(0, |ward| ward.eased_through);
         let here = self.commitments.values().filter(|item| {
             let lives = item.place == Place::Bed(ward) && !matches!(item.status, Status::Ended(_));
@@ -322,7 +324,8 @@ fn trim(referral: &mut Referral) {
     }
 }
 
-/// Returns whether a decision is too large, or its exclusion reasons are repeated or unsorted.
+/// Returns whether a routing decision (the recorded ranking of candidate places) has too many rows,
+/// or its exclusion reasons are repeated or unsorted.
 fn is_decision_invalid(decision: &Decision) -> bool {
     let (rows, excluded) = (&decision.rows, &decision.excluded);
     let reasons = excluded.windows(2).all(|pair| pair[0].reason < pair[1].reason);

@@ -10,9 +10,9 @@ use ledger::model::{
 use ledger::operations::InitialOffering;
 
 impl Model {
-    /// Returns the priority of an escalated referral in the worklist: its urgency, or the lowest
-    /// priority once the patient is admitted. A referral without triage counts as yellow, unless
-    /// its suggested level is more urgent.
+    /// Returns the priority of an overdue (escalated) referral in the operators' worklist: its
+    /// urgency, or the lowest priority once the patient is admitted. A referral without triage
+    /// counts as yellow, unless its suggested level is more urgent.
     #[must_use]
     pub fn worklist_priority(&self, referral: &Referral) -> Triage {
         let treated = [Stage::Admitted, Stage::ReturnOwed, Stage::Returned];

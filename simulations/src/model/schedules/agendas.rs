@@ -36,8 +36,8 @@ impl Agenda {
         self.weeks_over.unwrap_or(self.shape.rows - 1)
     }
 
-    /// Returns the time of the next eviction of rows of slots (see `next_evicted_row`). Their
-    /// bookings without a reported outcome end at that time too.
+    /// Returns when the agenda's next rows of slots (see `next_evicted_row`) are evicted from the
+    /// ledger. Bookings in those rows that have no reported outcome end at that time too.
     #[must_use]
     pub fn eviction_time(&self) -> Moment {
         last_end(&AgendaShape { rows: self.next_evicted_row() + 1, ..self.shape })

@@ -239,8 +239,8 @@ impl Model {
         entry.hold.filter(|_| hold.status == Status::Held && self.moment < hold.deadline)
     }
 
-    /// Checks that the caller may act for a waiting-list entry. If the caller context names a
-    /// person, it must already have been checked that this is the entry's patient.
+    /// Checks that the caller may change a waiting-list entry. A caller who acts for a person is
+    /// accepted, so call this only after checking that this person is the entry's patient.
     fn check_entry_owner(&self, service: ServiceId, entry: &WaitingEntry) -> Result<(), Rejection> {
         let (caller, caller_facility) =
             (self.author.ok_or(Rejection::NotYours)?, self.caller.facility.0);

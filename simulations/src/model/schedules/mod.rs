@@ -92,7 +92,8 @@ impl Model {
         Ok(Done::Plain)
     }
 
-    /// Rejects a horizon that is earlier than the current one.
+    /// Rejects a new horizon (the time until which slots are open) that is earlier than the one in
+    /// the `existing` schedule. Applies from feature level 8.
     fn check_horizon(
         &self,
         existing: Option<&Timetable>,
@@ -156,8 +157,8 @@ impl Model {
         if wrong { Err(SCHEDULE_OUT_OF_BOUNDS) } else { Ok(required) }
     }
 
-    /// Returns a copy of the model in which the service has this schedule, and in which the
-    /// `required` slots replace its upcoming slots that start before `replaced`.
+    /// Returns a copy of the model in which `service` has the new `timetable`. The service's
+    /// upcoming slots that start before the time `replaced` are replaced by the `required` slots.
     fn with_schedule(
         &self,
         service: ServiceId,
@@ -222,10 +223,10 @@ impl Model {
         Ok(after)
     }
 
-    /// Returns the existing slots to keep, each with its practitioner. A slot keeps its current
-    /// practitioner if possible. Otherwise it goes to another practitioner whose schedule needs
-    /// that slot, provided, if the slot is booked, that they have no patient elsewhere at that
-    /// time.
+    /// Returns which of the existing `open` slots the new schedule keeps, each with its
+    /// practitioner. A slot keeps its current practitioner if possible. Otherwise it goes to
+    /// another practitioner whose schedule needs a slot at that time. A booked slot goes only to a
+    /// practitioner who has no patient elsewhere at that time.
     fn slots_to_keep(
         &self,
         open: &[(SlotId, PlannedSlot)],
@@ -310,8 +311,9 @@ impl Model {
         }
     }
 
-    /// Appends one week's row of slots to the newest weekly agenda for which it is the next week,
-    /// or else starts a new weekly agenda.
+    /// Adds `row`, one week's slots, to the newest weekly agenda that ends with the same slots one
+    /// week earlier. If there is no such agenda, starts a new weekly agenda. Returns the agenda's
+    /// ID.
     fn add_week(
         &mut self,
         service: ServiceId,

@@ -91,7 +91,8 @@ impl Model {
         has_opened || slots.concat().get(position as usize) != Some(&false)
     }
 
-    /// Returns the overbooking reason if the slot's regular capacity is taken.
+    /// Returns the reason to record on a new booking in this slot, "overbooked because of
+    /// no-shows", if the slot's regular capacity is already taken.
     pub(crate) fn overbooked(&self, place: Place) -> Option<Text<REASON_BYTES_MAX>> {
         let Place::Slot(slot) = place else { return None };
         let full = self.live_count_at(place) >= self.agendas[&slot.agenda].shape.capacity.into();
@@ -168,9 +169,10 @@ impl Model {
                 own.list.retain(is_used);
                 changes |= !own.list.is_empty();
                 for item in &mut own.list {
-                    // The overbooking rate determines which slots have extra places. If an extra
-                    // place of this session is taken, the others must not move, so keep the
-                    // previous rate if it is still allowed, and otherwise use zero.
+                    // The overbooking rate determines which slots of a session have an extra place.
+                    // If one of those extra places is already booked, a new rate would move extra
+                    // places to other slots. So keep the previous rate if it is still allowed, and
+                    // otherwise use zero.
                     let mut here = overbooked.iter().filter(|(slot, _)| slot.agenda == *id);
                     let extra =
                         here.find(|(_, slot)| (item.from..item.until).contains(&slot.start));

@@ -4,8 +4,8 @@ use crate::model::{Model, ModelMutant};
 use ledger::model::{CommitmentId, Ending, Moment, Place, ServiceId, SlotId, Status, WaitingEntry};
 
 impl Model {
-    /// Returns the waiting patient's visits that satisfy their waiting-list entry, ordered by time.
-    /// Visits in a group or a series are not included.
+    /// Returns the patient's booked visits at `service` that already meet the need of their
+    /// waiting-list `entry`, ordered by start time. Visits in a group or a series are not included.
     fn visits_satisfying(
         &self,
         service: ServiceId,
@@ -93,8 +93,9 @@ impl Model {
         }
     }
 
-    /// Returns whether a hold is an open waiting-list offer. When its slot is closed, such a hold
-    /// is withdrawn instead of stranded.
+    /// Returns whether hold `id` is a slot that is currently offered to a patient on the service's
+    /// waiting list. If its slot is closed, such a hold is withdrawn instead of being left to be
+    /// rescheduled (stranded).
     pub(crate) fn is_offer(&self, service: ServiceId, id: CommitmentId) -> bool {
         let mut entries = self.services[&service].waiting_list.iter();
         self.level.0 >= 9 && entries.any(|entry| self.offered_hold(entry) == Some(id))

@@ -116,8 +116,8 @@ where
     expect_equal(subject, &found.next(), &None)
 }
 
-/// Compares the dependants of each legal basis, and the authorisation of actions at each
-/// institution.
+/// Compares the ledger with the model on which commitments depend on each consent and judicial
+/// order, and on which legal basis each institution has to act for each person.
 fn authorisations(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     let consents = model.consents.keys().map(|id| (BasisKind::Consent, id.0));
     let orders = model.orders.keys().map(|id| (BasisKind::JudicialOrder, id.0));

@@ -41,7 +41,8 @@ pub fn referrals(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     model.services.keys().try_for_each(|service| at_service(ledger, model, *service))
 }
 
-/// Compares a service's open offers and its queue.
+/// Compares the ledger with the model on the referrals that have an open offer to a service, and on
+/// those queued for a place there.
 fn at_service(ledger: &Ledger, model: &Model, service: ServiceId) -> Result<(), Difference> {
     let offered = model.referrals.iter().filter(|(_, referral)| {
         let mut offers = referral.offers.iter();

@@ -50,14 +50,14 @@ pub(crate) struct LlaveMx {
 #[derive(Clone, Debug, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub(crate) struct Fields {
-    /// The access token for fetching user data.
+    /// The name of the response field that holds the access token for fetching user data.
     pub token: String,
-    /// The account's number.
+    /// The name of the response field that holds the account's number.
     pub account: String,
-    /// The person's CURP.
+    /// The name of the response field that holds the person's CURP (national person ID).
     pub curp: String,
-    /// The field that marks an account as verified, by being `true` or equal to `verified_as`. If
-    /// unset, no account is verified.
+    /// The name of the response field that marks an account as verified, by being `true` or equal
+    /// to `verified_as`. If unset, no account is verified.
     pub verified: String,
     /// The text in the field named by [`Fields::verified`] that marks an account as verified.
     pub verified_as: String,

@@ -42,7 +42,8 @@ pub enum AuthError {
     NotYetValid,
     /// The token is bound to a certificate that was not presented.
     CertificateMismatch,
-    /// The token is bound to a key without a matching DPoP proof, or has a proof but no binding.
+    /// The token is bound to a key but has no DPoP proof signed with that key, or it has a DPoP
+    /// proof but is not bound to a key.
     KeyMismatch,
     /// The DPoP proof is missing, incomplete or badly signed.
     BadProof,
@@ -233,7 +234,8 @@ impl CallersConfig {
         let algorithm = algorithm.filter(|algorithm| issuer.algorithms.contains(algorithm));
         let algorithm = algorithm.ok_or(AuthError::Algorithm)?;
         if header.crit.is_some() || !issuer.accepts_type(header.typ.as_deref()) {
-            // No critical header extensions are supported.
+            // cupo supports no critical header extensions, so any token with a `crit` header is
+            // rejected.
             return Err(AuthError::WrongTokenType);
         }
         let keys = keyring.keys_for(header.kid.as_deref(), algorithm).await;

@@ -104,8 +104,8 @@ pub(crate) fn verify(
     Ok(Exit::Success)
 }
 
-/// Prints the verification report. For a partial export, also prints its first revision and the
-/// node that vouches for the earlier ones.
+/// Prints the verification report. If the export does not start at the beginning of the journal,
+/// also prints its first revision and the node whose signature vouches for the earlier revisions.
 fn print_report(context: &Context, report: &Report) -> Result<Exit, CommandError> {
     context.print_record(&tables::EXPORT, &tables::export(report))?;
     let header = &report.header;

@@ -190,7 +190,8 @@ async fn search(
     ))
 }
 
-/// Prints the next page token and the first retained journal revision.
+/// Prints the next page token and, if older events have been deleted, the first revision that the
+/// journal still has.
 fn print_page_footer(context: &Context, rows: usize, next: String, first: u64) -> Exit {
     context.print_list_footer(rows, next);
     if first > 1 {

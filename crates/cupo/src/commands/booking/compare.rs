@@ -20,11 +20,12 @@ use std::path::Path;
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::{Commitment, CommitmentStatus, ErrorReason, LookUpRequestRequest};
 
-/// Maximum size of a list, in bytes: about a million bookings.
+/// Maximum size of the client's list of bookings, in bytes: about a million bookings.
 const LIST_BYTES_MAX: usize = 256 << 20;
 
 sheet! {
-    /// A booking that is missing or differs from the list.
+    /// A table row for a booking in the client's list that the cluster lacks or records
+    /// differently.
     DIFFERENCE difference(listed: &ListedBooking, finding: Cell, status: Cell, place: Cell) {
         let name = listed.number.map(|number| format!("bookings/{number}"));
         "name" t!("column-difference-name") => Cell::text(name.unwrap_or_default());
@@ -103,14 +104,15 @@ impl Context {
     }
 }
 
-/// Returns a row if the booking is missing or differs.
+/// Returns a table row if the listed booking is missing from the cluster or differs from the
+/// cluster's record.
 fn difference_row(listed: &ListedBooking, lookup: &Lookup) -> Option<Row<DIFFERENCE>> {
     let (mut status, mut place) = (Cell::Empty, Cell::Empty);
     let finding = match lookup {
         Lookup::NotFound => MISSING,
         Lookup::Evicted => {
-            // An evicted booking has ended, so it differs only if the list shows it as still
-            // active.
+            // The ledger evicts only bookings that have ended, so this one differs only if the
+            // client's list shows it as still active.
             let live = ["held", "booked", "arrived"].contains(&listed.status.as_str());
             live.then_some(ENDED)?
         }
@@ -216,7 +218,7 @@ fn json(text: &str) -> Result<Vec<Record>, Texts<String>> {
     fields.collect()
 }
 
-/// A column of the list that the comparison uses.
+/// A column of the client's booking list that the comparison reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct ListColumn(&'static str);
 

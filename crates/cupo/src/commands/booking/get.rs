@@ -39,8 +39,8 @@ pub async fn run(context: &Context, args: &BookingArg) -> Result<Exit, CommandEr
     Ok(Exit::Success)
 }
 
-/// Writes the slip of an active booking as a PDF. For a teleconsultation, it shows the patient's
-/// location.
+/// Writes the patient's slip for an active booking as a PDF. For a teleconsultation, the slip shows
+/// the facility where the patient attends.
 ///
 /// # Errors
 /// Fails if the booking is not active, a call fails, or the file cannot be written.

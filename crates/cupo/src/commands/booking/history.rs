@@ -76,8 +76,8 @@ pub async fn list_by_day(
     list(context, &response, tables::commitment)
 }
 
-/// Rebuilds an evicted booking from its history. Returns an empty one if there is no history
-/// either.
+/// Rebuilds, from its event history, an ended booking that the ledger no longer stores. Returns an
+/// empty booking if there is no history either.
 ///
 /// # Errors
 /// Fails if the call fails.
@@ -126,8 +126,8 @@ fn list(
     Ok(Exit::Success)
 }
 
-/// Replays a history into a booking. Fields that events do not carry, such as the fencing token,
-/// stay unset.
+/// Reconstructs a booking by replaying the events of its history. Fields that events do not carry,
+/// such as the fencing token, stay unset.
 fn replay(history: &BookingHistory) -> Commitment {
     let (name, id, stranded) = (history.name.clone(), history.id, history.stranded);
     let mut booking = Commitment { name, id, stranded, ..Commitment::default() };

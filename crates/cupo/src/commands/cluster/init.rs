@@ -23,7 +23,8 @@ use wire::v1::{ErrorReason, GetStatusResponse, InitializeRequest, Member, Role};
 /// author. After any other failure, run the command again to resume.
 pub async fn run(context: &Context, requested: Vec<MemberValue>) -> Result<Exit, CommandError> {
     let session = &context.session;
-    // The servers check the role of a signed-in caller.
+    // If no author is given, let a signed-in caller proceed: the servers check the role in that
+    // case.
     let is_operator =
         session.author().map_or(session.is_signed_in(), |author| author.role() == Role::Operator);
     if !is_operator {
@@ -36,16 +37,16 @@ pub async fn run(context: &Context, requested: Vec<MemberValue>) -> Result<Exit,
     let parsed = servers.iter().filter_map(|(_, response)| response.as_ref().ok());
     let existing = parsed.map(|status| &status.members).find(|members| !members.is_empty());
     let members = match existing.cloned() {
-        // An earlier run stopped before installing the policy. Resume there, even if some servers
-        // are down.
+        // The cluster has members but no policy, so an earlier run stopped between the two steps.
+        // Skip bootstrapping and install the policy, even if some servers are down.
         Some(members) if policy::get_active(context).await?.version == 0 => members,
         // Already bootstrapped: let the servers reject the request.
         Some(members) => bootstrap(context, members).await?,
         None if requested.is_empty() => bootstrap(context, all_as_members(servers)?).await?,
         None => bootstrap(context, requested.into_iter().map(member).collect()).await?,
     };
-    // Install the policy even if raising the feature level fails: without one, access is not
-    // checked.
+    // Install the policy even if raising the feature level fails, because without a policy, access
+    // to patient data is not checked.
     let raised = upgrade::request_upgrade(context, false).await;
     let version = policy::install_default(context).await?;
     let rows: Vec<_> = members.iter().map(tables::membership).collect();
@@ -81,7 +82,7 @@ async fn bootstrap(context: &Context, members: Vec<Member>) -> Result<Vec<Member
 /// Each server's address and status response.
 type StatusResponses = Vec<(String, Result<GetStatusResponse, ClientError>)>;
 
-/// Makes every server a member. Fails if any did not respond.
+/// Returns a member entry for every server. Fails if any server did not respond.
 fn all_as_members(servers: StatusResponses) -> Result<Vec<Member>, ClientError> {
     let members = servers.into_iter().map(|(address, response)| {
         response.map(|status| member(MemberValue { node: status.node_id, address }))

@@ -64,8 +64,8 @@ pub async fn run(context: &Context, change: ClusterChange) -> Result<Exit, Comma
     Ok(Exit::Success)
 }
 
-/// Rejects invalid addresses before calling the cluster. Only the servers know the peer ports, so
-/// they check those themselves.
+/// Rejects invalid addresses before calling the cluster. The ports that nodes use to talk to each
+/// other are not checked here, because only the servers know them.
 fn check(change: &ClusterChange) -> Result<(), ConfigurationError> {
     let members = match change {
         ClusterChange::Join(new) | ClusterChange::Replace(Replacement { new, .. }) => {

@@ -19,7 +19,8 @@ type StatusResult = (String, Result<GetStatusResponse, ClientError>);
 pub async fn run(context: &Context) -> Result<Exit, CommandError> {
     let mut responses = query_all(&context.session).await;
     if responses.iter().all(|(_, response)| response.is_err()) {
-        // A server that rejects the call is reachable, so report its rejection.
+        // Every call failed. If a server rejected the call, it is reachable, so report that
+        // rejection instead of reporting the cluster as unreachable.
         let is_rejection =
             |(_, response): &StatusResult| matches!(response, Err(ClientError::Rejected { .. }));
         if let Some(at) = responses.iter().position(is_rejection)
@@ -187,7 +188,7 @@ mod tests {
             vec![at(1, status(1, 0, &[])), at(2, unreachable_error())],
             &["h:1 unfounded", "h:2 nobody"],
         );
-        // The same node under another host name.
+        // A node that responds under another host name is still recognised as the member.
         let alias = ("localhost:1".to_owned(), status(1, 9, &[1]));
         check(vec![alias], &["h:1 member"]);
     }

@@ -37,10 +37,10 @@ pub enum ConsentCommand {
         /// The scope of the consent.
         #[command(flatten)]
         scope: Scope,
-        /// The channel and witness.
+        /// How the patient made the statement, and who witnessed it.
         #[command(flatten)]
         given: StatementArgs,
-        /// The person's credential.
+        /// The signed health credential that the person presents as evidence.
         #[command(flatten)]
         presented: CredentialArg,
     },
@@ -52,10 +52,10 @@ pub enum ConsentCommand {
         #[arg(long, value_parser = choices::disposition, value_name = "keep|release",
             help = localize(t!("help-consent-revoke-bookings")))]
         bookings: Option<i32>,
-        /// The channel and witness.
+        /// How the patient made the statement, and who witnessed it.
         #[command(flatten)]
         given: StatementArgs,
-        /// The person's credential.
+        /// The signed health credential that the person presents as evidence.
         #[command(flatten)]
         presented: CredentialArg,
     },
@@ -66,13 +66,13 @@ pub enum ConsentCommand {
         #[arg(value_name = "REQUEST",
             help = localize(t!("help-consent-answer-id")))]
         id: u64,
-        /// Yes or no.
+        /// Whether the patient grants or denies the consent.
         #[command(flatten)]
         answer: AnswerArgs,
-        /// The channel and witness.
+        /// How the patient made the statement, and who witnessed it.
         #[command(flatten)]
         given: StatementArgs,
-        /// The person's credential.
+        /// The signed health credential that the person presents as evidence.
         #[command(flatten)]
         presented: CredentialArg,
     },
@@ -84,11 +84,11 @@ pub enum ConsentCommand {
         #[arg(long, value_parser = choices::disposition, value_name = "keep|release",
             help = localize(t!("help-consent-decide-disposal")))]
         disposal: i32,
-        /// The channel and witness.
+        /// How the patient made the statement, and who witnessed it.
         #[command(flatten)]
         given: StatementArgs,
     },
-    /// Commands that review a consent.
+    /// Subcommands that show, countersign or dispute a consent.
     #[command(flatten)]
     Review(Review),
 }
@@ -306,7 +306,8 @@ pub(super) fn print_withdrawal(
     Ok(Exit::Success)
 }
 
-/// Prints one titled table per section, or a single record in machine-readable formats.
+/// Prints a person's consents, consent requests, undecided bookings and judicial orders: as one
+/// titled table each, or as a single record in machine-readable formats.
 async fn list(context: &Context, person_args: &PersonArgs) -> Result<Exit, CommandError> {
     let (author, institution_code) = (context.session.author(), context.session.institution());
     let person = Some(person_reference(person_args)?);

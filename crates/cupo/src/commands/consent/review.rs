@@ -15,7 +15,7 @@ use wire::v1::{
     GetConsentRequest, ListConsentDisputesRequest,
 };
 
-/// Commands that review a consent.
+/// Subcommands that show, countersign or dispute a consent.
 #[derive(Debug, Subcommand)]
 pub enum Review {
     #[command(about = localize(t!("help-consent-review-show")))]

@@ -121,7 +121,8 @@ pub struct CredentialPictures {
 /// Maximum size of the JSON output of `credential issue`, in bytes.
 const ISSUED_BYTES_MAX: usize = 16 << 10;
 
-/// The side of a QR module in pixels, enough for screens and for printing at 300 dpi.
+/// The side of one QR module (square dot) in pixels, enough for screens and for printing at 300
+/// dpi.
 const MODULE_PIXELS: u32 = 8;
 
 sheet! {

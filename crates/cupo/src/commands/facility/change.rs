@@ -83,7 +83,7 @@ impl NewService {
     }
 }
 
-/// Registers a service by re-importing the facility's record with that service added.
+/// Adds a service to a facility by re-importing the facility's record with that service.
 ///
 /// # Errors
 /// Fails if a call fails or is rejected.

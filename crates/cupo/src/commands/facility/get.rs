@@ -42,7 +42,8 @@ pub async fn run(context: &Context, clues: Clues) -> Result<Exit, CommandError> 
     Ok(Exit::Success)
 }
 
-/// Fetches a facility's bed capacities. All its services fit in one page.
+/// Fetches the bed counts of a facility's wards. One request is enough, because all services of a
+/// facility fit in one page.
 pub(crate) async fn beds(
     context: &Context,
     facility: &Facility,

@@ -68,9 +68,9 @@ sheet! {
 /// Maximum number of report rows in table format. Machine-readable formats get all of them.
 const LINES_SHOWN_MAX: usize = 100;
 
-/// Imports a catalogue, or only validates it in a dry run. Former codes are recorded as superseded
-/// today, because the catalogue gives no date. The report goes to stdout, the counts and a progress
-/// bar to stderr.
+/// Imports a catalogue, or only validates it in a dry run. A facility's former codes are recorded
+/// as replaced today, because the catalogue does not say when they changed. The report goes to
+/// stdout, the counts and a progress bar to stderr.
 ///
 /// # Errors
 /// Fails if the file cannot be parsed or the cluster rejects the import.
@@ -144,8 +144,9 @@ async fn send(context: &Context, catalogue: &mut Catalogue) -> Result<(), Comman
     Ok(())
 }
 
-/// Replaces each row's profile with the one that the cluster already has, if any. This is for files
-/// with fewer columns than a full catalogue, which should only add codes and services.
+/// Replaces each row's facility profile (name, level, position and so on) with the one that the
+/// cluster already has, if any. This is for files with fewer columns than a full catalogue, which
+/// should only add codes and services.
 async fn preserve_existing_profiles(
     context: &Context,
     catalogue: &mut Catalogue,

@@ -42,7 +42,7 @@ pub struct PlaceSheet {
     pub every: Option<Duration>,
 }
 
-/// An error in producing the list.
+/// An error in producing the printable list of a region's beds.
 #[derive(Debug, thiserror::Error)]
 pub enum SheetError {
     /// The file cannot be written.
@@ -61,8 +61,8 @@ pub enum SheetError {
     },
 }
 
-/// Writes the list, and with `--every` refreshes it until stopped. If a refresh fails, the previous
-/// file stays in place as the fallback.
+/// Writes the printable list of a region's beds and, with `--every`, refreshes it until stopped. If
+/// a refresh fails, the previous file stays in place.
 ///
 /// # Errors
 /// Fails only if the first list cannot be written.
@@ -141,8 +141,8 @@ struct RegionData {
     revision: u64,
 }
 
-/// Returns a consistency setting that allows reads up to a day old, because the list must be
-/// available without a quorum. The list itself shows when each ward last reported.
+/// Returns a consistency setting that accepts data up to a day old, because the bed list must be
+/// available even without a quorum. The list itself shows when each ward last reported.
 fn stale_consistency() -> Option<v1::Consistency> {
     use v1::consistency::Want;
     let day = prost_types::Duration { seconds: 86_400, nanos: 0 };

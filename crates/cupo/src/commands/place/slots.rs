@@ -114,8 +114,8 @@ pub async fn run(context: &Context, args: &PlaceSlots) -> Result<Exit, CommandEr
     Ok(if days.is_empty() && slots.is_empty() { Exit::NoCapacity } else { Exit::Success })
 }
 
-/// Prints the first date with a free slot after the day in `request`, which has none. If there is
-/// no later date, prints the first free date from now on.
+/// Called when the day in `request` has no free slot. Prints the first later date that has one or,
+/// if there is none, the first such date from now on.
 async fn print_next_day(context: &Context, request: &ListSlotsRequest) -> Result<(), CommandError> {
     let end = request.latest_time.and_then(|end| wire::time::moment("day", &end).ok());
     let from = end.filter(|end| *end > tables::now()).and_then(to_timestamp);
@@ -145,7 +145,8 @@ async fn first_free_date(
     };
     loop {
         let page = request!(context, read, CapacityServiceClient::list_slots, request)?;
-        // A page can be empty when the server stops scanning at its limit.
+        // Continue past an empty page that has a next page token: the server returns one when it
+        // reaches its scan limit.
         if !page.days.is_empty() || page.next_page_token.is_empty() {
             return Ok(page.days.into_iter().next().map(|day| day.date));
         }

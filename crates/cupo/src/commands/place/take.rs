@@ -1,5 +1,5 @@
-//! The commands that take places and print the resulting grants: `cupo hold create`, `hold extend`,
-//! `booking create` and `booking transfer`.
+//! The commands that hold or book places and print what was granted: `cupo hold create`, `hold
+//! extend`, `booking create` and `booking transfer`.
 
 use super::alternatives;
 use crate::commands::booking::get::BookingArg;
@@ -24,7 +24,7 @@ use wire::v1::{
     Place, TransferBookingRequest, TransferSeriesRequest, place,
 };
 
-/// The places to take and the patient they are for.
+/// The places to hold or book, and the patient that they are for.
 #[derive(Clone, Debug, Args)]
 pub struct ReservationArgs {
     #[arg(required = true, value_name = "PLACE",
@@ -79,7 +79,8 @@ pub(crate) fn hold_seconds() -> RangedI64ValueParser<u32> {
     RangedI64ValueParser::new().range(i64::from(HOLD_SECONDS_MIN)..=i64::from(HOLD_SECONDS_MAX))
 }
 
-/// Returns the parser for how long a bed waits for its patient, in seconds.
+/// Returns the parser for how long a booked bed stays reserved for the patient's arrival, in
+/// seconds.
 pub(crate) fn arrival_seconds() -> RangedI64ValueParser<u32> {
     RangedI64ValueParser::new().range(0..=i64::from(ARRIVAL_SECONDS_MAX))
 }
@@ -223,8 +224,8 @@ async fn print_outcome(
     }
 }
 
-/// Prints the grants. The response lacks the time zone, so each commitment is fetched to get it.
-/// The grants are printed even if that fails.
+/// Prints the granted holds or bookings. The response lacks the time zone, so each one is fetched
+/// to get it. They are printed even if that fetch fails.
 async fn print_grants(
     context: &Context,
     mut response: GrantResponse,

@@ -68,7 +68,8 @@ fn accepting_service(referral: &v1::Referral) -> &str {
     referral.offers.iter().rev().find(is_accepted).map_or("", |offer| offer.service.as_str())
 }
 
-/// Fetches a facility with its institution's name. Returns `None` if the name has no CLUES.
+/// Fetches a facility and its institution's name. Returns `None` if the resource name `name`
+/// contains no valid facility code (CLUES).
 pub(crate) async fn fetch_party(
     context: &Context,
     name: &str,

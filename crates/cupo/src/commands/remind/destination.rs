@@ -36,7 +36,8 @@ pub struct Destination {
 }
 
 impl Destination {
-    /// A hash of the options and of the time at which the secret's file was last modified.
+    /// Returns a hash of these options and of the secret file's modification time, which changes
+    /// whenever the channel's settings do.
     pub fn settings(&self) -> u64 {
         let modified = self.secret.as_ref().and_then(|file| file.metadata().ok()?.modified().ok());
         hash(format!("{self:?} {modified:?}").as_bytes())

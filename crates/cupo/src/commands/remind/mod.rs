@@ -64,7 +64,7 @@ pub struct Remind {
 }
 
 sheet! {
-    /// The summary of a round.
+    /// A table row that summarises one round of sending reminders.
     ROUND round_row(sent: usize, unsent: usize, outbox: &Outbox) {
         "sent" t!("column-round-sent") => Cell::Count(sent as u64);
         "unsent" t!("column-round-unsent") => Cell::Count(unsent as u64);

@@ -10,8 +10,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use wire::v1::Shift;
 
-/// Reads a timetable and returns its shifts, keyed by service name. Rows without a CLUES belong to
-/// `facility`.
+/// Reads a timetable and returns its shifts, keyed by service name. Rows without a facility code
+/// (CLUES) belong to `facility`.
 pub(crate) async fn read(
     context: &Context,
     file: &Path,
@@ -39,8 +39,9 @@ pub(crate) async fn read(
     Ok(resolved)
 }
 
-/// Returns the resource names of these facilities' services. Each name uses the CLUES as given,
-/// even if that is a former code, so that it matches the names in the file.
+/// Returns the resource names of these facilities' services. Each name uses the facility code
+/// (CLUES) as the caller gave it, even if that is a former code, so that it matches the names in
+/// the timetable file.
 async fn services(
     context: &Context,
     facilities: BTreeSet<Clues>,

@@ -43,7 +43,7 @@ pub enum CalendarCommand {
         #[arg(long, value_parser = choices::institution, value_name = "IMS",
             conflicts_with = "clues", help = localize(t!("help-only-institution-imb")))]
         institution: Option<String>,
-        /// How to treat existing bookings.
+        /// Whether to only preview the change, and whether it may remove booked slots.
         #[command(flatten)]
         care: ImpactOptions,
     },
@@ -79,8 +79,9 @@ pub async fn run(context: &Context, command: &CalendarCommand) -> Result<Exit, C
             let last = responses.iter().map(|response| response.revision).max();
             let mut rows = Vec::new();
             for entry in responses.iter().flat_map(|response| &response.affected) {
-                // Omit a teleconsultation booking that is no longer stranded. Recomputing another
-                // participant's service, later in this run, may have fixed it.
+                // Leave out a teleconsultation booking that is no longer stranded (without a slot).
+                // It was stranded when its service was recomputed, but recomputing another
+                // participant's service later in this run may have fixed it.
                 if let Some(participant) =
                     entry.booking.as_ref().filter(|booking| booking.joint_count > 1)
                     && !care.preview

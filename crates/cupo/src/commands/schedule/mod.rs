@@ -1,5 +1,5 @@
-//! `cupo schedule`. This file has `close` and `open`, which block and unblock slots in the
-//! facility's local time.
+//! `cupo schedule`. This file implements the subcommands `close` and `open`, which block and
+//! unblock slots in the facility's local time.
 
 pub(crate) mod file;
 pub(crate) mod holidays;

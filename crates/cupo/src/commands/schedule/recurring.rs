@@ -179,9 +179,9 @@ fn positive() -> RangedI64ValueParser<u32> {
     RangedI64ValueParser::new().range(1..=i64::from(calendar::DAY_MINUTES))
 }
 
-/// Sends one request per service, each with a request ID derived from the command's. If there are
-/// several requests, all are previewed first, so that an invalid one fails before any service is
-/// changed.
+/// Sends one request per service, each with a request ID derived from the command's own request ID.
+/// If there are several requests, all are previewed first, so that an invalid one fails before any
+/// service is changed.
 macro_rules! for_each_service {
     ($context:ident, $call:ident, $care:expr, $requests:expr) => {{
         let (requests, care): (Vec<_>, ImpactOptions) = ($requests.collect(), $care);
@@ -353,8 +353,9 @@ impl ServiceSelection {
         Ok(schedules_found)
     }
 
-    /// Returns the selected service, or else all services with a schedule, filtered by practitioner
-    /// if one is given.
+    /// Returns the resource name of the selected service or, if none is selected, the names of all
+    /// services that have a schedule. If `practitioner` is given, the latter are limited to
+    /// services where that practitioner has a shift.
     pub(crate) async fn names(
         &self,
         context: &Context,

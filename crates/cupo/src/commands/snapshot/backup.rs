@@ -75,9 +75,9 @@ impl BackupDirectory {
         Ok(Self { path, checkpoints, _lock: lock })
     }
 
-    /// Reads back every chunk of a backup, since the chunks that it shares with an earlier backup
-    /// were not rewritten and may have been corrupted since. Then deletes all backups except this
-    /// one and the previous one.
+    /// Verifies a new backup by reading back every chunk: the chunks that it shares with an earlier
+    /// backup were not rewritten, so they may have been corrupted in the meantime. Then deletes all
+    /// backups except this one and the previous one.
     fn verify_and_prune(&mut self, backup: &Checkpoint) -> Result<(), StoreError> {
         let reader = self.checkpoints.reader();
         for chunk in &backup.chunks {
@@ -92,8 +92,8 @@ impl BackupDirectory {
 /// rewritten. The previous backup is retained.
 ///
 /// # Errors
-/// Fails if the server has no checkpoint or denies it for this jurisdiction, the directory cannot
-/// be used, or the backup is corrupt.
+/// Fails if the server has no checkpoint or may not send it to the country `jurisdiction`, if the
+/// directory cannot be used, or if the backup is corrupt.
 pub(crate) async fn download(
     context: &Context,
     address: &str,

@@ -42,8 +42,8 @@ pub enum SnapshotCommand {
     Restore(SnapshotRestore),
 }
 
-/// Writes checkpoints or verifies the state, on each server independently. Succeeds only if all of
-/// them do.
+/// Runs `cupo snapshot`: saves a checkpoint or verifies the state on each server independently, or
+/// verifies or restores a backup. Succeeds only if every server does.
 ///
 /// # Errors
 /// Fails if the backup directory cannot be used or writing to stdout fails.
@@ -88,8 +88,8 @@ async fn verify(context: &Context) -> Result<bool, CommandError> {
     let request = VerifySnapshotRequest {};
     let verify_call = call!(ClusterServiceClient::verify_snapshot, request);
     let mut responses = context.session.broadcast(verify_call).await;
-    // Reading years of journal takes longer than a call's timeout, so poll the servers that are
-    // still verifying.
+    // Verification reads the whole journal, which can take longer than a call's timeout, so poll
+    // the servers that are still verifying.
     if responses.iter().any(is_still_verifying) {
         Notice::Verifying.print(context.language);
     }
@@ -124,7 +124,8 @@ fn is_still_verifying<T>((_, response): &(String, Result<T, ClientError>)) -> bo
     response.as_ref().is_err_and(|error| error.reason() == Some(ErrorReason::Verifying))
 }
 
-/// Returns whether a server's digests match and it found no corruption.
+/// Returns whether the server's recomputed state digest matches its stored one, and no corruption
+/// was found.
 fn is_intact(report: &VerifySnapshotResponse) -> bool {
     report.equal && report.damage.is_empty()
 }

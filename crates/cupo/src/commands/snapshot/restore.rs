@@ -21,7 +21,7 @@ use std::path::PathBuf;
 /// Arguments of `cupo snapshot restore`.
 #[derive(Clone, Debug, Args)]
 pub struct SnapshotRestore {
-    /// The first node of the restored cluster.
+    /// The configuration files of the restored cluster's first node.
     #[command(flatten)]
     pub files: NodeFiles,
     #[arg(long, required = true, value_name = "DIRECTORY",
@@ -87,10 +87,12 @@ pub enum RestoreRejection {
     },
 }
 
-/// Prints the outcome of a restore, and performs it if the loss is accepted.
+/// Prints what a restore would recover and lose, and performs the restore if `--accept-loss` is
+/// given.
 ///
 /// # Errors
-/// Fails if the cluster still responds, nothing can be restored, or the loss is not accepted.
+/// Fails if the old cluster still has a leader, nothing can be restored, or the loss is not
+/// accepted.
 pub async fn run(context: &Context, args: &SnapshotRestore) -> Result<Exit, CommandError> {
     let configuration = config::read(&args.files)?;
     ensure_no_leader(context, &configuration).await?;
@@ -117,7 +119,8 @@ pub async fn run(context: &Context, args: &SnapshotRestore) -> Result<Exit, Comm
     Ok(Exit::Success)
 }
 
-/// Fails if the old cluster still has a leader: two live incarnations would double-book beds.
+/// Fails if the old cluster still has a leader, because running it alongside the restored cluster
+/// would double-book beds.
 async fn ensure_no_leader(
     context: &Context,
     configuration: &Configuration,

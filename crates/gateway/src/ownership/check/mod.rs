@@ -54,7 +54,7 @@ pub(crate) enum Resource {
     Identity(PersonId),
     /// A person's death record.
     Death(PersonId),
-    /// The second person's representation of the first.
+    /// The relationship in which the second person acts as the representative of the first.
     Representation(PersonId, PersonId),
     /// An institution's affiliation feed.
     Feed(InstitutionCode),
@@ -119,8 +119,8 @@ impl CareParties {
         }
     }
 
-    /// Returns the parties to a booking or referral that has ended, from its events. The author of
-    /// the first event that has one counts as its creator.
+    /// Returns the parties to a booking or referral that has ended, reconstructed from its events.
+    /// The first author found in the events counts as its creator.
     pub fn from_events(events: &[Event]) -> Self {
         Self {
             person: events.iter().find_map(|event| event.kind.person()),
@@ -151,13 +151,13 @@ fn is_provisional(view: &View, person: PersonId) -> bool {
     matches!(status, Ok(PersonStatus::Unidentified | PersonStatus::Newborn))
 }
 
-/// Checks that the policy lists `author` as allowed to supply an affiliation feed. This is
-/// restricted because a feed makes an institution cover a person, which gives its staff access to
-/// that person.
+/// Checks that the policy lists `author` as allowed to upload an affiliation feed (an institution's
+/// list of the people it covers). Uploads are restricted because listing a person gives the
+/// institution's staff access to that person's records.
 fn may_feed(view: &View, author: Author) -> Result<(), ApiError> {
     let is_listed = view.policy().is_some_and(|(_, policy)| policy.feeders().contains(&author));
-    // Below the feature level of `AffiliationFeeders`, a policy cannot list feeders, so allow every
-    // feed to keep existing ones running.
+    // Until the cluster's feature level supports `AffiliationFeeders`, a policy cannot list who may
+    // upload feeds. Allow every upload until then, so that existing feeds keep working.
     if is_listed || !view.level().supports(Feature::AffiliationFeeders) {
         return Ok(());
     }
@@ -297,8 +297,8 @@ impl CallerIdentity {
         caller.is_some_and(|caller| caller.author.role == Role::Citizen && !caller.verified)
     }
 
-    /// Returns whether the caller may see a record of their own that `author` created. A citizen
-    /// with an unverified account sees only the records that they created themselves.
+    /// Returns whether the caller may see a record about themselves that `author` created. A
+    /// citizen with an unverified account sees only the records that they created themselves.
     pub fn may_see(&self, author: Option<Author>) -> bool {
         !self.is_unverified() || author == self.author
     }
@@ -325,8 +325,8 @@ impl CallerIdentity {
         self.person.is_some_and(|own| resolve(own) == resolve(person))
     }
 
-    /// Returns whether the caller acts for a facility: their own, or any of their institution's if
-    /// they have none.
+    /// Returns whether the caller acts for `facility`. A caller who has a facility acts only for
+    /// that one; a caller without one acts for every facility of their institution.
     fn works_at(&self, view: &View, facility: FacilityId) -> bool {
         match self.facility {
             Some(own) => {

@@ -233,7 +233,8 @@ fn operations_are_checked_against_their_resources() {
     };
     let commitment = CommitmentId(0);
     check(Operation::Cancel(Cancel { commitment }), "......p..");
-    // The desk that booked may not record the arrival.
+    // Only the facility may record an arrival, so desk 17 is rejected even though it made the
+    // booking.
     check(Operation::Arrive(Arrive { commitment }), "f....pp..");
     check(Operation::Report(bed_report(1)), "fffffpp..");
     let unknown = Operation::Cancel(Cancel { commitment: CommitmentId(99) });

@@ -315,8 +315,8 @@ impl Booking {
     }
 }
 
-/// Reverts a status recorded by mistake. After a cancellation, also lists the later visits of the
-/// series that could not be restored.
+/// Reverts a booking status that was recorded by mistake. When reverting a cancellation, the
+/// response also lists the later visits of the series that remain cancelled.
 async fn correct(
     gateway: &GatewayState,
     call: &CallContext,
@@ -338,7 +338,8 @@ async fn correct(
     Ok(v1::ChangeResponse { revision: changed.revision.0, still_cancelled, ..Default::default() })
 }
 
-/// Builds the grant response, resolving the places from the request.
+/// Builds the response to a request that held or booked places. `requested_place` looks up a
+/// granted place in the request, by item index and candidate index.
 fn grant_response<'a>(
     view: &View,
     changed: &AppliedChange,
@@ -357,8 +358,8 @@ fn grant_response<'a>(
     })
 }
 
-/// Sets the new place in the grant of one participant of a moved teleconsultation. The place is
-/// left empty if this node has not applied the move yet.
+/// After a teleconsultation is moved, fills in one participant's new place in their `Grant`
+/// message. The place is left empty if this node has not applied the move yet.
 fn set_current_place(view: Option<&View>, participant: &mut v1::Grant) {
     let current =
         view.and_then(|view| Some((view, view.commitment(CommitmentId(participant.id))?.place)));
@@ -416,7 +417,8 @@ async fn look_up(
     if let Outcome::Done(Done::Granted(grant_response)) = &receipt.outcome
         && let Some(record) = view.commitment(grant_response.first)
     {
-        // The response includes the fencing token, so check ownership.
+        // The response includes the hold's fencing token, which is needed to confirm or release the
+        // hold, so check that the caller may access the booking.
         gateway.check_ownership(
             call,
             &view,

@@ -1,4 +1,5 @@
-//! Blocked slots and their stranded bookings, with alternative places for them.
+//! Blocks slots, and lists stranded bookings (those whose place is no longer available) with
+//! alternative places for them.
 
 use crate::admission::CallContext;
 use crate::errors::ApiError;
@@ -29,7 +30,8 @@ pub(crate) async fn block(
     call: &CallContext,
     input: &v1::BlockSlotsRequest,
 ) -> Result<v1::ChangeResponse, ApiError> {
-    // Closing a day must cover all slots that exist now, so read linearizably.
+    // Read linearizably, because blocking a time range must cover every slot that exists now, and a
+    // stale view could miss some.
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
     let selected_blocks = selected_blocks(&view, input)?;
     if selected_blocks.is_empty() {
@@ -226,8 +228,9 @@ impl Rescheduling<'_> {
         let Place::Slot(own) = booking_record.place else { return Vec::new() };
         let Some(agenda) = view.agenda(own.agenda) else { return Vec::new() };
         let (hours, show_full) = (None, false);
-        // When a facility moves a follow-up visit within its service, the visit may use follow-up
-        // slots again. Slots reserved for booking at the counter are never suggested.
+        // When a facility moves a follow-up visit within the same service, the visit may again use
+        // slots reserved for follow-ups. Slots reserved for booking at the facility's counter are
+        // never suggested.
         let is_follow_up = service == agenda.service
             && caller.counter == Some(agenda.facility)
             && agenda.quota(own.index) == Some(Quota::FollowUp);
@@ -244,12 +247,12 @@ impl Rescheduling<'_> {
             .collect()
     }
 
-    /// Returns the periods in which the appointment may be rescheduled at a service. They start at
-    /// its current time, and exclude the days on which the patient has, or was just suggested,
-    /// another visit of the same kind.
+    /// Returns the periods to which the appointment may be moved at a service. They begin no
+    /// earlier than the appointment's current start, and exclude the days on which the patient has,
+    /// or was just suggested, another visit of the same kind.
     ///
-    /// A visit in a series also keeps its distance from the others: at least the series' usual gap
-    /// after the previous visit, and two thirds of that gap before the next.
+    /// A visit in a series must also stay apart from the series' other visits: at least the series'
+    /// usual gap after the previous visit, and two thirds of that gap before the next.
     fn free_days(&self, service: ServiceId) -> Vec<(Moment, Moment)> {
         let Self { view, id, booking_record, now, suggested, .. } = *self;
         let Some(target) = view.service(service) else { return Vec::new() };

@@ -24,7 +24,8 @@ pub(super) struct RequestedVisits<'a> {
 }
 
 impl RequestedVisits<'_> {
-    /// Adds the cause to a rejected series.
+    /// If `error` is a `SeriesBroken` rejection, adds the reason why the failing visit cannot be
+    /// booked. Other errors are returned unchanged.
     pub fn explain(&self, error: ApiError) -> ApiError {
         let (ApiError::Rejected(Rejection::SeriesBroken { starts })
         | ApiError::RejectedAt(Rejection::SeriesBroken { starts }, _)) = error
@@ -39,8 +40,8 @@ impl RequestedVisits<'_> {
     }
 
     /// Returns why the visit that starts at `start` cannot be booked. Conflicts with the patient's
-    /// own bookings are considered last. The ledger uses the same order, so it has already checked
-    /// the legal basis by the time it reports such a conflict.
+    /// other bookings are checked last, as in the ledger. Such a conflict is therefore revealed
+    /// only after the ledger has checked the caller's legal basis.
     pub fn problem(&self, start: Moment) -> VisitProblem {
         let agendas = self.service.agendas.iter().filter_map(|id| self.view.agenda(*id));
         let slots = agendas.filter_map(|agenda| {

@@ -78,8 +78,9 @@ fn candidates(
     Ok(all.filter(|(start, _)| *start < until).collect())
 }
 
-/// Returns the entry in a patient's calendar. All participants of a teleconsultation form one
-/// entry, with the first participant's id and the specialist's time.
+/// Returns a booking's entry in the patient's calendar. A teleconsultation has one booking per
+/// participating service; these form a single entry, with the ID of the first booking and the time
+/// of the specialist's slot.
 pub(super) fn patient_entry(
     index: &mut Index,
     id: CommitmentId,

@@ -30,8 +30,9 @@ pub(super) struct Booking {
     moved_from: Option<CommitmentId>,
     /// If a waiting list offered this booking, the revision at which the patient accepted it.
     accepted_revision: Option<Revision>,
-    /// The range of revisions in which a change to the slot affected this booking: from its grant
-    /// until it was moved to another slot, if it was.
+    /// The range of revisions during which this booking occupied its slot: from when it was granted
+    /// until it was moved, or without end if it was not. Only changes to the slot in this range
+    /// affect the booking.
     active_revisions: (Revision, Revision),
     /// The number of this booking's own events that could change its calendar entry.
     changes: usize,
@@ -101,7 +102,8 @@ impl Booking {
         })
     }
 
-    /// Builds a booking from the ledger alone, for when the journal no longer has its grant.
+    /// Builds a booking from the ledger's current state. Used when the journal no longer has the
+    /// booking's `Granted` event.
     fn from_ledger(view: &View, id: CommitmentId) -> Option<Self> {
         let record = view.commitment(id)?;
         let Place::Slot(slot) = record.place else { return None };
@@ -123,7 +125,8 @@ impl Booking {
     }
 }
 
-/// The history as of one view, with a cache for the duration of a request.
+/// Reads the history index as of one view's revision, and caches the results for the duration of a
+/// request.
 pub(super) struct Index {
     pub view: Arc<View>,
     replica: Replica,
@@ -204,9 +207,10 @@ impl Index {
         Ok(length.map(|length| booking.start.plus_seconds(length.into())))
     }
 
-    /// The iCalendar UID and SEQUENCE of a booking. The UID names the first booking in its chain of
-    /// moves. The sequence counts every event that could have changed the entry, so it may skip
-    /// numbers but never stays the same after a change.
+    /// Returns the iCalendar UID and SEQUENCE of a booking. The UID is derived from the original
+    /// booking, before any moves, so it stays the same when the appointment is moved. The sequence
+    /// counts every event that could have changed the calendar entry, so it may skip numbers but
+    /// always changes when the entry does.
     pub fn identity(&mut self, booking: &Booking) -> Result<(String, u32), HistoryError> {
         let (mut link, mut changes) = (booking.clone(), 0);
         loop {

@@ -83,7 +83,7 @@ pub(super) async fn read(
     call: &CallContext,
     input: &v1::GetCalendarRequest,
 ) -> Result<v1::GetCalendarResponse, ApiError> {
-    // Linearizable, so that a revoked URL is rejected on every node.
+    // Read linearizably, so that a revoked calendar URL is rejected on every node.
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
     let (owner, calendar) =
         view.calendar(hash(&input.secret)).ok_or(ErrorReason::UnknownCalendar)?;
@@ -115,7 +115,8 @@ pub(super) async fn entry(
 ) -> Result<v1::GetCalendarEntryResponse, ApiError> {
     let id = names::commitment("name", &input.name)?;
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
-    // Authorises and records the read like any other read of the booking.
+    // Call the `GetBooking` handler only for its side effects: it authorises the caller and records
+    // the read in the audit log.
     let booking = v1::GetBookingRequest { name: input.name.clone(), ..Default::default() };
     super::booking::list::find(gateway, call, &booking).await?;
     let entry =

@@ -15,8 +15,9 @@ use wire::convert::person;
 use wire::v1::ErrorReason;
 use wire::{FieldError, Problem, names, v1};
 
-/// Verifies the patient's signed credential in `code`, if there is one. Returns the call with the
-/// credential's holder set as its person, so that the ledger rejects a request about anyone else.
+/// Verifies the patient's signed credential (health card) in `code`, unless `code` is empty.
+/// Returns the call with the card's holder set as its person, so that the ledger rejects a request
+/// about anyone else.
 pub(crate) async fn with_credential(
     gateway: &GatewayState,
     call: &CallContext,
@@ -45,7 +46,8 @@ fn credential_error(texts: Message) -> FieldError {
     FieldError::new("credential_code", Problem::Inconsistent(texts.into()))
 }
 
-/// Rejects a credential whose holder is not the person who consents.
+/// Rejects the call if the scanned credential (health card) belongs to someone other than `person`,
+/// who is giving consent.
 pub(crate) fn check_holder(
     call: &CallContext,
     view: &View,
@@ -58,8 +60,8 @@ pub(crate) fn check_holder(
     Ok(())
 }
 
-/// Parses the channel and witness of a consent statement. A caller who scans a credential is the
-/// default witness.
+/// Parses the channel and witness of a consent statement. If the statement names no witness and the
+/// caller scanned the patient's health card, the caller is the witness.
 pub(crate) fn consent_statement(
     call: &CallContext,
     statement: Option<&v1::Utterance>,

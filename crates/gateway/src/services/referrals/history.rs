@@ -55,7 +55,8 @@ pub(crate) async fn page(
     })
 }
 
-/// Converts an event to its message, adding the recomputed costs to a decision.
+/// Converts a referral event to its message. If the event is a routing decision, also adds the
+/// recomputed cost of each candidate.
 fn event_message(view: &View, record_event: &Event) -> v1::Event {
     let mut message = event::message(view, record_event);
     if let Some(routing) = decision(record_event)

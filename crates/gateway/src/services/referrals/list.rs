@@ -162,7 +162,7 @@ pub(crate) async fn offers(
     Ok(v1::ListOffersResponse { offers, next_page_token, revision: view.revision().0 })
 }
 
-/// Returns whether the caller may see a referral. Lists omit the others.
+/// Returns whether the caller may see a referral. Listings omit referrals for which this is false.
 pub(crate) fn is_visible(
     gateway: &GatewayState,
     call: &CallContext,
@@ -188,8 +188,9 @@ fn is_same_facility(view: &View, facility: Option<FacilityId>, here: FacilityId)
     facility.is_some_and(|id| view.surviving_facility(id) == here)
 }
 
-/// Returns a referral's offers to `service` that are still unanswered. An accepted offer needs no
-/// further action, even if its place was already gone when it was accepted.
+/// Returns a referral's offers to `service` that are still unanswered. Accepted offers are
+/// excluded, even if the place was already taken when they were accepted, because the facility has
+/// nothing more to do for them.
 fn unanswered_offers(record: &Referral, service: ServiceId) -> impl Iterator<Item = &Offer> {
     let open = record.open_offers();
     open.filter(move |offer| offer.service == service && offer.answer == OfferAnswer::Open)

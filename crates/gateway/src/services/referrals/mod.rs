@@ -186,8 +186,8 @@ impl Referrals {
         router::plan_initial_offers(&index, &view, &operation, author, self.0.now(&view))
     }
 
-    /// For a patient whose triage has become urgent, finds a bed that is nearer than the bed
-    /// currently held.
+    /// When a patient's triage level becomes urgent, looks for a bed nearer to them than the one
+    /// that their referral currently holds.
     async fn plan_nearer_bed(
         &self,
         call: &CallContext,
@@ -214,7 +214,8 @@ impl Referrals {
     }
 }
 
-/// Builds the referral request, without a place yet.
+/// Builds the `RequestReferral` operation from the request. The caller fills in `initial_offering`
+/// (the first places to offer) afterwards.
 fn referral_request(
     view: &View,
     input: &v1::CreateReferralRequest,
@@ -223,8 +224,8 @@ fn referral_request(
     referral::request(view, input, made)
 }
 
-/// Returns the triage suggestion for the findings. Invalid findings are rejected when the request
-/// is parsed.
+/// Returns the triage level suggested by the clinical findings. Errors are ignored here, because
+/// invalid findings are already rejected when the request is parsed.
 fn triage_suggestion(record: Option<&v1::Findings>) -> Option<v1::Suggestion> {
     findings::suggest(record).ok().flatten().map(findings::explained_message)
 }

@@ -1,4 +1,5 @@
-//! An export of the journal: header, batches, signed heads, end.
+//! Streams an export of the journal. It consists of a header, the event batches interleaved with
+//! signed Merkle tree heads, and an end marker.
 
 use crate::admission::CallContext;
 use crate::errors::ApiError;

@@ -92,7 +92,8 @@ fn ends_booking(event: &Event, batch: &[Event], facility: Option<FacilityId>) ->
 #[derive(Clone)]
 struct EventFilter {
     facility: Option<FacilityId>,
-    /// The ids of the person to filter by; empty for all people.
+    /// All IDs of the person to filter by, including those of merged duplicates; empty if events
+    /// are not filtered by person.
     people: Vec<Bytes>,
     author: Option<v1::Author>,
 }
@@ -167,7 +168,8 @@ impl EventReader {
                 Ok(read) => read,
                 Err(error) => return (Err(error.into()), self),
             };
-            // The next entries may have been pruned since the stream was opened.
+            // A gap before this batch means that the journal entries due next were pruned after the
+            // stream was opened.
             if first > self.last_sent.next() {
                 return (Err(ApiError::compacted(first)), self);
             }

@@ -14,10 +14,10 @@ use wire::convert::{agenda, booking, capacity};
 use wire::{FieldError, InputError, Problem, names, v1};
 
 impl StreamSender {
-    /// Returns an item's command. Items that identify themselves (a report by its sequence number,
-    /// an arrival by its commitment) need no request ID and can be resent at any time. Other items
-    /// are deduplicated by their position in the stream, for as long as the ledger retains the
-    /// stream.
+    /// Converts a stream item to a command. Items that are naturally idempotent (a report has its
+    /// own sequence number, an arrival names its commitment) need no request ID and can be resent
+    /// at any time. Other items are deduplicated by their position in the stream, for as long as
+    /// the ledger remembers the stream.
     pub(super) fn command(
         &self,
         view: &View,
@@ -40,7 +40,8 @@ impl StreamSender {
                 RequestId::Stream { stream: self.stream, sequence: item.sequence }
             }
         };
-        // The stream acts for its facility.
+        // Record the stream's facility as the caller's facility, if the cluster's feature level
+        // supports that.
         let facility = self.facility.filter(|_| view.level().supports(Feature::OwnershipChecks));
         let caller = CallerContext { facility: AddedField(facility), ..CallerContext::NONE };
         let Self { author, policy, .. } = *self;
@@ -108,8 +109,8 @@ impl StreamSender {
         Ok(Heartbeat { facility, incarnation: input.incarnation })
     }
 
-    /// Rejects another facility's resource on a single-facility stream. Resources that this node
-    /// does not know yet are not checked here, but are left to the ledger.
+    /// If the stream is for a single facility, rejects a resource that belongs to another facility.
+    /// Resources that this node does not know yet are not checked here, but are left to the ledger.
     fn check_facility(&self, field: &str, facility: FacilityId) -> Result<(), FieldError> {
         if self.facility.is_none_or(|own| own == facility) {
             return Ok(());

@@ -57,7 +57,8 @@ pub(crate) fn open(
     Ok(until_closing(gateway, &call, responses))
 }
 
-/// The stream's sender, from its first message.
+/// The identity and parameters of the client that sends on a facility stream, taken from the
+/// stream's first message.
 #[derive(Clone, Copy)]
 struct StreamSender {
     facility: Option<FacilityId>,
@@ -75,7 +76,8 @@ struct StreamStart {
     /// The initial messages: `StreamOpened`, followed by the live commitments unless the stream is
     /// resuming.
     head: Vec<Down>,
-    /// The watch and its start revision, for a single-facility stream.
+    /// The watch for new events and the revision after which it starts; `None` if the stream is not
+    /// for a single facility.
     changes: Option<(Watch, Revision)>,
 }
 

@@ -70,7 +70,8 @@ async fn pagination_survives_concurrent_readers_and_changes() {
     let world = country(25).await;
     let mut catalogue = world.catalogue().await;
     let request = v1::ListFacilitiesRequest { page_size: 10, ..Default::default() };
-    // Each reader starts at a different revision.
+    // Fetch the first page for 40 readers, adding a hospital after each, so that each reader starts
+    // at a different revision.
     let mut readers = Vec::new();
     for number in 0..40 {
         let page = catalogue.list_facilities(request.clone()).await.expect("a page").into_inner();
@@ -189,7 +190,8 @@ async fn beds_slots_and_bookings_are_listed() {
     };
     let first = desk.list_bookings(request.clone()).await.expect("a page").into_inner();
     request.page_token = first.next_page_token;
-    // Removing an earlier entry does not make the next page skip one.
+    // Cancel a booking from the first page, to check that the second page does not skip an entry as
+    // a result.
     let cancel = v1::CancelBookingRequest {
         name: first.commitments[0].name.clone(),
         request_id: request_id(),

@@ -21,7 +21,8 @@ use wire::v1::policy_service_client::PolicyServiceClient as Policies;
 use wire::v1::referral_service_client::ReferralServiceClient as Referrals;
 use wire::v1::{self, Purpose};
 
-/// A hospital of IMS, which covers Ana. The outsiders work at [`HOSPITAL`], of IMB.
+/// The CLUES code of a hospital of IMS, the institution that covers the test patient Ana. The
+/// outsiders work at [`HOSPITAL`], which belongs to IMB.
 const HER_HOSPITAL: &str = "OCIMS000010";
 /// The CURP of a sample person, without its check digit.
 const ANA: &str = "XEXA400413MOCXXXA";
@@ -31,7 +32,7 @@ const ANA: &str = "XEXA400413MOCXXXA";
 struct Scenario {
     node: AuthenticatedNode,
     ana: Uuid,
-    /// The services as Ana calls them.
+    /// A connection on which the patient Ana is signed in as herself.
     own: Connection,
 }
 

@@ -99,8 +99,8 @@ async fn readable(scenario: &Scenario, caller: &Connection) -> Vec<&'static str>
     reads.into_iter().filter(|(_, reason)| reason.is_empty()).map(|(read, _)| read).collect()
 }
 
-/// Checks the legal basis of Ana's commitments at the outsider's hospital. Returns whether she has
-/// arrived there.
+/// Checks that each of Ana's commitments at the outsider's hospital has a recorded legal basis that
+/// an outsider may use. Returns whether she has arrived at that hospital.
 fn check_bases(view: &View, ana: PersonId, justified: bool) -> bool {
     let hospital = view.resolve(&ledger::model::Clues::parse(HOSPITAL).expect("a CLUES"));
     let places = view.owned_by(ana).filter_map(|id| view.commitment(id));
@@ -184,7 +184,8 @@ async fn random_calls_never_widen_an_outsiders_access() {
             succeeded.extend(run(seed, role).await);
         }
     }
-    // The calls must get past validation, or they prove nothing.
+    // Check that each of these methods succeeded at least once. If all random calls failed
+    // validation, the test would prove nothing.
     for method in [
         "AnswerConsentRequest",
         "Book",

@@ -45,7 +45,8 @@ fn llave_mx(curp: &str, level: &str) -> String {
 /// Returns the day `ahead` days from now.
 fn day(ahead: i32) -> Day {
     let now = SystemTime::UNIX_EPOCH.elapsed().expect("the clock is after 1970").as_secs();
-    // Convert through the date text, as `cupo credential sign` does.
+    // Convert the ledger's day to the `identity` crate's `Day` by formatting and parsing the date,
+    // as `cupo credential sign` does.
     let today = wire::time::day_text(ledger::model::Day::of(Moment::from_seconds(now)));
     Day(Day::parse(&today).expect("a date").0 + ahead)
 }

@@ -10,7 +10,7 @@ use wire::v1;
 use wire::v1::audit_service_client::AuditServiceClient;
 
 pub const HOSPITAL: &str = "OCIMB000010";
-/// Time allowed for the index to catch up.
+/// The time allowed for an event to appear in the journal and its history index.
 const INDEX_TIMEOUT: std::time::Duration = std::time::Duration::from_secs(10);
 pub const OPERATOR: v1::Author = v1::Author { principal: 1, role: v1::Role::Operator as i32 };
 const CITIZEN: v1::Author = v1::Author { principal: 9, role: v1::Role::Citizen as i32 };
@@ -48,7 +48,8 @@ pub fn policy() -> v1::Policy {
     }
 }
 
-/// An IMB hospital with four free beds, and Ana, who is covered by IMS.
+/// A test cluster with a hospital of the institution IMB that has four free beds, and a patient,
+/// Ana, who is covered by another institution, IMS.
 pub struct Scenario {
     pub world: World,
     ana: String,

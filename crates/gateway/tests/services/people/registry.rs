@@ -147,7 +147,8 @@ async fn key_rotation_migrates_people_to_the_new_key() {
     }
 }
 
-/// An identifier that was linked to the wrong person is unlinked again.
+/// An identifier that was linked to the wrong person can be unlinked, and then registered for its
+/// real owner.
 #[tokio::test]
 async fn wrong_link_can_be_undone() {
     let world = World::with_settings(1, keys(1)).await;
@@ -271,8 +272,8 @@ async fn feed_parts_are_applied_in_sequence() {
     );
 }
 
-/// By identifier, an erased person is indistinguishable from one who was never registered. A lookup
-/// by the old person id reports the erasure.
+/// When looked up by CURP, an erased person is indistinguishable from one who was never registered.
+/// A lookup by their old person ID reports the erasure.
 #[tokio::test]
 async fn erased_person_is_unknown_at_a_counter() {
     let world = World::with_settings(1, keys(1)).await;

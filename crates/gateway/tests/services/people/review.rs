@@ -9,7 +9,7 @@ use wire::v1;
 
 const DAY: i64 = 86_400;
 
-/// Time allowed for the worker, which scans four times a second.
+/// The time allowed for the review worker to flag a booking. The worker scans four times a second.
 const WORKER_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Publishes slots for a consulting room in three days, and returns the first.

@@ -196,7 +196,8 @@ async fn zone_change_reports_old_and_new_appointment_times() {
 async fn leader_opens_days_that_are_due() {
     let (world, _) = clinic("America/Mexico_City", 10).await;
     let (before, replica) = (slots(&world).await.len(), &world.nodes[0].replica);
-    // Simulate a cluster that was down for weeks.
+    // Simulate a cluster that was down for weeks, by storing a timetable whose next release of
+    // slots is long overdue.
     let view = replica.view();
     let service = wire::names::service(&view, "", ROOM).expect("the service exists");
     let timetable_before =

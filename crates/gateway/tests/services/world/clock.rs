@@ -1,8 +1,8 @@
 //! The clock of a test's cluster.
 //!
 //! A test whose result could depend on the hour, the weekday or the date calls [`fix`] before it
-//! creates its world. Tests with tokens or JSON calls cannot: the token issuer and the JSON gateway
-//! read the system clock.
+//! creates its `World`. Tests with tokens or JSON calls cannot fix the clock, because the token
+//! issuer and the JSON gateway read the system clock.
 
 use ledger::model::Moment;
 use replica::{Clock, SystemClock};

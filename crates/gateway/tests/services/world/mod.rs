@@ -80,7 +80,8 @@ impl World {
         let members = (1..=nodes).map(member).collect();
         world.nodes[0].replica.initialize(members).await.expect("bootstrap the cluster");
         world.put_institution("IMB").await;
-        // No node is ready until a quorum has confirmed the leader, which takes a few heartbeats.
+        // Wait until every node is ready. That requires a quorum to confirm the leader, which takes
+        // a few heartbeats.
         while world.nodes.iter().any(|node| node.replica.status().age.is_none()) {
             tokio::time::sleep(Duration::from_millis(5)).await;
         }
@@ -257,7 +258,8 @@ pub async fn serve(replica: Replica, settings: Settings) -> Node {
     Node { address, replica, stop: Some(stop), served }
 }
 
-/// Returns a new request id. The ledger compares its timestamp with the cluster's clock.
+/// Returns a new UUIDv7 request ID dated by the test's clock, because the ledger compares the ID's
+/// timestamp with the cluster's clock.
 pub fn request_id() -> String {
     let now = Duration::from_micros(clock::current().now().micros());
     let time = uuid::Timestamp::from_unix(uuid::NoContext, now.as_secs(), now.subsec_nanos());

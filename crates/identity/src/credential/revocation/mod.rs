@@ -26,7 +26,7 @@ const ENTRIES: i64 = -70_002;
 pub struct RevocationList {
     issued_at_seconds: u64,
     next_update_seconds: u64,
-    /// Sorted and deduplicated.
+    /// The 64-bit hashes of the revoked credentials, sorted and deduplicated.
     entries: Vec<u64>,
 }
 

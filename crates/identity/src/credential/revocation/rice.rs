@@ -2,8 +2,8 @@
 //!
 //! The deltas of n numbers sampled from 2^64 average 2^64 / n. Each delta is written as its high
 //! part in unary (ones, then a zero), followed by a fixed number of low bits, chosen to match the
-//! size of the average delta. That number depends only on n, so the encoding is canonical. The
-//! decoder's memory use is bounded by the input size.
+//! size of the average delta. The number of low bits depends only on n, so each list has exactly
+//! one encoding. The decoder's memory use is bounded by the input size.
 
 /// Encodes strictly ascending numbers.
 pub(super) fn encode(numbers: &[u64]) -> Vec<u8> {

@@ -8,7 +8,7 @@ use crate::random_bytes::RandomBytes;
 use proptest::prelude::*;
 use std::num::NonZeroU128;
 
-/// 1 May 2026, midnight.
+/// The issue time of the test lists: midnight UTC on 1 May 2026, in Unix seconds.
 const ISSUED: u64 = 20_574 * DAY_SECONDS;
 const NEXT: u64 = ISSUED + DAY_SECONDS;
 
@@ -153,7 +153,7 @@ proptest! {
 }
 
 proptest! {
-    // Signing takes milliseconds in debug builds.
+    // Run only 64 cases, because each one signs a list, which takes milliseconds in debug builds.
     #![proptest_config(ProptestConfig::with_cases(64))]
 
     #[test]

@@ -65,7 +65,7 @@ impl<'a> Workbook<'a> {
         self.layout.has_hidden_rows
     }
 
-    /// Passes the non-empty rows of a sheet to `on_line`, until it breaks.
+    /// Passes the non-empty rows of the sheet `name` to `on_line`, until `on_line` returns `Break`.
     pub fn each_row(
         &mut self,
         name: &str,
@@ -74,7 +74,7 @@ impl<'a> Workbook<'a> {
         let mut rows = RowAssembler::new(self.merges(name), on_line);
         match &mut self.book {
             Sheets::Xlsx(book) => {
-                // A chart has no cells.
+                // A sheet that holds only a chart has no cells, so treat it as empty.
                 let Ok(mut cells) = book.worksheet_cells_reader(name) else { return Ok(()) };
                 while let Some(cell) = cells.next_cell().map_err(TableError::workbook)? {
                     if rows.add(cell.get_position(), cell.get_value())?.is_break() {
@@ -106,8 +106,8 @@ impl<'a> Workbook<'a> {
         rows.finish_row().map(drop)
     }
 
-    /// Returns the merged ranges of a sheet. A chart has none, and a corrupt sheet fails later when
-    /// it is read.
+    /// Returns the ranges of merged cells in a sheet. Errors are ignored here: a chart sheet has no
+    /// such ranges, and a corrupt sheet fails later when its cells are read.
     fn merges(&mut self, name: &str) -> Vec<Dimensions> {
         let index = self.book.sheets_metadata().iter().position(|sheet| sheet.name == name);
         let merges = match &mut self.book {
@@ -185,7 +185,8 @@ impl<F: FnMut(&Line<'_>) -> ControlFlow<()>> RowAssembler<F> {
         Ok(())
     }
 
-    /// Completes the current row and passes it on, unless it has no value of its own.
+    /// Completes the current row and passes it to `on_line`. A row is skipped if its only values
+    /// come from merged cells that start in a row above.
     fn finish_row(&mut self) -> Result<ControlFlow<()>, TableError> {
         if self.cells.is_empty() {
             return Ok(ControlFlow::Continue(()));

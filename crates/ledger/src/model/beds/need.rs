@@ -27,8 +27,8 @@ pub enum NeedKind {
     Bed {
         /// The care area.
         area: BedArea,
-        /// The patient's age group. [`AgeGroup::Any`] means unspecified, which excludes paediatric
-        /// beds outside the newborn areas.
+        /// The patient's age group. [`AgeGroup::Any`] means that the age is unspecified; paediatric
+        /// beds then do not match, except in the newborn areas.
         age: AgeGroup,
         /// Whether isolation is required.
         isolation: bool,
@@ -58,8 +58,8 @@ impl NeedKind {
         }
     }
 
-    /// Returns the class of services that can meet the need. Needs of the same class compete for
-    /// places.
+    /// Returns the class of services that can meet the need. Patients whose needs have the same
+    /// class compete for the same beds or slots.
     #[must_use]
     pub const fn class(self) -> ServiceClass {
         match self {
@@ -105,7 +105,8 @@ impl Need {
 }
 
 /// Whether a bed's age group suits the patient's. An unspecified age is treated as adult, because
-/// callers who need a child's bed specify it. The newborn areas imply the age.
+/// callers who need a child's bed specify it. In the newborn areas an unspecified age matches any
+/// bed, because the area already implies the age.
 fn suits_age(area: BedArea, needed: AgeGroup, bed: AgeGroup) -> bool {
     let newborn = matches!(area, BedArea::Newborn | BedArea::NeonatalIntensive);
     match needed {

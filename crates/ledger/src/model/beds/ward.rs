@@ -83,8 +83,9 @@ pub struct WardReport {
     pub accounted_through: u64,
     /// Commitment numbers up to `accounted_through` that the report does not include.
     pub exceptions: BTreeSet<u64>,
-    /// Set only for a manual count, which carries no commitment numbers. It holds
-    /// `accounted_through` of the last full report, from which the next full report may continue.
+    /// Set only if this report is a manual bed count, which does not say which commitment numbers
+    /// it includes. The value is `accounted_through` of the last full report; the next full report
+    /// may continue from that number.
     pub reported_through: AddedField<u64>,
 }
 
@@ -139,15 +140,17 @@ pub struct Ward {
     /// The time at which the beds were last counted. If the report gave no such time, the time at
     /// which the report arrived.
     pub counted: AddedField<Moment>,
-    /// The number of beds that the ward has acknowledged as free again since the latest report.
+    /// The number of beds whose commitments ended after the latest report and that the ward has
+    /// acknowledged as free again.
     pub returned: u32,
     /// Commitments included in the report that have since ended, and whose beds the ward has not
     /// yet acknowledged as free.
     pub awaiting_return: BTreeSet<u64>,
     /// The number of this ward's newest commitment. Numbers start at 1 and have no gaps.
     pub last_number: u64,
-    /// The value of `last_number` when a fresh report last showed spare capacity. All commitments
-    /// up to this number have a bed, including those granted over capacity.
+    /// The value of `last_number` when a fresh report last showed spare capacity. Spare capacity
+    /// proves that every commitment up to this number has a bed, even those that were granted while
+    /// the ward was full.
     pub placed_through: AddedField<u64>,
     /// The number of patients whose recorded arrival contradicts the latest report; unset if zero.
     pub contradicted: AddedField<u32>,
@@ -192,7 +195,7 @@ impl Ward {
         free.saturating_sub(u32::try_from(unconfirmed).unwrap_or(u32::MAX))
     }
 
-    /// Places that may be granted now.
+    /// Returns the number of beds that can be held or booked now.
     #[must_use]
     pub fn available(&self) -> u32 {
         self.gross_available().saturating_sub(*self.unaccounted)
@@ -206,8 +209,8 @@ impl Ward {
         u16::try_from(u64::from(taken) * 1_000 / u64::from(beds.max(1))).unwrap_or(1_000)
     }
 
-    /// Returns the number of commitments without a bed. The ward is *overcommitted* if it is above
-    /// zero.
+    /// Returns by how many the commitments missing from the ward's report exceed its free beds. The
+    /// ward is *overcommitted* if the result is above zero.
     #[must_use]
     pub fn overcommitted(&self) -> u32 {
         self.unaccounted.saturating_sub(self.gross_available())
@@ -219,10 +222,10 @@ impl Ward {
         self.claim = self.claim.filter(|claim| claim.beds > beds);
     }
 
-    /// Counts the patients whose recorded arrival contradicts the ward's report: those who arrived
-    /// but are not included or have no occupied bed, and those who appear to occupy a bed without a
-    /// recorded arrival. A bed set aside for a late patient is free but not available, which is no
-    /// contradiction.
+    /// Counts the patients whose arrival status in the ledger contradicts the ward's report. These
+    /// are patients recorded as arrived that the report omits or shows no occupied bed for, and
+    /// late patients who appear to occupy a bed although no arrival was recorded. A bed set aside
+    /// for a late patient is reported as free but not available, which is no contradiction.
     pub(crate) fn count_contradictions<'a>(
         &self,
         lookup: impl Fn(CommitmentId) -> Option<&'a Commitment>,

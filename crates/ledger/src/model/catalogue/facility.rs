@@ -121,12 +121,13 @@ pub struct Facility {
     pub aliases: Vec<Alias>,
     /// Its services, ordered by code.
     pub services: Vec<(ServiceCode, ServiceId)>,
-    /// The public keys for encrypting its envelopes.
+    /// The public keys that others use to encrypt envelopes (patient identity data) for this
+    /// facility.
     pub envelope_keys: AddedField<EnvelopeKeys>,
 }
 
 impl Facility {
-    /// The keys it published, the newest last.
+    /// Returns the envelope encryption keys that the facility published, oldest first.
     #[must_use]
     pub fn envelope_keys(&self) -> &[EnvelopeKey] {
         self.envelope_keys.0.as_ref().map_or(&[], |published| &published.keys)

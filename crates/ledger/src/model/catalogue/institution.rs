@@ -49,7 +49,7 @@ pub struct Institution {
 }
 
 impl Institution {
-    /// Creates an institution with only a name.
+    /// Creates an institution that has a name and no holidays of its own.
     #[must_use]
     pub const fn with_name(name: Text<NAME_BYTES_MAX>) -> Self {
         Self { name, holidays: AddedField(None) }

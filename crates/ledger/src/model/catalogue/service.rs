@@ -47,8 +47,8 @@ impl fmt::Display for ServiceCode {
     }
 }
 
-/// The coarse category by which searches are partitioned. Services of one class meet the same
-/// needs, apart from details.
+/// A coarse category of services; each search looks only at one class. Services of one class
+/// provide the same kind of care, but may differ in details such as age group or isolation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 pub enum ServiceClass {
     /// Beds of an area.
@@ -88,8 +88,8 @@ impl ServiceKind {
     }
 }
 
-/// The descriptive part of a service record, which a catalogue import replaces and queries return
-/// whole. New fields must be wrapped in [`AddedField`].
+/// The descriptive part of a service record. A catalogue import replaces it, and queries return it
+/// unchanged. New fields must be wrapped in [`AddedField`].
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct ServiceProfile {
     /// The kind of service, which is immutable.
@@ -181,7 +181,8 @@ pub enum AgeGroup {
 
 numbered!(AgeGroup: Any, Adult, Paediatric);
 
-/// A patient's sex, for single-sex wards. The register of NOM-024-SSA3-2012 has these two values.
+/// A patient's sex, used to match single-sex wards. Female and male are the two values in the
+/// patient register of the Mexican standard NOM-024-SSA3-2012.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 #[repr(u8)]
 pub enum Sex {

@@ -49,7 +49,8 @@ features! {
     Base = 1,
     /// A cluster can be restored from a backup.
     Restore = 2,
-    /// A mistyped ID or a later request cannot take a place away from a patient.
+    /// Adds checks so that a mistyped ID or a later request cannot take a bed or slot away from a
+    /// patient.
     PlaceProtection = 2,
     /// Only the patient or their provider may act on the patient's records.
     OwnershipChecks = 3,
@@ -74,7 +75,7 @@ features! {
     CalendarFeeds = 6,
     /// Reads of a facility's lists are recorded in the journal.
     ListReadAudit = 6,
-    /// All participants of a teleconsultation move together.
+    /// When a teleconsultation is rescheduled, the bookings of all its participants move together.
     TeleconsultationMoves = 7,
     /// A freed slot is offered to the waiting list in the same commit.
     ImmediateOffers = 7,
@@ -88,7 +89,8 @@ features! {
     FacilityAddresses = 7,
     /// One agenda holds the slots of the same shift for all weeks.
     WeeklyAgendas = 8,
-    /// A teleconsultation's participant can move into a longer slot.
+    /// When a teleconsultation is rescheduled, a participant's new slot may be longer than the old
+    /// one.
     MoveIntoLongerSlot = 8,
     /// A consent records its evidence, and can be countersigned and disputed.
     ConsentEvidence = 9,
@@ -97,17 +99,19 @@ features! {
     /// Slots name their practitioner, so that a practitioner cannot be booked in two services at
     /// the same time.
     PractitionerResources = 9,
-    /// A patient's bookings narrow or end their waiting-list entry, and an accepted offer replaces
-    /// their later booking. An offer is withdrawn when its slot is closed.
+    /// Links waiting lists to bookings: booking a visit narrows the time window of the patient's
+    /// waiting-list entry or ends the entry, and accepting an offered slot replaces the patient's
+    /// later booking. An offer is withdrawn when its slot is closed.
     LinkedWaitingLists = 9,
     /// Limits a patient's visits to one service on one day.
     DailyVisitLimit = 9,
     /// The visits of a series are linked, and can be cancelled or moved together.
     LinkedSeries = 9,
-    /// Slots that were booked together move together, and a moved booking names its successor.
+    /// Slots that were booked together are rescheduled together, and the old booking records which
+    /// booking replaced it.
     GroupMoves = 9,
-    /// A cancellation can be undone, and a schedule change keeps the slots whose bookings may still
-    /// be corrected.
+    /// A cancellation can be undone. A schedule change does not remove a slot while the status of
+    /// one of its bookings can still be corrected.
     CancellationUndo = 9,
 }
 

@@ -5,8 +5,8 @@ use core::fmt;
 /// A command's idempotency key. A retry gets the outcome of the first attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub enum RequestId {
-    /// No key: the operation is idempotent by itself (a report has a sequence number, a patient
-    /// arrives only once, a tick only advances time).
+    /// No key is needed, because repeating the operation has no further effect (a ward report has a
+    /// sequence number, a patient arrives only once, and a clock tick only advances time).
     Natural,
     /// A UUIDv7 (RFC 9562). Its first 48 bits are a millisecond timestamp, which determines when it
     /// expires.

@@ -79,7 +79,7 @@ pub enum Purpose {
     Teleconsultation = 4,
     /// Reading the person's referral documents.
     ReferralDocuments = 8,
-    /// Prescribing; from 2028.
+    /// Prescribing medication. This purpose applies from 2028.
     Prescription = 16,
 }
 

@@ -31,8 +31,8 @@ pub struct Attestation {
     pub facility: Option<FacilityId>,
     /// The second staff member who confirmed a staff statement.
     pub countersigned_by: Option<Author>,
-    /// Whether the consent is used up. An uncountersigned staff statement permits only one booking,
-    /// and this is set once that visit has taken place or was missed.
+    /// Whether the consent is used up. A consent backed only by one staff member's statement
+    /// permits a single booking; this flag is set once that visit has taken place or was missed.
     pub used: bool,
 }
 

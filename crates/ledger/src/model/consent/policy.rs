@@ -33,7 +33,8 @@ pub struct Policy {
     pub answer_seconds: u32,
     /// Seconds that a patient has to keep or release a booking after revoking its consent.
     pub decide_seconds: u32,
-    /// The default disposition if the patient does not decide in time.
+    /// Whether a booking is kept or released if the patient does not decide within
+    /// `decide_seconds`.
     pub default_disposition: Disposition,
     /// Seconds within which an emergency must be justified.
     pub justify_seconds: u32,
@@ -41,7 +42,7 @@ pub struct Policy {
     pub order_roles: Roles,
     /// Validity period of a credential, in days.
     pub credential_days: u16,
-    /// The enrolment opening times by year of birth.
+    /// When enrolment opens for each range of birth years.
     pub cohorts: Vec<Cohort>,
     /// The weights used to rank places.
     pub routing: Routing,
@@ -97,8 +98,8 @@ impl JournalDays {
 }
 
 impl crate::Digestible for JournalDays {
-    /// An unset value adds nothing to the digest, so that policies stored without this field keep
-    /// their hash.
+    /// A value of 0 (unlimited retention) adds nothing to the digest, so that policies stored
+    /// without this field keep their hash.
     fn feed(&self, digester: &mut crate::Digester) {
         if self.0 != 0 {
             self.0.feed(digester);

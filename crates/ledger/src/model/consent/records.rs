@@ -45,7 +45,7 @@ impl Scope {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 #[repr(u8)]
 pub enum Channel {
-    /// In an app, with the person's own credential.
+    /// In an app, where the person signs in themselves.
     App = 1,
     /// At a counter, in front of a staff member.
     Counter = 2,
@@ -60,7 +60,8 @@ pub enum Channel {
 numbered!(Channel: App, Counter, Kiosk, Telephone, Paper);
 
 impl Channel {
-    /// Whether a witness is required, because the person does not use their own credential.
+    /// Whether a witness is required, because on this channel the person does not sign in
+    /// themselves.
     #[must_use]
     pub const fn needs_witness(self) -> bool {
         matches!(self, Self::Counter | Self::Telephone | Self::Paper)
@@ -82,8 +83,9 @@ pub struct Consent {
     pub granted: Moment,
     /// The time at which it was revoked; [`Moment::ZERO`] if it was not.
     pub revoked: Moment,
-    /// Its evidence. Absent if the caller was not authenticated or the feature level was lower;
-    /// such a consent suffices for every purpose in its scope.
+    /// The evidence that the person gave the consent. It is absent if the caller was not
+    /// authenticated or the cluster had not enabled `Feature::ConsentEvidence`; such a consent
+    /// suffices for every purpose in its scope.
     pub attestation: AddedField<Attestation>,
     /// The person's report that they did not give it.
     pub dispute: AddedField<ConsentDispute>,
@@ -103,7 +105,7 @@ impl Consent {
         self.is_lone_statement() && self.attestation.0.is_some_and(|attestation| attestation.used)
     }
 
-    /// Whether its dispute waits for an auditor.
+    /// Whether the person has disputed this consent and no auditor has closed the dispute yet.
     #[must_use]
     pub fn has_open_dispute(&self) -> bool {
         self.dispute.0.is_some_and(|dispute| dispute.closed.is_none())
@@ -120,7 +122,7 @@ impl Consent {
 /// A duly justified judicial order. It counts once a second officer has countersigned it.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Order {
-    /// The person whom the order concerns.
+    /// The person that the order concerns.
     pub person: PersonId,
     /// The purposes, institutions and period that it covers.
     pub scope: Scope,
@@ -200,7 +202,8 @@ pub enum JustificationReason {
     /// The nearest facility of the patient's own institution was full or could not provide the
     /// care.
     OwnInstitutionFull = 4,
-    /// The emergency was declared by mistake, and no commitment depends on it any more.
+    /// The emergency was declared by mistake, and no hold or booking relies on that emergency any
+    /// more.
     DeclaredInError = 5,
 }
 

@@ -35,12 +35,12 @@ pub struct Envelope {
     pub sealed: Sealed,
     /// The time at which it was attached.
     pub attached: Moment,
-    /// The number of times it was released to a reader.
+    /// The number of times that the envelope was handed out to a reader.
     pub releases: u32,
 }
 
-/// A short identifier of a public key that can be read out by phone: the first eight bytes of the
-/// SHA-256 of facility and key.
+/// A short identifier of a public key, suitable for reading out over the phone: the first eight
+/// bytes of a SHA-256 hash over the facility and the key.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 pub struct Fingerprint(pub [u8; 8]);
 

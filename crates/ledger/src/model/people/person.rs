@@ -46,7 +46,8 @@ pub enum PersonStatus {
     Foreigner = 3,
     /// Temporary record of an unidentified patient.
     Unidentified = 4,
-    /// A duplicate that was merged into another person, to whom all references resolve.
+    /// A duplicate that was merged into another person record. All references to the duplicate
+    /// resolve to that record.
     Merged = 5,
     /// Erased: no identifier resolves to this record.
     Erased = 6,
@@ -96,7 +97,7 @@ pub enum Coverage {
 
 numbered!(Coverage: Active, Suspended);
 
-/// A person's current credential. All earlier ones are invalid.
+/// A person's current credential (health card). All cards issued to the person earlier are invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Credential {
     /// Its sequence number for this person, incremented on each renewal or replacement.
@@ -131,7 +132,7 @@ pub struct Person {
     pub link: Option<Link>,
     /// One of the person's affiliations; any others are in `extras`.
     pub affiliation: Option<Affiliation>,
-    /// Their credential.
+    /// The person's current credential (health card), if any.
     pub credential: Option<Credential>,
     /// Rarely used fields, stored separately to keep the common case small.
     pub extras: Option<Arc<PersonExtras>>,
@@ -145,7 +146,7 @@ pub struct PersonExtras {
     /// Further identifier tokens: those computed with older keys, and those of temporary
     /// identifiers.
     pub links: Vec<Link>,
-    /// The person into whom this duplicate was merged.
+    /// The person record that this duplicate was merged into.
     pub merged_into: Option<PersonId>,
     /// The duplicates that were merged into this person.
     pub merged_from: Vec<PersonId>,
@@ -173,7 +174,7 @@ impl Person {
         self.affiliation.iter().chain(others)
     }
 
-    /// Returns the person into whom this duplicate was merged.
+    /// Returns the person record that this duplicate was merged into.
     #[must_use]
     pub fn merged_into(&self) -> Option<PersonId> {
         self.extras.as_ref().and_then(|extras| extras.merged_into)
@@ -197,7 +198,8 @@ impl Person {
         self.extras = self.extras.take().filter(|extras| **extras != PersonExtras::default());
     }
 
-    /// Returns the representatives stored under this ID, including those that are no longer valid.
+    /// Returns the representatives stored in this person record, including those whose authority
+    /// has expired.
     #[must_use]
     pub fn representatives(&self) -> &[Representation] {
         let existing = self.extras.as_ref().and_then(|extras| extras.representatives.0.as_ref());

@@ -10,7 +10,7 @@ use alloc::vec::Vec;
 /// can be recomputed years later. The ledger stores it without verifying the ranking.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Decision {
-    /// The revision of the view that was ranked.
+    /// The ledger revision at which the places were ranked.
     pub revision: Revision,
     /// The time of the ranking.
     pub moment: Moment,
@@ -43,10 +43,10 @@ pub struct RankedCandidate {
     pub report_age_seconds: u32,
     /// The service's unreliability count at the time, after decay.
     pub unreliability: u16,
-    /// Discrepancy count: beds reported beyond those registered, beds committed beyond capacity,
-    /// and patients whose recorded arrival contradicts the last report.
+    /// The number of discrepancies in the ward's data: beds reported beyond those registered, beds
+    /// committed beyond capacity, and patients whose recorded arrival contradicts the last report.
     pub divergence: u32,
-    /// Whether it is at another institution than the person's.
+    /// Whether the candidate service belongs to an institution other than the patient's.
     pub crossing: bool,
     /// Whether the patient is already known at the facility.
     pub patient_known: bool,

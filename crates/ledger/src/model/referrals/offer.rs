@@ -24,9 +24,10 @@ pub struct Offer {
     pub arrival_seconds: u32,
     /// The offer's outcome so far.
     pub answer: OfferAnswer,
-    /// For a cross-institution offer, the legal basis at the time of the offer. For an invitation,
-    /// the consent request or justification is created only on acceptance, so the basis may have no
-    /// `reference` yet. The basis is checked again on acceptance.
+    /// For a cross-institution offer, the legal basis at the time of the offer. If the offer is an
+    /// invitation (no place is held), the consent request or emergency justification is created
+    /// only on acceptance, so the basis may have no `reference` yet. The basis is checked again on
+    /// acceptance.
     pub basis: AddedField<Basis>,
 }
 
@@ -39,12 +40,14 @@ pub enum OfferKind {
     /// The place is not held. Several facilities are invited at once, and the first to accept gets
     /// the patient.
     Invited = 2,
-    /// The place is already booked. In an emergency the facility is only notified.
+    /// The place is already booked, because in an emergency the facility is notified rather than
+    /// asked.
     Notified(CommitmentId) = 3,
 }
 
 impl OfferKind {
-    /// Returns the same kind of offer, backed by another commitment.
+    /// Returns the same kind of offer with its hold or booking replaced by `commitment`. An
+    /// invitation has neither and is returned unchanged.
     #[must_use]
     pub const fn with_commitment(self, commitment: CommitmentId) -> Self {
         match self {

@@ -10,9 +10,11 @@ use crate::model::referrals::times::QUEUE_HEAD_START;
 /// the largest [`QUEUE_HEAD_START`] later.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 pub struct QueuePriority {
-    /// The priority class: red, orange, or yellow for all levels that can wait.
+    /// The priority class. Red and orange each form their own class; yellow, green and blue all
+    /// share the class yellow.
     pub class: Triage,
-    /// The request time plus the delay for its triage level.
+    /// The time by which referrals of one class are ordered: the request time plus a delay that is
+    /// longer for less urgent triage levels.
     pub at: Moment,
 }
 

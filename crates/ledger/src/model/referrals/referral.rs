@@ -55,7 +55,8 @@ pub struct Referral {
     pub person: Option<PersonId>,
     /// The care that the patient needs.
     pub need: Need,
-    /// The triage level assigned by a person.
+    /// The triage level assigned by a staff member, as opposed to the level suggested by a rule
+    /// set.
     pub triage: Option<Triage>,
     /// The triage level suggested by a rule set.
     pub suggested: Option<Suggestion>,
@@ -63,8 +64,9 @@ pub struct Referral {
     pub author: Author,
     /// The time of the request.
     pub requested: Moment,
-    /// Incremented on every change of offers or urgency. Proposals for an earlier round are
-    /// rejected, so a worker can safely repeat them after a crash.
+    /// A counter that is incremented whenever the offers or the urgency change. A proposal of
+    /// offers that cites an earlier round is rejected, so the referral worker can safely resend its
+    /// proposals after a crash.
     pub round: u32,
     /// The current stage.
     pub stage: Stage,
@@ -88,7 +90,8 @@ pub struct Referral {
     pub last_offer: u32,
     /// Services that declined or did not answer. They get no new offer until the search is widened.
     pub skipped_services: Vec<ServiceId>,
-    /// The routing decision that led to the latest offers, or that found no place to offer.
+    /// The record of the ranking that produced the latest offers, or of the latest ranking that
+    /// found no place to offer.
     pub decision: Option<Arc<Decision>>,
     /// The facility where the patient is already known, if specified.
     pub known_at: AddedField<FacilityId>,
@@ -108,7 +111,7 @@ pub struct Suggestion {
     pub reasons: u64,
 }
 
-/// The time limits that apply to one referral.
+/// The stage timeouts that apply to one referral.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct StageTimeouts {
     /// Seconds within which a place must be found, per triage level.
@@ -133,7 +136,8 @@ impl Referral {
         self.known_at.0.or(self.origin)
     }
 
-    /// Returns the caller responsible for the triage level.
+    /// Returns the caller who assigned the triage level. Defaults to the caller who requested the
+    /// referral.
     #[must_use]
     pub fn triaged_by(&self) -> Author {
         self.triaged_by.0.unwrap_or(self.author)
@@ -193,7 +197,8 @@ impl Referral {
             // apply.
             (Stage::Offered, Some(_)) => Moment::MAX,
             (Stage::Requested | Stage::Searching, Some(last)) => {
-                // The search cannot succeed after the requested slot window.
+                // Expire no later than the end of the requested slot window, because the search
+                // cannot succeed after that.
                 last.plus_seconds(timeouts.expire_seconds).min(self.need.kind.latest())
             }
             (_, Some(last)) => last.plus_seconds(timeouts.expire_seconds),

@@ -35,7 +35,8 @@ pub struct Routing {
     pub divergence_seconds: u32,
     /// The penalty for a place at an institution other than the patient's.
     pub crossing_seconds: u32,
-    /// The penalty for a facility other than the one where the patient is already known.
+    /// The penalty, in seconds of travel, for any facility other than the one where the patient is
+    /// already known.
     pub newcomer_seconds: u32,
 }
 

@@ -23,7 +23,8 @@ pub enum Stage {
     Arrived = 7,
     /// The patient has been admitted.
     Admitted = 8,
-    /// The patient was discharged and must be referred back to the referring facility.
+    /// The patient was discharged, and a follow-up visit at the referring facility has yet to be
+    /// arranged.
     ReturnOwed = 9,
     /// The patient was referred back: a visit at the referring facility is booked.
     Returned = 10,
@@ -95,7 +96,7 @@ pub enum CloseReason {
     TakenElsewhere = 6,
     /// The referral timed out.
     Expired = 7,
-    /// The required return was never arranged.
+    /// The patient's required return visit to the referring facility was never arranged.
     Unreturned = 8,
     /// The patient did not come.
     NoShow = 9,

@@ -41,7 +41,7 @@ pub struct ReferralTimes {
     /// Overrides of `within` per institution, sorted by institution code. A referral uses those of
     /// the referring facility's institution.
     pub institutions: Vec<InstitutionTimes>,
-    /// How long a facility has to answer an offer, by level, in seconds.
+    /// Seconds that a facility has to answer an offer, per triage level.
     pub answer: ByTriage,
     /// How many facilities may be invited at once.
     pub invitations: u8,
@@ -65,16 +65,18 @@ pub struct Overcapacity {
     /// The maximum extra travel time to a free bed, compared with the nearest full ward, in
     /// seconds; at most a day.
     pub extra_travel_seconds: u32,
-    /// The maximum number of overcapacity patients per ward, including those that the ward declared
-    /// itself. Beyond it, the next ward is used.
+    /// The maximum number of patients that a ward takes beyond its capacity, including those that
+    /// the ward itself declared as overcapacity. Once a ward reaches this number, patients go to
+    /// the next ward.
     pub beds: u32,
     /// The reason recorded for each place granted over capacity.
     pub reason: Text<REASON_BYTES_MAX>,
 }
 
 impl ReferralTimes {
-    /// Returns the defaults used without a policy. They follow IMSS: triage within 5 minutes, then
-    /// 0, 10, 30, 120 and 180 minutes for the five levels.
+    /// Returns the defaults used without a policy. They follow the limits of IMSS: triage within 5
+    /// minutes, then a place within 0, 10, 30, 120 and 180 minutes for the triage levels red to
+    /// blue.
     #[must_use]
     pub const fn standard() -> Self {
         Self {

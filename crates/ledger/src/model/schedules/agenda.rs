@@ -137,16 +137,16 @@ pub struct Agenda {
     /// The *dropped* slots: those that are blocked because they were removed from the service's
     /// schedule.
     pub dropped: AddedField<Arc<DroppedSlots>>,
-    /// Slots that had been blocked manually before they were removed from the schedule. If the
-    /// schedule includes their time again, that time stays blocked.
+    /// Slots that had been blocked manually before they were removed from the schedule. If a later
+    /// schedule has slots at the same time again, those slots stay blocked.
     pub closed: AddedField<Arc<SlotList>>,
     /// The quotas and the overbooking of its slots.
     pub sessions: AddedField<Arc<Sessions>>,
     /// The slot index of each completed visit.
     pub served: AddedField<Arc<SlotList>>,
-    /// Number of rows already evicted; set only for a *weekly* agenda. A weekly agenda is generated
-    /// from a schedule, has one row per week, gains rows as the booking horizon advances, and
-    /// evicts past rows one at a time.
+    /// The number of past weeks that have been removed from memory (evicted); set only for a
+    /// *weekly* agenda. A weekly agenda is generated from a schedule and has one row of slots per
+    /// week. It gains a row as each new week opens for booking, and evicts past rows one at a time.
     pub evicted_weeks: AddedField<u16>,
     /// The practitioners of its slots.
     pub staffing: AddedField<Arc<Staffing>>,
@@ -169,7 +169,7 @@ pub struct SlotList {
 }
 
 impl Agenda {
-    /// Returns the dropped slots that had been blocked manually.
+    /// Returns the slots that had been blocked manually before they were removed from the schedule.
     #[must_use]
     pub fn closed(&self) -> &[u16] {
         self.closed.0.as_ref().map_or(&[], |list| &list.slots)
@@ -187,7 +187,8 @@ impl Agenda {
         self.evicted_weeks.0.is_some()
     }
 
-    /// Returns the range of slots that have not been evicted.
+    /// Returns the index range of the slots that the agenda still holds, which excludes past weeks
+    /// that were evicted.
     #[must_use]
     pub fn slots(&self) -> Range<u16> {
         let rows = |count: u16| count.saturating_mul(self.shape.columns);
@@ -201,8 +202,8 @@ impl Agenda {
         index(from).max(self.slots().start)..index(before)
     }
 
-    /// Returns the next slots to evict and their eviction time: the first row of a weekly agenda,
-    /// otherwise all slots.
+    /// Returns the slots that will next be removed from memory, and when. A weekly agenda removes
+    /// its oldest week; any other agenda removes all its slots at once.
     #[must_use]
     pub fn next_eviction(&self) -> (Range<u16>, Moment) {
         let Range { start, end } = self.slots();

@@ -13,8 +13,9 @@ pub struct Attendance {
 }
 
 impl Attendance {
-    /// Returns the overbooking percentage: half the no-show rate, capped at the clinic's declared
-    /// maximum. Using the full rate would overfill every other session.
+    /// Returns the overbooking percentage: half the no-show rate, capped at the clinic's `declared`
+    /// maximum. Overbooking by the full no-show rate would bring more patients than places to about
+    /// half of the sessions.
     #[must_use]
     pub fn overbooking(self, declared: u8) -> u8 {
         let half = 50 * u32::from(self.no_shows) / self.visits().max(ATTENDANCE_VISITS_MIN);

@@ -22,6 +22,7 @@ pub enum CalendarOwner {
 pub struct Calendar {
     /// SHA-256 of the secret, so that neither a backup nor the journal reveals the URL.
     pub hash: [u8; 32],
-    /// The caller who received the URL. The feed is read on their behalf.
+    /// The caller who was given the feed's URL. Requests to that URL are treated as reads by this
+    /// caller.
     pub author: Author,
 }

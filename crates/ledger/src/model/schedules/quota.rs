@@ -9,7 +9,8 @@ use alloc::vec::Vec;
 /// The kind of booking for which a slot is reserved.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Quota {
-    /// Walk-in patients, once the counter opens.
+    /// Walk-in patients. These slots can be booked only at the facility's counter, shortly before
+    /// or during the session.
     WalkIn = 1,
     /// Bookings made by staff, and referrals.
     Desk = 2,
@@ -54,7 +55,7 @@ impl Quotas {
     }
 }
 
-/// One occurrence of a shift.
+/// One occurrence of a recurring shift, such as one particular Monday morning.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Session {
     /// The start time of its first slot.
@@ -119,7 +120,8 @@ impl Session {
 pub struct Sessions {
     /// The sessions, sorted by time; in a command, by practitioner and then time.
     pub list: Vec<Session>,
-    /// The overbooking percentage; in a weekly agenda, the maximum over all sessions.
+    /// The percentage by which the sessions are overbooked. In a weekly agenda each session has its
+    /// own percentage, and this is the highest of them.
     pub overbooking: u8,
 }
 
@@ -182,8 +184,9 @@ impl Agenda {
         u8::try_from((position + 1) * share / 100 - position * share / 100).ok()
     }
 
-    /// Whether the slot's quota admits this booker. Once the counter has opened, its staff may book
-    /// any remaining slot of the session.
+    /// Whether the slot's quota admits this booker. Staff at the facility's own counter may book
+    /// any slot of a session, whatever its quota, from `COUNTER_OPENS_SECONDS` before the session
+    /// starts.
     #[must_use]
     pub fn quota_admits(&self, index: u16, booker: Booker, now: Moment) -> bool {
         let Some(quota) = self.quota(index) else { return true };

@@ -24,7 +24,7 @@ pub struct Shift {
     pub buffer_minutes: u16,
     /// Number of patients per slot.
     pub capacity: u8,
-    /// The recurrence interval in weeks, counted from its first day.
+    /// The shift recurs every this many weeks, counted from the day `first`.
     pub every_weeks: u8,
     /// Which occurrences of the weekday within a month have this shift, as a bit mask: bits 0 to 3
     /// for the first to the fourth, and bit 4 for the last. 0 means all.
@@ -62,7 +62,8 @@ pub struct Closure {
 pub struct Schedule {
     /// The regular shifts.
     pub shifts: Vec<Shift>,
-    /// Extra sessions. They replace usual slots at the same time.
+    /// Extra sessions outside the regular shifts. Their slots replace any regular slots at the same
+    /// time.
     pub extras: Vec<Shift>,
     /// The closures, which apply to both regular shifts and extra sessions.
     pub closures: Vec<Closure>,
@@ -99,7 +100,7 @@ pub struct Offset {
 pub struct Horizon {
     /// Slots that start before this time are open for booking.
     pub until: Moment,
-    /// The time at which the horizon next advances.
+    /// The next time at which `until` moves forward, opening more slots for booking.
     pub next: Moment,
     /// The UTC offsets used, sorted by time.
     pub offsets: Vec<Offset>,
@@ -134,6 +135,7 @@ pub struct Timetable {
     pub horizon: Horizon,
     /// The revision of its last change.
     pub version: Revision,
-    /// Set if all its slots were assigned to the practitioners of their shifts.
+    /// Set if every slot generated from this schedule was assigned to the practitioner of its
+    /// shift.
     pub staffed: AddedField<bool>,
 }

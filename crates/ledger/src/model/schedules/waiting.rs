@@ -26,7 +26,7 @@ pub struct WaitingEntry {
     pub latest: Moment,
     /// The places that were offered to them.
     pub offered: Vec<Place>,
-    /// The hold for the latest offer. It may have ended.
+    /// The hold on the slot most recently offered to the patient. That hold may already have ended.
     pub hold: Option<CommitmentId>,
 }
 
@@ -37,7 +37,8 @@ impl WaitingEntry {
         self.earliest.max(now.plus_seconds(WAITING_LEAD_TIME_SECONDS))
     }
 
-    /// Whether the entry's time window has passed or it has used all its offers.
+    /// Whether no further slot can be offered, because the entry's time window has passed or it has
+    /// received `WAITING_OFFERS_MAX` offers.
     #[must_use]
     pub fn is_exhausted(&self, now: Moment) -> bool {
         self.latest <= self.earliest_offer(now) || self.offered.len() >= WAITING_OFFERS_MAX

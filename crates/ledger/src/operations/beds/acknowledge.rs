@@ -30,8 +30,8 @@ impl Acknowledge {
         if self.incarnation != context.state.incarnation {
             return Err(Rejection::OtherIncarnation { incarnation: context.state.incarnation });
         }
-        // A bed is returned only once, and only against the report that counted it as taken. A
-        // newer report clears `awaiting_return`.
+        // A bed can be acknowledged as free only once, and only while the report that counted it as
+        // taken is the latest one. A newer report clears `awaiting_return`.
         let Some(sequence) = ward.report.as_ref().map(|statement| statement.sequence) else {
             return Err(Rejection::NothingToReturn);
         };

@@ -8,7 +8,8 @@ use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
-/// Sets a service's confirmed number of beds. Reports are trusted up to that number.
+/// Sets a service's confirmed number of beds. If the ward reports more beds than this, the extra
+/// ones cannot be booked.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct ConfirmCapacity {
     /// The bed service.

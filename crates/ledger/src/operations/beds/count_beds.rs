@@ -8,8 +8,9 @@ use crate::rejection::Rejection;
 use crate::state::{ApplyContext, State};
 use alloc::vec::Vec;
 
-/// A bed count that has no report sequence number or commitment numbers, made by a person or by a
-/// client without a stream. It is assumed to include the patients who had arrived by the time of
+/// A manual bed count, entered by a person or by a client that does not follow the ward's
+/// commitment numbers. Unlike a `Report`, it has no sequence number and does not say which
+/// commitments it includes. It is assumed to include the patients who had arrived by the time of
 /// the count, and none who were still expected.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct CountBeds {

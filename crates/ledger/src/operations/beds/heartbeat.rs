@@ -6,8 +6,8 @@ use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
 
-/// Records that a facility checked its last reports and they are still accurate. It refreshes every
-/// ward that has a valid report.
+/// Records that a facility checked its last reports and they are still accurate. Every ward of the
+/// facility that has a valid report then counts as heard from just now.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Heartbeat {
     /// The facility.

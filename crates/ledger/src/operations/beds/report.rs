@@ -111,7 +111,8 @@ impl Report {
         Ok(())
     }
 
-    /// Replaces the ward's previous report and acknowledgements.
+    /// Replaces the ward's previous report with this one, and resets the beds that were
+    /// acknowledged as free since the previous report.
     fn write(
         &self,
         context: &mut ApplyContext<'_>,
@@ -127,8 +128,9 @@ impl Report {
             };
             let before = (ward.available(), ward.overcommitted());
             let report = self.to_ward_report();
-            // A report that repeats the previous numbers is fresh only if the beds were recounted,
-            // because 45 % of hospitals' daily reports repeat the previous day's.
+            // A report that repeats the previous numbers counts as fresh only if it says that the
+            // beds were recounted. Repeats are common: 45 % of hospitals' daily reports repeat the
+            // previous day's.
             let repeats = ward.current_report().is_some_and(|last| last.has_same_counts(&report));
             let default_time = if repeats { ward.last_counted() } else { moment };
             let counted = self.counted.0.map_or(default_time, |counted| counted.min(moment));
@@ -203,7 +205,8 @@ impl Report {
 }
 
 impl BedCount {
-    /// Returns the check that these counts fail, given the number of free and usable beds.
+    /// Returns the first consistency check that these counts fail, or `None` if they pass.
+    /// `available` is the reported number of beds that are both free and usable.
     #[must_use]
     pub fn failed_check(&self, available: u32) -> Option<Limit> {
         let total = self.physical_total();

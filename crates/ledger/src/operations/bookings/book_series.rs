@@ -95,7 +95,8 @@ pub(crate) const fn is_unavailable(rejection: &Rejection) -> bool {
     )
 }
 
-/// Returns a service's free slots that start at `start`, the preferred practitioner's first.
+/// Returns a service's free slots that start at `start`. Slots of the `preferred` practitioner come
+/// first.
 pub(crate) fn free_slots_at(
     state: &State,
     service: &Service,

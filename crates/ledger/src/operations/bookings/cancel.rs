@@ -25,7 +25,8 @@ impl Cancel {
         }
 
         for member in booking.group_ids(self.commitment) {
-            // A member may have ended already, for example if the patient missed the first visit.
+            // Skip members of the group that have already ended, for example a first visit that the
+            // patient missed.
             if let Ok(&Commitment { place, status, .. }) = context.state.find_commitment(member)
                 && status.is_live()
             {

@@ -19,7 +19,7 @@ const CANCELLED: Status = Status::Ended(Ending::Cancelled);
 /// and those following visits of a series whose places are still free.
 ///
 /// An arrival can be undone while the booking is live, and an ending while the booking is
-/// [retained](crate::limits::CORRECTION_SECONDS).
+/// [retained](crate::limits::CORRECTION_WINDOW_SECONDS).
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Correct {
     /// The booking.
@@ -87,7 +87,8 @@ impl Correct {
         context.restored_stage(self.commitment, &booking, before)?;
         let basis = match before {
             Status::Booked => context.basis_for(self.commitment, Action::Book)?,
-            // An arrived patient stays, even without a valid basis.
+            // A patient who had already arrived gets the booking back even if no legal basis is
+            // valid any more; the lost basis is replaced with `Kept`.
             _ => context
                 .basis_for(self.commitment, Action::Receive)
                 .unwrap_or_else(|_| booking.basis().map(|basis| context.kept_basis(Some(basis)))),

@@ -9,11 +9,12 @@ use crate::outcome::{Done, Granted};
 use crate::rejection::Rejection;
 use crate::state::{AccessRequest, ApplyContext};
 
-/// Atomically swaps the beds of two admitted patients. It works in full wards, because no bed is
-/// free in between, and needs no new report. Each patient keeps their booking.
+/// Atomically swaps the beds of two admitted patients. The swap works even if both wards are full,
+/// because it needs no spare bed, and neither ward has to send a new report. Each patient keeps
+/// their booking ID.
 ///
-/// Two appointments at one service are each moved to the other's slot, and get new IDs as after any
-/// move.
+/// It can also swap two appointments at one service. Each is moved to the other's slot and, like
+/// any moved booking, gets a new ID.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Exchange {
     /// The first booking.
@@ -86,7 +87,8 @@ impl Exchange {
         };
         let moves = [plan_move(self.one, &one, &other)?, plan_move(self.other, &other, &one)?];
 
-        // End both first, so that no event shows a slot with more patients than before.
+        // End both old bookings before granting the new ones, so that no event shows a slot with
+        // more patients than before.
         for id in [self.one, self.other] {
             context.link_referral(id, None);
             context.end(id, Ending::Transferred);
@@ -125,8 +127,8 @@ impl ApplyContext<'_> {
         }
     }
 
-    /// Returns the legal basis for moving a patient to this place. A consent is checked again for
-    /// the new place; an emergency carries over.
+    /// Returns the legal basis for moving a patient's booking to `place`. If the booking relies on
+    /// a consent, the consent must also cover the new place. An emergency basis carries over.
     pub(crate) fn basis_at_new_place(
         &self,
         booking: &Commitment,

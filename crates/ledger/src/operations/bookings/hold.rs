@@ -20,21 +20,22 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 /// Atomically takes one place per item, choosing the first candidate that has free capacity now.
-/// Candidates ranked on an outdated view can therefore lead to a worse choice, but never to
+/// Candidates that were ranked on outdated data can therefore lead to a worse choice, but never to
 /// overbooking. Capacity stays reserved for the open invitations of higher-priority referrals until
 /// the invited ward answers.
 ///
 /// A person can have one hold per service class at a time, and that hold can contain only one bed
 /// of the class, so that undecided patients do not block others. Several slots may be held together
-/// (a teleconsultation's two units, a course of visits). A hold never blocks a direct booking.
+/// (for example, at both ends of a teleconsultation, or for a course of visits). A hold never
+/// blocks a direct booking.
 ///
 /// A person cannot have two places in one slot. A second bed of the same kind, an overlapping
 /// visit, or a visit beyond the [daily limit](crate::limits::DAILY_VISITS_MAX) must be requested
 /// explicitly.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Hold {
-    /// The places to take together. A teleconsultation has two: the consulting and the consulted
-    /// unit.
+    /// The places to take together. A teleconsultation takes two: a slot at the patient's clinic
+    /// and a slot with the remote specialist.
     pub items: Vec<HoldItem>,
     /// Whether to hold the places, and for how long, or book them directly.
     pub terms: Terms,
@@ -42,14 +43,15 @@ pub struct Hold {
     pub arrival_seconds: u32,
     /// The patient, if known.
     pub person: Option<PersonId>,
-    /// The triage level, which may make it an emergency.
+    /// The patient's triage level. If it is urgent enough, the request counts as an emergency.
     pub triage: Option<Triage>,
     /// Whether to request the patient's consent, and hold the place meanwhile, if there is no other
     /// legal basis.
     pub request_consent: bool,
     /// Whether to allow a conflict with the patient's existing bookings.
     pub allow_conflict: AddedField<bool>,
-    /// The reason for allowing the grant over capacity.
+    /// If set, the places are granted even without free capacity, and this is recorded as the
+    /// reason.
     pub overcapacity: Option<Text<REASON_BYTES_MAX>>,
 }
 
@@ -65,8 +67,8 @@ pub struct HoldItem {
 pub enum Terms {
     /// A hold, for this many seconds.
     Hold {
-        /// Seconds from the log's current time. 0 means until the consent request expires or,
-        /// without one, the default duration.
+        /// The hold's duration in seconds from the log entry's timestamp. With 0, the hold lasts
+        /// until its consent request expires or, if it has none, for the default duration.
         seconds: u32,
     },
     /// A direct booking.
@@ -132,7 +134,7 @@ impl Hold {
         self.grant_as(booker, context, referral)
     }
 
-    /// Like `grant`, but uses the quotas of this booker.
+    /// Like `grant`, but takes the `booker` that determines which slot quotas may be used.
     pub(crate) fn grant_as(
         &self,
         booker: Booker,
@@ -195,8 +197,8 @@ impl Hold {
         Err(Rejection::OutOfBounds { bound })
     }
 
-    /// Chooses each item's first candidate that has a legal basis and has capacity after the
-    /// earlier items.
+    /// For each item, chooses the first candidate that has a legal basis and still has capacity
+    /// once the places chosen for earlier items are counted.
     fn choose(
         &self,
         booker: Booker,
@@ -211,8 +213,8 @@ impl Hold {
         let triage = self.triage.filter(|_| context.author.is_some());
         let priority = QueuePriority::of(triage.unwrap_or(Triage::Blue), context.moment);
         let requester = context.requester(referral, self.person, priority);
-        // Referrals have their own rule against duplicate places, and must not be blocked by a
-        // desk's hold.
+        // The rule of one hold per service class does not apply to referrals: they have their own
+        // rule against duplicate places, and a desk's hold must not block them.
         let is_plain_hold = referral.is_none() && matches!(self.terms, Terms::Hold { .. });
         let holder = self.person.filter(|_| is_plain_hold);
         let mut held =
@@ -256,8 +258,8 @@ impl Hold {
             if holder.is_some() && index + 1 < self.items.len() {
                 held.extend(context.state.held_bed_class(item.candidates[usize::from(choice)]));
             }
-            // Only beds conflict within a command. Simultaneous visits may belong together, as in a
-            // teleconsultation.
+            // Let later items of this command conflict with this place only if it is a bed. Slots
+            // at the same time may belong together, as in a teleconsultation.
             let taken = item.candidates[usize::from(choice)];
             if checks_conflicts && matches!(taken, Place::Bed(_)) {
                 booked.push((taken, None));
@@ -403,7 +405,7 @@ pub(crate) struct Search<'a, W, T> {
     pub patient: Option<Patient<'a>>,
     /// The requester's queue priority, compared with pending invitations. `None` skips that check.
     pub requester: Option<QueuedRequester>,
-    /// The service classes that the patient already holds.
+    /// The service classes in which the patient already has a hold.
     pub held: &'a [HeldClass],
     /// The patient's bookings, which a new place must not conflict with.
     pub booked: &'a [BookedPlace],
@@ -479,8 +481,8 @@ impl<W: Fn(Place) -> Result<AccessRequest, Rejection>, T: Fn(&Place) -> usize> S
     }
 }
 
-/// Ranks rejections by how actionable they are: consent can be requested, a hold can be released,
-/// and a full place may be free soon.
+/// Ranks a rejection by how much the caller can do about it; higher is more useful. Missing consent
+/// can be requested, a conflicting hold can be released, and a full place may be free soon.
 const fn actionability(rejection: &Rejection) -> u8 {
     match rejection {
         _ if rejection.denial().is_some() => 5,

@@ -10,13 +10,13 @@ use crate::state::ApplyContext;
 use alloc::vec::Vec;
 
 impl ApplyContext<'_> {
-    /// Moves a booking of a group to the first of these slots for which the rest of the group can
-    /// move along: see [`State::plan_move`](crate::state::State::plan_move). All bookings get new
-    /// IDs, in their original order.
+    /// Moves the booking `id` to the first of `candidates` for which the other bookings of its
+    /// group can be moved too: see [`State::plan_move`](crate::state::State::plan_move). All
+    /// bookings get new IDs, in their original order.
     ///
-    /// If no slot works, returns the first candidate's rejection. That comes from planning the
-    /// move, or else from checking each participant's new place as a [`Transfer`](super::Transfer)
-    /// does.
+    /// If no slot works, returns the first candidate's rejection. That rejection comes from
+    /// planning the move, or else from checking each participant's new place as a
+    /// [`Transfer`](super::Transfer) does.
     pub(crate) fn move_group(
         &mut self,
         id: CommitmentId,
@@ -27,7 +27,8 @@ impl ApplyContext<'_> {
         let (choice, participants) =
             best.or_else(|rejection: Rejection| tried.flatten().next().ok_or(rejection))?;
 
-        // End all bookings first, because a participant may keep its slot.
+        // End all old bookings before granting the new ones, because a new booking may need a slot
+        // that an old one still occupies.
         participants.iter().for_each(|(id, ..)| self.end(*id, Ending::Transferred));
         let (first, items) = (CommitmentId(self.state.next_commitment), participants.len() as u8);
         for (id, _, new) in &participants {
@@ -41,7 +42,8 @@ impl ApplyContext<'_> {
         Ok(Done::Granted(Granted { first, fencing: self.revision, items, choices }))
     }
 
-    /// Returns each participant, its current place, and the booking that would replace it.
+    /// Plans moving the booking `id` to `to`. For each booking of its group, returns its ID, its
+    /// current place, and the new booking that would replace it.
     fn successors(
         &self,
         id: CommitmentId,
@@ -58,8 +60,9 @@ impl ApplyContext<'_> {
             let patient = self.state.patient(participant.person, self.moment)?;
             let person = patient.map(|patient| patient.id).or(participant.person);
             let taken = places[..index].iter().filter(|(_, other)| *other == place).count();
-            // If the new slot already belongs to a booking of this group, it is handed over without
-            // the checks below and keeps its overcapacity reason.
+            // If an old booking of this group already occupies the new slot, the new booking takes
+            // that place over: it skips the checks below and inherits the old booking's
+            // overcapacity reason.
             let hands_over = taken == 0 && self.state.level.supports(Feature::GroupMoves);
             let mut group =
                 places.iter().filter_map(|(id, _)| self.state.find_commitment(*id).ok());

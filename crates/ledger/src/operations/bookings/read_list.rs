@@ -18,8 +18,8 @@ impl ReadList {
     /// Never rejects, because the read has already happened.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let Self { facility, at } = *self;
-        // Emit the event without a facility, because an event for the facility would make all of
-        // its screens reload their lists.
+        // Emit the event with `None` as its facility. Otherwise it would reach everyone who watches
+        // that facility, and make all their screens reload their lists.
         context.emit(None, EventKind::Read(ReadEvent::ListRead { facility, at }));
         Ok(Done::Plain)
     }

@@ -42,9 +42,9 @@ impl SetModality {
 }
 
 impl ApplyContext<'_> {
-    /// Copies the modality to the new booking when a teleconsultation moves within its service.
-    /// `InPerson` is copied only if both bookings have the same legal basis, since a different
-    /// basis may not cover an in-person visit.
+    /// When a teleconsultation moves within its service, copies its modality (video, telephone or
+    /// in person) to the new booking. `InPerson` is copied only if both bookings have the same
+    /// legal basis, since a different basis may not cover an in-person visit.
     pub(crate) fn keep_modality(&mut self, from: CommitmentId, to: CommitmentId) {
         let (Ok(old), Ok(new)) = (self.state.find_commitment(from), self.state.find_commitment(to))
         else {

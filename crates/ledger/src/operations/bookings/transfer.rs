@@ -21,7 +21,7 @@ pub struct Transfer {
     pub commitment: CommitmentId,
     /// The candidate places, best first.
     pub candidates: Vec<Place>,
-    /// How long a bed waits for the patient there, in seconds; 0 for the default.
+    /// If the new place is a bed, how long it waits for the patient, in seconds; 0 for the default.
     pub arrival_seconds: u32,
 }
 
@@ -41,8 +41,8 @@ impl Transfer {
             return Err(Rejection::OutOfBounds { bound });
         }
         let booking = context.active_booking(self.commitment)?;
-        // A group moves together until the patient has arrived. After that, each booking is
-        // independent.
+        // Bookings that were granted together also move together, until the patient has arrived for
+        // one of them. After that, each moves on its own.
         let group = booking.group_ids(self.commitment);
         let statuses =
             group.filter_map(|member| Some(context.state.find_commitment(member).ok()?.status));
@@ -59,7 +59,8 @@ impl Transfer {
         Ok(Done::Granted(granted))
     }
 
-    /// Moves one booking. The caller offers the freed place to the waiting list.
+    /// Moves one booking. It does not offer the freed place to the waiting list; the calling
+    /// function must do that.
     pub(crate) fn move_single(
         &self,
         context: &mut ApplyContext<'_>,

@@ -34,8 +34,8 @@ impl TransferSeries {
         let local = |state: &State, place| clock.local(state.start_of(place));
         let shift = local(context.state, to) - local(context.state, places[0]);
         let mut order: Vec<usize> = (0..visits.len()).collect();
-        // When moving to later times, move the last visit first, because a visit may take the slot
-        // of the one after it.
+        // When moving to later times, move the last visit first, because a visit's new slot may be
+        // the one that the next visit still occupies.
         if shift > 0 {
             order.reverse();
         }
@@ -82,7 +82,7 @@ impl LocalTime {
         i64::from(self.0.nearest_offset(at)) * 1_000_000
     }
 
-    /// Local time in microseconds.
+    /// Converts a timestamp to local time, in microseconds.
     fn local(&self, at: Moment) -> i64 {
         at.micros().cast_signed() + self.offset(at)
     }

@@ -21,8 +21,9 @@ use alloc::vec::Vec;
 /// current code is given as an alias, the facility takes the new code and keeps the old one as an
 /// alias. Services that are not listed are unchanged, and closed ones stay closed.
 ///
-/// Catalogues keep listing retired codes with outdated data. A command for a retired code therefore
-/// changes nothing, unless it lists the facility's current code as an alias.
+/// Imported catalogues keep listing a facility's former codes with outdated data. So if `clues` is
+/// a former code, the command changes nothing, unless it reinstates that code by listing the
+/// facility's current code as an alias.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct PutFacility {
     /// The facility's current code.
@@ -44,7 +45,8 @@ pub struct PutService {
     pub profile: ServiceProfile,
     /// Its number of beds, if the source has it.
     pub beds: Option<u32>,
-    /// Whether an operator confirms that number. Otherwise it is only proposed.
+    /// Whether `beds` is confirmed by an operator. Otherwise the number is only proposed, and no
+    /// beds can be booked until it is confirmed.
     pub confirmed: bool,
 }
 
@@ -139,8 +141,8 @@ impl PutFacility {
         Ok(found.map(|(_, id)| id))
     }
 
-    /// Whether the command's code is a retired code of the facility, and the command does not
-    /// reinstate it.
+    /// Whether `self.clues` is a former code of the facility, and the command does not make it
+    /// current again by listing the facility's current code as an alias.
     fn is_retired_code(&self, facility: &Facility) -> bool {
         facility.aliases.iter().any(|alias| alias.clues == self.clues)
             && self.aliases.iter().all(|alias| alias.clues != facility.clues)
@@ -158,7 +160,8 @@ impl PutFacility {
     }
 
     fn check_services(&self, state: &State, facility: &Facility) -> Result<(), Rejection> {
-        // A code that appears twice in one command is one service.
+        // Remember the kind of each new service code, so that a code listed twice in one command
+        // counts as one service.
         let mut new: BTreeMap<&ServiceCode, ServiceKind> = BTreeMap::new();
         for put in &self.services {
             let existing =
@@ -297,8 +300,9 @@ impl PutService {
     }
 }
 
-/// Returns the earlier of two alias dates, ignoring [`Moment::ZERO`]. A monthly import knows only
-/// its own date and must not move the alias date forward.
+/// Returns the earlier of two dates on which a code became an alias, ignoring [`Moment::ZERO`]
+/// (unspecified). Each monthly import gives its own date, which must not replace the earlier date
+/// already stored.
 fn earlier_alias_date(one: Moment, other: Moment) -> Moment {
     if one.min(other) == Moment::ZERO { one.max(other) } else { one.min(other) }
 }

@@ -8,8 +8,8 @@ use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
-/// Sets a service's admission rules: a sex restriction, the beds reserved for its own affiliates,
-/// and automatic acceptance.
+/// Sets a service's admission rules: a sex restriction, the number of beds reserved for its
+/// institution's own affiliates, and whether it accepts offers automatically.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct SetIntake {
     /// The service.

@@ -40,11 +40,12 @@ pub enum ConsentAnswer {
 }
 
 impl AnswerConsentRequest {
-    /// Returns the new consent's ID, or the number of holds released. The holds move to whichever
-    /// basis permits them now, and are released if the policy accepts none. Rejections, in order:
+    /// Returns the new consent's ID or, if the person declined, the number of holds released. After
+    /// a consent, each hold that waited for the answer switches to whichever legal basis permits it
+    /// now, or is released if the policy accepts none. Rejections, in order:
     /// [`Rejection::RoleMissing`], [`Rejection::WitnessMissing`],
     /// [`Rejection::UnknownConsentRequest`], [`Rejection::OtherPerson`], [`Rejection::OutOfBounds`]
-    /// for an end before the visit or too many consents.
+    /// if the consent would end before the visit or the person has too many consents.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         context.check_channel(self.channel, self.witness)?;
         let request = context.state.legal_bases.requests.get(self.request.0);
@@ -87,15 +88,16 @@ impl AnswerConsentRequest {
         let (request, person) = (self.request, request.person);
         let answered = EventKind::ConsentAnswered { request, person, consent: Some(consent) };
         context.emit(None, answered);
-        // If the evidence is a staff member's statement, treat all holds of this request as the one
-        // booking that such a consent permits.
+        // A consent backed only by a staff member's statement permits a single booking. Treat all
+        // holds of this request as that one booking.
         let statement = (self.evidence.0 == Some(Evidence::StaffStatement)).then_some(Basis {
             kind: BasisKind::Consent,
             reference: consent.0,
             policy: None,
         });
         for id in dependents {
-            // The hold may just have ended with its group.
+            // The hold may have ended earlier in this loop, when another member of its group was
+            // withdrawn.
             let held = context.state.find_commitment(id).is_ok_and(|c| c.status == Status::Held);
             let permitted = match statement {
                 Some(_) => context.basis_with_current(id, Action::Hold, statement),

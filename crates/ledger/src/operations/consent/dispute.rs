@@ -7,8 +7,8 @@ use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
-/// Records that a facility cannot honour a commitment or never agreed to it. The commitment uses
-/// capacity until it is ended.
+/// Records that a facility cannot honour a commitment or never agreed to it. The dispute does not
+/// end the commitment, which keeps using capacity.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Dispute {
     /// The booking.

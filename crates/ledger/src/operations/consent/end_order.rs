@@ -7,9 +7,10 @@ use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
-/// Ends an order that the court withdrew or that was entered by mistake. Bookings with no other
-/// legal basis await the patient's decision. If the person was erased, the court and case number
-/// are redacted; an order that has already expired may be ended just to redact them.
+/// Ends a judicial order that the court withdrew or that was entered by mistake. For bookings with
+/// no other legal basis, the patient must decide whether to keep them. If the person's record was
+/// erased, the order's court and case number are redacted; an order that has already expired may be
+/// ended just to redact them.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct EndOrder {
     /// The order.

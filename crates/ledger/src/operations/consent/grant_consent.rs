@@ -11,7 +11,7 @@ use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::{ApplyContext, BasisRecord};
 
-/// Records a consent that a person gave with their own credential or before a witness.
+/// Records a consent that a person gave either by signing in themselves or in front of a witness.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct GrantConsent {
     /// The person who consents.
@@ -51,8 +51,8 @@ impl GrantConsent {
 }
 
 impl ApplyContext<'_> {
-    /// Checks that the channel is used correctly: by a citizen with their own credential, or with a
-    /// named witness.
+    /// Checks that the caller may use this channel: the app and the kiosk need a citizen who signed
+    /// in themselves, and the other channels need a named witness.
     pub(crate) fn check_channel(
         &self,
         channel: Channel,
@@ -68,7 +68,8 @@ impl ApplyContext<'_> {
         Ok(())
     }
 
-    /// Records the caller and their facility together with a consent's evidence.
+    /// Builds a consent's attestation from its evidence, the caller and the caller's facility. It
+    /// is unset if there is no evidence or the caller is anonymous.
     pub(crate) fn attest(&self, evidence: AddedField<Evidence>) -> AddedField<Attestation> {
         AddedField(evidence.0.zip(self.author).map(|(evidence, recorded_by)| Attestation {
             evidence,

@@ -7,8 +7,9 @@ use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Records why an emergency left no time to obtain consent. Overdue justifications are still
-/// accepted. If the emergency was declared in error, its commitments lose their legal basis, as
-/// when a person revokes a consent without saying whether to keep their bookings.
+/// accepted. If the emergency was declared in error, the commitments that relied on it lose their
+/// legal basis: unless another basis applies, holds are released and the patient must decide
+/// whether to keep each booking.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Justify {
     /// The pending justification.

@@ -52,7 +52,8 @@ impl PutPolicy {
 
 fn validate(policy: &Policy) -> Result<(), Rejection> {
     let is_valid_rule = |rule: &crate::model::Rule| {
-        // `Kept` is the patient's decision, which no policy rule can grant or deny.
+        // A rule may not name the basis kind `Kept`. That kind records a decision to keep a booking
+        // after its basis was lost, which no rule can grant or deny.
         rule.basis != BasisKind::Kept
             && rule.actions.0 != 0
             && rule.actions.0 & !Actions::ALL.0 == 0

@@ -7,9 +7,9 @@ use crate::state::ApplyContext;
 
 /// Reviews an appointment whose patient will no longer be covered by the institution on the day of
 /// the visit. If another legal basis permits the visit, the booking depends on that basis from now
-/// on, so that revoking the basis affects the booking. Otherwise the booking awaits the patient's
-/// decision. The operation is safe to repeat: a booking that is undecided or has a basis is
-/// unchanged.
+/// on, so that revoking the basis affects the booking. Otherwise the patient must decide whether to
+/// keep the booking. The operation is safe to repeat: a booking that already has a basis or awaits
+/// the patient's decision is unchanged.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct ReviewBooking {
     /// The booking.

@@ -67,7 +67,7 @@ impl DisputeConsent {
     }
 }
 
-/// An auditor has examined a disputed consent. The consent stays withdrawn.
+/// Closes a consent's dispute after an auditor has examined it. The consent stays revoked.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct CloseConsentDispute {
     /// The consent.

@@ -6,8 +6,8 @@ use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Revokes a consent, effective for all later log entries. Holds that depend on it are released.
-/// Bookings follow the given disposition; without one the patient is asked, and the policy decides
-/// if they do not answer.
+/// Bookings are kept or released as `bookings` says; if it is unset, the patient is asked, and the
+/// policy decides if they do not answer.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct RevokeConsent {
     /// The consent.

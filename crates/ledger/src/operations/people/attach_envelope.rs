@@ -22,7 +22,8 @@ pub struct AttachEnvelope {
     pub hash: [u8; 32],
     /// The encrypted contents.
     pub sealed: Sealed,
-    /// The fingerprint of the key named in the envelope; unset in older commands.
+    /// The fingerprint of the facility key that the envelope was encrypted with. Commands from
+    /// older releases leave it unset.
     pub sealed_to: AddedField<Fingerprint>,
 }
 

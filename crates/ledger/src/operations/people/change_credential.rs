@@ -6,8 +6,8 @@ use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
-/// Changes a person's credential. The gateway signs and prints credentials from this record. Only
-/// the newest credential is valid.
+/// Changes a person's credential (health card). The gateway signs and prints cards from the
+/// resulting record. Only the newest card is valid.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct ChangeCredential {
     /// The credential's holder.
@@ -96,7 +96,8 @@ impl ChangeCredential {
     }
 }
 
-/// Returns the next credential, valid from today.
+/// Returns a new credential with the next generation number, valid from today for the number of
+/// days that the policy sets.
 fn issue_next(
     context: &ApplyContext<'_>,
     current: Option<Credential>,

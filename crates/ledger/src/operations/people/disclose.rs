@@ -12,8 +12,8 @@ use crate::state::ApplyContext;
 pub struct Disclose {
     /// The person whose data is disclosed.
     pub person: PersonId,
-    /// The receiving institution; `None` for roles that [read without
-    /// one](crate::model::Role::reads_without_institution).
+    /// The institution that receives the data; `None` for roles that [read without acting for an
+    /// institution](crate::model::Role::reads_without_institution).
     pub institution: Option<InstitutionCode>,
     /// The purpose of the disclosure.
     pub purpose: Purpose,

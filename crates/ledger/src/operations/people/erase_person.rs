@@ -12,14 +12,15 @@ use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
 
-/// Implements the right of cancellation (LGPDPPSO). It removes the person's identifier tokens and
-/// affiliations, revokes their consents and credential, and destroys their envelopes.
+/// Implements the right of cancellation in Mexico's data protection law (LGPDPPSO). It removes the
+/// person's identifier tokens and affiliations, revokes their consents and credential, and destroys
+/// their envelopes.
 ///
 /// Their bookings stay, because facilities rely on them. Envelopes are destroyed immediately, since
 /// they are the only data attached to a booking that identifies the patient. The court and case
 /// number of past judicial orders are redacted. An order that is still in force is redacted when an
 /// officer ends it, which is possible even after it has expired. Only an unlinked random ID and the
-/// hashes of the destroyed data remain, here and in the journal.
+/// hashes of the destroyed data remain, in the ledger and in the journal.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct ErasePerson {
     /// The person to erase.

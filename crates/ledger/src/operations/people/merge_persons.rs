@@ -48,8 +48,8 @@ impl MergePersons {
                     person.put_affiliation(*affiliation);
                 }
             }
-            // Redirect the duplicate's own duplicates too, so that resolving an ID never takes more
-            // than one hop.
+            // Records that were merged into the duplicate earlier must now point directly to the
+            // surviving record, so that resolving an ID never follows more than one merge.
             let merged_from = &mut person.extras_mut().merged_from;
             merged_from.push(from);
             merged_from.extend(&earlier);

@@ -13,7 +13,7 @@ use crate::state::ApplyContext;
 pub struct PublishEnvelopeKey {
     /// The facility.
     pub facility: FacilityId,
-    /// The facility code in the key.
+    /// The facility code (CLUES) that is published with the key.
     pub clues: Clues,
     /// The public key.
     pub public: [u8; 32],

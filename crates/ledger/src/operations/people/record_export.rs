@@ -14,7 +14,8 @@ pub struct RecordExport {
     pub kind: ExportKind,
     /// Its first revision.
     pub first: Revision,
-    /// Its last revision; for an ongoing stream, that of the newest event.
+    /// The last revision exported; for an ongoing stream of events, the revision of the newest
+    /// event so far.
     pub last: Revision,
     /// The destination country as an ISO 3166-1 alpha-2 code; empty for the node's own country.
     pub to: Text<2>,

@@ -79,8 +79,8 @@ impl ApplyContext<'_> {
         let representation =
             self.caller.person.0.and_then(representation).ok_or(Rejection::NotRepresented)?;
         let binds_until = match operation {
-            // A representative may never request these, because their effect would outlast the
-            // representation. For example, a calendar feed's URL would keep working.
+            // A representative may never request these operations, because their effect would
+            // outlast the representation. For example, a calendar feed's URL would keep working.
             Operation::ErasePerson(_)
             | Operation::EndRepresentation(_)
             | Operation::PutCalendar(_) => Moment::MAX,
@@ -95,8 +95,9 @@ impl ApplyContext<'_> {
             | Operation::DecideBooking(_) => self.moment,
             _ => return Ok(()),
         };
-        // The effect must end with the representation, so that a parent's consent does not extend
-        // into the child's adulthood. A helper may not make any of these decisions.
+        // A representative's decision must not remain in effect after the representation ends, so
+        // that, for example, a parent's consent does not extend into the child's adulthood. A
+        // helper may not make any of these decisions.
         let allowed = representation.kind != RepresentationKind::Helper
             && binds_until <= representation.until.start();
         if allowed { Ok(()) } else { Err(Rejection::OnlyThePerson) }

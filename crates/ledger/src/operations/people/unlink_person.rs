@@ -9,13 +9,15 @@ use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
 
-/// Removes identifier tokens from a person, because they were linked by mistake or because the key
-/// that produced them was rotated and could be misused. The person's other records are unchanged.
+/// Removes identifier tokens from a person, because they were linked by mistake, or because they
+/// were computed with a retired gateway key that could be misused. The person's other records are
+/// unchanged.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct UnlinkPerson {
     /// The person.
     pub person: PersonId,
-    /// The tokens of one identifier, under every key. Tokens that are not linked are ignored.
+    /// The tokens to remove: those of one identifier, computed with each gateway key. Tokens that
+    /// are not linked are ignored.
     pub links: Vec<Link>,
 }
 

@@ -63,7 +63,8 @@ impl AdvanceReferral {
         };
         let booking = referral.commitment.filter(|_| stage_allows);
         let booking = booking.ok_or(Rejection::WrongStage { stage: referral.stage })?;
-        // Keep the original departure time, so that repeated updates cannot reserve a bed forever.
+        // If the patient has already departed, measure from the original departure time, so that
+        // repeatedly updating the estimate cannot reserve a bed forever.
         let on_the_way = referral.stage == Stage::Departed;
         let began = if on_the_way { referral.since } else { context.moment };
         if let Progress::TransportArranged { expected } | Progress::Departed { expected } =
@@ -98,9 +99,10 @@ impl AdvanceReferral {
 }
 
 impl ApplyContext<'_> {
-    /// Extends a bed's deadline to the estimated arrival plus a margin, but never shortens it below
-    /// the normal deadline. If `is_update` is set, the estimate replaces the previous one. Slots
-    /// are unaffected.
+    /// Extends a booked bed's deadline to the estimated arrival plus a margin, and returns the new
+    /// deadline. The deadline normally only moves later. If `is_update` is set, the estimate
+    /// corrects an earlier one, so the deadline may also move earlier, but not before the booking's
+    /// normal deadline. Slots are unaffected.
     fn extend_for_arrival(
         &mut self,
         booking: CommitmentId,

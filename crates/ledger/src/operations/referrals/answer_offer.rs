@@ -151,7 +151,8 @@ impl ApplyContext<'_> {
         let agreed = referral.and_then(|referral| referral.offer_of(hold)).copied();
         let agreed = agreed.filter(|offer| offer.answer == OfferAnswer::Agreed);
         if let Some(offer) = agreed {
-            // The policy may require more than the given consent. The place then stays held.
+            // Ignore a rejection: the policy may not accept this consent for booking, and the place
+            // then simply stays held.
             let _ = self.accept(id, offer.number, None);
         }
     }

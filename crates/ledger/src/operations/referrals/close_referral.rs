@@ -8,8 +8,8 @@ use crate::state::ApplyContext;
 
 /// Closes a referral that was withdrawn or is no longer needed. Its offers end and its hold or
 /// booking is released in the same commit. A death also ends the patient's other referrals and
-/// holds. After arrival, only a death can close it this way; other patients are discharged and then
-/// referred back, or the return is waived.
+/// holds. Once the patient has arrived, the only accepted reason is death; otherwise the referral
+/// ends when the patient is discharged and referred back, or the return is waived.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct CloseReferral {
     /// The referral.

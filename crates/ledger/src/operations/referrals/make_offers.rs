@@ -6,8 +6,8 @@ use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
-/// Proposes a search result for a referral. It is safe to repeat after a crash, because it is
-/// rejected unless `round` is still the referral's current round.
+/// Turns the result of a search for places into offers for a referral. It is safe to repeat after a
+/// crash, because it is rejected unless `round` is still the referral's current round.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct MakeOffers {
     /// The referral.

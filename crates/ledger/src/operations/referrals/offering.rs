@@ -31,7 +31,8 @@ pub struct Offering {
     pub seconds: u32,
     /// How long a bed waits for the patient once booked, in seconds; 0 for the default.
     pub arrival_seconds: u32,
-    /// Whether the search was widened, so that skipped services may get an offer again.
+    /// Whether the search was widened, so that services that were skipped for declining or not
+    /// answering may get an offer again.
     pub widened: bool,
     /// The reason for granting a place over capacity in an emergency.
     pub overcapacity: Option<Text<REASON_BYTES_MAX>>,
@@ -77,7 +78,8 @@ impl Offering {
         round: u32,
     ) -> Result<(), Rejection> {
         let referral = context.state.referrals.open(id)?.clone();
-        // An emergency does not wait for open offers to be answered.
+        // An emergency notification may replace offers that are still open, because an emergency
+        // cannot wait for their answers.
         let supersedes_offers =
             referral.stage == Stage::Offered && self.mode == OfferMode::Notified;
         let searches = supersedes_offers || referral.stage == Stage::Searching;
@@ -132,7 +134,8 @@ impl Offering {
         Err(Rejection::OutOfBounds { bound })
     }
 
-    /// Returns the candidates' services. Rejects a service that this search skips.
+    /// Returns the service of each candidate place. Unless the search was widened, rejects a
+    /// service that the referral skips because it declined or did not answer.
     fn services(
         &self,
         context: &ApplyContext<'_>,
@@ -153,8 +156,8 @@ impl Offering {
         if self.seconds == 0 { default_seconds() } else { self.seconds }
     }
 
-    /// Creates the invitations. A place that could not lawfully be accepted is left out, and the
-    /// attempt is journalled.
+    /// Creates an invitation for each candidate place. A place for which the patient has no legal
+    /// basis is left out, and that denial is recorded in the journal.
     fn invite(
         &self,
         context: &mut ApplyContext<'_>,
@@ -255,8 +258,8 @@ impl Offering {
                 }
                 referral.offers.push(Offer { number: referral.last_offer, ..offer });
             }
-            // Evict finished offers, oldest first. There is always one, because the open offers
-            // alone never reach the limit.
+            // Evict finished offers, oldest first. A finished offer always exists here, because the
+            // open offers alone never reach the limit.
             while referral.offers.len() > OFFERS_MAX {
                 let finished = referral.offers.iter().position(|offer| !offer.answer.is_open());
                 referral.offers.remove(finished.unwrap_or(0));
@@ -267,7 +270,8 @@ impl Offering {
 }
 
 impl ApplyContext<'_> {
-    /// Emits an offer's event. An emergency notification is accepted at once.
+    /// Emits the `Offered` event of an offer. If the offer only notifies the facility of an
+    /// emergency booking, it is also marked as accepted at once.
     pub(crate) fn emit_offer(&mut self, id: ReferralId, number: u32) {
         let record = self.state.referrals.records.get(id.0);
         let Some(offer) = record.and_then(|record| record.offer(number)).copied() else { return };

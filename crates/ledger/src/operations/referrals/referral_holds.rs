@@ -71,8 +71,9 @@ impl ApplyContext<'_> {
             .or_else(|rejection| permit(Action::Hold, true).map_err(|_| rejection))
     }
 
-    /// Marks an offer as accepted and its place as booked. The other offers are lost, and in an
-    /// emergency the patient's other places are released.
+    /// Marks an offer as accepted and its place as booked. The referral's other open offers end as
+    /// `Lost`. In an emergency, the places of the same kind that the patient's other referrals have
+    /// are released.
     pub(crate) fn on_offer_accepted(&mut self, id: ReferralId, number: u32, booking: CommitmentId) {
         let Some(record) = self.state.commitments.get(booking.0) else {
             unreachable!("the booking was just created")

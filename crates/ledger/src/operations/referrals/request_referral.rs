@@ -13,8 +13,8 @@ use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
 
-/// Creates a referral. It starts searching if a triage level is given, and otherwise waits for a
-/// person to assign one.
+/// Creates a referral. It starts searching for a place if a triage level is given, and otherwise
+/// waits for a staff member to assign one.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct RequestReferral {
     /// The referring facility; `None` for a citizen's self-referral.
@@ -23,13 +23,14 @@ pub struct RequestReferral {
     pub person: Option<PersonId>,
     /// The care that the patient needs. It must include the origin for travel times.
     pub need: Need,
-    /// The triage level assigned by a person.
+    /// The triage level assigned by a staff member.
     pub triage: Option<Triage>,
     /// The triage level suggested by a rule set.
     pub suggested: Option<Suggestion>,
     /// The facility where the patient is already known; the origin by default.
     pub known_at: AddedField<FacilityId>,
-    /// A search result computed in advance.
+    /// The result of a search for places made before this command, so that offers can be made in
+    /// the same commit.
     pub initial_offering: InitialOffering,
 }
 
@@ -51,7 +52,8 @@ impl RequestReferral {
         if let Some(origin) = self.origin {
             context.state.open_facility(origin)?;
         }
-        // The facility with the patient's records must exist, but may be closed.
+        // The facility where the patient is already known (`known_at`) must exist, but may be
+        // closed.
         if self.known_at.0.is_some_and(|id| context.state.facilities.get(id.0.into()).is_none()) {
             return Err(Rejection::UnknownFacility);
         }
@@ -63,7 +65,8 @@ impl RequestReferral {
         let now = |id| context.state.people.person(id).map_or(id, |(now, _)| now);
         let person = self.person.map(now);
         let mut referral = self.referral(author, context.moment);
-        // Emergencies have a higher limit, so that unclosed referrals do not block them.
+        // A person may have more open referrals when the new one is an emergency, so that old
+        // referrals that were never closed do not block it.
         let urgent = referral.urgency().is_some_and(|triage| context.state.is_emergency(triage));
         let limit = if urgent { URGENT_REFERRALS_PER_PERSON_MAX } else { REFERRALS_PER_PERSON_MAX };
         if person.is_some_and(|person| context.state.referrals.of(person).count() >= limit) {
@@ -118,8 +121,8 @@ impl RequestReferral {
 }
 
 impl ApplyContext<'_> {
-    /// Makes offers from a precomputed search result, as the cluster's worker would. If the places
-    /// are gone, nothing changes and the worker searches again.
+    /// Makes offers from a precomputed search result, as the background referral worker would. If
+    /// the places are no longer free, nothing changes and that worker searches again.
     pub(crate) fn apply_initial_offering(
         &mut self,
         id: ReferralId,

@@ -12,18 +12,18 @@ use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
 
-/// Sets the triage level assigned by a person, the level suggested by a rule set, or both. Unset
-/// fields keep their values. The assigned level may be raised or lowered; the more urgent of the
-/// two levels applies.
+/// Sets the triage level assigned by a staff member, the level suggested by a rule set, or both.
+/// Unset fields keep their values. The assigned level may be raised or lowered; the more urgent of
+/// the two levels applies.
 ///
 /// If the urgency rises, open offers get the shorter answer time of the new level. If the referral
-/// becomes an emergency, no answer is awaited: a held place is booked, unless a nearer one is
-/// found.
+/// becomes an emergency, it stops waiting for facilities to answer: a held place is booked, unless
+/// a nearer one is found.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct TriageReferral {
     /// The referral.
     pub referral: ReferralId,
-    /// The triage level assigned by a person.
+    /// The triage level assigned by a staff member.
     pub triage: Option<Triage>,
     /// The triage level suggested by a rule set.
     pub suggested: Option<Suggestion>,
@@ -80,7 +80,7 @@ impl TriageReferral {
         if changed.urgency() == referral.urgency() {
             return changed;
         }
-        // Invalidate proposals made for the previous urgency.
+        // Start a new round, so that search results computed for the previous urgency are rejected.
         changed.round += 1;
         changed.triaged_by = AddedField(Some(author));
         if referral.stage == Stage::Requested {
@@ -106,8 +106,8 @@ impl Referral {
         self.urgency().zip(before.urgency()).is_some_and(|(now, before)| now < before)
     }
 
-    /// Lets services that did not answer an offer be candidates again. An emergency needs no
-    /// answer, and one of those services may be the nearest.
+    /// Makes services that did not answer an offer candidates again. An emergency patient is placed
+    /// without waiting for an answer, and one of those services may be the nearest.
     fn unskip_unanswered(&mut self) {
         let offers = &self.offers;
         self.skipped_services.retain(|service| {
@@ -144,8 +144,9 @@ impl ApplyContext<'_> {
         }
     }
 
-    /// Handles an offered referral that became an emergency. Open offers end, and the patient gets
-    /// the nearer of the search result and the place already held.
+    /// Places a patient whose referral became an emergency while it had open offers. The patient
+    /// gets the place from `initial_offering` if that can be booked, and otherwise the place
+    /// already held. The other offers end.
     fn place_emergency(&mut self, id: ReferralId, initial_offering: &InitialOffering) {
         let Ok(referral) = self.state.referrals.open(id) else { return };
         let held = referral.open_offers().find_map(|offer| match offer.kind {

@@ -25,14 +25,15 @@ pub(crate) struct Lane {
     /// The slots in time order, as rows (runs of evenly spaced slots), excluding slots that have
     /// started.
     pub rows: Vec<AgendaShape>,
-    /// How many of the first `rows` may overlap a slot of an existing agenda.
+    /// The number of rows at the start of `rows` that may overlap a slot of an existing agenda.
     pub near: usize,
     /// The individual slots of the first `near` rows.
     pub desired: Vec<DesiredSlot>,
 }
 
 pub(crate) struct DesiredSlot {
-    /// The slot. Its capacity is only the part that no existing agenda provides.
+    /// The slot that the schedule requires. Its `capacity` counts only the places that no existing
+    /// agenda provides yet.
     pub slot: PlannedSlot,
     /// Whether its time was blocked manually.
     pub closed: bool,
@@ -45,8 +46,8 @@ impl Layout<'_> {
         self.practitioners.is_some() || sessions.any(|session| session.practitioner.0.is_some())
     }
 
-    /// Validates the layout and splits it by practitioner. `is_near` selects the rows that must be
-    /// compared with existing slots.
+    /// Validates the layout and splits its slots into one lane per practitioner. `is_near` says
+    /// whether a row of slots may overlap existing slots and so must be compared with them.
     pub fn lanes(
         self,
         service: ServiceId,
@@ -98,13 +99,14 @@ impl Layout<'_> {
 }
 
 impl Lane {
-    /// Returns the index in `wanted` of the slot with exactly this start and end.
+    /// Returns the index in `desired` of the slot that has exactly the same start and end as
+    /// `slot`.
     pub fn find(&self, slot: PlannedSlot) -> Option<usize> {
         let time = |wanted: &DesiredSlot| (wanted.slot.start, wanted.slot.end);
         self.desired.binary_search_by_key(&(slot.start, slot.end), time).ok()
     }
 
-    /// Returns the slots in `wanted` that overlap this time.
+    /// Returns the slots in `desired` that overlap `slot`.
     pub fn overlapping(&mut self, slot: PlannedSlot) -> impl Iterator<Item = &mut DesiredSlot> {
         let first = self.desired.partition_point(|wanted| wanted.slot.end <= slot.start);
         self.desired[first..].iter_mut().take_while(move |item| item.slot.start < slot.end)

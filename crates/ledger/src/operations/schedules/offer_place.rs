@@ -57,8 +57,8 @@ impl ApplyContext<'_> {
     }
 
     /// Offers a slot that was just freed to the first suitable waiting patient, before another
-    /// caller can book it. Patients who ignored their last offer are skipped: they may be asleep,
-    /// and the ledger does not know the local time.
+    /// caller can book it. Patients who ignored their last offer are skipped here, because they may
+    /// be asleep and the ledger cannot tell whether it is night where they are.
     pub(crate) fn offer_to_waiting_list(&mut self, place: Place) {
         if !self.state.level.supports(Feature::ImmediateOffers) || matches!(place, Place::Bed(_)) {
             return;

@@ -12,13 +12,15 @@ use crate::{Done, Limit, Rejection, ScheduleEvent};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// Replaces a service's schedule, and its slots up to the horizon, in one commit.
+/// Replaces a service's schedule and, in the same commit, its slots for the period that is open for
+/// booking.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PutSchedule {
     /// The service.
     pub service: ServiceId,
-    /// The new schedule. Its `version` is the one being replaced, or 0 if there is none. From
-    /// feature level 8, a horizon earlier than the current one is rejected.
+    /// The new schedule. Its `version` must be that of the schedule being replaced, or 0 if there
+    /// is none. From feature level 8, the command is rejected if the period open for booking
+    /// (`horizon.until`) would end earlier than it does now.
     pub timetable: Arc<Timetable>,
     /// The schedule's slots, in time order.
     pub shapes: Vec<AgendaShape>,
@@ -31,7 +33,8 @@ pub struct PutSchedule {
     pub allow_stranding: bool,
 }
 
-/// The slots are excluded from the request's hash, because a retry recomputes them.
+/// The generated slots are excluded from the request's hash, because a retry generates them again
+/// and must still be recognised as the same request.
 impl Digestible for PutSchedule {
     fn feed(&self, digester: &mut Digester) {
         (self.service, &self.timetable.schedule, self.allow_stranding).feed(digester);

@@ -2,10 +2,12 @@
 //!
 //! A slot that is still in the schedule keeps its ID and bookings. A booked slot also keeps its
 //! capacity; extra capacity at that time becomes a second slot. A manually blocked time stays
-//! blocked, however it is divided into slots, even if it leaves the schedule and returns.
+//! blocked, however it is divided into slots, even if it is removed from the schedule and later
+//! added again.
 //!
 //! A slot keeps its practitioner if the schedule allows it. Otherwise it moves, with its bookings,
-//! to another practitioner who has that time, so a substitution strands no patient.
+//! to another practitioner who works at that time, so no patient loses their appointment when a
+//! practitioner is replaced.
 
 use super::block_slots::runs;
 use super::lanes::{Lane, Layout};
@@ -37,7 +39,8 @@ pub(crate) struct ReconcilePlan {
 struct Change {
     dropped: Vec<u16>,
     restored: Vec<u16>,
-    /// Restored slots whose time had been blocked manually.
+    /// Slots that return to the schedule but must stay blocked, because their time had been blocked
+    /// manually.
     closed: Vec<u16>,
     /// The new list of slots that are removed from the schedule but whose time stays manually
     /// blocked; `None` if the list is unchanged.
@@ -68,9 +71,10 @@ impl Change {
 }
 
 impl ReconcilePlan {
-    /// Plans the changes. The schedule replaces the slots that start after now and before
-    /// `replaced`; all other existing slots take precedence over the schedule. Rejections, in
-    /// order: [`Rejection::OutOfBounds`], [`Rejection::CatalogueFull`].
+    /// Plans the changes to a service's agendas. Existing slots that start after now and before the
+    /// time `replaced` are replaced by the schedule's; all other existing slots take precedence
+    /// over the schedule. Rejections, in order: [`Rejection::OutOfBounds`],
+    /// [`Rejection::CatalogueFull`].
     pub fn plan(
         context: &ApplyContext<'_>,
         service: ServiceId,
@@ -86,8 +90,9 @@ impl ReconcilePlan {
         let end = agendas.iter().map(|(_, agenda)| agenda.shape.end()).max();
         let lanes =
             layout.lanes(service, context.moment, |row| !is_weekly || Some(row.start) < end)?;
-        // Reject a horizon that moves back: the days in between would later be opened a second
-        // time, duplicating their slots that were removed from the schedule.
+        // Reject a command that shortens the period open for booking. The days that it cuts off
+        // would later be opened a second time, which would duplicate any of their slots that had
+        // been removed from the schedule.
         let open = record.timetable.0.as_ref().map_or(Moment::ZERO, |record| record.horizon.until);
         if is_weekly && layout.horizon.until < open {
             return Err(Rejection::OutOfBounds { bound: Limit::Schedule });
@@ -105,7 +110,8 @@ impl ReconcilePlan {
         Ok(plan)
     }
 
-    /// Puts the missing slots into agendas. Returns how many agendas the service will have.
+    /// Plans new or extended agendas for the slots that the schedule requires and no existing
+    /// agenda provides. Returns how many agendas the service will have.
     fn grow(&mut self, agendas: &[(AgendaId, &Agenda)]) -> usize {
         let left = agendas.iter().filter_map(|(id, agenda)| {
             let change = self.changes.get(id);
@@ -160,7 +166,8 @@ impl ReconcilePlan {
                 self.changes.entry(*id).or_default().kept_closed = Some(still_closed);
             }
         }
-        // Match booked slots first, then those that are not dropped.
+        // Decide which existing slots are matched to the schedule's slots first: booked slots, then
+        // those that were not already removed from the schedule.
         replaceable.sort_by_cached_key(|(_, agenda, index, _)| {
             (agenda.taken.count_at(*index) == 0, agenda.is_dropped(*index))
         });
@@ -193,9 +200,10 @@ impl ReconcilePlan {
         }
     }
 
-    /// Updates the schedule's required slots that overlap an existing slot. They inherit its manual
-    /// block, and are not created if the existing slot stays (unless the two have different
-    /// practitioners). Returns whether any required slot overlaps.
+    /// Adjusts the slots that the schedule requires where they overlap the existing `slot`. If
+    /// `slot` was blocked manually (`closed`), they are blocked too. If `slot` is kept (`stays`),
+    /// they are not created, unless they have a different practitioner. Returns whether any
+    /// required slot overlaps.
     fn apply_overlap(
         &mut self,
         slot: PlannedSlot,

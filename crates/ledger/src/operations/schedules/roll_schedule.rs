@@ -10,18 +10,18 @@ use crate::state::ApplyContext;
 use crate::{Done, Rejection, ScheduleEvent};
 use alloc::vec::Vec;
 
-/// Advances a service's booking horizon. However often it is proposed, it takes effect only once,
-/// and not before it is due. It only adds slots, and never at a time when the service already has
-/// one.
+/// Opens a service's schedule for booking further ahead, by adding the slots of the next days.
+/// However often it is proposed, it takes effect only once, and not before it is due. It only adds
+/// slots, and never at a time when the service already has one.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct RollSchedule {
     /// The service.
     pub service: ServiceId,
-    /// The schedule version from which it was computed.
+    /// The version of the schedule from which `shapes` was computed.
     pub version: Revision,
-    /// The new horizon.
+    /// How far ahead slots are open for booking after this command.
     pub horizon: Horizon,
-    /// The slots between the old and the new horizon, in time order.
+    /// The slots of the newly opened period, in time order.
     pub shapes: Vec<AgendaShape>,
     /// The quotas of these slots, and the most overbooking that the clinic accepts.
     pub sessions: AddedField<Sessions>,

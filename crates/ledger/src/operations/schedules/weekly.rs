@@ -17,8 +17,8 @@ pub(crate) struct AgendaExtension {
     pub shape: AgendaShape,
 }
 
-/// What a row of slots must match to become an agenda's next week: start, step in seconds, slot
-/// length in seconds, number of slots and capacity.
+/// The properties that a row of slots must have to become an agenda's next week: (start, step in
+/// seconds, slot length in seconds, number of slots, capacity).
 type RowKey = (Moment, u32, u32, u16, u8);
 
 /// Appends each row of slots, in time order, to the agenda that has the same row a week earlier, or
@@ -59,7 +59,8 @@ const fn key(start: Moment, shape: &AgendaShape) -> RowKey {
     (start, shape.step_seconds, shape.length_seconds, shape.columns, shape.capacity)
 }
 
-/// Returns the row that would continue an agenda, if one fits.
+/// Returns the key that a row of slots must have to become this agenda's next week, or `None` if
+/// the agenda cannot grow.
 fn next(shape: &AgendaShape) -> Option<RowKey> {
     let week = u64::from(WEEK_SECONDS);
     let fits = u64::from(shape.columns) * u64::from(shape.step_seconds) <= week

@@ -89,7 +89,8 @@ impl ApplyContext<'_> {
         let commitment = self.state.find_commitment(id)?;
         self.check_named_person(commitment.person)?;
         let Some(owner) = commitment.author else { return Ok(commitment) };
-        // Any desk may manage a citizen's self-referral.
+        // A referral that a citizen requested has no referring facility, so any desk may manage its
+        // commitment.
         let desk_manages =
             commitment.referral().is_some() && is_desk_for_citizen(owner, self.author);
         let allowed = may_act(owner, self.author) && !self.is_other_facility(id, owner);
@@ -103,7 +104,8 @@ impl ApplyContext<'_> {
         Err(Rejection::NotYours)
     }
 
-    /// Whether the caller is a facility user of a different facility than the commitment's.
+    /// Whether the caller has the facility role, is not the commitment's `owner`, and works at a
+    /// facility other than the commitment's.
     fn is_other_facility(&self, id: CommitmentId, owner: Author) -> bool {
         let other =
             |caller: Author| caller.role == Role::Facility && caller.principal != owner.principal;
@@ -122,8 +124,9 @@ impl ApplyContext<'_> {
             || self.is_own_record(referral.person)
     }
 
-    /// Returns the author of a replacement commitment, normally the caller. The original author is
-    /// kept when a desk acts for a citizen, or a citizen moves their own booking.
+    /// Returns the author to record on a commitment that replaces `former`, normally the caller.
+    /// The author of `former` is kept when a desk acts for a citizen, or a citizen moves their own
+    /// booking.
     pub fn replacement_author(&self, former: &Commitment) -> Option<Author> {
         let own = self.is_own_record(former.person);
         let original =
@@ -148,7 +151,8 @@ impl ApplyContext<'_> {
     }
 }
 
-/// Whether the caller may act on another author's commitment.
+/// Whether the caller may act on a commitment made by `owner`: the caller must be that owner, a
+/// facility or an operator.
 fn may_act(owner: Author, caller: Option<Author>) -> bool {
     caller.is_some_and(|caller| {
         caller.principal == owner.principal

@@ -64,10 +64,10 @@ impl ApplyContext<'_> {
         }
     }
 
-    /// When an emergency referral gets a place, frees the places of the same kind that the
-    /// patient's other referrals have, in the same commit. Those referrals search again, unless
-    /// they are also emergencies (and so duplicates) or their patient is overdue, in which case
-    /// they are closed.
+    /// If the referral `id` is an emergency and has just got a place, frees the places of the same
+    /// kind that the patient's other referrals have, in the same commit. Each of those referrals
+    /// resumes searching, unless it is also an emergency (and so a duplicate) or its patient is
+    /// overdue; then it is closed.
     pub fn release_superseded_places(&mut self, id: ReferralId) {
         let Some(referral) = self.state.referrals.records.get(id.0) else { return };
         if !self.state.is_emergency_referral(referral) {

@@ -28,12 +28,12 @@ impl State {
 }
 
 impl ApplyContext<'_> {
-    /// Returns the number among its ward's commitments that a restored booking gets (0 for a slot),
-    /// or a rejection if its place was given away.
+    /// Returns the number among its ward's commitments that a booking gets when its ending is
+    /// undone (0 for a slot), or a rejection if its place was given away.
     ///
-    /// If the ward has reported since the booking ended, the report already counts a patient who is
-    /// in a bed, so that booking keeps its number. But the report may count the bed of a patient
-    /// who has yet to arrive as free, so such a booking takes a new bed and a new number.
+    /// If the ward has reported since the booking ended, that report already counts a patient who
+    /// is in a bed, so the booking keeps its number. But if the patient has yet to arrive, the
+    /// report may count their bed as free, so the booking takes a new bed and a new number.
     pub fn restored_number(
         &self,
         id: CommitmentId,
@@ -75,7 +75,7 @@ impl ApplyContext<'_> {
         }
     }
 
-    /// Returns the deadline of a restored booking.
+    /// Returns the deadline that a booking gets when a correction returns it to `previous_status`.
     pub fn restored_deadline(&self, booking: &Commitment, previous_status: Status) -> Moment {
         match previous_status {
             Status::Arrived => Moment::MAX,
@@ -83,8 +83,8 @@ impl ApplyContext<'_> {
         }
     }
 
-    /// Returns a restored booking's referral and the stage that it returns to. Rejects if the
-    /// referral has progressed since.
+    /// Returns the referral of a booking that is being corrected, and the stage to which that
+    /// referral goes back. Rejects if the referral has progressed too far since.
     pub fn restored_stage(
         &self,
         id: CommitmentId,
@@ -120,8 +120,8 @@ impl ApplyContext<'_> {
         Ok(Some((referral_id, target)))
     }
 
-    /// Restores a booking to its status before the ending, or before the arrival, and undoes the
-    /// side effects.
+    /// Undoes the ending `ended` of a booking or, if `ended` is `None`, the patient's arrival. Also
+    /// undoes the effects that it had on the place and on referrals.
     pub fn undo_status(
         &mut self,
         id: CommitmentId,
@@ -285,7 +285,7 @@ impl ApplyContext<'_> {
     }
 }
 
-/// Whether this is a finished offer of `place`.
+/// Whether `offer` is for `place` and is no longer open.
 fn is_finished_offer_of(offer: &Offer, place: Place) -> bool {
     offer.place == place && !offer.answer.is_open()
 }

@@ -1,4 +1,5 @@
-//! When a patient's need ends, all referrals and holds for it end too, whichever caller made them.
+//! When a patient no longer needs a place (they got a bed, or died), ends the referrals and holds
+//! for that need, whichever caller made them.
 
 use crate::events::EventKind;
 use crate::model::{
@@ -30,8 +31,9 @@ impl State {
 }
 
 impl ApplyContext<'_> {
-    /// Handles a patient's arrival in, or transfer to, a bed. Ends their other referrals and holds
-    /// for such a bed; needs that the bed does not meet continue.
+    /// Handles a patient's arrival in, or transfer to, a bed. Ends the patient's other referrals
+    /// and holds for the same kind of bed. Referrals for care that this bed does not provide stay
+    /// open.
     pub fn on_bed_occupied(&mut self, booking: CommitmentId) {
         let record = self.state.commitments.get(booking.0);
         let Some(&Commitment { place: Place::Bed(service), person: Some(person), .. }) = record

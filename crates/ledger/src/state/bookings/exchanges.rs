@@ -1,4 +1,5 @@
-//! Exchanging the beds of two patients. Each bed keeps its number in its ward.
+//! Exchanging the beds of two patients. The two bookings swap both their wards and their commitment
+//! numbers in those wards.
 
 use crate::events::EventKind;
 use crate::model::{AddedField, Commitment, CommitmentId, Place, ServiceId};
@@ -23,8 +24,9 @@ impl ApplyContext<'_> {
         }
     }
 
-    /// Assigns a booking to this bed, replacing its occupant. Destroys the booking's envelope,
-    /// which only the former facility could read.
+    /// Moves a booking to the ward `place`, where it takes over the commitment number `number` from
+    /// another booking. Destroys the booking's envelope (the encrypted patient identity), which
+    /// only the former facility could read.
     pub fn assign_bed(&mut self, id: CommitmentId, place: Place, number: u64) {
         let Some(record) = self.state.commitments.get(id.0) else { return };
         let (former, former_number) = (record.place, record.number);

@@ -52,10 +52,10 @@ impl State {
     }
 
     /// Returns the new slot of each participant of a teleconsultation when the participant `id`
-    /// moves to `to`. Each of the others shifts by the same amount of time within its own service,
-    /// or else takes a slot that spans the whole of `to`. If the time is unchanged, the others keep
-    /// their slots. Groups that are not teleconsultations move as described at
-    /// [`State::plan_group_move`], if the feature level allows it.
+    /// moves to `to`. Each other participant shifts by the same amount of time within its own
+    /// service, or else takes a slot that spans the whole of `to`. If the time is unchanged, the
+    /// other participants keep their slots. Groups that are not teleconsultations move as described
+    /// at [`State::plan_group_move`], if the feature level allows it.
     ///
     /// Rejections, in order: [`Rejection::GrantedTogether`] for a group that cannot move,
     /// [`Rejection::WrongKind`] for a bed or a slot that would change which participant is the
@@ -109,7 +109,8 @@ impl State {
         Ok(matches!(class, ServiceClass::Teleconsultation(_)))
     }
 
-    /// Returns the slots of a place's service that span the whole of another slot.
+    /// Returns the slots of the service of `place` that cover the whole duration of the slot
+    /// `inner`.
     fn slots_spanning(&self, place: Place, inner: Place) -> impl Iterator<Item = Place> {
         let inner = match inner {
             Place::Slot(slot) => self.agenda_of(slot).ok().map(|of| of.shape.opening(slot.index)),

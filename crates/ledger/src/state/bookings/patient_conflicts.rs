@@ -23,7 +23,8 @@ pub(crate) type BookedPlace = (Place, Option<CommitmentId>);
 pub(crate) type HeldClass = (ServiceClass, Option<CommitmentId>);
 
 impl State {
-    /// Returns a person's holds under all of their IDs. Holds past their deadline are excluded even
+    /// Returns the service class and ID of each of a person's holds, including those under the IDs
+    /// of merged duplicates. Holds of referrals are excluded, as are holds past their deadline even
     /// if their timer has not fired.
     pub fn held_classes(&self, person: PersonId, now: Moment) -> Vec<HeldClass> {
         let held = self.owned_by(person).filter_map(|id| {
@@ -193,15 +194,16 @@ impl State {
         Ok(())
     }
 
-    /// For a bed, returns its service class, in which the other items of the same command may not
-    /// take a second place. Returns `None` for a slot, because several slots of one class may
-    /// belong together.
+    /// Returns the service class of a bed, so that the command that takes the bed can be stopped
+    /// from taking a second bed of that class. Returns `None` for a slot, because one command may
+    /// take several slots of the same class.
     pub fn held_bed_class(&self, place: Place) -> Option<HeldClass> {
         let Place::Bed(service) = place else { return None };
         self.services.get(u64::from(service.0)).map(|service| (service.profile.kind.class(), None))
     }
 
-    /// Rejects a place of a class that is already held, and names the oldest such hold.
+    /// Rejects `place` if the patient already has a hold in its service class, according to `held`.
+    /// The rejection names the oldest such hold.
     pub fn check_no_second_hold(&self, place: Place, held: &[HeldClass]) -> Result<(), Rejection> {
         if held.is_empty() {
             return Ok(());

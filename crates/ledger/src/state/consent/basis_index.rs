@@ -17,14 +17,16 @@ pub(crate) enum BasisRecord {
     Request(ConsentRequestId),
 }
 
-/// The index of all such records. The key encodes both person and record and there is no value, so
-/// a leaf is copied as plain bytes.
+/// An index of all consents, judicial orders and consent requests by person. Each key encodes both
+/// the person and the record, and there are no values, so the map's leaves are plain bytes and
+/// cheap to copy.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct BasisIndex(PersistentMap<()>);
 
 impl BasisIndex {
-    /// Returns a person's consents, orders and requests, each oldest first. It may include those of
-    /// another person with the same ID prefix, so callers must check each record's person.
+    /// Returns a person's consents, orders and consent requests, each kind oldest first. The index
+    /// stores only the first half of a person ID, so the result may include another person's
+    /// records; callers must check each record's person.
     pub fn of(&self, person: PersonId) -> impl Iterator<Item = BasisRecord> + use<'_> {
         let first = person.key() >> RECORD_BITS << RECORD_BITS;
         let same = move |key: &u128| key >> RECORD_BITS == first >> RECORD_BITS;

@@ -9,8 +9,9 @@ const COMMITMENT_BITS: u32 = 64;
 /// An upper bound on the number of basis kinds.
 const KINDS: u64 = 8;
 
-/// The live commitments that depend on each legal basis, oldest first. The key encodes both and
-/// there is no value, so a leaf is copied as plain bytes.
+/// The live commitments that depend on each legal basis, oldest first. Each key encodes both the
+/// basis and the commitment, and there are no values, so the map's leaves are plain bytes and cheap
+/// to copy.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Dependents(PersistentMap<()>);
 

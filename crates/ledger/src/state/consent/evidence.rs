@@ -23,8 +23,9 @@ impl State {
         !(attestation.used || reserves_place && self.is_in_use(id))
     }
 
-    /// Whether a live commitment of an earlier command depends on a consent. Places that one
-    /// command grants, such as a series, count as one booking.
+    /// Whether a live commitment granted by an earlier command depends on this consent. Commitments
+    /// of the current command are ignored, so that places granted together, such as a series, count
+    /// as one booking.
     fn is_in_use(&self, id: ConsentId) -> bool {
         let dependents = self.legal_bases.dependents.of(BasisKind::Consent, id.0);
         let mut dependents = dependents.filter_map(|id| self.commitments.get(id.0));

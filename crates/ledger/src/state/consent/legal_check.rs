@@ -86,8 +86,8 @@ impl State {
             return if required { Err(Rejection::PersonMissing) } else { Ok(None) };
         };
         if policy.is_none() {
-            // Without a policy nothing is checked, so do not look the person up: no people may be
-            // registered yet.
+            // Without a policy there are no legal checks. Skip looking up the person, because the
+            // register of people may still be empty.
             return Ok(None);
         }
         let (id, person) = self.people.person(id)?;
@@ -124,8 +124,9 @@ impl State {
         })
     }
 
-    /// Checks that `more` additional commitments may depend on a consent or order. The limit exists
-    /// because a revocation handles all dependents in one command.
+    /// Checks that `more` additional commitments may depend on a consent or judicial order. The
+    /// number is limited because revoking the consent or order must update all those commitments in
+    /// one command.
     pub fn check_dependent_limit(&self, basis: &Basis, more: usize) -> Result<(), Rejection> {
         if !matches!(basis.kind, BasisKind::Consent | BasisKind::JudicialOrder) {
             return Ok(());
@@ -165,8 +166,8 @@ impl State {
         Ok(basis)
     }
 
-    /// Builds the access request for an action at a place. `arrival_seconds` has the same meaning
-    /// as in a hold.
+    /// Builds the access request for an action at a place. `arrival_seconds` is the time allowed
+    /// for the patient to arrive at a booked bed, or 0 for the default.
     pub fn access_request(
         &self,
         place: Place,
@@ -228,8 +229,8 @@ impl ApplyContext<'_> {
         )
     }
 
-    /// Returns the legal basis on which a commitment may proceed to this action now, taking
-    /// `current` as its basis so far.
+    /// Returns the legal basis that permits `action` on a commitment now, treating `current` as the
+    /// commitment's existing basis.
     pub fn basis_with_current(
         &self,
         id: CommitmentId,
@@ -239,8 +240,9 @@ impl ApplyContext<'_> {
         self.check_basis(id, self.state.find_commitment(id)?, action, current, None)
     }
 
-    /// Returns the legal basis for booking a held place for a patient who may now be an emergency.
-    /// If the basis is a new emergency, the caller must justify it later.
+    /// Returns the legal basis for booking a held place, given that the patient's `triage` level
+    /// may now make the case an emergency. If the basis is a newly declared emergency, also records
+    /// that the caller must justify it later.
     pub fn basis_in_emergency(
         &mut self,
         id: CommitmentId,
@@ -354,7 +356,8 @@ impl<'a> Patient<'a> {
             reason = reason.or(missing);
         }
         let pending = request.current.filter(|basis| basis.kind == BasisKind::ConsentRequest);
-        // A pending consent request takes precedence, because the patient may still agree.
+        // If a consent request is pending, report that in preference to any other rejection,
+        // because the patient may still agree.
         let pending = pending
             .map(|basis| Rejection::AwaitingAnswer { request: ConsentRequestId(basis.reference) });
         let reason = pending.or(reason);
@@ -362,8 +365,8 @@ impl<'a> Patient<'a> {
         Err(reason.unwrap_or(Rejection::NeedsPermission { institution, purpose }))
     }
 
-    /// Whether the action is an emergency, whichever basis permits it. Reserved capacity does not
-    /// apply to emergencies.
+    /// Whether the action is an emergency, even if a different legal basis permits it. An emergency
+    /// patient may take beds that a ward reserves for its own affiliates.
     pub fn is_emergency(&self, request: &AccessRequest) -> bool {
         let emergency = self.policy.map(|(_, policy)| policy.emergency);
         let urgent = request.triage.is_some_and(|triage| emergency.is_some_and(|e| triage <= e));

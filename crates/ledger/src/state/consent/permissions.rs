@@ -143,8 +143,8 @@ impl State {
 }
 
 impl ApplyContext<'_> {
-    /// Sets a commitment's legal basis and clears any pending decision. Emits an event if anything
-    /// changed.
+    /// Sets a commitment's legal basis, and stops waiting for the patient's decision to keep or
+    /// release it. Emits an event if anything changed.
     pub fn set_basis(&mut self, id: CommitmentId, basis: Option<Basis>) {
         let was_undecided = self.clear_pending_decision(id);
         let Some(commitment) = self.state.commitments.get(id.0) else {
@@ -170,7 +170,8 @@ impl ApplyContext<'_> {
         }
     }
 
-    /// Clears a booking's pending decision. Returns whether there was one.
+    /// Stops waiting for the patient's decision to keep or release a booking. Returns whether such
+    /// a decision was pending.
     pub fn clear_pending_decision(&mut self, id: CommitmentId) -> bool {
         let undecided = self.state.commitments.update(id.0, |commitment| {
             let is_undecided =
@@ -250,7 +251,8 @@ impl ApplyContext<'_> {
                     self.set_basis(id, Some(basis));
                     continue;
                 }
-                // The commitment may just have ended with its group.
+                // Leave arrived patients alone. The commitment may also have ended earlier in this
+                // loop, when another member of its group was withdrawn.
                 (Status::Arrived | Status::Ended(_), _) => continue,
             };
             if let Ok(other) = self.basis_with_current(id, action, None) {
@@ -266,7 +268,8 @@ impl ApplyContext<'_> {
                 _ => released += self.withdraw_group(id),
             }
         }
-        // Count at the end, because a kept booking may have been released later with its group.
+        // Count only after the loop, because a booking that was kept may have been released later
+        // along with another member of its group.
         let live = dependents.iter().filter_map(|id| self.state.commitments.get(id.0));
         let (mut kept, mut undecided) = (0, 0);
         for commitment in live.filter(|commitment| commitment.status.is_live()) {
@@ -323,7 +326,8 @@ impl ApplyContext<'_> {
         Basis { kind: BasisKind::Kept, reference, policy }
     }
 
-    /// Returns the policy's disposition for a patient who does not decide.
+    /// Returns whether the policy keeps or releases a booking when the patient does not decide in
+    /// time. Without a policy, the booking is released.
     pub fn default_disposition(&self) -> Disposition {
         self.state
             .legal_bases

@@ -131,7 +131,9 @@ impl People {
         self.add_index_key(index_key(&link, id));
     }
 
-    /// Adds an index key. IDs and tokens are external input, so several tokens may share a key.
+    /// Adds a key to `index` unless it is already there. A key holds only half of a token and half
+    /// of a person ID, both supplied from outside the ledger, so several tokens may produce the
+    /// same key.
     fn add_index_key(&mut self, entry: u128) {
         if self.index.get(entry).is_none() {
             self.index.insert(entry, ());
@@ -249,7 +251,8 @@ impl People {
                 })
             })
         });
-        // Tokens with the same prefix share one index key.
+        // The index may have fewer keys than there are tokens, because tokens with the same first
+        // half can share a key.
         all_indexed && self.index.len() <= link_count
     }
 }

@@ -21,8 +21,9 @@ impl ApplyContext<'_> {
         citizen && self.acts_for(person)
     }
 
-    /// Whether the person is present at a desk of an institution that covers them. Any such desk
-    /// may act, because shifts change and patients bring bookings made elsewhere.
+    /// Whether the caller is a desk that acts for this person and belongs to an institution that
+    /// covers them. Any such desk may change the person's bookings, because staff change shifts and
+    /// patients bring bookings made elsewhere.
     pub fn is_at_own_desk(&self, person: Option<PersonId>) -> bool {
         let covers = || {
             let caller_facility = self.state.facilities.get(self.caller.facility.0?.0.into())?;
@@ -42,9 +43,9 @@ impl ApplyContext<'_> {
         if mismatch { Err(Rejection::OtherPerson) } else { Ok(()) }
     }
 
-    /// Checks that the caller may pass on this person's decision about a record that the command
-    /// identifies only by its ID. Such IDs can be guessed, so the caller must name the person, be
-    /// the author of one of the affected commitments, or be an operator.
+    /// Checks that the caller may submit this person's decision about a record that the command
+    /// identifies only by its ID. Record IDs can be guessed, so the caller must also name the
+    /// person, be the author of one of the `affected` commitments, or be an operator.
     pub fn check_may_answer_for(
         &self,
         person: Option<PersonId>,

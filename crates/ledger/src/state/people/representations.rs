@@ -1,5 +1,6 @@
-//! Representations. Each is stored in the represented person's record with the IDs in use at the
-//! time, and resolved through merges when read.
+//! Who may act on behalf of which person. Each representation is stored in the represented person's
+//! record, with the person IDs that were current when it was recorded. If those records are merged
+//! later, the IDs are resolved on reading.
 
 use crate::model::{Day, PersonId, Representation};
 use crate::state::People;
@@ -18,8 +19,9 @@ impl People {
             .filter_map(move |entry| self.active_representation(entry, day))
     }
 
-    /// Returns the representation between two people on `day`. If a merge left two, returns the one
-    /// with more authority: parent, then guardian, then helper.
+    /// Returns the representation that lets `representative` act for `person` on `day`. If merging
+    /// duplicate records left several, returns the one with the most authority: parent, then
+    /// guardian, then helper.
     pub fn representation(
         &self,
         person: PersonId,
@@ -40,8 +42,8 @@ impl People {
         });
     }
 
-    /// Among the representations that involve a person in either role, retains those that are in
-    /// force and match `keep`.
+    /// Removes the representations that involve a person, as representative or as represented,
+    /// unless they are in force on `day` and match `keep`.
     pub fn retain_representations(
         &mut self,
         id: PersonId,

@@ -11,7 +11,8 @@ use imbl::{OrdMap, OrdSet};
 /// table stays small.
 const EVICTED_PER_INSERT: usize = 2;
 
-/// The callers whose tokens were revoked, retained while such tokens may still be unexpired.
+/// The callers whose tokens were revoked. Each entry is retained for as long as a revoked token may
+/// still be unexpired.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Revocations {
     revoked_at: OrdMap<Author, Moment>,

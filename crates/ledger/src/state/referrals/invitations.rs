@@ -1,4 +1,5 @@
-//! Reserves capacity for pending invitations. Lower-priority requests get only the remainder.
+//! Reserves capacity for open invitations, which are referral offers that hold no place. A
+//! lower-priority request can take only the capacity that is left over.
 
 use crate::model::{
     Feature, Moment, Offer, OfferKind, PersonId, Place, QueuePriority, Referral, ReferralId, Role,
@@ -18,8 +19,9 @@ pub(crate) struct QueuedRequester {
 }
 
 impl State {
-    /// Rejects a place if its free capacity is needed for higher-priority invitations and the
-    /// `taken` places of the current command.
+    /// Rejects `place` if it has no free capacity left after setting some aside for open
+    /// invitations of higher-priority referrals, and for the `taken` places that the current
+    /// command already takes there.
     pub fn check_invitation_reserve(
         &self,
         place: Place,
@@ -70,10 +72,10 @@ impl State {
 }
 
 impl ApplyContext<'_> {
-    /// Describes the caller's request for the check against open invitations, with the referral's
-    /// priority or else `default_priority`. Returns `None` for a facility or operator acting
-    /// without a referral. They are exempt from the check, since a facility knows its own
-    /// invitations.
+    /// Builds the `QueuedRequester` for `check_invitation_reserve`, with the referral's priority or
+    /// else `default_priority`. Returns `None` for a facility or operator acting without a
+    /// referral. These callers are exempt from that check, since a facility knows which invitations
+    /// it has received.
     pub fn requester(
         &self,
         referral: Option<ReferralId>,

@@ -34,7 +34,7 @@ pub(crate) struct Referrals {
     pub by_stage: OrdSet<(u8, Moment, ReferralId)>,
     /// Escalated referrals, by urgency and escalation time.
     pub worklist: OrdSet<(Triage, Moment, ReferralId)>,
-    /// Services with open offers.
+    /// Pairs of (service, referral) where the referral has an open offer to the service.
     pub by_offered_service: OrdSet<(ServiceId, ReferralId)>,
 }
 

@@ -39,21 +39,22 @@ impl ApplyContext<'_> {
     pub fn on_offer_timer(&mut self, id: ReferralId, offer: &Offer) {
         match offer.kind {
             OfferKind::Held(hold) => self.end(hold, Ending::Expired),
-            // A service that accepted but got no patient may be invited again immediately.
+            // The service accepted, but no booking followed. Do not add it to the skipped services,
+            // so that it can be invited again immediately.
             _ if offer.answer == OfferAnswer::Agreed => {
                 self.end_offer(id, offer, OfferAnswer::Ended, false);
             }
             OfferKind::Invited | OfferKind::Notified(_) => {
-                // The place was not held, so check whether it is free now. Only then does the
-                // missing answer count against the service.
+                // The place was not held, so check whether it is free now. The missing answer
+                // raises the service's unreliability count only if the place is free.
                 let free = self.state.check_capacity(offer.place, self.moment, 0, false).is_ok();
                 self.end_unanswered(id, offer, free);
             }
         }
     }
 
-    /// Records that a facility accepted an offer that cannot be booked now. It does not count as
-    /// unanswered, and the facility may accept again.
+    /// Records that a facility accepted an offer that cannot be booked now. If the offer later
+    /// times out, it does not count as unanswered. Until then the facility may accept again.
     pub fn record_agreement(&mut self, id: ReferralId, number: u32) {
         if !self.state.level.supports(Feature::PlaceProtection) {
             return;
@@ -66,8 +67,9 @@ impl ApplyContext<'_> {
         });
     }
 
-    /// Ends an open offer that can no longer succeed, without penalising the service. Other
-    /// services are tried before this one again.
+    /// Ends an open offer that can no longer succeed, without raising the service's unreliability
+    /// count. The service is skipped until the search is widened, so other services are tried
+    /// first.
     pub fn void_offer(&mut self, id: ReferralId, number: u32) {
         let referral = self.state.referrals.records.get(id.0);
         if let Some(offer) = referral.and_then(|referral| referral.offer(number)).copied() {

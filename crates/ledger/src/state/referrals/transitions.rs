@@ -26,8 +26,8 @@ impl Referral {
 }
 
 impl ApplyContext<'_> {
-    /// Handles a referral's timer. It implements the last column of the table in the module
-    /// documentation of [`crate::model::Referral`].
+    /// Handles a referral's timer, following the "on timeout" column of the stage table in the
+    /// documentation of the module that defines [`crate::model::Referral`].
     pub fn on_referral_timer(&mut self, id: ReferralId) {
         let Some(referral) = self.state.referrals.records.get(id.0) else {
             unreachable!("a referral with a timer must exist")
@@ -83,7 +83,8 @@ impl ApplyContext<'_> {
             unreachable!("the commitment must have ended")
         };
         let held = referral.offer_of(commitment).copied();
-        // A no-show reported before the arrival deadline counts as the ward taking the bed back.
+        // For a bed, the patient counts as absent only if the booking was overdue. A no-show
+        // reported before the arrival deadline is treated as the ward taking the bed back.
         let absent = ending == Ending::NoShow
             && (previous.overdue || matches!(previous.place, Place::Slot(_)));
         match (referral.stage, ending) {
@@ -103,8 +104,8 @@ impl ApplyContext<'_> {
         }
     }
 
-    /// Ends the offer whose hold ended. The facility is penalised only if it did not answer, not if
-    /// the hold was released or was waiting for consent.
+    /// Ends the offer whose hold ended. The service's unreliability count rises only if the hold
+    /// expired unanswered, not if it was released or was waiting for the patient's consent.
     fn on_hold_ended(
         &mut self,
         id: ReferralId,
@@ -122,10 +123,12 @@ impl ApplyContext<'_> {
         }
     }
 
-    /// Resumes the search after a booking ended before the patient arrived. The new search skips
-    /// the booking's service, which it would otherwise find again immediately, if the booking was
-    /// cancelled or marked as a no-show, or if the patient withdrew a booking that needed no legal
-    /// basis. A facility that cancels a booking that was within its capacity is penalised.
+    /// Resumes a referral's search after its booking ended before the patient arrived.
+    ///
+    /// The new search would find the same service again at once. So that service is skipped if the
+    /// booking was cancelled or marked as a no-show, or if the patient withdrew a booking that
+    /// needed no legal basis. If the facility itself cancelled a booking that was within its
+    /// capacity, the service's unreliability count rises.
     fn reopen(
         &mut self,
         id: ReferralId,
@@ -161,9 +164,10 @@ impl ApplyContext<'_> {
         }
     }
 
-    /// Handles a visit whose outcome was never reported. Most patients attend, so a patient from
-    /// another facility must be referred back, and the referral is escalated to the worklist. Any
-    /// other referral is closed as expired. The search does not resume.
+    /// Updates the referral of a visit whose outcome was never reported. The visit is assumed to
+    /// have taken place, since most patients attend. So if the patient came from another facility,
+    /// the referral now requires their return and is escalated to the worklist; otherwise it is
+    /// closed as expired. The search does not resume.
     fn on_unreported(&mut self, id: ReferralId, booking: CommitmentId) {
         if self.has_other_origin(id, booking) {
             self.require_return(id);
@@ -173,7 +177,8 @@ impl ApplyContext<'_> {
         }
     }
 
-    /// Whether the referral has an origin that differs from the booking's facility.
+    /// Whether the referral has a referring facility, and that facility is not the one where the
+    /// booking is.
     fn has_other_origin(&self, id: ReferralId, booking: CommitmentId) -> bool {
         let origin = self.state.referrals.records.get(id.0).and_then(|record| record.origin);
         let surviving = |facility| self.state.surviving_facility(facility);
@@ -229,7 +234,8 @@ impl ApplyContext<'_> {
         let now = self.moment;
         let referral = self.state.referrals.records.get(id.0);
         if referral.is_some_and(|referral| referral.stage == Stage::Returned) {
-            // Arrival at the origin completes the referral, whatever the visit's outcome.
+            // The patient has arrived for the return visit at the referring facility. That
+            // completes the referral, whatever the visit's outcome.
             return self.close_referral(id, CloseReason::Returned);
         }
         let arrived = self.state.update_referral(id, |referral| {

@@ -44,7 +44,8 @@ impl State {
         })
     }
 
-    /// Whether a slot would still be busy without these commitments.
+    /// Whether the slot's practitioner would still have a patient in another service at that time
+    /// if the `ignored` commitments did not exist.
     pub fn is_busy_without(&self, slot: SlotId, ignored: &[CommitmentId]) -> bool {
         self.agenda_of(slot).is_ok_and(|agenda| {
             let practitioner = agenda.practitioner(slot.index);
@@ -53,7 +54,8 @@ impl State {
         })
     }
 
-    /// Computes the busy slots of an agenda from scratch.
+    /// Computes from scratch which slots of an agenda are busy, meaning that their practitioner has
+    /// a patient in another service at the same time.
     pub fn busy_slots(&self, agenda: &Agenda) -> BTreeSet<u16> {
         let mut busy = BTreeSet::new();
         for practitioner in agenda.practitioners().collect::<BTreeSet<_>>() {
@@ -99,7 +101,8 @@ impl State {
         }
     }
 
-    /// Recomputes whether a practitioner is busy at this time, outside this agenda's service.
+    /// Recomputes the busy flag of the practitioner's slots that overlap `time`, in every service
+    /// of the facility except that of the agenda `id`.
     fn refresh_busy_in_other_services(
         &mut self,
         id: AgendaId,

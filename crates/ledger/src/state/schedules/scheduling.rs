@@ -17,7 +17,8 @@ impl State {
 }
 
 impl ApplyContext<'_> {
-    /// Applies and emits a scheduling event. Returns whether its target exists.
+    /// Applies and emits a scheduling event. Returns whether the service, agenda or commitment that
+    /// the event refers to exists.
     pub fn apply_schedule_event(&mut self, event: ScheduleEvent) -> bool {
         let revision = self.revision;
         let facility = match &event {

@@ -11,8 +11,8 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 impl State {
-    /// Returns the properties that decide which slot quotas a caller who works at `caller_facility`
-    /// may use.
+    /// Returns the `Booker` for a caller who works at `caller_facility`. It determines which slot
+    /// quotas the caller may use.
     pub fn booker(&self, author: Option<Author>, caller_facility: Option<FacilityId>) -> Booker {
         let is_public = author.is_none_or(|author| author.role == Role::Citizen);
         let counter =
@@ -20,8 +20,8 @@ impl State {
         Booker { is_public, counter, is_follow_up: false }
     }
 
-    /// Returns the overcapacity reason to record if the next commitment here takes an overbooked
-    /// place.
+    /// If `place` is a slot whose regular capacity is used up, returns the overcapacity reason to
+    /// record on its next commitment: overbooking to offset no-shows.
     pub fn overbooking_reason(&self, place: Place) -> Option<Text<REASON_BYTES_MAX>> {
         let Place::Slot(slot) = place else { return None };
         let agenda = self.agenda_of(slot).ok()?;
@@ -29,7 +29,8 @@ impl State {
         is_full.then(|| Text::new("sobrecupo por inasistencias").unwrap_or_default())
     }
 
-    /// Counts a completed or missed visit. With `delta` = -1, undoes that.
+    /// Adds a completed or missed visit to the service's attendance statistics, and a completed one
+    /// to the agenda's served slots. `delta` is 1 to count the visit, or -1 to undo that.
     pub fn count_visit(&mut self, slot: SlotId, ending: Ending, delta: i16) {
         if !self.level.supports(Feature::Quotas)
             || !matches!(ending, Ending::Fulfilled | Ending::NoShow)
@@ -61,9 +62,11 @@ impl ApplyContext<'_> {
     }
 
     /// Assigns sessions (occurrences of shifts, with their quotas) to a service's agendas, with the
-    /// overbooking that the service's no-show rate allows. If only the booking horizon advanced,
-    /// `first_new` is the first new agenda: older agendas keep their sessions, and older weekly
-    /// agendas also gain the sessions of their new weeks.
+    /// overbooking that the service's no-show rate allows.
+    ///
+    /// `first_new` is set if the schedule is unchanged and was only extended to later days; it is
+    /// the first agenda created for those days. Older agendas then keep their sessions, and older
+    /// weekly agendas also gain the sessions of their new weeks.
     pub fn set_sessions(
         &mut self,
         id: ServiceId,
@@ -131,9 +134,10 @@ fn has_slots(agenda: &Agenda, session: &Session) -> bool {
     !agenda.slots_between(session.from, session.until).is_empty()
 }
 
-/// Returns the overbooking percentage for a session of a weekly agenda, normally `wanted`. Changing
-/// the percentage would move the overbooked places to other slots. So if one of them is occupied,
-/// the session keeps its current percentage, or gets zero if the current one exceeds `wanted`.
+/// Returns the overbooking percentage for a session of a weekly agenda, normally `wanted`. The
+/// percentage determines which slots get an extra place, so it must not change while an extra place
+/// is booked. In that case the session keeps its current percentage, or gets zero if the current
+/// one exceeds `wanted`.
 fn overbooking_rate(agenda: &Agenda, session: &Session, wanted: u8) -> u8 {
     let slots = agenda.slots_between(session.from, session.until);
     let taken = agenda.taken.counts_from(slots.start).iter();

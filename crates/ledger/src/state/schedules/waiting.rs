@@ -8,7 +8,8 @@ use crate::state::{ApplyContext, State};
 use crate::{Rejection, ScheduleEvent};
 
 impl State {
-    /// Returns a person's entry on a service's waiting list, under this ID or any other of theirs.
+    /// Returns a person's entry on a service's waiting list, even if it was made under the ID of a
+    /// merged duplicate.
     pub fn waiting_entry<'a>(
         &self,
         service: &'a Service,
@@ -30,7 +31,8 @@ impl State {
         entry.hold.filter(|_| hold.status == Status::Held && hold.deadline > now)
     }
 
-    /// Whether a waiting patient neither accepted nor released their last offer.
+    /// Whether a patient on a waiting list neither accepted nor released the last slot that was
+    /// offered to them.
     pub fn ignored_last_offer(&self, entry: &WaitingEntry) -> bool {
         let status = |hold: CommitmentId| self.commitments.get(hold.0).map(|record| record.status);
         entry.hold.is_some_and(|hold| status(hold) != Some(Status::Ended(Ending::Released)))

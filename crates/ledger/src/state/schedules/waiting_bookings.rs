@@ -13,10 +13,10 @@ use crate::state::{ApplyContext, State};
 use alloc::vec::Vec;
 
 impl State {
-    /// Returns the patient's booked visits that meet the need of their waiting-list entry, as
-    /// (start, booking, whether its slot is blocked). Groups and series are excluded. So is a visit
-    /// that was already imminent when the patient joined the list, because it is for an earlier
-    /// need.
+    /// Returns the patient's booked visits at `service` that could satisfy their waiting-list
+    /// entry, as (start, booking, whether its slot is blocked). Groups and series are excluded. So
+    /// is a visit that was already about to start when the patient joined the list, because the
+    /// patient must be waiting for a further visit.
     fn visits_of_entry(
         &self,
         service: ServiceId,
@@ -37,14 +37,16 @@ impl State {
         })
     }
 
-    /// Returns the time before which a slot must start to be useful to a waiting patient.
+    /// Returns the time before which a slot must start to be worth offering to a waiting patient:
+    /// the end of their entry's time window or, if earlier, the start of a visit that they have
+    /// already booked.
     pub fn latest_useful_start(&self, service: ServiceId, entry: &WaitingEntry) -> Moment {
         let open = self.visits_of_entry(service, entry).filter(|(.., is_closed)| !is_closed);
         open.map(|(start, ..)| start).fold(entry.latest, Moment::min)
     }
 
     /// Returns the booking that an offer starting at `offered` would replace: the patient's
-    /// earliest booking that starts later than the offer or is stranded.
+    /// earliest booking that starts later than the offer or whose slot is blocked.
     pub fn booking_to_replace(
         &self,
         service: ServiceId,
@@ -76,8 +78,9 @@ impl State {
 
 impl ApplyContext<'_> {
     /// Updates the patient's waiting-list entry after a booking that did not come from the list.
-    /// The entry is removed if no offer could replace that booking. A pending offer that is no
-    /// better than the booking goes to the next patient.
+    /// The entry is removed if no offer could replace that booking (it is part of a group or
+    /// series, or starts too soon). If the patient has a pending offer that is no better than the
+    /// booking, that slot is offered to the next patient.
     pub fn on_direct_booking(&mut self, id: CommitmentId) {
         if self.state.waiting.is_empty() || !self.state.level.supports(Feature::LinkedWaitingLists)
         {
@@ -111,7 +114,9 @@ impl ApplyContext<'_> {
         }
     }
 
-    /// Lets an accepted offer replace the patient's later booking, if the caller may change it.
+    /// After a waiting patient accepts the slot `offer`, ends their later booking at the same
+    /// service and offers its slot to the waiting list. Does nothing if the caller may not change
+    /// that booking.
     pub(crate) fn replace_with_offer(
         &mut self,
         service: ServiceId,
@@ -130,8 +135,8 @@ impl ApplyContext<'_> {
         self.offer_to_waiting_list(freed);
     }
 
-    /// Withdraws the offers of slots that are about to be closed. They do not count against the
-    /// patient's limit of offers.
+    /// Withdraws the waiting-list offers of the slots for which `closes` returns true. A withdrawn
+    /// offer does not count against the patient's limit of offers.
     pub fn withdraw_offers(&mut self, service: ServiceId, closes: impl Fn(SlotId) -> bool) {
         let offers = self.state.open_offers(service, self.moment).filter(|offer| closes(offer.2));
         let offers: Vec<_> = offers.map(|(entry, id, slot)| (entry.clone(), id, slot)).collect();

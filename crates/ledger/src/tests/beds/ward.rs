@@ -69,7 +69,8 @@ fn report_is_compared_with_recorded_arrivals() {
     let after_report = |report: &str| contradicted(&alloc::format!("{arrivals}\n{report}"));
     // One patient has arrived and one is expected.
     assert_eq!(after_report("3 f1 report OCIMB000011/icu #2 total=4 free=1 through=2 => ok"), None);
-    // The arrived patient is not included, or is included but no bed is occupied.
+    // Either the report omits the arrived patient, or it includes them but shows no occupied bed.
+    // Both are contradictions.
     assert_eq!(
         after_report("3 f1 report OCIMB000011/icu #2 total=4 free=3 through=2 except=1 => ok"),
         Some(1)
@@ -78,12 +79,14 @@ fn report_is_compared_with_recorded_arrivals() {
         after_report("3 f1 report OCIMB000011/icu #2 total=4 free=4 through=2 => ok"),
         Some(1)
     );
-    // The overdue patient was admitted without a record, or an empty bed is reported as occupied.
+    // The overdue patient's bed is reported as occupied. So either they were admitted without their
+    // arrival being recorded, or an empty bed is reported as occupied.
     assert_eq!(
         after_report("101 f1 report OCIMB000011/icu #2 total=4 free=1 through=2 => ok"),
         Some(1)
     );
-    // A bed is set aside for the overdue patient, and walk-ins occupy the others.
+    // There is no contradiction if a free bed is set aside for the overdue patient, since walk-in
+    // patients may occupy the other beds.
     let aside = "101 f1 report OCIMB000011/icu #2 total=4 free=1 available=0 through=2 => ok";
     assert_eq!(after_report(aside), None);
     // A later report that agrees with the arrivals clears the count of contradictions.

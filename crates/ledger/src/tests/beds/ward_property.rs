@@ -1,7 +1,7 @@
 //! A property test of a simulated ward against the ledger. The ward learns of commitments late and
 //! counts only some of them; its reports are late, repeated or reordered; it loses its connection,
-//! admits and discharges patients without informing cupo, and opens and closes beds. The model is
-//! written from the contract, not from the code.
+//! admits and discharges patients without informing cupo, and opens and closes beds. The expected
+//! results come from the documented rules for ward reports, not from the ledger's code.
 
 use crate::model::*;
 use crate::operations::*;
@@ -23,7 +23,8 @@ const WARD: ServiceId = ServiceId(0);
 enum Step {
     /// A desk holds a bed for `seconds`, or books it.
     Take { seconds: u32 },
-    /// The holder or the ward advances or ends one of the live commitments.
+    /// The caller who took a bed, or the ward, confirms, extends, ends or otherwise updates one of
+    /// the live commitments. `which` selects the commitment and `how` the operation.
     Move { which: usize, how: u8 },
     /// The ward receives its next notification.
     Notify,
@@ -50,11 +51,11 @@ enum Bed {
     Outsider,
 }
 
-/// A report, and the true state at the time of the count.
+/// A ward report, together with what was really true in the ward when its beds were counted.
 #[derive(Clone, Debug)]
 struct Counted {
     report: Report,
-    /// Commitments for which the ward had a bed.
+    /// The numbers of the commitments that had a bed at the time of the count.
     with_bed: BTreeSet<u64>,
 }
 
@@ -73,7 +74,7 @@ struct Scenario {
     sequence: u64,
     /// The newest report that the ledger accepted.
     accepted: Counted,
-    /// Beds returned by acknowledgement since that report.
+    /// The number of beds that the ward has acknowledged as free again since the `accepted` report.
     returned: u32,
     events: Vec<Event>,
 }
@@ -208,8 +209,8 @@ impl Scenario {
         self.apply(operation);
     }
 
-    /// Delivers a notification. On a grant the ward sets a free bed aside; on an end it frees the
-    /// bed and sends an acknowledgement.
+    /// Delivers the next notification to the ward. If a commitment was granted, the ward sets a
+    /// free bed aside; if one ended, the ward frees its bed and sends an acknowledgement.
     fn deliver_notification(&mut self) {
         let Some((number, granted)) = self.notifications.pop_front() else { return };
         if granted {
@@ -346,7 +347,8 @@ fn step(outsiders: bool) -> impl Strategy<Value = Step> {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(512))]
 
-    /// A bed is never granted twice, and a free bed is unavailable at most until the next report.
+    /// A bed is never granted twice, and a bed that is really free becomes available again by the
+    /// ward's next report at the latest.
     #[test]
     fn bed_is_never_granted_twice(steps in proptest::collection::vec(step(true), 1..120)) {
         let mut scenario = Scenario::new();

@@ -130,7 +130,7 @@ fn correction_is_rejected_after_another_acceptance() {
         ",
         [Stage::Accepted, Stage::Searching],
     );
-    // The correction ends an offer that was not accepted yet.
+    // Undoing the no-show succeeds while the newer offer is still unanswered, and ends that offer.
     check_stages(
         "
         4 f2 noshow 0 => ok

@@ -39,7 +39,8 @@ fn arrival_in_a_bed_ends_other_bed_searches() {
     let script = check(&format!("0 o1 level 2 => ok\n{SEVERAL_SEARCHES}\n4 f2 arrive 2 => ok"));
     assert_eq!(stages(&script), [elsewhere, elsewhere, Searching, Searching]);
     assert_eq!(statuses(&script, [0, 1]), [RELEASED, Some(Status::Held)]);
-    // At the first feature level, the searches continue.
+    // At the first feature level, the patient's arrival does not end their other referrals and
+    // holds.
     let script = check(&format!("{SEVERAL_SEARCHES}\n4 f2 arrive 2 => ok"));
     assert_eq!(stages(&script), [Offered, Searching, Searching, Searching]);
     assert_eq!(statuses(&script, [0, 1]), [Some(Status::Held); 2]);

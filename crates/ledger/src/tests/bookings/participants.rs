@@ -1,5 +1,5 @@
-//! Stranding and moving all participants of a teleconsultation, and offering freed slots to the
-//! waiting list.
+//! Teleconsultations whose slots are blocked or moved, which affects all their participants, and
+//! offering freed slots to the waiting list.
 
 use crate::model::{AgendaId, CommitmentId, Modality, Place, SlotId};
 use crate::tests::schedules::publishing;

@@ -20,7 +20,8 @@ fn run(table: &str) -> Script {
     check(&[SETUP, table].concat())
 }
 
-/// The patient must be able to see who booked across institutions on their consent.
+/// An anonymous caller may not book across institutions, because the patient must be able to see
+/// who used their consent.
 #[test]
 fn anonymous_cross_institution_booking_is_rejected() {
     run("
@@ -232,7 +233,8 @@ fn place_is_held_while_consent_is_requested() {
          3 c1 answer 0 yes until=7201 => consent 0
          3 d1 book 0-0 person=1 => granted 2 at 0
          3 d1 book 0-2 person=1 => PermissionTooShort",
-        // A separately given consent also works; the request then has no effect.
+        // A consent given outside the request also permits the holds. Declining the request
+        // afterwards has no effect on them.
         "2 c1 grant 1 => consent 0
          2 d1 extend 0 for=600 => granted 0 at 0,0
          3 c1 answer 0 no => kept 0 released 0 undecided 0
@@ -253,8 +255,8 @@ fn place_is_held_while_consent_is_requested() {
         899 c1 answer 0 yes until=90000 => consent 0
         899 d1 confirm 0 => ok
     ");
-    // A consent is accepted as an answer only if it lasts long enough for the bed to be confirmed
-    // at any time before its hold expires.
+    // The patient's answer is accepted only if the consent lasts until the bed's arrival deadline,
+    // even if the hold is confirmed at the last possible moment.
     run("
         0 o1 policy asking:hold:all consent:all:all answer=7200 replaces=1 => policy 2
         0 d1 hold OCIMB000011/icu person=1 ask=yes for=7200 => granted 0 at 0
@@ -289,8 +291,8 @@ fn place_is_held_while_consent_is_requested() {
     ");
 }
 
-/// A revocation handles all commitments that depend on the consent in one command, so no transfer,
-/// confirmation or revocation may push their number over the limit.
+/// Revoking a consent updates all commitments that depend on it in one command, so their number is
+/// limited. No transfer, confirmation or revocation of another consent may push it over the limit.
 #[test]
 fn dependents_of_one_consent_are_limited() {
     let mut table = String::from(
@@ -321,8 +323,8 @@ fn dependents_of_one_consent_are_limited() {
     run(&table);
 }
 
-/// Only requests that still have a hold count towards the limit. The test reaches the limit by
-/// merging several people into one.
+/// At a person's limit of pending consent requests, a request that no longer has a hold is evicted
+/// to make room. The test reaches the limit by merging several people into one.
 #[test]
 fn consent_requests_without_holds_are_evicted() {
     let mut table = String::from(

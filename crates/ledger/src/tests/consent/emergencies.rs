@@ -74,7 +74,7 @@ fn emergency_declared_in_error_is_no_legal_basis() {
         0 d1 book OCIMB000011/icu person=1 triage=red => granted 0 at 0
     ";
     let cases = [
-        // The patient is asked and decides.
+        // The patient is asked whether to keep the booking, and keeps it.
         "1 d1 justify 0 error => kept 0 released 0 undecided 1
          1 d1 justify 0 => UnknownJustification
          2 f1 arrive 0 => NeedsPermission
@@ -84,7 +84,8 @@ fn emergency_declared_in_error_is_no_legal_basis() {
         // The patient does not answer, so the policy decides.
         "1 d1 justify 0 error => kept 0 released 0 undecided 1
          601 f1 arrive 0 => AlreadyEnded",
-        // Another basis takes over, whether it already exists or is given in time.
+        // A consent replaces the emergency as the legal basis, whether it already exists or is
+        // given before the decision deadline.
         "1 c1 grant 1 => consent 0
          2 d1 justify 0 error => kept 1 released 0 undecided 0
          3 f1 arrive 0 => ok",
@@ -102,7 +103,8 @@ fn emergency_declared_in_error_is_no_legal_basis() {
          3 f1 arrive 0 => ok
          4 d1 justify 0 error => kept 1 released 0 undecided 0
          5 f1 discharge 0 => ok",
-        // An arrived patient cannot be transferred to a third institution on the false emergency.
+        // A patient who has arrived cannot be transferred to a third institution on the basis of
+        // the emergency that was declared in error.
         "1 f1 arrive 0 => ok
          1 - institution SSA => ok
          1 o1 facility OCSSA000018 icu:beds=4! => facility 3

@@ -13,7 +13,8 @@ const SETUP: &str = "
     0 - feed IMS 1 1:active:0:never => fed 1 unknown 0
 ";
 
-/// Runs a table in which `STATEMENT` is replaced by the options of a staff statement.
+/// Runs a test table after `SETUP`. `STATEMENT` in the table expands to the options for a consent
+/// whose only evidence is a staff member's statement.
 #[track_caller]
 fn run(table: &str) -> Script {
     check(&[SETUP, table].concat().replace("STATEMENT", "via=counter witness=1 evidence=statement"))

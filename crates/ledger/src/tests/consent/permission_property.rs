@@ -1,6 +1,6 @@
 //! A model test with random people, consents, orders, policies and commitments at three
-//! institutions. An independent model decides what is lawful; the ledger must grant, confirm and
-//! admit in exactly those cases.
+//! institutions. An independent model decides what is lawful, and the ledger must accept a hold,
+//! booking, confirmation or arrival exactly when the model says that it is lawful.
 
 use crate::Ledger;
 use crate::model::{BasisKind, CommitmentId, Status};
@@ -89,7 +89,8 @@ struct ModelBasis {
 struct ModelCommitment {
     person: usize,
     place: usize,
-    /// Whether it was kept by the patient's decision or the policy's default.
+    /// Whether the booking lost its legal basis but was kept, by the patient's decision or the
+    /// policy's default.
     kept: bool,
 }
 
@@ -103,7 +104,8 @@ struct Model {
     consents: Vec<ModelBasis>,
     orders: Vec<ModelBasis>,
     taken: Vec<ModelCommitment>,
-    /// Whether the policy accepts consents and orders, and from when.
+    /// Whether the policy accepts consents as a legal basis. `order` is the same for judicial
+    /// orders, and `starts` is the time from which both apply.
     consent: bool,
     order: bool,
     starts: u64,
@@ -112,7 +114,8 @@ struct Model {
 }
 
 impl Model {
-    /// Whether an action is lawful now, on a basis that lasts another `lasts` seconds.
+    /// Whether `person` may lawfully use `place` now: its institution covers them, or a consent or
+    /// order stays valid for more than `lasts` seconds.
     fn permits(&self, person: usize, place: usize, lasts: u64) -> bool {
         let person = self.resolves_to[person];
         let coverage_of = self.coverage_of[person];
@@ -307,7 +310,8 @@ impl Scenario {
                 if booked {
                     self.assert_agrees(&outcome, lawful, "receiving");
                     assert!(!lawful || outcome == "ok", "{outcome}");
-                    // The booking may have moved to another basis.
+                    // The arrival may have changed the booking's legal basis, so update the model's
+                    // `kept` flags.
                     self.sync_kept();
                 }
             }

@@ -85,7 +85,8 @@ fn new_policy_applies_to_existing_holds() {
         10 d1 hold 0-2 person=7 => UnknownPerson
         ",
     );
-    // A patient booked before the policy required a person is still admitted.
+    // A booking made without a person, before the policy required one, can still be used: the
+    // patient is admitted.
     check(
         "
         0 d1 book OCIMB000011/icu => granted 0 at 0

@@ -58,8 +58,8 @@ fn own_institution_needs_no_consent() {
     );
 }
 
-/// An appointment after the patient's coverage ends awaits their decision, as it does after a
-/// revoked consent.
+/// If an appointment is after the patient's coverage ends, the patient must decide whether to keep
+/// it, as after revoking a consent.
 #[test]
 fn appointment_after_coverage_ends_awaits_decision() {
     let booked = "
@@ -90,7 +90,8 @@ fn appointment_after_coverage_ends_awaits_decision() {
             "2 c1 grant 1 until=never => consent 0",
             "90000 c1 revoke 0 bookings=release => kept 0 released 1 undecided 0",
         ),
-        // Without an answer the booking stays but has no basis, so consent is needed on arrival.
+        // If the patient does not decide, the booking stays but has no legal basis, so consent is
+        // needed on arrival.
         ("", "100000 f3 arrive 1 => NeedsPermission"),
     ];
     for (action, then) in cases {

@@ -43,8 +43,8 @@ fn credential_follows_its_state_transitions() {
     );
 }
 
-/// A newborn becomes registered on getting a national identifier, whether it is linked first or
-/// merged later.
+/// A newborn's temporary record becomes a registered one when a national identifier that is linked
+/// to it is registered.
 #[test]
 fn national_identifier_upgrades_a_temporary_record() {
     let script = check(
@@ -66,7 +66,7 @@ fn national_identifier_upgrades_a_temporary_record() {
     assert_eq!(script.events.iter().filter(registered).count(), 2);
 }
 
-/// Checks the generations on the revocation list after running a table.
+/// Runs a test table, then checks which credential generation numbers are on the revocation list.
 #[track_caller]
 fn check_revocation_list(table: &str, expected: &[u16]) {
     let script = check(&[SETUP, table].concat());

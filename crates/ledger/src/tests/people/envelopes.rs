@@ -59,8 +59,8 @@ fn envelope_is_destroyed_after_agenda_withdrawal() {
     assert!(script.ledger.envelope(CommitmentId(0)).is_none());
 }
 
-/// Without a policy, nothing permits disclosure to another institution, and an unregistered person
-/// belongs to none.
+/// Without a policy, a patient's envelope can be disclosed only to their own institution. An
+/// unregistered person has no institution, so theirs cannot be disclosed at all.
 #[test]
 fn without_policy_only_own_institution_gets_envelopes() {
     check(

@@ -43,8 +43,8 @@ fn tokens_and_ids_with_a_common_prefix_stay_distinct() {
     );
 }
 
-/// A token linked to the wrong person can be unlinked and then linked correctly. A token of a
-/// rotated key is removed in the same way.
+/// An identifier token linked to the wrong person can be unlinked and then linked to the right one.
+/// A token computed with a retired gateway key is removed in the same way.
 #[test]
 fn wrong_link_can_be_removed() {
     let script = check(

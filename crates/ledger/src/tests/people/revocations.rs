@@ -31,7 +31,8 @@ fn callers_revoke_own_tokens_and_operators_any() {
     let ledger = &script.ledger;
     assert_eq!(revoked_at(ledger, Role::Desk, 1), Some(5));
     assert_eq!(revoked_at(ledger, Role::Citizen, 7), Some(3));
-    // The same principal in another role is a different caller.
+    // A caller is identified by role and ID together, so revoking the tokens of desk 1 does not
+    // affect facility 1.
     assert_eq!(revoked_at(ledger, Role::Facility, 1), None);
     let is_revocation =
         |event: &&crate::Event| matches!(event.kind, EventKind::TokensRevoked { .. });

@@ -1,4 +1,5 @@
-//! A restored ledger never confuses lost data with new data.
+//! Starting a new incarnation after a restore: IDs and requests from the lost revisions must never
+//! be confused with new ones.
 
 use crate::model::{CommitmentId, Feature, Moment, ReferralId, Revision};
 use crate::tests::check;

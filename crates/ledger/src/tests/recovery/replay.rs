@@ -8,8 +8,8 @@ use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 
 /// Checks that replaying `events` onto `copy` recovers every live commitment exactly once and
-/// leaves a consistent, working ledger. Commitments at places that the journal does not describe
-/// are exempt.
+/// leaves a consistent, working ledger. Commitments are exempt if their place cannot be rebuilt
+/// from the journal, such as a bed in a newly registered facility.
 pub fn check_replay(copy: &Ledger, events: &[Event], original: &Ledger) {
     let mut replayed = copy.clone();
     let skipped = replayed.replay(events, original.revision());

@@ -18,7 +18,8 @@ fn request_with_initial_offering_returns_a_place() {
         ",
     );
     assert_eq!(event_names(&script, 0), "Requested Triaged Decided Offered Accepted");
-    // The decision has no author, as when the cluster's worker searches.
+    // The `Decided` events have no author, just as when the cluster's background worker makes the
+    // offers.
     let decisions: Vec<_> = script.events.iter().filter(|event| is_decided(event)).collect();
     assert!(
         decisions.len() == 3 && decisions.iter().all(|event| event.author.is_none()),

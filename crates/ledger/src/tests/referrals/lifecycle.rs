@@ -324,8 +324,8 @@ fn search_resumes_after_the_place_is_lost() {
         9 f2 accept 0 3 => referral 0 Accepted round 8 by 2
         ",
     );
-    // Of the two cancellations, only the facility's own raises its unreliability count, because it
-    // had reported a free bed.
+    // Of the two cancellations, only the one by the facility raises the service's unreliability
+    // count, because the facility took back a bed that it had reported as free.
     let unreliability =
         script.ledger.service(script.service("OCIMS000015/icu")).map(|s| s.unreliability);
     assert_eq!(unreliability.map(|unreliability| unreliability.count), Some(1));

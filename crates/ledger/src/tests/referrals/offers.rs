@@ -1,4 +1,5 @@
-//! Offers: held one at a time, by invitation, and by emergency notification.
+//! The three ways of offering places: holding one place at a time, inviting several facilities at
+//! once, and notifying a facility of an emergency booking.
 
 use super::lifecycle::{check_with_referrals, event_names};
 use crate::limits::OFFERS_MAX;
@@ -110,7 +111,8 @@ fn open_invitation_reserves_the_last_slot_place() {
     );
 }
 
-/// A ward whose acceptance fails because the bed was taken does not count as unresponsive.
+/// If a ward accepts an invitation but the bed has been taken in the meantime, its unreliability
+/// count does not rise when the offer times out.
 #[test]
 fn failed_acceptance_does_not_lower_reliability() {
     for (level, answer, incidents) in [(1, OfferAnswer::Unanswered, 1), (2, OfferAnswer::Ended, 0)]

@@ -1,4 +1,4 @@
-//! Queue order and freedom from starvation.
+//! The order of the referral queue, and the guarantee that no referral is overtaken forever.
 
 use super::lifecycle::check_with_referrals;
 use crate::model::referrals::times::QUEUE_HEAD_START;

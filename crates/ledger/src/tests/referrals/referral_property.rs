@@ -63,7 +63,8 @@ impl Scenario {
         self.script.line(&format!("{} {line}", self.now))
     }
 
-    /// Picks one of the retained referrals.
+    /// Picks one of the referrals that the ledger still holds, using `target` as an index that
+    /// wraps around.
     fn pick(&self, target: usize) -> Option<(u64, Referral)> {
         let records: Vec<_> = self.script.ledger.referrals_from(ReferralId(0)).collect();
         let (id, referral) = records.get(target % records.len().max(1))?;
@@ -151,8 +152,8 @@ const fn usual_next(stage: Stage, variant: usize) -> u8 {
     choices[variant / 3 % 2]
 }
 
-/// Builds the table line for a step. It usually names the current round and newest offer, and
-/// sometimes stale ones.
+/// Builds the line of test script for a step. The line usually names the referral's current round
+/// and newest offer, but sometimes outdated ones.
 fn line(next: Step, now: u64, id: u64, referral: &Referral, level: &str) -> String {
     let variant = next.variant;
     let round = if variant.is_multiple_of(11) { 0 } else { referral.round };
@@ -212,7 +213,8 @@ fn check_acceptances(events: &[Event]) {
 
 fn steps() -> impl Strategy<Value = Vec<Step>> {
     let delay = prop_oneof![60 => 0_u64..3, 30 => 10_u64..100, 3 => 1_000_u64..9_000];
-    // Requests must be frequent enough that the other steps have referrals to act on.
+    // Steps of kind 0, which request a referral, must be frequent enough that the other steps have
+    // referrals to act on.
     let kind = prop_oneof![1 => Just(0_u8), 3 => 0_u8..USUAL_NEXT, 4 => Just(USUAL_NEXT)];
     let next = (kind, any::<usize>(), 0_usize..10_000, delay);
     let next =
@@ -240,7 +242,7 @@ proptest! {
     }
 }
 
-/// Checks the coverage of the generated scenarios.
+/// Checks that the randomly generated scenarios reach every referral stage.
 #[test]
 fn scenarios_reach_every_stage() {
     use proptest::strategy::ValueTree;

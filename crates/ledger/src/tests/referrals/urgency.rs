@@ -97,7 +97,8 @@ const SELF_REFERRAL: &str = "
 #[test]
 fn caller_who_declares_the_emergency_must_justify_it() {
     for (offered, declared) in [
-        // Consent was pending, but an emergency does not need it.
+        // In this case the place is held while the patient's consent is requested. Once the
+        // referral is an emergency, it is booked without that consent.
         (
             "2 - offer 0 OCIMB000011/icu round=1 => referral 0 Offered round 2 by 0",
             "Accepted round 4",
@@ -225,7 +226,8 @@ fn repeated_departure_corrects_the_arrival_estimate() {
         ",
     );
     let referral = script.ledger.referral(ReferralId(0)).expect("the referral is open");
-    // The bed keeps its default arrival deadline.
+    // Correcting the estimate to an earlier time brings the bed's deadline back to the default
+    // arrival deadline, but no further.
     let default_seconds = u64::from(crate::limits::ARRIVAL_SECONDS_DEFAULT);
     let expected = Moment::from_seconds(START_SECONDS + 2 + default_seconds);
     assert_eq!((referral.stage, referral.expected_arrival), (Stage::Departed, expected));

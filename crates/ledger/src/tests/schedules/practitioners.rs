@@ -1,11 +1,13 @@
-//! A practitioner as a resource. `CARD` and `TELE` are two services of one facility.
+//! A practitioner cannot be booked in two services at the same time. In these test tables, `CARD`
+//! and `TELE` are two services of one facility.
 
 use super::publishing::free;
 use crate::model::{AgendaId, Quota};
 use crate::tests::script::Script;
 use alloc::format;
 
-/// Runs a table at level 9, without the agenda that every table starts with.
+/// Runs a test table at feature level 9, after withdrawing agenda 0, which the common setup
+/// publishes.
 #[track_caller]
 pub fn check(table: &str) -> Script {
     let table = table.replace("TELE", "OCIMB000023/tele");

@@ -19,7 +19,8 @@ pub fn check(table: &str) -> Script {
     check_restored(&script.ledger);
     let Script { ledger: mut copy, events } = crate::tests::check("");
     copy.replay(&script.events[events.len()..], script.ledger.revision());
-    // Eviction emits no event, so apply a tick to trigger it.
+    // Removing past agendas emits no event, so replay does not do it. Apply a tick so that the copy
+    // removes them too.
     copy.apply(script.ledger.moment(), &[Command::unkeyed(Operation::Tick)], &mut Vec::new());
     let clinic = script.service("OCIMB000023/card");
     assert_eq!(copy.service(clinic), script.ledger.service(clinic));

@@ -52,7 +52,8 @@ fn slot_is_bookable_until_it_starts() {
 }
 
 /// Searches rely on `earliest_opening` as a lower bound for a service's first free slot. If the
-/// bound is too late they miss a free slot; if it is too early they scan every full clinic.
+/// bound is too late, searches miss a free slot; if it is too early, they waste time scanning
+/// clinics that are full.
 #[test]
 fn earliest_opening_tracks_the_first_free_slot() {
     #[track_caller]

@@ -104,7 +104,7 @@ fn equal_weeks_share_quotas_and_old_weeks_keep_theirs() {
 
 #[test]
 fn week_keeps_its_overbooking_and_taken_extra_places() {
-    // Twelve no-shows allow 12 % overbooking.
+    // Record twelve no-shows, which is enough for the service to be allowed 12 % overbooking.
     let missed: String = (0..12)
         .map(|n| format!("3600 f3 book 0-0 HERE => granted {n} at 0\n3600 f3 noshow {n} => ok\n"))
         .collect();

@@ -71,7 +71,8 @@ impl Script {
         }
     }
 
-    /// Applies one line and returns its outcome in short form.
+    /// Applies one line of a test table (without the `=> outcome` part) and returns the outcome,
+    /// formatted as the tables write it.
     pub fn line(&mut self, line: &str) -> String {
         let mut words = line.split_whitespace();
         let seconds = words.next().expect("a line must start with seconds");
@@ -101,7 +102,8 @@ impl Script {
     }
 
     fn apply(&mut self, moment: Moment, command: Command) -> String {
-        // Fire the timers first, so that the effect of a rejected command can be isolated.
+        // Fire the due timers with a separate tick first, so that their effects are not mistaken
+        // for changes made by a rejected command.
         self.ledger.apply(moment, &[Command::unkeyed(Operation::Tick)], &mut self.events);
         let (before, events) = (self.ledger.clone(), self.events.len());
         // A facility's acceptance of an offer is recorded even if the command is rejected, so the
@@ -315,7 +317,8 @@ impl Script {
     }
 }
 
-/// The start time of all tables. It is well after 1970, so that request IDs can be older.
+/// The time that second 0 of every test table stands for, in seconds since 1970. It is well after
+/// 1970, so that tests can use request IDs created before it.
 pub const START_SECONDS: u64 = 1_767_225_600;
 
 fn facility(words: &[&str], options: &BTreeMap<&str, &str>) -> PutFacility {
@@ -421,7 +424,7 @@ fn hash_of<T: crate::Digestible>(record: &T) -> u64 {
     crate::digest::record_hash(0, record)
 }
 
-/// Formats an outcome in the tables' short form.
+/// Formats an outcome as it is written after `=>` in test tables.
 pub fn format_outcome(outcome: &Outcome) -> String {
     match outcome {
         Outcome::Rejected(Rejection::OutOfBounds { bound }) => format!("OutOfBounds {bound:?}"),

@@ -194,7 +194,8 @@ pub fn triage(text: &str) -> Triage {
 }
 
 fn link(text: &str) -> Link {
-    // Tokens with the same number before the dot share a prefix.
+    // `FIRST.REST` gives the two 64-bit halves of the token, so tests can write tokens that share
+    // their first half.
     let (first, rest) = text.split_once('.').unwrap_or((text, "0"));
     let token = (u128::from(number(first)) << 64 | u128::from(number(rest))).to_be_bytes();
     Link { version: NonZeroU8::MIN, token }

@@ -1,8 +1,8 @@
-//! The table verbs for referrals.
+//! The verbs about referrals in the test table language.
 //!
-//! A need is `icu` or `ward` (beds), or `card` or `tele` (slots of the common setup's specialty).
-//! Triage levels and suggestions are colours. An offer is given as its referral's ID and its own
-//! number.
+//! A need is `icu` or `ward` (beds), or `card` or `tele` (slots of the specialty that the common
+//! setup offers). Triage levels and suggestions are colours. An offer is identified by its
+//! referral's ID followed by its number within that referral.
 
 use super::people::{Options, institution, moment, person, triage};
 use super::{Script, number};

@@ -19,7 +19,7 @@ const HANDWRITING_LINES: u32 = 2;
 pub struct Party {
     /// The facility's record.
     pub facility: v1::Facility,
-    /// The display name of its institution.
+    /// The display name of the facility's institution.
     pub institution: String,
 }
 

@@ -128,7 +128,7 @@ fn form_contains_all_given_data() {
         assert!(content.contains(text), "{text} is not on the form");
     }
     assert_eq!(content.matches("tórpida").count(), 5 * 110);
-    // The same instant, in each facility's local time.
+    // The form shows the same instant in the sender's and in the receiver's local time.
     assert!(content.contains("08:40:00 America/Mexico_City"), "{content}");
     assert!(content.contains("06:40:00 America/Tijuana"), "{content}");
 }

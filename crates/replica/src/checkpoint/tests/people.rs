@@ -1,5 +1,6 @@
-//! Tests that people and legal-basis records are restored from a checkpoint, along with the derived
-//! state: identifier links, per-person indexes, dependencies on a basis, and timers.
+//! Tests that people and legal-basis records are restored from a checkpoint, along with the state
+//! derived from them: identifier links, per-person indexes, the record of what depends on each
+//! legal basis, and timers.
 
 use super::{restored, written};
 use crate::fixture::SyntheticCountry;

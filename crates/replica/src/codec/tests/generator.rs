@@ -2,8 +2,8 @@
 
 use std::vec::IntoIter;
 
-/// A source of random values, backed by bytes. It yields zeros once they run out, so shorter input
-/// gives smaller values.
+/// A source of random test values, drawn from a list of bytes. It yields zeros once the bytes run
+/// out, so a shorter list gives smaller values.
 pub struct Generator(IntoIter<u8>);
 
 impl Generator {
@@ -11,10 +11,11 @@ impl Generator {
         Self(bytes.into_iter())
     }
 
-    /// Returns the `number`-th generator of a fixed sequence, which includes short and long inputs.
+    /// Returns a generator that is determined by `number` alone. The length of its random input
+    /// also varies with `number`, from empty to long.
     pub fn nth(number: u64) -> Self {
         let mut state = number;
-        // splitmix64
+        // Generate the bytes with the SplitMix64 algorithm.
         let words = (0..number % 128).flat_map(|_| {
             state = state.wrapping_add(0x9e37_79b9_7f4a_7c15);
             let mixed = (state ^ state >> 30).wrapping_mul(0xbf58_476d_1ce4_e5b9);

@@ -72,8 +72,8 @@ fn fields(of: &impl Message) -> Vec<u8> {
     out
 }
 
-/// Returns the names and bytes in a snapshot. Each golden has three lines: its name, its bytes, and
-/// its fields as text.
+/// Returns the name and bytes of each golden example in a snapshot file. Each example has three
+/// lines: its name, its bytes in hexadecimal, and its fields as text.
 pub fn load_goldens(snapshot: &str) -> Vec<(String, Vec<u8>)> {
     let name = format!("src/codec/tests/snapshots/replica__codec__tests__{snapshot}.snap");
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(name);
@@ -115,7 +115,8 @@ fn name(full: &str) -> String {
     full.trim_start_matches("cupo.internal.v1.").to_owned()
 }
 
-/// Decodes bytes with the published schema, and asserts that it accounts for all of them.
+/// Decodes bytes with the published protobuf schema, and asserts that every byte belongs to a field
+/// that the schema declares.
 #[track_caller]
 pub fn decode_with_schema(name: &str, bytes: &[u8]) -> DynamicMessage {
     let message = DynamicMessage::decode(message_of(name), bytes)
@@ -165,7 +166,8 @@ pub fn round_trip_goldens() -> Vec<(&'static str, String)> {
     text.collect()
 }
 
-/// Adds goldens of a message type until all its fields are covered.
+/// Adds random golden examples of a message type to `entries` until each of its fields is set in at
+/// least one example.
 fn add_unseen(message: &str, seen: &mut BTreeSet<String>, entries: &mut Vec<(String, Vec<u8>)>) {
     let mut all = BTreeSet::new();
     all_fields(&message_of(message), &mut all);

@@ -82,8 +82,8 @@ fn declarations(text: &str) -> BTreeSet<String> {
     declarations
 }
 
-/// After changing the tables, regenerate the schema with `CUPO_GENERATE=1 cargo test -p replica
-/// codec`. This fails if it would remove or change a published declaration.
+/// After changing the codec's field tables, regenerate `stored.proto` with `CUPO_GENERATE=1 cargo
+/// test -p replica codec`. This test fails if that would remove or change a published declaration.
 #[test]
 fn stored_proto_matches_the_codec_tables() {
     let mut types = Schema::new();
@@ -160,7 +160,7 @@ fn in_entry(command: Vec<u8>) -> Bytes {
     assemble_entry(MOMENT, &[command.into()])
 }
 
-/// Covers the types with a custom encoding.
+/// Checks the exact bytes of each type that has a hand-written encoding.
 #[test]
 fn custom_encodings_have_expected_bytes() {
     #[track_caller]

@@ -14,7 +14,7 @@ use ledger::{Command, Digest, PersistentArray, Rejection};
 use std::collections::BTreeSet;
 use std::path::Path;
 
-/// Returns the digest of a table that holds only this value.
+/// Returns the digest of a ledger table that holds only this value.
 macro_rules! digest {
     ($value:expr) => {{
         let mut table = PersistentArray::<_>::default();

@@ -37,10 +37,12 @@ syntax = \"proto3\";
 package cupo.internal.v1;
 ";
 
-/// Rust paths whose name differs from the published one.
+/// The types, variants and fields whose Rust name differs from their name in the published schema.
+/// Each line has the Rust path, then the published name.
 const PUBLISHED_NAMES: &str = include_str!("published_names.txt");
 
-/// Oneofs that are not named after the last word of their type's name.
+/// By default, a oneof in the schema is named after the last word of its type's name. These are the
+/// exceptions, as (type, oneof name).
 const CHOICES: [(&str, &str); 5] = [
     ("Done", "outcome"),
     ("Refusal", "reason"),
@@ -151,7 +153,8 @@ impl Schema {
 }
 
 impl MessageBuilder<'_> {
-    /// Adds a field, with the doc comment found at `path`.
+    /// Adds a field to the message. Its comment is the doc comment of the Rust item named by
+    /// `path`, such as `Type.field`.
     pub fn field(&mut self, number: u32, path: &str, kind: &str) {
         let name = snake(published_name(path));
         self.fields += &format!("{}{kind} {name} = {number};\n", self.types.comment(path));
@@ -266,7 +269,8 @@ fn read_documentation(folder: &Path, into: &mut BTreeMap<String, String>) {
             let visible = visible.trim_start_matches("pub ");
             let item = visible.trim_start_matches("struct ").trim_start_matches("enum ");
             let is_type = item.len() < visible.len();
-            // Entries of macro tables have a number and a mode before the name.
+            // In the tables passed to macros, a field's number and encoding mode come before its
+            // name, so skip them.
             let item = item.trim_start_matches(|c: char| c.is_ascii_digit() || c == ' ');
             let before_type = item.split(": ").next().unwrap_or_default();
             let name = if before_type.len() < item.len() {

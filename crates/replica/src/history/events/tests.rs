@@ -51,7 +51,8 @@ fn merge_event_is_listed_for_both_people() {
         assert_eq!((kinds.len(), kinds[0]), (2, &merged), "newest first: {kinds:?}");
     }
 
-    // Queried together, they have one history in which the merge appears once.
+    // Queried together, the two merged people have one history, in which the merge event appears
+    // once.
     let (mut collected, mut after) = (Vec::new(), None);
     loop {
         let page = history.person_events(into, &[duplicate], after.as_ref(), 1);

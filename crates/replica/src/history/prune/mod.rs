@@ -16,7 +16,7 @@ use store::journal::{Batch, JournalReader};
 /// The data that must be retained.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Retention {
-    /// Retain everything from this log time onwards.
+    /// Retain all events with a timestamp at or after this time.
     pub from: Moment,
     /// Retain everything after this revision, regardless of age. It is the newest durable
     /// checkpoint's revision, because a restart rewrites the journal from there.
@@ -26,7 +26,8 @@ pub struct Retention {
 /// The result of one pruning step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PruneResult {
-    /// Nothing is old enough, or the index has not reached the segment's end.
+    /// Nothing was pruned: the journal's oldest segment must still be retained, or has not been
+    /// fully indexed yet.
     Nothing,
     /// Part of the oldest segment was pruned from the index. The value is the number of events plus
     /// batches removed.

@@ -178,8 +178,9 @@ fn segments_are_not_pruned_before_they_expire() {
     }
 }
 
-/// An index that was discarded, or still holds pruned segments, restarts at the journal's start. If
-/// the journal's note is missing, an up-to-date index is left as it is.
+/// After the journal is pruned, an index that was discarded, or that still holds the pruned events,
+/// is rebuilt from the journal's new start. If the journal has no note (summary of its pruned
+/// batches) to rebuild from, an up-to-date index is left as it is.
 #[test]
 fn stale_or_empty_index_restarts_at_the_journal_start() {
     let mut world = World::busy();

@@ -24,7 +24,7 @@ pub struct Leaf {
     pub head: Hash,
     /// The total number of events up to and including this batch.
     pub events: u64,
-    /// The timestamp of the last of those events.
+    /// The timestamp of the last event up to and including this batch.
     pub moment: Moment,
     /// The roots of the subtrees that this leaf completes, starting with its own hash.
     completed: Vec<Hash>,
@@ -85,7 +85,8 @@ fn hashes(bytes: &[u8]) -> Option<Vec<Hash>> {
     rest.is_empty().then(|| hashes.to_vec())
 }
 
-/// The tree's current state, which the follower extends during a step.
+/// The Merkle tree's current state, which each indexing step extends with the batches that it
+/// reads.
 pub(super) struct TreeState {
     frontier: Frontier,
     events: u64,
@@ -93,8 +94,8 @@ pub(super) struct TreeState {
 }
 
 impl TreeState {
-    /// Reads the tree's state from an index. Returns `None` if it has none, as in indexes written
-    /// by earlier versions.
+    /// Reads the Merkle tree's state from an index. Returns `None` if the index has no stored
+    /// state, as when an earlier version of cupo wrote it.
     pub fn read(index: &dyn Index, mark: Mark) -> Result<Option<Self>, IndexError> {
         if mark == Mark::GENESIS {
             let (frontier, events, moment) = (Frontier::default(), 0, Moment::ZERO);
@@ -111,7 +112,7 @@ impl TreeState {
         Some(Self { frontier, events: at(1)?, moment: Moment::from_micros(at(2)?) })
     }
 
-    /// Returns the state of a tree that consists of only its pruned prefix.
+    /// Returns the state of a Merkle tree that covers only the pruned batches.
     pub fn from_pruned_prefix(pruned: &PrunedPrefix) -> Self {
         let PrunedPrefix { frontier, events, moment, .. } = pruned.clone();
         Self { frontier, events, moment }
@@ -154,11 +155,11 @@ pub struct Tree<'a> {
 }
 
 impl History {
-    /// Calls `read` with the tree as indexed so far.
+    /// Calls `read` with the journal's Merkle tree as indexed so far.
     ///
     /// # Errors
-    /// Fails if the index is not open or cannot be read. In the latter case, the follower's next
-    /// step rebuilds it.
+    /// Fails if the index is not open or cannot be read. In the latter case, the next indexing step
+    /// rebuilds the index.
     pub fn tree<T>(
         &self,
         read: impl FnOnce(&Tree<'_>) -> Result<T, HistoryError>,
@@ -264,8 +265,8 @@ impl<'a> Tree<'a> {
         }))
     }
 
-    /// Returns the frontier of the tree over the first `batches` batches, or `None` if there are
-    /// fewer.
+    /// Returns the frontier (the roots of the largest complete subtrees) of the Merkle tree over
+    /// the first `batches` batches, or `None` if there are fewer batches.
     ///
     /// # Errors
     /// Fails if that part of the tree was pruned, or the index cannot be read.
@@ -299,8 +300,9 @@ impl<'a> Tree<'a> {
     /// # Errors
     /// Fails if the earlier tree was pruned, or the index cannot be read.
     pub fn consistency(&self, from: u64, to: u64) -> Result<Option<Consistency>, HistoryError> {
-        // Reject every `from` inside the pruned prefix. A few such values could still be proven
-        // from the stored peaks, but rejecting all of them is more predictable.
+        // Reject every `from` that lies among the pruned leaves. For a few such values, the stored
+        // subtree roots would still suffice for a proof, but rejecting all of them is more
+        // predictable.
         if from > 0 && from < self.pruned.frontier.size() {
             return Err(self.removed());
         }

@@ -34,7 +34,7 @@ pub(crate) struct GossipMessage {
     /// The revision of the sender's last applied command.
     #[prost(uint64, tag = "2")]
     pub revision: u64,
-    /// The digests of the sender's newest states.
+    /// The sender's most recent ledger digests (state hashes), each with its revision.
     #[prost(message, repeated, tag = "3")]
     pub digests: Vec<DigestMessage>,
     /// Whether the sender should not lead, because its disk is nearly full or its clock is skewed.
@@ -53,8 +53,8 @@ pub(crate) struct GossipMessage {
     /// The fingerprints of the sender's identity keys, by version.
     #[prost(btree_map = "uint32, fixed64", tag = "8")]
     pub identity_keys: BTreeMap<u32, u64>,
-    /// Set only in a request: the start time of the receiver's process run that `held_before`
-    /// refers to. It is needed because the receiver may have restarted since.
+    /// Identifies the process run of the receiver that `held_before` refers to, by that run's start
+    /// time. It is needed because the receiver may have restarted since. Set only in requests.
     #[prost(uint64, optional, tag = "9")]
     pub held_before_start: Option<u64>,
     /// The recent failures of the sender's background tasks.
@@ -78,8 +78,8 @@ pub(crate) struct Gossip {
     pub digests: Arc<Digests>,
     pub leadership_transfer: LeadershipTransfer,
     pub interval: Duration,
-    /// This node's current process run, with the index of the last log entry that the node held at
-    /// startup.
+    /// This node's current process run (from its last start until now), with the index of the last
+    /// log entry that the node held at startup.
     pub run: ProcessRun,
     /// The latest status of each member.
     pub peers: Arc<Mutex<BTreeMap<NodeId, PeerStatus>>>,
@@ -88,9 +88,9 @@ pub(crate) struct Gossip {
 /// The latest status that a member reported.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct PeerStatus {
-    /// The revision of its last applied command.
+    /// The revision of the member's last applied command.
     pub revision: Revision,
-    /// The highest feature level that it supports.
+    /// The highest feature level that the member supports.
     pub level: FeatureLevel,
     /// The member's progress through the log, in its current and earlier process runs.
     run: ProcessRun,
@@ -106,8 +106,9 @@ pub(crate) struct PeerStatus {
 const SILENT_INTERVALS: u32 = 4;
 
 impl Gossip {
-    /// Gossips with all members until this node stops. Sends immediately when the leader changes,
-    /// because a new leader cannot timestamp entries until it knows the time of a quorum.
+    /// Gossips with all members until this node stops. Also gossips immediately when the leader
+    /// changes, because a new leader cannot timestamp entries until it has clock samples from a
+    /// majority of the voters.
     pub async fn run(mut self) {
         self.check_at_startup().await;
         if !self.core.gate.is_startup_checked() {
@@ -173,8 +174,9 @@ impl Gossip {
         }
     }
 
-    /// Asks all peers for their last known state of this node, before it takes part in consensus.
-    /// Peers that do not respond in time are skipped.
+    /// Asks all peers how much of the log they know this node to have held, to detect a rolled-back
+    /// disk before this node takes part in consensus. Peers that do not respond in time are
+    /// skipped.
     async fn check_at_startup(&self) {
         // Raft does not report its membership until it has started.
         if self.core.raft.with_raft_state(|_| ()).await.is_err() {
@@ -198,8 +200,9 @@ impl Gossip {
         message: &GossipMessage,
     ) -> Result<GossipMessage, PeerError> {
         let held_before = self.record_status(from, message);
-        // Check for a rolled-back disk here too, not only at startup: a disk restored to before
-        // this node joined lists no peers that the startup check could ask.
+        // Check for a rolled-back disk here too, not only at startup. A disk restored from a copy
+        // made before this node joined the cluster lists no peers, so the startup check had no peer
+        // to ask.
         if message.held_before_start == Some(self.run.started) {
             self.check_not_rolled_back(message.held_before);
         }
@@ -211,8 +214,8 @@ impl Gossip {
         Ok(GossipMessage { held_before, ..self.local_status() })
     }
 
-    /// Records a peer's status. Returns the last entry that the peer is known to have held before
-    /// it last started.
+    /// Records a peer's status. Returns the index of the last log entry that the peer is known to
+    /// have held before it last started.
     fn record_status(&self, from: NodeId, message: &GossipMessage) -> u64 {
         self.core.clocks.samples(from, Moment::from_micros(message.clock));
         self.core.tasks.failures().set_remote(from, &message.failures);
@@ -293,9 +296,10 @@ impl Gossip {
         in_doubt
     }
 
-    /// Returns the index of the last entry that node `id`, which is in `term`, has acknowledged to
-    /// this leader. Returns 0 if this node does not lead, or if its term is older than `term`,
-    /// because a later leader may have truncated that node's log.
+    /// Returns the index of the last log entry that node `id` has acknowledged to this leader.
+    /// `term` is that node's current term. Returns 0 if this node does not lead, or if this node's
+    /// term is older than `term`, because a later leader may then have truncated the other node's
+    /// log.
     fn acknowledged(&self, id: NodeId, term: u64) -> u64 {
         let metrics = self.core.metrics.borrow();
         if metrics.current_term < term {
@@ -306,7 +310,8 @@ impl Gossip {
         log.map_or(0, |log| log.index)
     }
 
-    /// Returns what this node remembers of a member's process runs.
+    /// Returns what this node remembers about a member: when the member last started, and how much
+    /// of the log it held then and since.
     fn process_run(&self, id: NodeId) -> Option<ProcessRun> {
         self.peers.lock().unwrap_or_else(PoisonError::into_inner).get(&id).map(|status| status.run)
     }
@@ -325,9 +330,9 @@ impl Gossip {
         self.check_not_rolled_back(response.held_before)
     }
 
-    /// Stops this node if its log ended before `held_before` at startup. That is the last entry
-    /// that a peer knows it held earlier, so its disk must have been rolled back. Returns false in
-    /// that case.
+    /// Stops this node and returns false if its disk was rolled back. `held_before` is the index of
+    /// the last log entry that a peer knows this node held before it restarted, so the disk was
+    /// rolled back if the log ended before that index at startup.
     fn check_not_rolled_back(&self, held_before: u64) -> bool {
         let (node, actual_last_entry) = (self.core.node, self.run.last_entry);
         let may_continue = held_before <= actual_last_entry;
@@ -342,7 +347,8 @@ impl Gossip {
     }
 
     /// Keeps an unfit node from leading. A node with a skewed clock neither campaigns nor stays
-    /// leader. One with a nearly full disk defers to nodes with free space, if there are any.
+    /// leader. A node with a nearly full disk leaves the leadership to nodes with free space, if
+    /// there are any.
     fn check_fitness(&self) {
         let voters = members::voters(&self.core.metrics.borrow());
         let (skewed, full) = (self.core.clocks.is_skewed(&voters), self.core.gate.is_full());

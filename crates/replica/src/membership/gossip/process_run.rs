@@ -22,13 +22,14 @@ pub(crate) struct ProcessRunMessage {
     /// The node's current term.
     #[prost(uint64, tag = "4")]
     pub term: u64,
-    /// Whether the node already takes part in consensus, in which case it may have acknowledged new
-    /// entries.
+    /// Whether the node has passed its startup check and takes part in consensus, in which case it
+    /// may have acknowledged new entries since it started.
     #[prost(bool, tag = "5")]
     pub startup_checked: bool,
 }
 
-/// A node's process run, as its peers remember it.
+/// What peers remember about a node's process run (the time from one start of the node to the
+/// next): when it started, and how much of the log the node held.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct ProcessRun {
     /// The node's store ID.
@@ -40,7 +41,8 @@ pub(crate) struct ProcessRun {
     /// The index of the last log entry that the node is known to have held in earlier runs with the
     /// same store.
     pub previous_last_entry: u64,
-    /// The start time of the previous run, whose late messages are ignored.
+    /// The start time of the node's previous process run. Messages from that run that arrive late
+    /// are ignored.
     pub previous_started: u64,
 }
 

@@ -21,8 +21,8 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 use tokio::sync::oneshot;
 
-/// How long a commit notification waits for new entries that it can piggyback on: about the time
-/// that one group of commands takes to commit.
+/// How long the leader delays telling a peer a new commit index, in the hope of sending it together
+/// with new entries. This is about the time that one group of commands takes to commit.
 const COMMIT_NOTIFY_DELAY: Duration = Duration::from_millis(5);
 
 /// The stream of entries and heartbeats to one peer.
@@ -42,14 +42,14 @@ pub(crate) struct AppendStream {
     commit_sent: Option<LogId>,
     /// The send times of the last two requests with entries.
     sent_at: [Option<Instant>; 2],
-    /// The number of appends sent. A pending commit notification is redundant once another append
-    /// is sent.
+    /// The number of appends sent so far. A delayed commit notification is dropped if this count
+    /// changes while it waits, because the newer append carries the commit index.
     count: Arc<AtomicU64>,
 }
 
 /// A request that the peer has not responded to yet.
 pub(crate) struct InFlight {
-    /// The request's previous log ID.
+    /// The ID of the log entry that precedes the request's entries.
     previous: Option<LogId>,
     /// The peer's last entry if the request succeeds.
     last: Option<LogId>,
@@ -98,10 +98,11 @@ impl AppendStream {
         }
     }
 
-    /// Sends entries. If openraft retries while the entries are still in flight, this waits for the
-    /// original request's response instead of resending. It then reports which entries arrived, and
-    /// openraft sends any newer ones itself. A response may therefore be older than openraft
-    /// assumes, so no lease may depend on when openraft last heard from a quorum.
+    /// Sends entries to the peer. If openraft retries while the entries are still in flight, this
+    /// waits for the original request's response instead of resending. It then reports which
+    /// entries arrived, and openraft sends any newer ones itself. A response may therefore be older
+    /// than openraft assumes, so a leader lease must never be based on when openraft last heard
+    /// from a quorum.
     ///
     /// # Errors
     /// Fails if there is no valid response in time.
@@ -121,7 +122,8 @@ impl AppendStream {
                 self.send_heartbeat(request.vote);
             }
             match self.wait_for_response().await {
-                // The conflict concerns the earlier request's previous entry, not this one's.
+                // Ignore a conflict if the request that was in flight started at a different log
+                // position, because it says nothing about the current request.
                 Ok(AppendEntriesResponse::Conflict) if !same_previous => {}
                 Ok(AppendEntriesResponse::Success) | Err(_) => {}
                 Ok(other) => return Ok(other),
@@ -175,8 +177,8 @@ impl AppendStream {
         Ok(response)
     }
 
-    /// Returns the response for entries that the peer already has in whole or in part, or `None` if
-    /// it has none of them.
+    /// Answers `request` without sending it, if the peer is known to have some or all of its
+    /// entries already. Returns `None` if the peer has none of them.
     fn cached_response(
         &self,
         request: &AppendEntriesRequest<RaftTypes>,
@@ -190,8 +192,9 @@ impl AppendStream {
         Some(if whole { AppendEntriesResponse::Success } else { part })
     }
 
-    /// Returns whether more entries are imminent or already sent, and the peer has just confirmed
-    /// everything up to `previous`.
+    /// Returns whether a request without entries can be postponed. It can if more entries were
+    /// already sent or are likely to follow soon, and the peer has just confirmed that it has the
+    /// log up to `previous`.
     fn expects_more_entries(&self, previous: Option<LogId>) -> bool {
         let is_confirmed = |(last, at): (LogId, Instant)| {
             previous <= Some(last) && at.elapsed() < self.heartbeat / 2
@@ -203,9 +206,9 @@ impl AppendStream {
         more && self.matched.is_some_and(is_confirmed)
     }
 
-    /// Delays a commit notification, which openraft sends as a separate append. If more entries
-    /// follow, they carry the commit index, saving one call per group. Otherwise it is sent after
-    /// the delay.
+    /// Sends `request`, which only tells the peer a new commit index, after a short delay. If
+    /// another append is sent during the delay, that append carries the commit index and `request`
+    /// is dropped, which saves one call per group of commands.
     fn notify_commit_later(&self, request: AppendEntriesRequest<RaftTypes>) {
         let notification = self.notify(AppendMessage::from(request));
         let (count, count_before) = (self.count.clone(), self.count.load(Ordering::Relaxed));

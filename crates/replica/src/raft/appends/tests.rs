@@ -142,7 +142,8 @@ async fn commit_index_is_piggybacked_or_sent_after_a_delay() {
         prev_log_id: Some(log_id(index)),
         ..request(1..=1)
     };
-    // After a first group, which may be the only one, the commit index is sent immediately.
+    // After the first entry, there is no sign that more will follow, so the commit index is sent
+    // immediately.
     appends.send(request(1..=1)).await.expect("the peer responds");
     appends.send(committed(1)).await.expect("the peer responds");
     assert_eq!(peer.received.lock().unwrap().len(), 2);

@@ -36,10 +36,11 @@ pub(crate) struct LogStore {
     early_send: Arc<EarlySend>,
     /// The last entry that a durable checkpoint covers, or 0 if there is none.
     checkpointed_index: watch::Receiver<u64>,
-    /// The commit position that has not been written yet. It is written together with the next
-    /// entries, because a separate request would wake the writer once more for each commit. If a
-    /// crash loses it, the node applies those entries again once a leader sends its commit index. A
-    /// former leader does so only after an election (guard G1).
+    /// The newest commit position, if it has not been written to the log yet. It is written
+    /// together with the next entries, because a separate request would wake the log writer once
+    /// more for each commit. If a crash loses it, the node applies the affected entries again once
+    /// a leader sends its commit index. A node that was the leader must wait for an election first
+    /// (guard G1 in the module documentation).
     committed: Option<LogId>,
 }
 
@@ -97,8 +98,9 @@ impl EntryReader {
     }
 }
 
-/// Checks that a node that supports level `supported` can apply the entries after `covered`.
-/// Corrupt entries are reported later, when they are applied.
+/// Checks that a node that supports feature level `supported` can apply the log entries after index
+/// `covered`, the last one that the checkpoint includes. Corrupt entries are reported later, when
+/// they are applied.
 ///
 /// # Errors
 /// [`StartError::Newer`] for the first entry that needs a newer version.
@@ -145,12 +147,13 @@ fn decode(index: u64, payload: Payload) -> Result<Entry, String> {
     }
 }
 
-/// Encodes a log ID as a purge or committed mark.
+/// Encodes a log ID as the bytes that the store keeps to record how far the log is purged or
+/// committed.
 fn mark(log_id: &LogId) -> Payload {
     Payload::from(LogIdMessage::from(*log_id).encode_to_vec())
 }
 
-/// Decodes the log ID in a mark.
+/// Decodes the log ID that the store keeps to record how far the log is purged or committed.
 pub(crate) fn read_mark(bytes: &[u8]) -> Result<LogId, String> {
     LogIdMessage::decode(bytes).map(Into::into).map_err(|error| error.to_string())
 }
@@ -225,8 +228,9 @@ impl RaftLogStorage<RaftTypes> for LogStore {
             return Ok(None);
         };
         let mut message = VoteMessage::decode(&bytes[..]).map_err(read_error)?;
-        // Guard G1: read this node's vote for itself as uncommitted. This affects only restarts,
-        // because openraft reads the vote once, at startup.
+        // Read this node's vote for itself as uncommitted, so that a restarted leader must win a
+        // new election before it leads again (guard G1). This affects only restarts, because
+        // openraft reads the vote once, at startup.
         if message.node == self.node {
             message.committed = false;
         }

@@ -1,4 +1,6 @@
-//! Tests guards G1 to G3 individually.
+//! Tests the raft log's three safety rules, which `raft::log` documents as guards G1 to G3: a
+//! restarted leader must be re-elected, entries are purged only after a checkpoint, and reads never
+//! have gaps.
 
 use crate::raft::config::{Entry, LogId, Proposal, Vote};
 use crate::raft::log::LogStore;

@@ -139,7 +139,8 @@ impl TaskFailures {
         all
     }
 
-    /// Returns this node's part of [`TaskFailures::recent`].
+    /// Returns this node's own tasks that failed recently or are stalled: its part of
+    /// [`TaskFailures::recent`].
     pub(crate) fn local(&self) -> Vec<TaskFailure> {
         let lists = self.lists();
         let all = lists.local.values();

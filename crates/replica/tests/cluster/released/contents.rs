@@ -1,4 +1,5 @@
-//! What the level 8 data set must contain, so that its digest depends on every type of record.
+//! Lists what the compatibility data set for feature level 8 must contain, so that its digest
+//! depends on every type of record.
 
 use ledger::model::{
     AgendaId, CalendarOwner, CommitmentId, FacilityId, FacilityStatus, OrderId, PersonStatus,

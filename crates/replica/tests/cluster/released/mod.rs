@@ -1,6 +1,7 @@
-//! Opens a data set of every released storage format, with the clock frozen at the data set's last
-//! timestamp. Checkpoint, log, journal and index must yield exactly the state and journal that the
-//! release had. `tests/compatibility/release.sh` creates a data set.
+//! Opens a stored data set of every released storage format, with the clock frozen at the data
+//! set's last timestamp. Its checkpoint, log, journal and index must yield exactly the state and
+//! journal that the release which wrote them had. `tests/compatibility/release.sh` creates a data
+//! set.
 
 mod contents;
 
@@ -116,7 +117,8 @@ async fn replay(set: &Path) -> Arc<Ledger> {
         assert_eq!(replica.check_integrity().journal_revision, revision);
         ledger
     };
-    // Once with the stored index, and once with an index rebuilt from the journal.
+    // Run the check once with the stored history index, and once with an index rebuilt from the
+    // journal.
     check(Box::new(DirectoryStorage { path: data.join("index") })).await;
     check(Box::new(MemoryStorage)).await
 }

@@ -1,5 +1,6 @@
-//! A synthetic country as a [`World`]: wards that are full, have stopped reporting or over-report,
-//! partly blocked schedules, and insured people.
+//! A synthetic country for ranking tests, built as a [`World`]. It has wards that are full, have
+//! stopped reporting or report more beds than they have, as well as partly blocked schedules and
+//! insured people.
 
 use super::world::{MINUTE, START, World};
 use ledger::Operation;
@@ -15,10 +16,11 @@ use synthetic::{Pattern, SeededRng, SyntheticCountry};
 /// The number of days for which schedules are published.
 pub const DAYS: u16 = 14;
 
-/// Ward reports are spread over this many minutes, so the earliest have expired by the end.
+/// The wards report at times spread over this many minutes, so that by the end the earliest reports
+/// are too old for those wards to be offered.
 const MINUTES: u64 = 150;
 
-/// The number of insured people. Their consents differ.
+/// The number of insured people. Each gets a random consent, or none.
 const PEOPLE: u8 = 120;
 
 /// A synthetic country and the people who search for places in it.
@@ -159,7 +161,8 @@ impl Country {
         }
     }
 
-    /// Registers a person who consents to no institution, all of them or a few, for hours or days.
+    /// Registers an insured person and gives them, at random, no consent, a consent for all
+    /// institutions, or a consent for a few. A consent lasts from an hour to 20 days.
     fn person(&mut self, number: NonZeroU8) -> PersonId {
         let own = *self.rng.pick(&self.institutions);
         let person = self.world.insured(number, own);

@@ -103,7 +103,8 @@ fn ranking_matches_exhaustive_scan_in_synthetic_country() {
         let world = &country.world;
         let search = |query: &Query| rank(atlas, &world.ledger, query, world.now).candidates;
         if number % 5 == 0 {
-            // Treat every candidate as having declined.
+            // Mark every service that the search finds as having declined, so that the search below
+            // must skip them.
             query.skipped_services = search(&query).iter().map(|found| found.service).collect();
             query.skipped_services.sort_unstable();
         }

@@ -1,4 +1,5 @@
-//! Checks that the lazy search always returns the same order as an exhaustive scan.
+//! Checks that `rank`, which stops searching early, always returns the same order as an exhaustive
+//! scan.
 
 use super::world::{START, World, bed_need};
 use crate::geo::sphere;
@@ -65,8 +66,9 @@ fn free(world: &World, need: NeedKind, candidate: &Candidate) -> u32 {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(256))]
 
-    /// Uses wards anywhere on the globe with varying numbers of free beds and report times, with
-    /// and without measured travel times between their municipalities.
+    /// Checks that `rank` agrees with an exhaustive scan. The wards are anywhere on the globe, with
+    /// varying numbers of free beds and report times, and with or without measured travel times
+    /// between their municipalities.
     #[test]
     fn ranking_matches_exhaustive_scan(
         places in proptest::collection::vec(
@@ -80,7 +82,8 @@ proptest! {
         let mut places = places;
         places.sort_by_key(|(.., at)| *at);
         for (longitude, latitude, available, at) in places {
-            // Reports span two and a half hours, so the earliest have expired by the end.
+            // The reports span two and a half hours, so by the end the earliest are too old for
+            // those wards to be offered.
             world.now = world.now.max(START.plus_seconds(at * 60));
             let service = world.beds(0, 0);
             let facility = world.ledger.service(service).expect("registered").facility;

@@ -7,7 +7,8 @@ use ledger::Operation;
 use ledger::model::{CommitmentId, Place, Routing, ServiceId};
 use ledger::operations::Arrive;
 
-/// Sets up two wards, the first slightly nearer, and checks that a weight reverses their order.
+/// Sets up two wards, the first slightly nearer. Checks that the nearer one ranks first with all
+/// penalty weights at zero, and second after applying `prepare` and `set_weight`.
 fn check(
     prepare: impl FnOnce(&mut World, ServiceId),
     set_weight: impl FnOnce(&mut Routing),

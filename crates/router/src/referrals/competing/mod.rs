@@ -6,8 +6,9 @@ use crate::referrals::search::current_query;
 use ledger::View;
 use ledger::model::{Moment, Referral, ReferralId, ServiceId};
 
-/// The maximum number of waiting referrals to check, nationwide. If there are more, the decision is
-/// left to the worker, which plans all of them in queue order.
+/// The maximum number of referrals ahead in the nationwide queue that `has_competing_referral`
+/// checks. If there are more, it assumes that one competes, and the place is left to the background
+/// worker, which plans all referrals in queue order.
 const COMPETING_MAX: usize = 256;
 
 /// Returns whether a referral ahead of this one in the queue could use a place at this service.

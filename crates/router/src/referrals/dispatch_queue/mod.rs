@@ -1,8 +1,9 @@
-//! The dispatch queue: selects the searching referrals to plan now, and tracks those already
-//! planned.
+//! The dispatch queue: selects which searching referrals to plan offers for now, and tracks those
+//! already planned.
 //!
-//! This state is safe to lose at any time: each proposal carries its round, and the ledger rejects
-//! duplicates.
+//! This state is safe to lose at any time. Each proposal of offers carries the referral's round (a
+//! counter of its changes), and the ledger rejects a proposal for an outdated round, so planning
+//! twice does no harm.
 
 use crate::geo::service_index::ServiceIndex;
 use crate::limits::{PLANNED_MAX, REFERRALS_SCANNED_MAX, SCANNED_REFERRALS_CACHED_MAX};
@@ -18,8 +19,9 @@ use std::time::Duration;
 /// services of its class have free capacity, or if it is next in line for a freed place.
 const REPLAN_INTERVAL: Duration = Duration::from_secs(5);
 
-/// A rejected proposal is retried after this delay. By then the view includes the conflicting
-/// change, and a proposal that is always rejected costs little.
+/// The delay before planning a referral again after its proposal was rejected. It is long enough
+/// for the view to include the change that caused the rejection, and keeps a proposal that is
+/// always rejected from using much CPU.
 const RETRY_DELAY: Duration = Duration::from_millis(200);
 
 /// Tracks which referrals have been planned. Times come from a monotonic clock.
@@ -37,7 +39,7 @@ pub struct DispatchQueue {
 struct Attempt {
     /// The number of services of the referral's class that had free capacity at the time.
     available_services: usize,
-    /// The referral's round at the time.
+    /// The referral's round (its count of changes) at the time of the attempt.
     round: u32,
     /// The latest time at which the referral is planned again.
     retry_at: Duration,
@@ -48,7 +50,8 @@ struct Attempt {
 pub struct PlannedOffers {
     /// The proposals in queue order: most urgent and longest waiting first.
     pub proposals: Vec<MakeOffers>,
-    /// Whether more referrals may be due immediately.
+    /// Whether the pass stopped at `PLANNED_MAX` referrals, so that another pass should run
+    /// immediately.
     pub has_more: bool,
 }
 
@@ -65,8 +68,8 @@ impl DispatchQueue {
         self.plan_with(index, view, now, clock, &mut |id| plan(index, view, id, now))
     }
 
-    /// Like [`DispatchQueue::plan`], but the caller plans each referral, so it can isolate one that
-    /// fails.
+    /// Like [`DispatchQueue::plan`], but calls `plan_one` to plan each referral, so that the caller
+    /// can keep one referral's failure from affecting the others.
     pub fn plan_with(
         &mut self,
         index: &ServiceIndex,

@@ -64,10 +64,12 @@ fn referral_is_replanned_only_when_due() {
     queue.schedule_retry(&[referral], Duration::from_secs(5));
     assert!(world.plan_pass(&mut queue, 5).is_empty());
     assert_eq!(referral_ids(&world.plan_pass(&mut queue, 6)), [0]);
-    // More services have free capacity than at the last attempt.
+    // A new ward with free beds makes the referral due again, because more services have free
+    // capacity than at the last attempt.
     world.beds(2, 5);
     assert_eq!(referral_ids(&world.plan_pass(&mut queue, 7)), [0]);
-    // The referral has advanced to a new round.
+    // The referral is also due again when its round changes: here an offer is made and then
+    // expires.
     let proposal = world.plan_pass(&mut queue, 13).remove(0);
     let command = Command::unkeyed(Operation::MakeOffers(proposal));
     world.ledger.apply(world.now, &[command], &mut Vec::new());

@@ -11,8 +11,8 @@ use ledger::model::{FacilityId, Moment, Overcapacity, Text};
 /// The policy's overcapacity rule, applied to one referral.
 pub(crate) struct OvercapacityRule<'a> {
     pub policy: &'a Overcapacity,
-    /// The referring facility. It is excluded, because it would not refer the patient if it had a
-    /// place.
+    /// The referring facility. Its full wards are not candidates, because it would not have
+    /// referred the patient if it could take them.
     pub origin: Option<FacilityId>,
 }
 
@@ -52,8 +52,9 @@ impl OvercapacityRule<'_> {
                 ranking.excluded = including_full.excluded;
             }
         }
-        // If the nearest place is taken in the meantime, plan again instead of sending the patient
-        // to a fallback hours away.
+        // Drop candidates that are much farther than the nearest one. If the nearest place is taken
+        // before the offer is applied, it is better to plan again than to send the patient hours
+        // away.
         if let Some(nearest) = ranking.candidates.first().map(travel_seconds) {
             ranking
                 .candidates

@@ -29,7 +29,8 @@ impl World {
 
 #[test]
 fn emergency_is_placed_in_nearest_suitable_ward() {
-    // All wards but one are full. `expected` is the number of candidates and whether they are over
+    // Sets up two full wards and, unless `free_at` is 0, a ward with a free bed `free_at`
+    // kilometres away. `expected` is the number of candidates offered and whether they are over
     // capacity.
     #[track_caller]
     fn check(triage: Triage, way_seconds: u32, free_at: i32, expected: (usize, bool)) {

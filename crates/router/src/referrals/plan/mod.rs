@@ -22,7 +22,8 @@ use ledger::operations::{InitialOffering, MakeOffers, RequestReferral};
 #[must_use]
 pub fn plan(index: &ServiceIndex, view: &View, id: ReferralId, now: Moment) -> Option<MakeOffers> {
     let referral = view.referral(id)?;
-    // The ledger would reject the offers until the patient's other referral ends.
+    // Another referral of this patient already has a place of the same kind, so the ledger would
+    // reject any offers until that changes.
     if view.blocking_referral(id).is_some() {
         return None;
     }
@@ -31,9 +32,9 @@ pub fn plan(index: &ServiceIndex, view: &View, id: ReferralId, now: Moment) -> O
     Some(MakeOffers { referral: id, round: referral.round, offering })
 }
 
-/// Returns the offers to attach to a new referral request: those that the planner would propose
-/// right afterwards. The offering is empty if another patient who could use the place has waited
-/// longer.
+/// Returns the offers to attach to a new referral request, which are those that the background
+/// worker would otherwise propose right after the request. The offering is empty if a patient who
+/// is ahead in the queue could use the place.
 #[must_use]
 pub fn plan_initial_offers(
     index: &ServiceIndex,

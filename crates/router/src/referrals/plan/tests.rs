@@ -195,7 +195,8 @@ fn declined_offer_moves_to_next_ward_then_retries_all() {
     assert_eq!(empty_result.decision.excluded[0].reason, Exclusion::Passed as u16);
     world.now = world.now.plus_seconds(60);
     assert_eq!(world.plan(id), None);
-    // After the answer timeout, they get another offer.
+    // Once the time allowed for answering an offer has passed, the wards that declined can get
+    // another offer.
     world.now = world.now.plus_seconds(1_800);
     let again = world.plan_and_apply(id);
     assert!(again.widened);
@@ -427,7 +428,8 @@ fn emergency_is_moved_to_bed_nearer_than_the_held_one() {
         assert_eq!(world.ledger.violation(), None);
     }
     check(40, &[5], Triage::Red, 1);
-    // A bed farther than the held one never qualifies, even if the nearer one is taken.
+    // The bed 60 km away is farther than the held one, so it is not offered even as a fallback for
+    // the bed 5 km away.
     check(40, &[5, 60], Triage::Red, 1);
     check(5, &[40], Triage::Red, 0);
     check(40, &[5], Triage::Yellow, 0);

@@ -12,13 +12,14 @@ pub(crate) struct SearchBoundary {
     reach: SearchRadius,
     /// The current maximum travel time, in seconds.
     travel_seconds: u32,
-    /// Whether to wait before widening, even if no place is found.
+    /// Whether the policy sets a delay before the radius widens. If not, it widens as soon as a
+    /// search finds no place.
     waits_before_widening: bool,
 }
 
 impl SearchBoundary {
-    /// Returns the radius, or `None` for the whole country. The whole country is also searched once
-    /// the referral has been escalated.
+    /// Returns the referral's current search radius, or `None` if the whole country is to be
+    /// searched, as it always is once the referral has been escalated.
     pub fn new(
         reach: &SearchRadius,
         referral: &Referral,
@@ -36,10 +37,10 @@ impl SearchBoundary {
         self.travel_seconds
     }
 
-    /// Ranks the places within the radius. If there are none, widens the search immediately, unless
-    /// the policy requires a wait before widening. That wait is skipped if the radius contains
-    /// services that had a place but declined. On return, `query` holds the radius that was
-    /// searched.
+    /// Ranks the places within the radius. If there are none, widens the radius and tries again,
+    /// unless the policy requires a wait before widening. The radius widens without that wait if it
+    /// contains services that had a free place but declined. On return, `query` holds the radius
+    /// that was searched last.
     pub fn rank(
         &self,
         index: &ServiceIndex,

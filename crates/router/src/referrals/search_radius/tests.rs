@@ -96,7 +96,8 @@ fn overdue_referral_is_searched_nationwide() {
     let mut world = world(SearchRadius { widen_after, ..REACH }, 300);
     let id = world.refer(Triage::Green);
     assert_eq!(world.plan_and_apply(id).candidates, []);
-    // The maximum wait for a green patient is two hours.
+    // A green referral is escalated after two hours without a place, and from then on the whole
+    // country is searched.
     world.now = world.now.plus_seconds(7_201);
     let far = world.beds(300, 1);
     assert_eq!(world.plan_and_apply(id).decision.rows[0].service, far);
@@ -111,8 +112,8 @@ fn no_free_bed_anywhere_is_recorded_as_nationwide_result() {
     let id = world.refer(Triage::Green);
     assert_eq!(world.plan_and_apply(id).candidates, []);
     assert_eq!(radius_hours(&world, id), None);
-    // A distant bed becomes free. It is outside the current radius, and the empty result is already
-    // recorded.
+    // A distant bed becomes free, but nothing is proposed: the bed is outside the current radius,
+    // and a result of "no place" is already recorded.
     world.beds(300, 1);
     assert_eq!(world.plan(id), None);
 }

@@ -68,7 +68,8 @@ impl Inode {
     /// blocks survives, and the others are missing, zeroed or garbled.
     pub(super) fn power_cut(&mut self, rng: &mut Random) {
         self.in_flight = 0;
-        // The new length may have become durable before the data.
+        // Half of the time, the file keeps its new length even if the data is lost, because a real
+        // disk can store the length first.
         let keeps_length = rng.percent_chance(50) && !self.changes.is_empty();
         let block_size = if rng.percent_chance(50) { 512 } else { 4096 };
         let survival_percent = [0, 20, 50, 80, 100][rng.below(5) as usize];

@@ -136,9 +136,10 @@ impl MemoryDisk {
         self.state().faults.fake_syncs = fake;
     }
 
-    /// Keeps the last sync in flight after it returns, until [`MemoryDisk::complete_syncs`], so
-    /// that a power cut can still interrupt it. This is for simulators in which code runs in zero
-    /// time and the duration of its syncs elapses afterwards, before the result is reported.
+    /// While `defer` is set, the last sync stays unfinished after its call returns, until
+    /// [`MemoryDisk::complete_syncs`], so that a power cut can still interrupt it. Simulators need
+    /// this because they run code in zero simulated time, and only afterwards let the duration of
+    /// its syncs pass, before they report the result.
     pub fn set_defer_syncs(&self, defer: bool) {
         self.state().faults.defer_syncs = defer;
     }
@@ -153,7 +154,8 @@ impl MemoryDisk {
         self.state().inodes.values().any(Inode::is_syncing)
     }
 
-    /// Calls `hook` before each write and sync, for a simulator to account for their time.
+    /// Sets a `hook` that is called before each write and sync, so that a simulator can account for
+    /// the time that these operations take.
     pub fn set_hook(&self, hook: Option<OperationHook>) {
         self.state().faults.hook = hook;
     }

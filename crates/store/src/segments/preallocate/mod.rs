@@ -9,9 +9,9 @@ use crate::error::StoreError;
 use crate::limits::PREALLOCATE_SYNCS_MIN;
 
 impl Segments {
-    /// Writes more zeros once the records have used up the previous ones. The next sync makes the
-    /// zeros durable. If the zeros do not fit on the disk, they are removed again, so that the
-    /// remaining space is left for records.
+    /// Preallocates more space by writing zeros, once records have filled the previously
+    /// preallocated space. The next sync makes the zeros durable. If the zeros do not fit on the
+    /// disk, they are removed again, so that the remaining space is left for records.
     pub(super) fn preallocate(&mut self) -> Result<(), StoreError> {
         let (active, step) = (&mut self.active, self.stream.preallocate_bytes);
         let end = (active.written + step).min(self.stream.segment_bytes);

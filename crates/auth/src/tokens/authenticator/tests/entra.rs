@@ -61,7 +61,8 @@ async fn id_tokens_and_unauthorised_applications_are_rejected() {
         (json!({ "preferred_username": "sample@hospital.example" }), AuthError::WrongTokenType),
         (json!({ "azp": API }), AuthError::WrongTokenType),
         (json!({ "azpacr": "1", "nonce": "1" }), AuthError::WrongTokenType),
-        // Any application of the tenant can get a token without roles.
+        // Entra ID gives a token without roles to any application of the tenant, so such a token
+        // must be rejected.
         (json!({ "azpacr": "1", "roles": null }), AuthError::NoRole),
         (json!({ "azpacr": "1", "life": 86_701 }), AuthError::Malformed),
         (json!({ "scp": "access", "azpacr": "0", "life": 86_700 }), AuthError::Malformed),

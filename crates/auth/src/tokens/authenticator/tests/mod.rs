@@ -82,7 +82,8 @@ async fn every_supported_algorithm_is_verified() {
             authenticator.check(&without_key_id, None).await.is_ok(),
             "{algorithm} without a key id"
         );
-        // Change a middle character: the last one's low bits may be padding.
+        // Corrupt a character in the middle of the signature. Changing the last character might
+        // have no effect, because its low bits may be base64 padding.
         let (head, tail) = token.split_at(token.len() - 20);
         let changed = if tail.starts_with('A') { "B" } else { "A" };
         let forged = format!("{head}{changed}{}", &tail[1..]);

@@ -145,7 +145,8 @@ async fn callers_file_is_reloaded_unless_invalid() {
             .expect("write the callers file");
         tokio::time::sleep(FILE_INTERVAL * 3 / 2)
     };
-    // Cached keys survive a reload, because the issuer may be down.
+    // Make the issuer unresponsive, to check that its cached keys survive a reload of the `callers`
+    // file.
     world.configure(|answer| answer.delay = Duration::from_secs(60));
     write("trust_loopback = 7".to_owned()).await;
     assert!(!world.authenticator.trust_loopback());
