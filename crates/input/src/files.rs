@@ -36,7 +36,7 @@ pub fn text(file: &Path, bytes_max: usize) -> Result<String, LocalError> {
         Err(other) => table::encoding::decode(other.as_bytes()).into_owned(),
     };
     match text.contains(char::REPLACEMENT_CHARACTER) {
-        true => Err(invalid_texts(file, t!("cli-corrupt-characters").into())),
+        true => Err(invalid(file, t!("cli-corrupt-characters").into())),
         false => Ok(table::encoding::to_nfc(text)),
     }
 }
@@ -95,13 +95,8 @@ pub fn write_secret(file: &Path, bytes: &[u8]) -> Result<(), LocalError> {
     write_all().map_err(|error| LocalError::Unwritable { file: display_name(file), error })
 }
 
-/// Returns an invalid-file error from a bilingual message. Same as [`invalid_texts`].
-pub fn invalid(file: &Path, problem: Texts<String>) -> LocalError {
-    invalid_texts(file, problem)
-}
-
 /// Returns an invalid-file error from a bilingual message.
-pub fn invalid_texts(file: &Path, problem: Texts<String>) -> LocalError {
+pub fn invalid(file: &Path, problem: Texts<String>) -> LocalError {
     LocalError::InvalidFile { file: display_name(file), problem }
 }
 

@@ -141,7 +141,7 @@ impl Provider {
         let mut form = vec![("scope", scope)];
         form.extend(pkce.challenge());
         form.extend(resource.map(|resource| ("resource", resource)));
-        self.into_result(self.post_form(address, form)?)
+        self.unwrap_response(self.post_form(address, form)?)
     }
 
     /// Polls until the code is confirmed, and returns the tokens.
@@ -171,7 +171,7 @@ impl Provider {
                     interval += POLL_INTERVAL
                 }
                 Ok(ProviderResponse::Refused { error, .. }) if error == "expired_token" => break,
-                Ok(response) => return self.into_result(response),
+                Ok(response) => return self.unwrap_response(response),
                 // Back off and retry if the provider is temporarily unavailable.
                 Err(error) => (failure, interval) = (error, interval * 2),
             }
@@ -200,7 +200,7 @@ impl Provider {
         let mut form = vec![("grant_type", "authorization_code"), ("code", code)];
         form.extend([("code_verifier", verifier), ("redirect_uri", redirect)]);
         form.extend(resource.map(|resource| ("resource", resource)));
-        self.into_result(self.post_form(&self.endpoints.token_endpoint, form)?)
+        self.unwrap_response(self.post_form(&self.endpoints.token_endpoint, form)?)
     }
 
     /// Exchanges a refresh token for new tokens.
@@ -209,7 +209,7 @@ impl Provider {
     /// If the provider does not respond, or rejects the token so that the user must sign in again.
     pub fn refresh_tokens(&self, refresh: &str) -> Result<Tokens, SignInError> {
         let form = vec![("grant_type", "refresh_token"), ("refresh_token", refresh)];
-        self.into_result(self.post_form(&self.endpoints.token_endpoint, form)?)
+        self.unwrap_response(self.post_form(&self.endpoints.token_endpoint, form)?)
     }
 
     /// Revokes a refresh token, if the provider supports that (RFC 7009).
@@ -234,7 +234,7 @@ impl Provider {
         serde_json::from_str(text.reveal()).map_err(unexpected)
     }
 
-    fn into_result<T>(&self, response: ProviderResponse<T>) -> Result<T, SignInError> {
+    fn unwrap_response<T>(&self, response: ProviderResponse<T>) -> Result<T, SignInError> {
         match response {
             ProviderResponse::Given(response) => Ok(response),
             ProviderResponse::Refused { error, error_description } => {

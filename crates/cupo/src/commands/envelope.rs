@@ -146,7 +146,7 @@ pub(super) async fn run(
         EnvelopeCommand::Seal { file, key, of, note, to } => {
             let plaintext = Zeroizing::new(if *note {
                 let text = Zeroizing::new(files::text(file, ENVELOPE_PLAINTEXT_BYTES_MAX)?);
-                Note::parse(&text).map_err(|error| files::invalid_texts(file, error.texts()))?;
+                Note::parse(&text).map_err(|error| files::invalid(file, error.texts()))?;
                 text.as_bytes().to_vec()
             } else {
                 files::bytes(file, ENVELOPE_PLAINTEXT_BYTES_MAX)?

@@ -136,7 +136,7 @@ fn read_token(file: &Path) -> Result<Tokens, LocalError> {
             if claims.expires_at().is_some_and(|expiry| expiry <= tables::now().seconds()) =>
         {
             let texts = t!("cli-token-expired");
-            Err(files::invalid_texts(file, texts.into()))
+            Err(files::invalid(file, texts.into()))
         }
         Some(_) => Ok(Tokens { access: text.into(), refresh: None }),
         None => Err(no_token(file)),
@@ -146,7 +146,7 @@ fn read_token(file: &Path) -> Result<Tokens, LocalError> {
 /// Returns the error for a file that does not contain a token.
 pub(super) fn no_token(file: &Path) -> LocalError {
     let problem = t!("cli-not-token-jwt").into();
-    files::invalid_texts(file, problem)
+    files::invalid(file, problem)
 }
 
 /// Returns the identity provider given in the arguments, or else the one that this context used

@@ -104,13 +104,13 @@ sheet! {
 pub fn run(common: &GlobalOptions, command: &TokenCommand) -> Result<Exit, CommandError> {
     match command {
         TokenCommand::Keys(TokenKeys::New { cluster, to }) => {
-            let read_issuer = BuiltInIssuer::generate(cluster).map_err(issuer_error)?;
-            files::write_secret(to, read_issuer.to_text().as_bytes())?;
-            writeln!(io::stdout(), "{}", read_issuer.name())?;
+            let issuer = BuiltInIssuer::generate(cluster).map_err(issuer_error)?;
+            files::write_secret(to, issuer.to_text().as_bytes())?;
+            writeln!(io::stdout(), "{}", issuer.name())?;
         }
         TokenCommand::Keys(TokenKeys::Rotate { keys }) => {
-            let read_issuer = read_issuer(keys)?.rotated().map_err(issuer_error)?;
-            let replaced = files::replace(keys, read_issuer.to_text().as_bytes());
+            let issuer = read_issuer(keys)?.rotated().map_err(issuer_error)?;
+            let replaced = files::replace(keys, issuer.to_text().as_bytes());
             let file = keys.display().to_string();
             replaced.map_err(|error| LocalError::Unwritable { file, error })?;
         }
@@ -144,7 +144,7 @@ fn token_subject(args: &TokenIssue) -> Result<TokenClaims, CommandError> {
     }
     let bound_to = |file: &PathBuf| {
         binding(&files::bytes(file, RESPONSE_BYTES_MAX)?)
-            .ok_or_else(|| files::invalid_texts(file, t!("cli-contains-neither-pem").into()))
+            .ok_or_else(|| files::invalid(file, t!("cli-contains-neither-pem").into()))
     };
     Ok(TokenClaims {
         author: author.ok_or_else(|| issuer_error(IssuerError::PrincipalTooLarge))?,

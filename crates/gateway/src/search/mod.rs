@@ -59,14 +59,14 @@ impl GatewayState {
     ) -> Result<v1::SearchPlacesResponse, ApiError> {
         let now = self.now(view);
         let query = Query { booker, availability_only: true, ..query(view, input, now)? };
-        let parse_candidate_view = parse_candidate_view(input.view)?;
+        let detail = parse_candidate_view(input.view)?;
         check_person_exists(view, &query.requester, now)?;
         let index = self.service_index.get(view).await;
         // Only the basic view needs the router to count free slots. The full view counts them per
         // day below.
-        let count_free_slots = parse_candidate_view == CandidateView::Basic;
+        let count_free_slots = detail == CandidateView::Basic;
         let ranking = router::rank(&index, view, &Query { count_free_slots, ..query.clone() }, now);
-        if parse_candidate_view == CandidateView::Basic {
+        if detail == CandidateView::Basic {
             return Ok(response(view, &ranking, |matched| basic_candidate(view, matched)));
         }
         let remedies = router::remedies(&index, view, &query, now, &ranking);

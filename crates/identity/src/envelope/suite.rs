@@ -84,7 +84,7 @@ pub(super) fn unwrap(
 /// Encrypts an envelope's content with ChaCha20-Poly1305. The nonce is zero, which is safe because
 /// each key is used only once.
 pub(super) fn encrypt(key: &[u8; KEY_BYTES], aad: &[u8], plaintext: &[u8]) -> Vec<u8> {
-    let payload = Payload { msg: plaintext, aad: aad };
+    let payload = Payload { msg: plaintext, aad };
     ChaCha20Poly1305::new(key.into())
         .encrypt(&Nonce::default(), payload)
         .expect("an envelope's content is far below the cipher's 256 GiB")
@@ -96,7 +96,7 @@ pub(super) fn decrypt(
     aad: &[u8],
     content: &[u8],
 ) -> Option<Zeroizing<Vec<u8>>> {
-    let payload = Payload { msg: content, aad: aad };
+    let payload = Payload { msg: content, aad };
     let opened = ChaCha20Poly1305::new(key.into()).decrypt(&Nonce::default(), payload);
     opened.ok().map(Zeroizing::new)
 }

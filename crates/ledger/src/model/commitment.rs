@@ -1,5 +1,6 @@
 //! Commitments: holds and bookings, both of which use capacity.
 
+use super::added_field::AddedField;
 use super::catalogue::teleconsultation::Modality;
 use super::cluster::author::Author;
 use super::consent::basis::{Basis, BasisKind};
@@ -7,7 +8,6 @@ use super::ids::{CommitmentId, ReferralId, ServiceId, SlotId};
 use super::moment::{Moment, Revision};
 use super::numbered::numbered;
 use super::people::person::PersonId;
-use super::since::AddedField;
 use super::text::Text;
 use crate::limits::REASON_BYTES_MAX;
 use alloc::sync::Arc;

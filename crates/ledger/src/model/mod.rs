@@ -1,5 +1,6 @@
 //! The domain model: plain data types, one concept per file.
 
+mod added_field;
 pub(crate) mod beds;
 pub(crate) mod catalogue;
 pub(crate) mod cluster;
@@ -12,9 +13,9 @@ pub(crate) mod numbered;
 pub(crate) mod people;
 pub(crate) mod referrals;
 pub(crate) mod schedules;
-mod since;
 mod text;
 
+pub use added_field::AddedField;
 pub use beds::availability::AvailabilitySummary;
 pub use beds::need::{Need, NeedKind};
 pub use beds::ward::{BedCount, ExcessClaim, Registered, Ward, WardReport};
@@ -71,5 +72,4 @@ pub use schedules::quota::{Booker, Quota, Quotas, Session, Sessions, Weekly};
 pub use schedules::schedule::{Closure, Horizon, Offset, Schedule, Shift, Timetable};
 pub use schedules::staffing::{Assignment, Practitioners, Staffing};
 pub use schedules::waiting::{WaitingEntry, WaitingList};
-pub use since::AddedField;
 pub use text::{Text, TextError};

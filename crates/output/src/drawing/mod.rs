@@ -1,17 +1,17 @@
 //! Credential rendering: a QR code for screens and a printable card.
 
 mod card;
-mod drawing;
 mod error;
 mod fonts;
 mod pdf;
+mod shapes;
 mod svg;
 
 pub use card::{card, sheet};
-pub use drawing::{Drawing, Shape};
 pub use error::{MODULE_PIXELS_MAX, PictureError, SHEET_CARDS_MAX};
 pub use fonts::{is_printable, text_width_um};
 pub use pdf::pdf;
+pub use shapes::{Drawing, Shape};
 
 use identity::SignedCredential;
 use qrcode::{Color, EcLevel, QrCode};

@@ -58,7 +58,7 @@ fn read_page(mut batches: Batches, after: Revision) -> Option<CatchUpPage> {
         let Ok(events) = codec::decode_events(&batch.payload) else { break };
         let moment = events.last().map_or_else(Default::default, |event| event.moment);
         (bytes, through) = (bytes + batch.payload.len(), Revision(batch.last));
-        entries.push_back(EventBatch { through: through, moment, events: events.into() });
+        entries.push_back(EventBatch { through, moment, events: events.into() });
     }
     (!entries.is_empty()).then_some(CatchUpPage { entries, batches })
 }

@@ -105,7 +105,7 @@ impl<'a> Evaluator<'a> {
             service: indexed.service,
             facility: indexed.facility,
             distance_metres: metres,
-            cost_inputs: cost_inputs,
+            cost_inputs,
             cost: Cost::of(&cost_inputs, self.routing, self.emergency),
             basis: basis.map(|basis| basis.kind),
             free: service.ward.as_ref().map_or(1, Ward::available),

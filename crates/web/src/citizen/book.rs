@@ -128,8 +128,8 @@ fn location_page(context: &RequestContext<'_>) -> PageResult {
 
 /// Builds the care need from the answers so far.
 pub fn need(context: &RequestContext<'_>) -> Result<v1::Need, PageError> {
-    let location_page = input::location::position(context.fields.text("near"));
-    let location_page = location_page.map_err(|error| context.invalid_input(&error))?;
+    let position = input::location::position(context.fields.text("near"));
+    let position = position.map_err(|error| context.invalid_input(&error))?;
     let before = context.fields.parsed("before").map(ledger::model::Moment::from_seconds);
     let latest = before.unwrap_or(context.now.plus_seconds(AHEAD_DAYS * DAY_SECONDS));
     let latest_time = wire::time::timestamp(latest);
@@ -139,9 +139,8 @@ pub fn need(context: &RequestContext<'_>) -> Result<v1::Need, PageError> {
         ..Default::default()
     };
     let kind = if context.fields.has("remote") { Kind::Teleconsultation } else { Kind::Outpatient };
-    let location_page =
-        v1::Position { latitude: location_page.latitude, longitude: location_page.longitude };
-    Ok(v1::Need { kind: Some(kind(slot)), near: Some(location_page), ..Default::default() })
+    let position = v1::Position { latitude: position.latitude, longitude: position.longitude };
+    Ok(v1::Need { kind: Some(kind(slot)), near: Some(position), ..Default::default() })
 }
 
 async fn place(context: &RequestContext<'_>) -> PageResult {
@@ -385,14 +384,14 @@ pub fn reschedule_url(booking: &BookingView) -> Option<String> {
             Kind::Outpatient(specialty) => (specialty, ""),
             Kind::Teleconsultation(specialty) => (specialty, "1"),
         };
-    let location_page = booking
+    let position = booking
         .facility
         .position
         .map(|position| format!("{:.4},{:.4}", position.latitude, position.longitude));
     let query = Fields::default().with("for", specialty).with("remote", remote);
     Some(
         query
-            .with("near", location_page.unwrap_or_default())
+            .with("near", position.unwrap_or_default())
             .with("move", booking.commitment.id)
             .to_url("book"),
     )

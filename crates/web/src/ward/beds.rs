@@ -184,8 +184,16 @@ pub async fn form(context: &RequestContext<'_>) -> PageResult {
     count_form(context, &ward, count, None)
 }
 
-fn field(state: BedState) -> String {
-    format!("{state:?}").to_lowercase()
+/// Returns the name of the form field that counts beds in this state.
+const fn field(state: BedState) -> &'static str {
+    match state {
+        BedState::Free => "free",
+        BedState::Occupied => "occupied",
+        BedState::Dirty => "dirty",
+        BedState::Cleaning => "cleaning",
+        BedState::Blocked => "blocked",
+        BedState::OutOfOrder => "broken",
+    }
 }
 
 fn count_form(
@@ -197,7 +205,7 @@ fn count_form(
     // If the counts changed since the form was opened, show the current ones, so that stale input
     // is not resubmitted unnoticed.
     let value = |state: BedState| match count.version_token() == context.fields.text("seen") {
-        true => context.fields.text(&field(state)).to_owned(),
+        true => context.fields.text(field(state)).to_owned(),
         false => count.by_state[state as usize].to_string(),
     };
     let content = html! {
@@ -221,7 +229,7 @@ pub async fn submit_count(context: &RequestContext<'_>) -> PageResult {
     let retry = |error: &str| count_form(context, &ward, count, Some(error));
     let mut by_state = [0; 6];
     for state in BedState::ALL {
-        match context.fields.parsed(&field(*state)).filter(|beds| *beds <= BEDS_PER_SERVICE_MAX) {
+        match context.fields.parsed(field(*state)).filter(|beds| *beds <= BEDS_PER_SERVICE_MAX) {
             Some(beds) => by_state[*state as usize] = beds,
             None => {
                 return retry(&t!(

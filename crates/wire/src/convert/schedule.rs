@@ -271,13 +271,11 @@ pub fn numbers_to_bits(
     input: &[impl Into<i64> + Copy],
     max: u16,
 ) -> Result<u8, FieldError> {
-    input.iter().try_fold(0, |numbers_to_bits, number| {
-        Ok(numbers_to_bits | 1 << (in_range(field, *number, 1, max)? - 1))
-    })
+    input.iter().try_fold(0, |bits, number| Ok(bits | 1 << (in_range(field, *number, 1, max)? - 1)))
 }
 
-fn bits_to_numbers<T: From<u8>>(numbers_to_bits: u8) -> Vec<T> {
-    (0..7_u8).filter(|bit| numbers_to_bits & 1 << bit != 0).map(|bit| T::from(bit + 1)).collect()
+fn bits_to_numbers<T: From<u8>>(bits: u8) -> Vec<T> {
+    (0..7_u8).filter(|bit| bits & 1 << bit != 0).map(|bit| T::from(bit + 1)).collect()
 }
 
 /// Returns the dates and times of an extra session.

@@ -78,8 +78,7 @@ ledger::rejections!(metadata);
 fn camel_case_key(field: &str) -> String {
     let mut words = field.split('_');
     let first = words.next().unwrap_or_default().to_owned();
-    words
-        .fold(first, |camel_case_key, word| camel_case_key + &word[..1].to_uppercase() + &word[1..])
+    words.fold(first, |key, word| key + &word[..1].to_uppercase() + &word[1..])
 }
 
 fn strip_prefix(name: &'static str, prefix: &str) -> &'static str {

@@ -154,12 +154,12 @@ sheet! {
 pub(crate) fn key(command: &CredentialKey) -> Result<Exit, CommandError> {
     match command {
         CredentialKey::New { to } => {
-            let read_issuer = Issuer::generate(&random_bytes::<KEY_BYTES>()?);
-            files::write_secret(to, read_issuer.to_text().as_bytes())?;
-            writeln!(std::io::stdout(), "{}", read_issuer.key_id())?;
+            let issuer = Issuer::generate(&random_bytes::<KEY_BYTES>()?);
+            files::write_secret(to, issuer.to_text().as_bytes())?;
+            writeln!(std::io::stdout(), "{}", issuer.key_id())?;
         }
         CredentialKey::Publish { key, with, from, until, honoured_until } => {
-            let read_issuer = read_issuer(key)?;
+            let issuer = read_issuer(key)?;
             let mut keys: Vec<PublishedKey> = match with {
                 Some(file) => read_published_keys(file)?.iter().cloned().collect(),
                 None => Vec::new(),
@@ -167,7 +167,7 @@ pub(crate) fn key(command: &CredentialKey) -> Result<Exit, CommandError> {
             let invalid = |error: PublishedKeysError| files::invalid(key, error.texts());
             let (from, until, honoured) =
                 (day_or_today(*from)?, day(*until)?, day(*honoured_until)?);
-            keys.push(PublishedKey::of(&read_issuer, from, until, honoured).map_err(invalid)?);
+            keys.push(PublishedKey::of(&issuer, from, until, honoured).map_err(invalid)?);
             let keys = PublishedKeys::new(keys).map_err(invalid)?;
             std::io::stdout().write_all(keys.to_text().as_bytes())?;
         }
@@ -177,7 +177,7 @@ pub(crate) fn key(command: &CredentialKey) -> Result<Exit, CommandError> {
 
 /// Signs an issued credential, read from the output of `credential issue` or from the registry.
 pub(crate) async fn sign(context: &Context, args: &CredentialSign) -> Result<Exit, CommandError> {
-    let read_issuer = read_issuer(&args.key)?;
+    let issuer = read_issuer(&args.key)?;
     let (number, generation, until) = match &args.issued {
         Some(file) => issued(file)?,
         None => {
@@ -199,10 +199,9 @@ pub(crate) async fn sign(context: &Context, args: &CredentialSign) -> Result<Exi
         expires: expires.ok_or(LocalError::NoCredential)?,
     };
     let midnight = if args.for_others { Midnight::Mexico } else { Midnight::Utc };
-    let read_signed_credential = read_issuer.issue_until(credential, midnight);
-    let read_signed_credential =
-        read_signed_credential.map_err(|error| LocalError::impossible(error.texts()))?;
-    writeln!(std::io::stdout(), "{}", read_signed_credential.to_text())?;
+    let signed = issuer.issue_until(credential, midnight);
+    let signed = signed.map_err(|error| LocalError::impossible(error.texts()))?;
+    writeln!(std::io::stdout(), "{}", signed.to_text())?;
     Ok(Exit::Success)
 }
 
@@ -248,21 +247,17 @@ pub(crate) fn verify(context: &Context, args: &CredentialVerify) -> Result<Exit,
 
 /// Renders a credential to the requested image files.
 pub(crate) fn picture(args: &CredentialPicture) -> Result<Exit, CommandError> {
-    let read_signed_credential = read_signed_credential(&args.text)?;
+    let signed = read_signed_credential(&args.text)?;
     let invalid = |error: PictureError| files::invalid(&args.text, error.texts());
     if let Some(file) = &args.to.svg {
-        files::write(
-            file,
-            output::drawing::card(&read_signed_credential).map_err(invalid)?.svg().as_bytes(),
-        )?;
+        files::write(file, output::drawing::card(&signed).map_err(invalid)?.svg().as_bytes())?;
     }
     if let Some(file) = &args.to.png {
-        let picture = QrImage::encode(&read_signed_credential).map_err(invalid)?;
+        let picture = QrImage::encode(&signed).map_err(invalid)?;
         files::write(file, &picture.png(MODULE_PIXELS).map_err(invalid)?)?;
     }
     if let Some(file) = &args.to.pdf {
-        let sheet = output::drawing::sheet(std::slice::from_ref(&read_signed_credential))
-            .map_err(invalid)?;
+        let sheet = output::drawing::sheet(std::slice::from_ref(&signed)).map_err(invalid)?;
         files::write(file, &output::drawing::pdf(&[sheet]))?;
     }
     Ok(Exit::Success)
@@ -275,7 +270,7 @@ pub(crate) async fn list(
     to: &Path,
     next: Duration,
 ) -> Result<Exit, CommandError> {
-    let read_issuer = read_issuer(key)?;
+    let issuer = read_issuer(key)?;
     let mut revoked: Vec<(PersonId, u16)> = Vec::new();
     let page_size = client::limits::PAGE_SIZE_MAX;
     let mut request = ListVoidCredentialsRequest { page_size, page_token: String::new() };
@@ -291,9 +286,9 @@ pub(crate) async fn list(
     let count = revoked.len();
     let list = RevocationList::new(now, now + next.as_secs().max(1), revoked);
     let list = list.map_err(|error| LocalError::impossible(error.texts()))?;
-    let read_signed_credential = list.sign(&read_issuer);
-    files::write(to, &read_signed_credential)?;
-    context.print_record(&SIGNED_LIST, &signed_list(count, read_signed_credential.len()))?;
+    let signed = list.sign(&issuer);
+    files::write(to, &signed)?;
+    context.print_record(&SIGNED_LIST, &signed_list(count, signed.len()))?;
     Ok(Exit::Success)
 }
 

@@ -71,5 +71,5 @@ pub(crate) fn reference_by_id(number: Uuid) -> PersonReference {
 /// Reads and validates the CURP in a file.
 pub(crate) fn curp(file: &Path) -> Result<String, LocalError> {
     let text = files::line(file, CURP_FILE_BYTES_MAX)?;
-    values::curp(&text).map_err(|error| files::invalid_texts(file, error.texts()))
+    values::curp(&text).map_err(|error| files::invalid(file, error.texts()))
 }

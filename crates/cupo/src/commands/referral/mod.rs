@@ -295,7 +295,7 @@ async fn print_change(
 fn read_findings(file: Option<&Path>) -> Result<Option<v1::Findings>, CommandError> {
     let read = |file: &Path| {
         let text = files::text(file, findings::BYTES_MAX)?;
-        findings::read(&text).map_err(|error| files::invalid_texts(file, error.texts()))
+        findings::read(&text).map_err(|error| files::invalid(file, error.texts()))
     };
     Ok(file.map(read).transpose()?)
 }

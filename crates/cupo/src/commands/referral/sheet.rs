@@ -29,7 +29,7 @@ pub async fn run(
 ) -> Result<Exit, CommandError> {
     let read = |file: &Path| {
         let text = Zeroizing::new(files::text(file, Note::BYTES_MAX)?);
-        Note::parse(&text).map_err(|error| files::invalid_texts(file, error.texts()))
+        Note::parse(&text).map_err(|error| files::invalid(file, error.texts()))
     };
     let note = note.map(read).transpose()?;
     let request = v1::GetReferralRequest { name: format!("referrals/{id}"), consistency: None };

@@ -108,9 +108,9 @@ pub(crate) async fn practitioner_day(
             |index: &u16| agenda.practitioner(*index) == Some(input.practitioner);
         slots +=
             today.clone().filter(is_practitioners).filter(|at| !agenda.is_dropped(*at)).count();
-        let list_live =
+        let live =
             agenda.taken.live().iter().filter(|(_, at)| today.contains(at) && is_practitioners(at));
-        entries.extend(list_live.map(|(id, at)| (agenda.shape.slot_start(*at), *id)));
+        entries.extend(live.map(|(id, at)| (agenda.shape.slot_start(*at), *id)));
     }
     entries.sort_unstable();
     entries.truncate(PAGE_SIZE_MAX);

@@ -371,7 +371,7 @@ fn set_current_place(view: Option<&View>, participant: &mut v1::Grant) {
 
 fn grant(changed: &AppliedChange) -> Result<&Granted, ApiError> {
     match &changed.done {
-        Done::Granted(grant_response) => Ok(grant_response),
+        Done::Granted(granted) => Ok(granted),
         _ => Err(Rejection::Internal.into()),
     }
 }
@@ -380,21 +380,20 @@ fn grant(changed: &AppliedChange) -> Result<&Granted, ApiError> {
 pub(super) fn created_commitments(
     changed: &AppliedChange,
 ) -> impl Iterator<Item = CommitmentId> + use<> {
-    let grant_response = match &changed.done {
-        Done::Granted(grant_response) => Some(*grant_response),
+    let granted = match &changed.done {
+        Done::Granted(granted) => Some(*granted),
         _ => None,
     };
-    let numbers = |grant_response: Granted| {
-        (0..u64::from(grant_response.items)).map(move |item| grant_response.first.0 + item)
-    };
-    grant_response.into_iter().flat_map(numbers).map(CommitmentId)
+    let numbers =
+        |granted: Granted| (0..u64::from(granted.items)).map(move |item| granted.first.0 + item);
+    granted.into_iter().flat_map(numbers).map(CommitmentId)
 }
 
 /// Returns the expiry of a granted hold, while it is still held.
 fn expiry(view: &View, done: &Done) -> Option<Moment> {
     match done {
-        Done::Granted(grant_response) => {
-            let commitment = view.commitment(grant_response.first)?;
+        Done::Granted(granted) => {
+            let commitment = view.commitment(granted.first)?;
             (commitment.status == Stands::Held).then_some(commitment.deadline)
         }
         _ => None,
@@ -414,8 +413,8 @@ async fn look_up(
     };
     let view = gateway.replica.read(replica::Consistency::Linearizable, call.deadline).await?;
     let receipt = view.cached_outcome(&id).ok_or(ErrorReason::UnknownRequest)?;
-    if let Outcome::Done(Done::Granted(grant_response)) = &receipt.outcome
-        && let Some(record) = view.commitment(grant_response.first)
+    if let Outcome::Done(Done::Granted(granted)) = &receipt.outcome
+        && let Some(record) = view.commitment(granted.first)
     {
         // The response includes the hold's fencing token, which is needed to confirm or release the
         // hold, so check that the caller may access the booking.

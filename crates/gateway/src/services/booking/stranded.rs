@@ -325,7 +325,7 @@ async fn other_services(
     caller: Booker,
     from: Moment,
 ) -> Vec<ServiceId> {
-    let Some((own, matches_found)) = view.service_of(booking_record.place) else {
+    let Some((own, service_record)) = view.service_of(booking_record.place) else {
         return Vec::new();
     };
     let need = |specialty: i32| v1::SlotNeed {
@@ -333,7 +333,7 @@ async fn other_services(
         earliest_time: time::timestamp(from.max(gateway.now(view))),
         latest_time: None,
     };
-    let kind = match matches_found.profile.kind {
+    let kind = match service_record.profile.kind {
         ServiceKind::Bed(_) => return Vec::new(),
         ServiceKind::Outpatient(item) => v1::need::Kind::Outpatient(need(item.0.into())),
         ServiceKind::Teleconsultation(item) => {
@@ -341,12 +341,12 @@ async fn other_services(
         }
     };
     let near = view
-        .facility(matches_found.facility)
+        .facility(service_record.facility)
         .map(|here| place::position_message(here.profile.position));
     let input = v1::SearchPlacesRequest {
         need: Some(v1::Need { kind: Some(kind), near, ..Default::default() }),
         person: request::person_bytes(booking_record.person),
-        known_at: names::facility_name(view, matches_found.facility),
+        known_at: names::facility_name(view, service_record.facility),
         ..Default::default()
     };
     let booker = Booker { counter: None, ..caller };

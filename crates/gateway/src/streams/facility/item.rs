@@ -26,7 +26,7 @@ impl StreamSender {
     ) -> Result<Command, InputError> {
         let content =
             item.item.as_ref().ok_or_else(|| FieldError::new("item", Problem::Missing))?;
-        let operation = self.to_operation(view, content)?;
+        let operation = self.build_operation(view, content)?;
         let request = match content {
             Item::Report(_)
             | Item::Heartbeat(_)
@@ -48,7 +48,7 @@ impl StreamSender {
         Ok(Command { request, not_after, author, caller, policy, operation })
     }
 
-    fn to_operation(&self, view: &View, content: &Item) -> Result<Operation, InputError> {
+    fn build_operation(&self, view: &View, content: &Item) -> Result<Operation, InputError> {
         Ok(match content {
             Item::Report(report) => {
                 let report = capacity::report(view, report)?;

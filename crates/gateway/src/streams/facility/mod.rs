@@ -39,7 +39,7 @@ pub(crate) fn open(
 ) -> Result<FacilityStream, ApiError> {
     let permit = gateway.admission.stream_permit()?;
     let shared = Arc::clone(gateway);
-    let opened_message = stream::once(async move {
+    let opening = stream::once(async move {
         let language = call.language;
         let first = messages.message().await;
         let first = first.map_err(|status| receive_error(status, language, CAPACITY_BYTES_MAX))?;
@@ -50,7 +50,7 @@ pub(crate) fn open(
         let start = start.map_err(|error| error.status(language))?;
         Ok::<_, Status>(start.run(first, messages, language).right_stream())
     });
-    let responses = opened_message.try_flatten().map(move |message| {
+    let responses = opening.try_flatten().map(move |message| {
         let _permit = &permit;
         Ok(v1::StreamCapacityResponse { message: Some(message?) })
     });

@@ -6,10 +6,10 @@
 //! report does not include*.
 
 use crate::collections::derived::Derived;
+use crate::model::added_field::AddedField;
 use crate::model::commitment::{Commitment, Status};
 use crate::model::ids::CommitmentId;
 use crate::model::moment::Moment;
-use crate::model::since::AddedField;
 use alloc::collections::BTreeMap;
 use alloc::collections::BTreeSet;
 use alloc::sync::Arc;

@@ -4,11 +4,11 @@ use super::clues::Clues;
 use super::institution::InstitutionCode;
 use super::service::ServiceCode;
 use crate::limits::{ADDRESS_BYTES_MAX, NAME_BYTES_MAX, TELEPHONE_BYTES_MAX, ZONE_BYTES_MAX};
+use crate::model::added_field::AddedField;
 use crate::model::ids::ServiceId;
 use crate::model::moment::Moment;
 use crate::model::numbered::numbered;
 use crate::model::people::envelope::{EnvelopeKey, EnvelopeKeys};
-use crate::model::since::AddedField;
 use crate::model::text::Text;
 use alloc::vec::Vec;
 

@@ -2,6 +2,7 @@
 
 use crate::collections::derived::Derived;
 use crate::limits::{SERVICE_CODE_BYTES_MAX, UNRELIABILITY_HALF_LIFE_SECONDS};
+use crate::model::added_field::AddedField;
 use crate::model::beds::availability::AvailabilitySummary;
 use crate::model::beds::ward::{Registered, Ward};
 use crate::model::ids::{AgendaId, FacilityId};
@@ -10,7 +11,6 @@ use crate::model::numbered::numbered;
 use crate::model::schedules::attendance::Attendance;
 use crate::model::schedules::schedule::Timetable;
 use crate::model::schedules::waiting::{WaitingEntry, WaitingList};
-use crate::model::since::AddedField;
 use crate::model::text::Text;
 use alloc::collections::BTreeSet;
 use alloc::sync::Arc;

@@ -1,9 +1,9 @@
 //! The caller of a command and their role.
 
+use crate::model::added_field::AddedField;
 use crate::model::ids::FacilityId;
 use crate::model::numbered::numbered;
 use crate::model::people::person::PersonId;
-use crate::model::since::AddedField;
 use core::fmt;
 
 /// An authenticated caller: the ID assigned by the gateway, and the role in which the caller acts.

@@ -3,12 +3,12 @@
 use super::basis::{Purpose, Purposes};
 use super::evidence::{Attestation, ConsentDispute};
 use crate::limits::REFERENCE_BYTES_MAX;
+use crate::model::added_field::AddedField;
 use crate::model::catalogue::institution::InstitutionCode;
 use crate::model::cluster::author::Author;
 use crate::model::moment::Moment;
 use crate::model::numbered::numbered;
 use crate::model::people::person::PersonId;
-use crate::model::since::AddedField;
 use crate::model::text::Text;
 use alloc::vec::Vec;
 

@@ -2,11 +2,11 @@
 //! removable keyed tokens that the gateway computes.
 
 use super::representation::{Representation, Representatives};
+use crate::model::added_field::AddedField;
 use crate::model::catalogue::institution::InstitutionCode;
 use crate::model::day::Day;
 use crate::model::moment::Moment;
 use crate::model::numbered::numbered;
-use crate::model::since::AddedField;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::num::{NonZeroU8, NonZeroU128};

@@ -1,9 +1,9 @@
 //! The audit record of a routing decision: the inputs that explain why a place was offered.
 
 use crate::limits::{DECISION_EXCLUDED_MAX, DECISION_ROWS_MAX};
+use crate::model::added_field::AddedField;
 use crate::model::ids::{PolicyVersion, ServiceId};
 use crate::model::moment::{Moment, Revision};
-use crate::model::since::AddedField;
 use alloc::vec::Vec;
 
 /// The inputs and results of a ranking, as integers and without patient identity, so that the costs

@@ -1,11 +1,11 @@
 //! Offers: requests to a facility to accept a referred patient, with a deadline for the answer.
 
+use crate::model::added_field::AddedField;
 use crate::model::commitment::Place;
 use crate::model::consent::basis::Basis;
 use crate::model::ids::{CommitmentId, ServiceId};
 use crate::model::moment::Moment;
 use crate::model::numbered::numbered;
-use crate::model::since::AddedField;
 
 /// A place that is offered for a referral.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]

@@ -36,13 +36,13 @@ use super::times::ByTriage;
 use crate::limits::{
     ADMISSION_TIMEOUT_SECONDS, CLOSED_REFERRAL_RETENTION_SECONDS, SEARCH_SECONDS_MIN,
 };
+use crate::model::added_field::AddedField;
 use crate::model::beds::need::Need;
 use crate::model::cluster::author::Author;
 use crate::model::consent::basis::Triage;
 use crate::model::ids::{CommitmentId, FacilityId, ServiceId};
 use crate::model::moment::Moment;
 use crate::model::people::person::PersonId;
-use crate::model::since::AddedField;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 

@@ -5,9 +5,9 @@ use crate::limits::{
     BEDS_PER_SERVICE_MAX, HOLD_SECONDS_MAX, HOLD_SECONDS_MIN, INVITATIONS_MAX, POLICY_SECONDS_MAX,
     POLICY_SECONDS_MIN, RADIUS_SECONDS_MAX, REASON_BYTES_MAX, REFERRAL_INSTITUTIONS_MAX,
 };
+use crate::model::added_field::AddedField;
 use crate::model::catalogue::institution::InstitutionCode;
 use crate::model::consent::basis::Triage;
-use crate::model::since::AddedField;
 use crate::model::text::Text;
 use alloc::vec::Vec;
 

@@ -85,12 +85,11 @@ impl People {
 
     /// Returns the person that an identifier token belongs to.
     pub fn find(&self, link: &Link) -> Option<PersonId> {
-        let (first, index_key_prefix) = (index_key_prefix(&link.token), u128::from(u64::MAX));
-        let index =
-            self.index.iter_from(first).take_while(|(key, ())| key & !index_key_prefix == first);
+        let (first, suffix_mask) = (index_key_prefix(&link.token), u128::from(u64::MAX));
+        let index = self.index.iter_from(first).take_while(|(key, ())| key & !suffix_mask == first);
         for (key, ()) in index {
             let person = key << 64;
-            let same = |key: u128| key & !index_key_prefix == person;
+            let same = |key: u128| key & !suffix_mask == person;
             let people = self.records.iter_from(person).take_while(|(key, _)| same(*key));
             for (key, record) in people {
                 if record.links().any(|existing| existing == link) {

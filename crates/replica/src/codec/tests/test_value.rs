@@ -192,7 +192,7 @@ impl TestFields for Event {
         maybe::publish(fields, 12, "Event.facility", |of: &Self| Some(&of.facility));
         maybe::publish(fields, 13, "Event.author", |of: &Self| Some(&of.author));
         maybe::publish(fields, 14, "Event.policy", |of: &Self| Some(&of.policy));
-        added::publish(fields, 15, "Event.office", |of: &Self| Some(&of.caller_facility));
+        added::publish(fields, 15, "Event.caller_facility", |of: &Self| Some(&of.caller_facility));
     }
 
     fn draw_fields(draw: &mut Generator) -> Self {

@@ -48,7 +48,7 @@ pub(crate) struct ProcessRun {
 
 impl ProcessRun {
     /// Returns the message that describes this run.
-    pub fn to_message(&self, applied: u64, term: u64, startup_checked: bool) -> ProcessRunMessage {
+    pub fn to_message(self, applied: u64, term: u64, startup_checked: bool) -> ProcessRunMessage {
         let (store, started) = (encode_store_id(self.store), self.started);
         ProcessRunMessage { store, started, applied, term, startup_checked }
     }

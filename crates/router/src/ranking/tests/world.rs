@@ -238,7 +238,7 @@ impl World {
     ) {
         let scope = Scope {
             purposes: Purposes::ALL,
-            institutions: institutions,
+            institutions,
             from: Moment::ZERO,
             until: self.now.plus_seconds(seconds),
         };

@@ -59,7 +59,7 @@ impl World {
         let file = folder.path().join("callers.toml");
         std::fs::write(&file, callers(&issuer)).expect("write the callers file");
         let authenticator = Authenticator::open(&file, "three").expect("a valid file");
-        Self { issuer, mock: mock, authenticator, folder }
+        Self { issuer, mock, authenticator, folder }
     }
 
     fn configure(&self, change: impl FnOnce(&mut MockResponse)) {
