@@ -57,10 +57,11 @@ async fn upgrade(packed: &Path) {
     let early_upgrade = cluster.cli(&UPGRADE).await;
     if new > old {
         assert_eq!(early_upgrade.code, Some(5), "{early_upgrade:?}");
-        let expected = format!("node {} supports {old}", last + 1);
+        // Any node may respond, and the releases say "knows".
+        let expected = ["supports", "knows"].map(|verb| format!("node {} {verb} {old}", last + 1));
         assert!(
-            early_upgrade.err.contains(&expected),
-            "{early_upgrade:?} does not contain {expected}"
+            expected.iter().any(|text| early_upgrade.err.contains(text)),
+            "{early_upgrade:?} contains none of {expected:?}"
         );
     } else {
         early_upgrade.expect_success();
