@@ -20,7 +20,7 @@ values() { # command..., then the argument's prefix: --flag= or nothing
   set -- "${@:1:$#-1}"
   if accepts "$@" "${start}text"; then echo text; return; fi
   words=$("$program" "$@" "${start}text" --help 2>&1 | sed -n 's/^why: //p' |
-    grep -oE '[a-z]+(-[a-z]+)*' | grep -vxE 'is|or|it|an?' | sort -u) || true
+    grep -oE '[a-z]+(-[a-z]+)*' | grep -vxE 'is|or|it|an?|has' | sort -u) || true
   [ "$start" != --specialty= ] || words="$words ${specialties[*]}"
   for sample in $words; do
     if accepts "$@" "$start$sample"; then echo "$sample"; found=1; fi
@@ -63,7 +63,7 @@ walk() {
     s/^  [<[]([^]>]*)[]>].*/argument \1/p' <<<"$help" | grep -vE -- '^(-h|--help) ')
   echo "$*${lines[0]:-}"
   for line in "${lines[@]:1}"; do echo "$*$line"; done
-  inner=$(awk '/^Commands:/ { on = 1; next } /^$/ { on = 0 } on { print $1 }' <<<"$help")
+  inner=$(awk '/^Commands:/ { on = 1; next } /^$/ { on = 0 } on && /^  [^ ]/ { print $1 }' <<<"$help")
   for inner in $inner; do [ "$inner" = help ] || walk "$@" "$inner"; done
 }
 walk
