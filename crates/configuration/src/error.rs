@@ -85,7 +85,8 @@ pub enum ConfigurationError {
     },
     /// A node is in a jurisdiction where the data may not be stored.
     #[error(
-        "jurisdiction: {node_jurisdiction} is not among the jurisdictions that cluster.toml allows ({allowed})"
+        "jurisdiction: {node_jurisdiction} is not among the jurisdictions that cluster.toml \
+         allows ({allowed})"
     )]
     OutsideJurisdiction {
         /// The node's jurisdiction.

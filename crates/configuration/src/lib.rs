@@ -1,7 +1,6 @@
-//! Configuration, split into cluster-wide and per-node settings.
-//!
-//! Start at [`read`]. Only `cluster.toml` sets what must be identical on every node; peers compare
-//! its fingerprint. `node-N.toml` holds the rest, which environment variables and flags override.
+//! Configuration; start at [`read`]. Only `cluster.toml` sets what must be identical on every node,
+//! and peers compare its fingerprint. `node-N.toml` holds the per-node settings, which environment
+//! variables and flags override.
 
 mod cluster;
 mod error;

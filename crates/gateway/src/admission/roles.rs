@@ -148,7 +148,8 @@ const TABLE: &[(&str, &[Row])] = &[
         (row([N, N, O, N, A, A]), &["Watch"]),
     ]),
     ("ConsentService", &[
-        (VERIFIED_PATIENTS, &["GrantConsent", "RevokeConsent", "AnswerConsentRequest", "DecideBooking"]),
+        (VERIFIED_PATIENTS, &["GrantConsent", "RevokeConsent", "AnswerConsentRequest"]),
+        (VERIFIED_PATIENTS, &["DecideBooking"]),
         (READ_RECORDS, &["GetPermissions"]),
         (READ_IDENTITY, &["GetConsent"]),
         (STAFF, &["CountersignConsent"]),

@@ -16,10 +16,10 @@ use ledger::{Operation, Rejection, View};
 /// Expands to the `match` from an operation to its resources. The block in braces lists the
 /// operations that access one resource, as `resolver_method field: Operations;`. Ordinary match
 /// arms for the other operations follow it.
-macro_rules! touched {
-    ($read:ident, $act:ident, { $($how:ident $field:ident: $($name:ident)+;)* } $($others:tt)*) => {
-        match $act {
-            $($(Operation::$name(act) => vec![$read.$how(act.$field)?],)+)*
+macro_rules! match_operation {
+    ($read:ident, $op:ident, { $($how:ident $field:ident: $($name:ident)+;)* } $($others:tt)*) => {
+        match $op {
+            $($(Operation::$name(op) => vec![$read.$how(op.$field)?],)+)*
             $($others)*
         }
     };
@@ -29,9 +29,9 @@ macro_rules! touched {
 ///
 /// # Errors
 /// If a referenced record does not exist.
-pub(crate) fn accessed_resources(view: &View, act: &Operation) -> Result<Vec<Resource>, Rejection> {
+pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Resource>, Rejection> {
     let read = Resolver(view);
-    Ok(touched!(read, act, {
+    Ok(match_operation!(read, op, {
         service service: SetIntake ConfirmCapacity Report CountBeds Acknowledge PublishAgenda;
         service service: PutSchedule RollSchedule;
         agenda agenda: BlockSlots WithdrawAgenda;
@@ -45,32 +45,30 @@ pub(crate) fn accessed_resources(view: &View, act: &Operation) -> Result<Vec<Res
         facility facility: Heartbeat PublishEnvelopeKey ReadList;
         calendar owner: PutCalendar;
     }
-        Operation::AnswerOffer(act) => vec![read.offer(act.referral, act.offer)?],
-        Operation::Exchange(act) => vec![read.booking(act.one)?, read.booking(act.other)?],
-        Operation::CancelSeries(act) => read.series(act.commitment)?,
-        Operation::TransferSeries(act) => read.series(act.commitment)?,
-        Operation::Hold(act) => read.hold(act)?,
-        Operation::BookSeries(act) => read.any_place(act.service, act.person)?,
-        Operation::JoinWaiting(act) => read.any_place(act.service, Some(act.person))?,
-        Operation::DecideBooking(act) => read.decision(act)?,
-        Operation::CloseReferral(act) => read.close_referral(act)?,
-        Operation::LeaveWaiting(act) => vec![waiting_entry(view, act.service, act.person)?],
-        Operation::RequestReferral(act) => referral_request(act.origin, act.person),
+        Operation::AnswerOffer(op) => vec![read.offer(op.referral, op.offer)?],
+        Operation::Exchange(op) => vec![read.booking(op.one)?, read.booking(op.other)?],
+        Operation::CancelSeries(op) => read.series(op.commitment)?,
+        Operation::TransferSeries(op) => read.series(op.commitment)?,
+        Operation::Hold(op) => read.hold(op)?,
+        Operation::BookSeries(op) => read.any_place(op.service, op.person)?,
+        Operation::JoinWaiting(op) => read.any_place(op.service, Some(op.person))?,
+        Operation::DecideBooking(op) => read.decision(op)?,
+        Operation::CloseReferral(op) => read.close_referral(op)?,
+        Operation::LeaveWaiting(op) => vec![waiting_entry(view, op.service, op.person)?],
+        Operation::RequestReferral(op) => referral_request(op.origin, op.person),
 
         // A person who consents or registers is assumed to be present with the staff who record it,
         // so the person need not be covered by the staff's institution.
-        Operation::GrantConsent(act) => vec![Resource::Patient(act.person)],
-        Operation::RegisterPerson(act) => vec![Resource::Patient(act.person)],
-        Operation::DisputeConsent(act) => {
-            let consent = view.consent(act.consent).ok_or(Rejection::UnknownConsent)?;
+        Operation::GrantConsent(op) => vec![Resource::Patient(op.person)],
+        Operation::RegisterPerson(op) => vec![Resource::Patient(op.person)],
+        Operation::DisputeConsent(op) => {
+            let consent = view.consent(op.consent).ok_or(Rejection::UnknownConsent)?;
             vec![Resource::Record(consent.person)]
         }
-        Operation::AnswerConsentRequest(act) => vec![read.consent_request(act.request)?],
+        Operation::AnswerConsentRequest(op) => vec![read.consent_request(op.request)?],
         // For a read on behalf of an institution, the ledger checks that institution's legal basis,
         // so the caller need not own the record.
-        Operation::Disclose(act) if act.institution.is_some() => {
-            vec![Resource::Patient(act.person)]
-        }
+        Operation::Disclose(op) if op.institution.is_some() => vec![Resource::Patient(op.person)],
         Operation::Disclose(Disclose { person, .. })
         | Operation::ErasePerson(ErasePerson { person })
         | Operation::ChangeCredential(ChangeCredential { person, .. }) => {
@@ -78,22 +76,21 @@ pub(crate) fn accessed_resources(view: &View, act: &Operation) -> Result<Vec<Res
         }
         Operation::LinkPerson(LinkPerson { person, .. })
         | Operation::UnlinkPerson(UnlinkPerson { person, .. }) => vec![Resource::Identity(*person)],
-        Operation::RecordDeath(act) => vec![Resource::Death(act.person)],
-        Operation::Represent(act) => vec![Resource::Representation(act.person, act.representative)],
+        Operation::RecordDeath(op) => vec![Resource::Death(op.person)],
+        Operation::Represent(op) => vec![Resource::Representation(op.person, op.representative)],
         Operation::EndRepresentation(it) => {
             vec![Resource::Representation(it.person, it.representative)]
         }
-        Operation::MergePersons(act) => {
-            vec![Resource::Identity(act.duplicate), Resource::Record(act.into)]
+        Operation::MergePersons(op) => {
+            vec![Resource::Identity(op.duplicate), Resource::Record(op.into)]
         }
-        Operation::FeedAffiliations(act) => vec![Resource::Feed(act.institution)],
-        Operation::EndLogins(act) => vec![Resource::Login(act.author)],
+        Operation::FeedAffiliations(op) => vec![Resource::Feed(op.institution)],
+        Operation::EndLogins(op) => vec![Resource::Login(op.author)],
 
         // Judicial orders need no ownership check, because the ledger checks that the policy allows
         // the caller's role to sign them.
-        Operation::EnterOrder(_) | Operation::CountersignOrder(_) | Operation::EndOrder(_) => {
-            Vec::new()
-        }
+        Operation::EnterOrder(_) | Operation::CountersignOrder(_)
+        | Operation::EndOrder(_) => Vec::new(),
         Operation::PutInstitution(_) | Operation::PutFacility(_) | Operation::CloseFacility(_)
         | Operation::MergeFacility(_) | Operation::CloseService(_) | Operation::ReopenFacility(_)
         | Operation::ReopenService(_) | Operation::ReviewBooking(_) | Operation::MakeOffers(_)
@@ -108,9 +105,9 @@ fn referral_request(origin: Option<FacilityId>, person: Option<PersonId>) -> Vec
 }
 
 /// Returns the time zone of the first facility that an operation accesses.
-pub(crate) fn zone(view: &View, act: &Operation) -> Option<Zone> {
+pub(crate) fn zone(view: &View, op: &Operation) -> Option<Zone> {
     let facility =
-        accessed_resources(view, act).ok()?.into_iter().find_map(|touched| match touched {
+        accessed_resources(view, op).ok()?.into_iter().find_map(|touched| match touched {
             Resource::Facility(facility) | Resource::Place(facility) => Some(facility),
             Resource::CareParties(care) => care.facilities.first().copied(),
             _ => None,
@@ -175,17 +172,17 @@ impl Resolver<'_> {
         self.0.service_of(place).map(|(_, service)| service.facility).ok_or(unknown)
     }
 
-    fn hold(&self, act: &Hold) -> Result<Vec<Resource>, Rejection> {
-        let candidates = act.items.iter().flat_map(|item| &item.candidates);
+    fn hold(&self, op: &Hold) -> Result<Vec<Resource>, Rejection> {
+        let candidates = op.items.iter().flat_map(|item| &item.candidates);
         let places = candidates.map(|place| self.place(*place).map(Resource::Place));
         let mut touched = places.collect::<Result<Vec<_>, _>>()?;
-        touched.extend(act.person.map(Resource::Patient));
-        touched.extend(act.overcapacity.as_ref().map(|_| Resource::Overcapacity));
-        touched.extend(act.triage.map(|_| Resource::Triage));
+        touched.extend(op.person.map(Resource::Patient));
+        touched.extend(op.overcapacity.as_ref().map(|_| Resource::Overcapacity));
+        touched.extend(op.triage.map(|_| Resource::Triage));
         // Another facility's staff may book a bed over capacity, because a full ward must take an
         // emergency. Only the clinic itself may overbook its appointment slots.
-        for place in act.items.iter().flat_map(|item| &item.candidates) {
-            if act.overcapacity.is_some() && matches!(place, Place::Slot(_)) {
+        for place in op.items.iter().flat_map(|item| &item.candidates) {
+            if op.overcapacity.is_some() && matches!(place, Place::Slot(_)) {
                 touched.push(Resource::Facility(self.place(*place)?));
             }
         }
@@ -225,20 +222,20 @@ impl Resolver<'_> {
     /// the booking overrides the withdrawal, so it also requires access to the person's record.
     /// Staff without that access must instead record a new consent, which the person can see and
     /// dispute.
-    fn decision(&self, act: &DecideBooking) -> Result<Vec<Resource>, Rejection> {
-        let booking = self.0.commitment(act.commitment);
+    fn decision(&self, op: &DecideBooking) -> Result<Vec<Resource>, Rejection> {
+        let booking = self.0.commitment(op.commitment);
         let withdrawn =
-            booking.filter(|one| one.basis().is_some() && act.disposition == Disposition::Keep);
+            booking.filter(|one| one.basis().is_some() && op.disposition == Disposition::Keep);
         let record = withdrawn.and_then(|booking| booking.person).map(Resource::Record);
-        Ok([self.booking(act.commitment)?].into_iter().chain(record).collect())
+        Ok([self.booking(op.commitment)?].into_iter().chain(record).collect())
     }
 
     /// Returns the resources for closing a referral. Closing it because the patient died also
     /// records the death, so it then requires access to the death record.
-    fn close_referral(&self, act: &CloseReferral) -> Result<Vec<Resource>, Rejection> {
-        let patient = self.0.referral(act.referral).and_then(|referral| referral.person);
-        let death = patient.filter(|_| act.exit == EarlyCloseReason::Died).map(Resource::Death);
-        Ok([self.referral(act.referral)?].into_iter().chain(death).collect())
+    fn close_referral(&self, op: &CloseReferral) -> Result<Vec<Resource>, Rejection> {
+        let patient = self.0.referral(op.referral).and_then(|referral| referral.person);
+        let death = patient.filter(|_| op.exit == EarlyCloseReason::Died).map(Resource::Death);
+        Ok([self.referral(op.referral)?].into_iter().chain(death).collect())
     }
 
     fn consent(&self, id: ConsentId) -> Result<Resource, Rejection> {

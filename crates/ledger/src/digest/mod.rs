@@ -53,7 +53,8 @@ pub fn record_hash<T: Digestible + ?Sized>(number: u64, record: &T) -> u64 {
 /// | other `alloc` collections | their length, then each entry |
 /// | `imbl` collections | each entry |
 ///
-/// Do not reorder fields or variants. Declare a new field as [`AddedField`](crate::model::AddedField).
+/// Do not reorder fields or variants. Declare a new field as
+/// [`AddedField`](crate::model::AddedField).
 pub trait Digestible {
     /// Feeds this value's words to the digester.
     fn feed(&self, digester: &mut Digester);

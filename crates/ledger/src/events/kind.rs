@@ -69,8 +69,7 @@ pub enum EventKind {
         /// The sequence number of the ward's latest report.
         sequence: u64,
     } = 9,
-    /// An agenda's slots were published. For a weekly agenda, this event is emitted again whenever
-    /// the number of weeks that it covers changes.
+    /// An agenda's slots were published. Repeated whenever a weekly agenda gains or loses weeks.
     AgendaPublished {
         /// The service.
         service: ServiceId,
@@ -147,8 +146,7 @@ pub enum EventKind {
         transferred_from: Option<CommitmentId>,
         /// Whether it was granted over capacity.
         overcapacity: bool,
-        /// The reason given for granting it over capacity. Events written by older releases do not
-        /// have it.
+        /// The reason for granting it over capacity. Absent in events of older releases.
         reason: Option<Text<REASON_BYTES_MAX>>,
     } = 30,
     /// A hold became a booking.
@@ -241,8 +239,7 @@ pub enum EventKind {
         /// Their registration status.
         status: PersonStatus,
     } = 50,
-    /// An identifier token was linked to a person. The event omits the token, because nothing can
-    /// be erased from the journal.
+    /// An identifier token was linked to a person. It is omitted: the journal cannot be erased.
     PersonLinked {
         /// The person.
         person: PersonId,

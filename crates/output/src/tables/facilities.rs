@@ -13,7 +13,8 @@ sheet! {
     pub FACILITY facility(facility: &v1::Facility) {
         let degrees = |extract: fn(&v1::Position) -> f64| {
             let position = facility.position.as_ref();
-            position.map_or(Cell::Empty, |point| Cell::Decimal { value: extract(point), decimals: 4 })
+            let cell = |point| Cell::Decimal { value: extract(point), decimals: 4 };
+            position.map_or(Cell::Empty, cell)
         };
         "clues" t!("column-facility-clues") => Cell::text(code(&facility.name));
         "display_name" t!("column-facility-display-name") => Cell::text(&facility.display_name);

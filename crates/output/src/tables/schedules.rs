@@ -103,9 +103,13 @@ pub fn first_booking_id(teleconsultation: &v1::Teleconsultation) -> Option<u64> 
 
 sheet! {
     /// A teleconsultation's connection details and each participant's local start time.
-    pub CONNECTION connection(commitment: &v1::Commitment, teleconsultation: &v1::Teleconsultation) {
+    pub CONNECTION connection(
+        commitment: &v1::Commitment,
+        teleconsultation: &v1::Teleconsultation
+    ) {
         let start = |slot: &v1::Slot| times::time(slot.start_time.as_ref(), &slot.time_zone);
-        "modality" t!("column-connection-modality") => optional_label(modality, commitment.modality);
+        "modality" t!("column-connection-modality") =>
+            optional_label(modality, commitment.modality);
         "services" t!("column-connection-services") =>
             Cell::List(
                 teleconsultation.sides.iter().map(|slot| Cell::text(&slot.service)).collect()

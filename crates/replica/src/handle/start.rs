@@ -55,12 +55,8 @@ pub(crate) async fn start(
     let context = state_machine_context(&settings, &dependencies, &opened, ledger, pending);
     let checkpointed_index = context.checkpointed_index.subscribe();
     let (store, started) = (settings.store, dependencies.clock.now().micros());
-    let run = ProcessRun {
-        store,
-        started,
-        last_entry: last_held_entry(&opened),
-        ..ProcessRun::default()
-    };
+    let last_entry = last_held_entry(&opened);
+    let run = ProcessRun { store, started, last_entry, ..ProcessRun::default() };
     let core = start_raft(&settings, &dependencies, &opened, &context, &tasks).await?;
     let stopping = watch::Sender::new(false);
 

@@ -32,7 +32,7 @@ pub struct Identity {
 pub enum IdentityError {
     /// The data belongs to another cluster.
     #[error(
-        "the data belong to cluster {found:032x}, not {configured:032x}: \
+        "the data belongs to cluster {found:032x}, not {configured:032x}: \
          use another data directory, or join the cluster they belong to"
     )]
     OtherCluster {
@@ -42,7 +42,9 @@ pub enum IdentityError {
         configured: u128,
     },
     /// The data belongs to another node.
-    #[error("the data belong to node {found}, not {configured}: each node needs its own directory")]
+    #[error(
+        "the data belongs to node {found}, not {configured}: each node needs its own directory"
+    )]
     OtherNode {
         /// The node ID on disk.
         found: u64,
@@ -62,7 +64,7 @@ pub enum IdentityError {
     },
     /// The data was written in another format version.
     #[error(
-        "the data have format {found}, but this version supports {FORMAT}: use a matching version"
+        "the data has format {found}, but this version supports {FORMAT}: use a matching version"
     )]
     OtherFormat {
         /// The format version on disk.

@@ -10,8 +10,10 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::Instant;
 
-/// The window over which the trend of free beds is measured, and its sampling interval.
-const TREND_WINDOW_AND_INTERVAL: [Duration; 2] =
+/// How far back the trend of free beds reaches.
+const TREND_WINDOW: Duration = Duration::from_secs(900);
+/// The interval between the samples kept for that trend.
+const TREND_INTERVAL: Duration = Duration::from_secs(60); 2] =
     [Duration::from_secs(900), Duration::from_secs(60)];
 
 impl SnapshotCache {
@@ -35,9 +37,9 @@ impl SnapshotCache {
                     })
                     .capacities
             );
-            snapshots.retain(|(taken_at, _)| taken_at.elapsed() < TREND_WINDOW_AND_INTERVAL[0]);
+            snapshots.retain(|(taken_at, _)| taken_at.elapsed() < TREND_WINDOW);
             let all = snapshots.make_contiguous();
-            if matches!(all, [.., (one, _), (last, _)] if *last - *one < TREND_WINDOW_AND_INTERVAL[1])
+            if matches!(all, [.., (one, _), (last, _)] if *last - *one < TREND_INTERVAL)
             {
                 snapshots.pop_back();
             }

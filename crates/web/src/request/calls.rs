@@ -28,21 +28,27 @@ macro_rules! rpc {
         #[allow(clippy::needless_update, reason = "messages may gain fields")]
         let message = wire::v1::$request { $($name $(: $value)?,)* ..Default::default() };
         let mut client = $crate::request::calls::$service::new($context.services.clone());
-        let answer = Box::pin(client.$method($context.grpc_request(&$context.token, message))).await;
-        answer.map(tonic::Response::into_inner).map_err($crate::request::error::PageError::Rpc)
+        let request = $context.grpc_request(&$context.token, message);
+        let response = Box::pin(client.$method(request)).await;
+        response.map(tonic::Response::into_inner).map_err($crate::request::error::PageError::Rpc)
     }};
 }
 
 /// Calls a write RPC with the request ID of the submitted form.
 macro_rules! rpc_write {
     ($context:expr, $service:ident.$method:ident($request:ident { $($fields:tt)* })) => {
-        rpc!($context, $service.$method($request { request_id: $context.request_id(0)?, $($fields)* }))
+        rpc!($context, $service.$method($request {
+            request_id: $context.request_id(0)?,
+            $($fields)*
+        }))
     };
 }
 
 /// Calls a list RPC and collects all its pages, returning early on the first failure.
 macro_rules! rpc_list {
-    ($context:expr, $service:ident.$method:ident($request:ident { $($fields:tt)* }).$list:ident) => {{
+    ($context:expr, $service:ident.$method:ident($request:ident {
+        $($fields:tt)*
+    }).$list:ident) => {{
         let (mut all, mut page_token) = (Vec::new(), String::new());
         // The largest page size that every list RPC accepts.
         let page_size = client::limits::HISTORY_PAGE_MAX;

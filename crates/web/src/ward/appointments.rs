@@ -18,7 +18,8 @@ fn number_input(context: &RequestContext<'_>, name: &str, label: Message) -> Mar
 
 /// Renders the form that looks up an appointment by number.
 pub fn lookup_form(context: &RequestContext<'_>) -> Markup {
-    html! { form action="booking" { (number_input(context, "id", t!("web-ward-find-appointment"))) } }
+    let input = number_input(context, "id", t!("web-ward-find-appointment"));
+    html! { form action="booking" { (input) } }
 }
 
 /// Renders the booking in the `id` field.

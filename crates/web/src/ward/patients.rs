@@ -58,7 +58,9 @@ pub fn incoming_patient(
                 (t!(context, "web-ward-expected-time",
                     time = context.short_time(commitment.deadline_time, &commitment.time_zone)))
             }
-            @if let Some((_, origin)) = referral { (super::referring_facility_line(context, origin)) }
+            @if let Some((_, origin)) = referral {
+                (super::referring_facility_line(context, origin))
+            }
         }
         @if commitment.overdue { (button(context, commitment, "absent", t!("web-ward-no-show"))) }
         @if !is_held { (button(context, commitment, "arrived", t!("web-ward-arrived"))) }

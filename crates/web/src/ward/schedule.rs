@@ -128,7 +128,8 @@ fn row(context: &RequestContext<'_>, columns: &[Column], cells: &[Cell]) -> Mark
         @let pairs = pairs.filter(|(_, cell)| **cell != Cell::Empty);
         p { @for (nth, (column, cell)) in pairs.enumerate() {
             @if nth > 0 { " · " }
-            (context.translate(column.titles)) " " strong { (cell.to_display_text(context.language)) }
+            (context.translate(column.titles)) " "
+            strong { (cell.to_display_text(context.language)) }
         } }
     }
 }

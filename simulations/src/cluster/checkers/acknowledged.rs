@@ -15,8 +15,7 @@ pub fn check(events: &[Event], history: &ClientHistory) -> Vec<String> {
         match event.kind {
             EventKind::Granted { commitment, .. } => {
                 let principal = event.author.map_or(0, |author| author.principal);
-                let grants = grants.entry(principal).or_default();
-                grants.push((event.revision.0, commitment));
+                grants.entry(principal).or_default().push((event.revision.0, commitment));
             }
             EventKind::Booked { commitment, .. } => {
                 changes.insert((event.revision.0, commitment, Change::Booked));
@@ -40,9 +39,8 @@ pub fn check(events: &[Event], history: &ClientHistory) -> Vec<String> {
             _ => {}
         }
     }
-    // A booking can release the patient's waiting-list offer, whose place is then offered to the
-    // next patient at the same revision. Keep those offers, so that their holds are not mistaken
-    // for grants of the booking request.
+    // A booking can release the patient's waiting-list offer, which passes to the next patient at
+    // the same revision. The holds of those offers must not count as grants of the booking request.
     offers.retain(|(revision, _)| releases.contains(revision));
     let mut violations = history.contradicted.clone();
     let mut clinics = BTreeMap::new();

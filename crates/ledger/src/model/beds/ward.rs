@@ -129,7 +129,8 @@ pub struct ExcessClaim {
 pub struct Ward {
     /// The registered number of beds.
     pub registered: Registered,
-    /// The latest report. Beds beyond the confirmed number are not offered: see [`Ward::gross_available`].
+    /// The latest report. Beds beyond the confirmed number are not offered: see
+    /// [`Ward::gross_available`].
     pub report: Option<WardReport>,
     /// The latest report's bed total, if it exceeded the registered number.
     pub claim: Option<ExcessClaim>,

@@ -26,9 +26,9 @@ pub struct BookSeries {
 }
 
 impl BookSeries {
-    /// Rejections, in order: those of [`State::require_open_clinic`], [`Rejection::OutOfBounds`]; then, for
-    /// the first failing visit, [`Rejection::SeriesBroken`] if it has no free slot or conflicts
-    /// with another booking, or any other rejection of a [`Hold`].
+    /// Rejections, in order: those of [`State::require_open_clinic`], [`Rejection::OutOfBounds`];
+    /// then, for the first failing visit, [`Rejection::SeriesBroken`] if it has no free slot or
+    /// conflicts with another booking, or any other rejection of a [`Hold`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         context.state.require_open_clinic(self.service)?;
         if !(1..=SERIES_VISITS_MAX).contains(&self.starts.len()) {

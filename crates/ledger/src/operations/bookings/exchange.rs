@@ -56,8 +56,8 @@ impl Exchange {
         Ok(Done::Plain)
     }
 
-    /// Swaps two appointments. Rejections: those of [`ApplyContext::movable_appointment`] for each booking,
-    /// [`Rejection::NotExchangeable`], then for each booking the lack of a legal basis and
+    /// Swaps two appointments. Rejections: those of [`ApplyContext::movable_appointment`] for each
+    /// booking, [`Rejection::NotExchangeable`], then for each booking the lack of a legal basis and
     /// [`Rejection::SlotTwice`].
     fn exchange_appointments(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let (one, other) =
@@ -110,8 +110,8 @@ impl Exchange {
 }
 
 impl ApplyContext<'_> {
-    /// Returns an [upcoming](ApplyContext::upcoming_appointment) appointment, or [`Rejection::GrantedTogether`]
-    /// if it is part of a group.
+    /// Returns an [upcoming](ApplyContext::upcoming_appointment) appointment, or
+    /// [`Rejection::GrantedTogether`] if it is part of a group.
     fn movable_appointment(&self, id: CommitmentId) -> Result<Commitment, Rejection> {
         let booking = self.upcoming_appointment(id)?;
         if booking.group.count > 1 { Err(Rejection::GrantedTogether) } else { Ok(booking) }

@@ -20,8 +20,8 @@ pub struct TransferSeries {
 
 impl TransferSeries {
     /// Rejections, in order: those of [`ApplyContext::rest_of_series`], those for an unknown place,
-    /// those of [`State::require_open_clinic`]; then [`Rejection::SeriesBroken`] for a visit whose new time
-    /// is unavailable, or any other rejection of a [`Transfer`].
+    /// those of [`State::require_open_clinic`]; then [`Rejection::SeriesBroken`] for a visit whose
+    /// new time is unavailable, or any other rejection of a [`Transfer`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let visits = context.rest_of_series(self.commitment)?;
         let to = self.place;

@@ -96,8 +96,7 @@ impl AnswerConsentRequest {
             policy: None,
         });
         for id in dependents {
-            // The hold may have ended earlier in this loop, when another member of its group was
-            // withdrawn.
+            // The hold may already have been withdrawn in this loop, together with its group.
             let held = context.state.find_commitment(id).is_ok_and(|c| c.status == Status::Held);
             let permitted = match statement {
                 Some(_) => context.basis_with_current(id, Action::Hold, statement),

@@ -36,8 +36,8 @@ impl CountersignConsent {
 }
 
 /// Records a person's report that they did not give a consent. This withdraws the consent, as
-/// [`RevokeConsent`](super::RevokeConsent) does, and opens a dispute for an auditor. A consent that
-/// has ended can be disputed too, because it may already have been used.
+/// [`RevokeConsent`](crate::operations::RevokeConsent) does, and opens a dispute for an auditor. A
+/// consent that has ended can be disputed too, because it may already have been used.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct DisputeConsent {
     /// The consent.

@@ -21,7 +21,8 @@ pub struct JoinWaiting {
 }
 
 impl JoinWaiting {
-    /// Rejections, in order: those of [`State::require_open_clinic`](crate::state::State::require_open_clinic),
+    /// Rejections, in order: those of
+    /// [`State::require_open_clinic`](crate::state::State::require_open_clinic),
     /// [`Rejection::OtherPerson`], [`Rejection::UnknownPerson`], [`Rejection::PersonErased`],
     /// [`Rejection::PersonDied`], lack of a legal basis for booking there now,
     /// [`Rejection::NotYours`], [`Rejection::OutOfBounds`].

@@ -51,7 +51,8 @@ impl PutSchedule {
         }
     }
 
-    /// Rejections, in order: those of [`State::require_open_clinic`](crate::state::State::require_open_clinic),
+    /// Rejections, in order: those of
+    /// [`State::require_open_clinic`](crate::state::State::require_open_clinic),
     /// [`Rejection::ScheduleMoved`], [`Rejection::OutOfBounds`], [`Rejection::CatalogueFull`],
     /// [`Rejection::WouldStrand`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {

@@ -40,7 +40,8 @@ impl RollSchedule {
         }
     }
 
-    /// Rejections, in order: those of [`State::require_open_clinic`](crate::state::State::require_open_clinic),
+    /// Rejections, in order: those of
+    /// [`State::require_open_clinic`](crate::state::State::require_open_clinic),
     /// [`Rejection::NoSchedule`], [`Rejection::ScheduleMoved`] (also if the horizon is not yet due
     /// to advance), [`Rejection::OutOfBounds`], [`Rejection::CatalogueFull`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
