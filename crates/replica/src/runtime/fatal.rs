@@ -41,10 +41,9 @@ pub enum Fatal {
     /// This node's disk was rolled back to an older state than its peers have seen. It has
     /// forgotten entries that it acknowledged, and its votes.
     #[error(
-        "node {node} had entry {expected_last_entry} before it started, but its log now ends at \
-         {actual_last_entry}: its disk was rolled back to an older copy; rejoin under a new id with \
-         `cupo cluster \
-         replace`"
+        "node {node} had entry {expected_last_entry} before it started, but its log now ends \
+         at {actual_last_entry}: its disk was rolled back to an older copy; rejoin under a \
+         new id with `cupo cluster replace`"
     )]
     DiskRolledBack {
         /// This node's ID.

@@ -13,8 +13,7 @@ use tokio::time::Instant;
 /// How far back the trend of free beds reaches.
 const TREND_WINDOW: Duration = Duration::from_secs(900);
 /// The interval between the samples kept for that trend.
-const TREND_INTERVAL: Duration = Duration::from_secs(60); 2] =
-    [Duration::from_secs(900), Duration::from_secs(60)];
+const TREND_INTERVAL: Duration = Duration::from_secs(60);
 
 impl SnapshotCache {
     /// Returns the current snapshot and the oldest one within the trend window, and the age of the
@@ -39,8 +38,7 @@ impl SnapshotCache {
             );
             snapshots.retain(|(taken_at, _)| taken_at.elapsed() < TREND_WINDOW);
             let all = snapshots.make_contiguous();
-            if matches!(all, [.., (one, _), (last, _)] if *last - *one < TREND_INTERVAL)
-            {
+            if matches!(all, [.., (one, _), (last, _)] if *last - *one < TREND_INTERVAL) {
                 snapshots.pop_back();
             }
             snapshots
