@@ -172,7 +172,7 @@ cli-rejected-2 = rejected
 cli-no-bed-booked-until = no bed can be booked until the number of beds is confirmed: { $confirm }
 cli-beds-registered = { $registered } beds are registered; the others are not offered: { $confirm }
 cli-incoming-patients-no-bed = { $by } incoming patients have no bed left: cupo booking list
-cli-reserved-incoming-patients = { $kept } are reserved for incoming patients
+cli-reserved-incoming-patients = reserved for incoming patients: { $kept }
 
 cli-none-not-signed = none: not signed in
 cli-self-declared-not-verified = self-declared, not verified

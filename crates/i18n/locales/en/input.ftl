@@ -58,7 +58,7 @@ input-specify-urgency-triage = specify the urgency by its triage colour: red, or
 input-red-orange-cannot-wait = red and orange cannot wait for an appointment: request a bed, like “emergency red”
 input-specify-only-triage-colour = specify only one triage colour, one age and one sex
 input-not-recognised = “{ $words }” is not recognised:{ " " }
-input-specify-bed-type-icu = { $prefix }specify a bed type (ICU, emergency) or a specialty
+input-specify-bed-type-icu = { $prefix }specify a bed type (ICU, emergency) or a specialty; for the age, write adult or child
 
 input-file-not-valid-policy = the file is not a valid policy
 input-compare-output = compare it with the output of: cupo policy sample

@@ -102,7 +102,7 @@ web-ward-change-also-applies-new = Any change also applies new holidays.
 web-ward-yes-make-change = Yes, make the change
 web-ward-change-nothing-2 = Change nothing
 web-ward-time-zone-rules-system = The time zone, its rules or the system have changed: recompute the schedule.
-web-ward-first-shift-replaces-all = The first shift replaces all slots that were published in another way.
+web-ward-first-shift-replaces-all = This service has no shifts yet. Adding one replaces all its existing slots.
 
 web-ward-days-mon-fri = Days (mon-fri)
 web-ward-8-00 = From (8:00)

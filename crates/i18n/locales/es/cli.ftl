@@ -172,7 +172,7 @@ cli-rejected-2 = rechazada
 cli-no-bed-booked-until = no se puede reservar hasta que se confirme el número de camas: { $confirm }
 cli-beds-registered = hay { $registered } camas registradas; las demás no se ofrecen: { $confirm }
 cli-incoming-patients-no-bed = hay { $by } pacientes en camino sin cama disponible: cupo booking list
-cli-reserved-incoming-patients = { $kept } están reservadas para pacientes en camino
+cli-reserved-incoming-patients = apartadas o reservadas para pacientes en camino: { $kept }
 
 cli-none-not-signed = ninguna: sin sesión
 cli-self-declared-not-verified = identidad declarada, sin verificar

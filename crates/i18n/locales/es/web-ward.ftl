@@ -102,7 +102,7 @@ web-ward-change-also-applies-new = Cualquier cambio aplica también los nuevos d
 web-ward-yes-make-change = Sí, hacer el cambio
 web-ward-change-nothing-2 = No cambiar nada
 web-ward-time-zone-rules-system = Cambió la zona horaria, sus reglas o el sistema: hay que recalcular los horarios.
-web-ward-first-shift-replaces-all = El primer turno sustituye a todas las citas que se publicaron de otro modo.
+web-ward-first-shift-replaces-all = Este servicio aún no tiene turnos. Al agregar uno se sustituyen todos sus horarios actuales.
 
 web-ward-days-mon-fri = Días (lun-vie)
 web-ward-8-00 = Desde (8:00)

@@ -44,7 +44,7 @@ pub fn purposes(context: &RequestContext<'_>, all: &[i32]) -> String {
 pub fn describe(context: &RequestContext<'_>, event: &v1::Event) -> String {
     let words = tables::kind_and_status(event).into_iter().filter(|word| *word != Cell::Empty);
     let mut words: Vec<Cell> = words.collect();
-    words.dedup();
+    words.dedup_by_key(|word| context.cell_text(word.clone()));
     let summary = context.cell_title(Cell::List(words));
     let Some(Happening::Person(change)) = &event.happening else { return summary };
     let mut text = match change.kind() {
