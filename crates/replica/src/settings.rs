@@ -16,7 +16,7 @@ pub struct Settings {
     pub store: u128,
     /// The cluster ID and configuration fingerprint, equal on all nodes.
     pub cluster_identity: ClusterIdentity,
-    /// This node's jurisdiction, and those allowed for members.
+    /// The jurisdiction that this node runs in, and those in which cluster members may run.
     pub residency: Residency,
     /// The incarnation with which a new, empty ledger starts. It must be equal on all nodes.
     pub incarnation: u64,

@@ -16,7 +16,7 @@ pub struct Arguments {
     /// Facilities in the country
     #[arg(long, default_value_t = 1_000, value_parser = facilities)]
     facilities: u32,
-    /// Number of patients, in thousandths of the usual
+    /// Patient volume relative to normal: 1000 is normal, 2000 is double.
     #[arg(long, default_value_t = 1_000, value_parser = clap::value_parser!(u32).range(1..=10_000))]
     scale: u32,
     /// The seed
