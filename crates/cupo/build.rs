@@ -12,34 +12,37 @@ fn main() {
     // Look only at the workspace's own `.git`, not at parent directories, because the sources may
     // have been unpacked inside another repository.
     let root = Path::new("../..");
-    let commit = env::var("SOURCE_COMMIT").ok().and_then(hash).or_else(|| head(root));
+    let commit =
+        env::var("SOURCE_COMMIT").ok().and_then(valid_commit_hash).or_else(|| head_commit(root));
     if let Some(commit) = commit {
         println!("cargo::rustc-env=BUILT_FROM_COMMIT={commit}");
     }
 }
 
 /// The commit that is checked out.
-fn head(root: &Path) -> Option<String> {
+fn head_commit(root: &Path) -> Option<String> {
     let (own, shared) = git_directories(root)?;
-    watch(&own.join("HEAD"));
+    rerun_if_changed(&own.join("HEAD"));
     let head = read(&own.join("HEAD"))?;
-    let Some(branch) = head.strip_prefix("ref: ") else { return hash(head) };
+    let Some(branch) = head.strip_prefix("ref: ") else { return valid_commit_hash(head) };
     if shared.join("reftable").is_dir() {
-        [&own, &shared].iter().for_each(|directory| watch(&directory.join("reftable")));
+        [&own, &shared].iter().for_each(|directory| rerun_if_changed(&directory.join("reftable")));
         let output = Command::new("git").args(["rev-parse", "HEAD"]).current_dir(root).output();
-        return hash(String::from_utf8(output.ok()?.stdout).ok()?);
+        return valid_commit_hash(String::from_utf8(output.ok()?.stdout).ok()?);
     }
     let loose = shared.join(branch);
     if let Some(commit) = read(&loose) {
-        watch(&loose);
-        return hash(commit);
+        rerun_if_changed(&loose);
+        return valid_commit_hash(commit);
     }
     // The branch is only in `packed-refs`. The next commit creates its own file under `refs/heads`,
     // so watch that directory.
-    watch(&shared.join("refs/heads"));
+    rerun_if_changed(&shared.join("refs/heads"));
     let packed = read(&shared.join("packed-refs"))?;
     let mut lines = packed.lines().filter_map(|line| line.split_once(' '));
-    lines.find(|(_, name)| *name == branch).and_then(|(commit, _)| hash(commit.to_owned()))
+    lines
+        .find(|(_, name)| *name == branch)
+        .and_then(|(commit, _)| valid_commit_hash(commit.to_owned()))
 }
 
 /// Returns the checkout's own git directory and the shared one that holds the branches. They differ
@@ -53,7 +56,7 @@ fn git_directories(root: &Path) -> Option<(PathBuf, PathBuf)> {
 
 /// Tells Cargo to rerun this script when `path` changes. A missing path is skipped, because Cargo
 /// would then rerun the script on every build.
-fn watch(path: &Path) {
+fn rerun_if_changed(path: &Path) {
     if path.exists() {
         println!("cargo::rerun-if-changed={}", path.display());
     }
@@ -64,7 +67,7 @@ fn read(file: &Path) -> Option<String> {
 }
 
 /// The text, if it is a commit hash.
-fn hash(text: String) -> Option<String> {
+fn valid_commit_hash(text: String) -> Option<String> {
     let text = text.trim();
     let is_hash = text.len() >= 7 && text.bytes().all(|byte| byte.is_ascii_hexdigit());
     is_hash.then(|| text.to_owned())

@@ -96,16 +96,16 @@ fn counts_match_the_journal() {
             _ => {}
         }
     });
-    assert_eq!(last.violation(), None, "a ledger invariant is violated");
-    let counters = counters.finished();
+    assert_eq!(last.find_violation(), None, "a ledger invariant is violated");
+    let counters = counters.count_open_referrals();
     let results = ModeResult { exchange, counters, final_state };
     let mut sum = Counts::default();
     for category in Category::ALL {
         sum.merge(&results.counters.sum(category, |_| true));
     }
     assert_eq!(sum.requests, requested.len() as u64);
-    assert_eq!(sum.near + sum.far + sum.late + sum.none, sum.requests);
-    assert_eq!(sum.kilometres.count(), sum.requests - sum.none);
+    assert_eq!(sum.near + sum.far + sum.late + sum.unplaced, sum.requests);
+    assert_eq!(sum.kilometres.count(), sum.requests - sum.unplaced);
     assert_eq!(results.counters.balance().total(), arrived);
     assert!(sum.requests > 300 && arrived > 100, "{} {arrived}", sum.requests);
 }
@@ -165,7 +165,7 @@ fn surges_add_demand_and_closed_facilities_admit_none() {
         "{assumption_values:?}"
     );
     let in_place = |scenario: &Scenario| {
-        let patients = scenario.demand.day(scenario.warm_up);
+        let patients = scenario.demand.patients_of_day(scenario.warm_up);
         let of = |origin: u32| {
             scenario.establishments[origin as usize].record.profile.municipality / 1_000
         };
@@ -239,11 +239,11 @@ fn consent_gives_access_to_the_neighbouring_hospital() {
     let results = compare(&scenario, |_| {});
     let [alone, all] = [0, 4].map(|at: usize| results[at].counters.sum(Category::Bed, |_| true));
     assert_eq!(alone.requests, all.requests);
-    assert!(alone.none + alone.late > 10, "{alone:?}");
+    assert!(alone.unplaced + alone.late > 10, "{alone:?}");
     assert_eq!(alone.crossed, 0, "{alone:?}");
     // Allow up to three patients without a timely bed, because both hospitals may decline a
     // patient.
-    assert!(all.crossed > 10 && all.none + all.late <= 3, "{all:?}");
+    assert!(all.crossed > 10 && all.unplaced + all.late <= 3, "{all:?}");
     let headline = report::headline(&results);
     assert!(
         headline.starts_with(&format!("Of {} non-emergency patients", all.requests)),

@@ -24,8 +24,8 @@ async fn nodes_sign_one_journal_and_export_verifies_offline() {
     // Wait for the abandoned holds to expire, so that no more events are added to the journal.
     tokio::time::sleep(Duration::from_secs(u64::from(desk::HOLD_SECONDS) + 1)).await;
     let revision = cluster.wait_until_converged().await[0].revision;
-    let heads = equal_heads(&cluster, revision).await;
-    let key = text(&heads[0], "key");
+    let heads = check_equal_heads(&cluster, revision).await;
+    let key = string_field(&heads[0], "key");
 
     check_proofs(&cluster, revision).await;
     let person = check_who_saw(&cluster).await;
@@ -61,7 +61,7 @@ async fn nodes_sign_one_journal_and_export_verifies_offline() {
 
 /// Checks that all nodes have the same head at a revision, signed with different keys, and returns
 /// the heads.
-async fn equal_heads(cluster: &Cluster, revision: u64) -> Vec<Value> {
+async fn check_equal_heads(cluster: &Cluster, revision: u64) -> Vec<Value> {
     let revision = revision.to_string();
     let until = Instant::now() + Duration::from_secs(20);
     loop {
@@ -182,6 +182,6 @@ fn verify(file: &Path, more: &[&str]) -> CommandOutput {
     run(cupo(&[&["--lang", "en", "audit", "verify", file], more].concat()))
 }
 
-fn text(value: &Value, key: &str) -> String {
+fn string_field(value: &Value, key: &str) -> String {
     value[key].as_str().expect("a string").to_owned()
 }

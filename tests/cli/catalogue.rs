@@ -1,7 +1,7 @@
 //! Imports the facility catalogue into a running cluster, books against it, and checks it after a
 //! restart.
 
-use crate::support::country::{BEDS, WARD, publish, report};
+use crate::support::country::{BEDS, WARD, publish_slots, report_free_beds};
 use crate::support::observer::{check_history, live_commitments};
 use crate::support::{Cluster, Desk, Load, SyntheticCountry, desk};
 use std::collections::BTreeMap;
@@ -49,14 +49,14 @@ async fn import_book_and_restart(files: fn(&Path) -> (Vec<PathBuf>, u64)) {
         before[0].facility_count
     );
 
-    let desk = Desk::new(cluster.client(), open_capacity(&cluster).await, Duration::from_secs(10));
+    let desk = Desk::new(cluster.client(), make_bookable(&cluster).await, Duration::from_secs(10));
     let load = Load::start(&desk, 4, 11);
     tokio::time::sleep(Duration::from_secs(2)).await;
     load.stop().await;
     tokio::time::sleep(Duration::from_secs(u64::from(desk::HOLD_SECONDS) + 1)).await;
     let history = desk.history.records().clone();
     assert_eq!(history.timed_out, [""; 0]);
-    assert!(desk.history.granted() > 20, "too few bookings were made");
+    assert!(desk.history.granted_count() > 20, "too few bookings were made");
 
     let before = cluster.wait_until_converged().await;
     let booked = live_commitments(&desk.client, 0, &desk.country).await;
@@ -102,7 +102,7 @@ fn without_volatile_fields(mut facility: serde_json::Value) -> serde_json::Value
 
 /// Makes some imported facilities bookable: clinics publish agendas, and hospitals have their beds
 /// confirmed by an operator and then report them.
-async fn open_capacity(cluster: &Cluster) -> SyntheticCountry {
+async fn make_bookable(cluster: &Cluster) -> SyntheticCountry {
     let client = cluster.client();
     let mut country = SyntheticCountry::default();
     let mut capacity = BTreeMap::new();
@@ -119,9 +119,9 @@ async fn open_capacity(cluster: &Cluster) -> SyntheticCountry {
                     .cli(&["facility", "confirm", clues, WARD, "--beds", &beds])
                     .await
                     .expect_success();
-                capacity.extend(report(&client, &facility).await);
+                capacity.extend(report_free_beds(&client, &facility).await);
             } else {
-                capacity.extend(publish(&client, &facility).await);
+                capacity.extend(publish_slots(&client, &facility).await);
             }
             country.facilities.push(facility);
         }
@@ -150,12 +150,12 @@ fn published_files(directory: &Path) -> (Vec<PathBuf>, u64) {
 /// Writes a synthetic catalogue, and returns it with its number of facilities.
 fn synthetic_files(directory: &Path) -> (Vec<PathBuf>, u64) {
     let file = directory.join("synthetic.csv");
-    fs::write(&file, synthetic()).expect("a new file");
+    fs::write(&file, synthetic_catalogue()).expect("a new file");
     (vec![file], u64::from(SYNTHETIC_ROWS))
 }
 
 /// Generates a catalogue of clinics and hospitals in the published format.
-fn synthetic() -> String {
+fn synthetic_catalogue() -> String {
     let mut text = "clues_imb,clave_de_la_entidad,clave_del_municipio,nombre_de_la_unidad,\
          estatus_de_operacion,nivel_atencion,nombre_de_tipologia,latitud,longitud,camas_max\n"
         .to_owned();

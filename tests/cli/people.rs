@@ -341,7 +341,7 @@ impl Scenario {
         let output = self.transcript.lock().expect("the mutex is not poisoned");
         assert!(!output.contains(CURP), "the CURP appears in CLI output");
         let mut files = Vec::new();
-        walk(self.cluster.directory(), &mut files);
+        collect_files(self.cluster.directory(), &mut files);
         assert!(files.len() > 10, "{files:?}");
         for file in files {
             let bytes = fs::read(&file).unwrap_or_default();
@@ -404,9 +404,9 @@ fn text(value: &Value) -> String {
     value.as_str().map_or_else(|| value.to_string(), str::to_owned)
 }
 
-fn walk(directory: &Path, files: &mut Vec<PathBuf>) {
+fn collect_files(directory: &Path, files: &mut Vec<PathBuf>) {
     for entry in fs::read_dir(directory).expect("a directory") {
         let path = entry.expect("an entry").path();
-        if path.is_dir() { walk(&path, files) } else { files.push(path) }
+        if path.is_dir() { collect_files(&path, files) } else { files.push(path) }
     }
 }

@@ -14,7 +14,7 @@ const DESK: [&str; 2] = ["--author", "desk:7"];
 const FACILITY: [&str; 2] = ["--author", "facility:9"];
 
 /// A phrase of the sample note that must not appear on any server.
-const SECRET: &str = "adquirida en la comunidad";
+const NOTE_PHRASE: &str = "adquirida en la comunidad";
 
 /// How long an emergency referral may take to get a place.
 const PLACE_TIMEOUT: Duration = Duration::from_secs(20);
@@ -149,7 +149,7 @@ impl Scenario {
             assert!(blank.starts_with("%PDF") && blank.contains(clues), "{clues}");
             assert!(full.contains(clues), "{clues}");
         }
-        let note_line = format!("Neumonía grave {SECRET}.");
+        let note_line = format!("Neumonía grave {NOTE_PHRASE}.");
         assert!(is_printed(&full, &note_line), "the note is printed");
         assert!(!is_printed(&blank, &note_line) && is_printed(&blank, "Resumen clínico (6.3.3)"));
         self.assert_rejected(&["referral", "sheet", "99", "--to", &file], 3, "UNKNOWN_REFERRAL")
@@ -159,11 +159,11 @@ impl Scenario {
     /// Asserts that the note's text appears in none of the servers' files.
     fn assert_note_not_leaked(&self) {
         let mut files = Vec::new();
-        walk(self.cluster.directory(), &mut files);
+        collect_files(self.cluster.directory(), &mut files);
         assert!(files.len() > 10, "{files:?}");
         for file in files {
             let text = decode_latin1(&fs::read(&file).unwrap_or_default());
-            assert!(!text.contains(SECRET), "{}", file.display());
+            assert!(!text.contains(NOTE_PHRASE), "{}", file.display());
         }
     }
 
@@ -216,9 +216,9 @@ fn is_printed(pdf: &str, line: &str) -> bool {
     pdf.contains(&format!("({line})")) || pdf.contains(&line.chars().map(code).collect::<String>())
 }
 
-fn walk(directory: &Path, files: &mut Vec<PathBuf>) {
+fn collect_files(directory: &Path, files: &mut Vec<PathBuf>) {
     for entry in fs::read_dir(directory).expect("a directory") {
         let path = entry.expect("an entry").path();
-        if path.is_dir() { walk(&path, files) } else { files.push(path) }
+        if path.is_dir() { collect_files(&path, files) } else { files.push(path) }
     }
 }

@@ -3,7 +3,7 @@
 //! booking.
 
 use crate::support::country::random_person;
-use crate::support::desk::items;
+use crate::support::desk::booking_items;
 use crate::support::{Cluster, Desk, SyntheticCountry};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -19,7 +19,7 @@ use std::os::unix::fs::PermissionsExt;
 use std::sync::mpsc::{Receiver, channel};
 use std::time::{Duration, SystemTime};
 
-const DAY: u64 = 86_400;
+const DAY_SECONDS: u64 = 86_400;
 
 /// Starts a webhook receiver that responds with these statuses in order. Returns its address and a
 /// channel of the bookings it receives.
@@ -59,7 +59,7 @@ async fn every_appointment_is_notified_at_least_once() {
         |end| desk.country.slots().find(|name| name.ends_with(end)).expect("the slot exists");
     for place in [slot("-100"), slot("-101"), slot("-102"), desk.country.ward()] {
         let mut granted =
-            desk.book(items([place]), &random_person()).await.expect("the place is free");
+            desk.book(booking_items([place]), &random_person()).await.expect("the place is free");
         names.push(granted.grants.remove(0).name);
     }
     cluster.cli(&["booking", "cancel", &names[2]]).await.expect_success();
@@ -186,7 +186,7 @@ struct Fixture {
     clues: String,
     person: String,
     /// The URL path of the calendar feed.
-    feed: String,
+    calendar_path: String,
 }
 
 impl Fixture {
@@ -194,8 +194,12 @@ impl Fixture {
         let cluster = Cluster::with_identity_keys().await;
         let country = SyntheticCountry::create(&cluster.client(), 1, 0).await;
         let clues = country.facilities[0].trim_start_matches("facilities/").to_owned();
-        let mut fixture =
-            Self { cluster, clues: clues.clone(), person: String::new(), feed: String::new() };
+        let mut fixture = Self {
+            cluster,
+            clues: clues.clone(),
+            person: String::new(),
+            calendar_path: String::new(),
+        };
         fixture
             .run(&format!("facility add {clues} tele --specialty dermatology --teleconsultation"))
             .await;
@@ -205,13 +209,13 @@ impl Fixture {
         let person =
             fixture.run(&format!("person register --temporary foreigner:{clues}:SAMPLE")).await;
         fixture.person = text(&person["number"]);
-        let until = Timestamp::from(SystemTime::now() + Duration::from_secs(60 * DAY));
+        let until = Timestamp::from(SystemTime::now() + Duration::from_secs(60 * DAY_SECONDS));
         let purposes =
             "--purpose availability,booking,teleconsultation --channel counter --witness 7";
         fixture
             .run(&format!("consent grant --number {} {purposes} --until {until}", fixture.person))
             .await;
-        fixture.feed = text(
+        fixture.calendar_path = text(
             &fixture.run(&format!("calendar share --person {}", fixture.person)).await["path"],
         );
         fixture
@@ -225,7 +229,7 @@ impl Fixture {
 
     /// Returns the free slots on the date `days` days from now, in UTC.
     async fn slots(&self, days: u64) -> Vec<Value> {
-        let day = Timestamp::from(SystemTime::now() + Duration::from_secs(days * DAY));
+        let day = Timestamp::from(SystemTime::now() + Duration::from_secs(days * DAY_SECONDS));
         let (clues, day) = (&self.clues, &day.to_string()[..10]);
         let slots =
             self.run(&format!("place slots facilities/{clues}/services/tele --day {day}")).await;
@@ -257,7 +261,7 @@ impl Fixture {
         let address = &self.cluster.nodes[node].address;
         let mut stream = TcpStream::connect(address).expect("the node listens");
         let head = format!("host: {address}\r\nconnection: close");
-        write!(stream, "GET {}&lang=en HTTP/1.1\r\n{head}\r\n\r\n", self.feed)
+        write!(stream, "GET {}&lang=en HTTP/1.1\r\n{head}\r\n\r\n", self.calendar_path)
             .expect("the request is sent");
         let mut response = String::new();
         stream.read_to_string(&mut response).expect("the response is read");

@@ -30,9 +30,10 @@ impl NodeFiles {
             data: folder.join("data"),
         };
         fs::copy(cluster.config_file(), &copy.cluster).expect("a file to copy");
-        copy_all(&node.data, &copy.data);
+        copy_all(&node.data_dir, &copy.data);
         let text = fs::read_to_string(&node.config).expect("a file to copy");
-        let text = text.replace(&node.data.display().to_string(), &copy.data.display().to_string());
+        let text =
+            text.replace(&node.data_dir.display().to_string(), &copy.data.display().to_string());
         fs::write(&copy.node, text).expect("the file is writable");
         copy
     }
@@ -83,7 +84,7 @@ async fn startup_failures_report_reason_and_remedy() {
     let mut cluster = Cluster::start().await;
     // Create some data, so that the raft log has entries to corrupt later.
     crate::support::SyntheticCountry::create(&cluster.client(), 3, 1).await;
-    let data_in_use = cluster.nodes[0].data.display().to_string();
+    let data_in_use = cluster.nodes[0].data_dir.display().to_string();
     let address_in_use = cluster.nodes[0].address.clone();
     cluster.nodes[1].stop().await;
 

@@ -18,7 +18,7 @@ async fn hospital_tables_are_read_with_warnings() {
 }
 
 /// Runs a command whose last argument is a file with this text.
-async fn send(cluster: &Cluster, command: &[&str], text: &str) -> CommandOutput {
+async fn run_with_file(cluster: &Cluster, command: &[&str], text: &str) -> CommandOutput {
     let file = cluster.directory().join("table.csv");
     fs::write(&file, text).expect("the directory is writable");
     let rest = [file.to_str().expect("a UTF-8 path"), "--lang", "en", "-o", "json"];
@@ -29,16 +29,16 @@ async fn blocked_beds_are_not_bookable(cluster: &Cluster) {
     let report = ["ward", "report", HOSPITAL, "--table"];
     let heading = "Área,Total,Ocupadas,Disponibles,Camas bloqueadas,Fuera de servicio";
     let census = format!("{heading},Enfermera\nHospitalización,12,5,7,3,1,Ejemplo\n");
-    let response = send(cluster, &report, &census).await;
+    let response = run_with_file(cluster, &report, &census).await;
     assert!(response.err.contains(r#"warning: the columns ["Enfermera"]"#), "{}", response.err);
     assert_eq!(response.json()[0]["bookable"], 3);
 
     let old = format!("{heading},Fecha,Hora de corte\nHospitalización,12,0,12,,,2020-01-15,7:00\n");
-    let response = send(cluster, &report, &old).await;
+    let response = run_with_file(cluster, &report, &old).await;
     assert!(response.out.contains("COUNTED_OUTSIDE"), "{}{}", response.out, response.err);
 
     let saved = cluster.cli(&["ward", "list", HOSPITAL, "-o", "csv"]).await.expect_success();
-    let response = send(cluster, &report, &saved).await;
+    let response = run_with_file(cluster, &report, &saved).await;
     assert!(!response.err.contains("warning"), "{}", response.err);
     assert_eq!(response.json()[0]["bookable"], 3);
 }
@@ -47,7 +47,8 @@ async fn two_names_of_a_service_publish_one_timetable(cluster: &Cluster) {
     let timetable = "Especialidad;Consultorio;Días;Horario;Duración\n\
                      Medicina General;1;Lun-Mié-Vie;8 a 13 hrs;20 min\n\
                      general-practice;2;Sábados;9:00-12:00;30\n";
-    let response = send(cluster, &["schedule", "publish", CLINIC, "--file"], timetable).await;
+    let response =
+        run_with_file(cluster, &["schedule", "publish", CLINIC, "--file"], timetable).await;
     for warning in [r#"["Consultorio"] are not read"#, "is read as the service general-practice"] {
         assert!(response.err.contains(warning), "{}", response.err);
     }
@@ -56,7 +57,7 @@ async fn two_names_of_a_service_publish_one_timetable(cluster: &Cluster) {
     for shift in [",08:00,13:00,20,", ",09:00,12:00,30,"] {
         assert!(shown.contains(shift), "{shown}");
     }
-    let response = send(cluster, &["schedule", "publish", CLINIC, "--file"], &shown).await;
+    let response = run_with_file(cluster, &["schedule", "publish", CLINIC, "--file"], &shown).await;
     assert!(!response.err.contains("warning"), "{}", response.err);
     response.expect_success();
 }
@@ -69,10 +70,10 @@ async fn holidays_are_erased_only_by_clear(cluster: &Cluster) {
         list.lines().count()
     };
     let holidays = "Fecha,Motivo\ndel 13 al 14 de abril de 2028,Semana Santa\n";
-    send(cluster, &replace, holidays).await.expect_success();
+    run_with_file(cluster, &replace, holidays).await.expect_success();
     assert_eq!(stored().await, 2);
 
-    let response = send(cluster, &replace, "Fecha,Motivo\n").await;
+    let response = run_with_file(cluster, &replace, "Fecha,Motivo\n").await;
     assert_eq!(response.code, Some(2), "{}", response.err);
     assert!(format!("{}{}", response.out, response.err).contains("--clear"), "{}", response.err);
     assert_eq!(stored().await, 2);

@@ -4,7 +4,7 @@
 //! `tests/compatibility/release.sh` records a release. It saves a data set for each storage format,
 //! the responses that the release gave for that data, and `commands.txt`.
 
-use crate::support::cluster::{free_ports, lock_cluster_slot};
+use crate::support::cluster::{first_free_port, lock_cluster_slot};
 use crate::support::node::Node;
 use crate::support::program::{CommandOutput, cupo, isolated_command, root, run};
 use serde_json::Value;
@@ -68,7 +68,7 @@ impl ReleasedData {
     fn unpack(set: &Path, directory: &Path) -> Self {
         let tar = Command::new("tar").arg("-xzf").arg(set).arg("-C").arg(directory).status();
         assert!(tar.is_ok_and(|status| status.success()), "{} cannot be unpacked", set.display());
-        let address = format!("127.0.0.1:{}", free_ports());
+        let address = format!("127.0.0.1:{}", first_free_port());
         let data = directory.join("data");
         let file = data.join("cluster.toml");
         let text = fs::read_to_string(&file).expect("the archive contains cluster.toml");
@@ -76,10 +76,11 @@ impl ReleasedData {
         let first = first.expect("a cluster has members");
         fs::write(&file, text.replacen(first, &address, 1)).expect("the file is writable");
         let node = Node::new(1, address, &data, "node-1");
-        let Node { address, data, .. } = &node;
-        let keys = data.with_file_name("identity.toml");
-        let text =
-            format!("node = 1\nlisten = {address:?}\ndata = {data:?}\nidentity_keys = {keys:?}\n");
+        let Node { address, data_dir, .. } = &node;
+        let keys = data_dir.with_file_name("identity.toml");
+        let text = format!(
+            "node = 1\nlisten = {address:?}\ndata = {data_dir:?}\nidentity_keys = {keys:?}\n"
+        );
         fs::write(&node.config, text).expect("the file is writable");
         Self { node, directory: directory.to_owned() }
     }

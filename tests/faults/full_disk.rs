@@ -14,13 +14,13 @@ use wire::v1::catalogue_service_client::CatalogueServiceClient;
 use wire::v1::{ErrorReason, Institution, PutInstitutionRequest};
 
 /// The size of the small disk: three times a node's minimum free space.
-const DISK: &str = "size=400m";
+const DISK_SIZE_OPTION: &str = "size=400m";
 
 /// How long a node may take to notice that its disk is full or has space again.
 const DETECTION_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The environment variable that is set when the test reruns in its own user namespace.
-const IN_NAMESPACE: &str = "CUPO_SMALL_DISK";
+const IN_NAMESPACE_VAR: &str = "CUPO_SMALL_DISK";
 
 /// A small tmpfs, lazily unmounted on drop even if still in use.
 struct SmallDisk(PathBuf);
@@ -29,7 +29,7 @@ impl SmallDisk {
     /// Mounts the disk at this directory. Returns `None` if mounting is not permitted.
     fn mount(directory: &Path) -> Option<Self> {
         let mounted = Command::new("mount")
-            .args(["-t", "tmpfs", "-o", DISK, "tmpfs"])
+            .args(["-t", "tmpfs", "-o", DISK_SIZE_OPTION, "tmpfs"])
             .arg(directory)
             .output()
             .is_ok_and(|output| output.status.success());
@@ -43,7 +43,8 @@ impl SmallDisk {
             String::from_utf8(df_output.expect("df runs").stdout).expect("df prints UTF-8");
         let available: u64 =
             df_output.lines().last().and_then(|n| n.trim().parse().ok()).expect("a number");
-        let mut file = File::options().create(true).append(true).open(self.filler()).expect("room");
+        let mut file =
+            File::options().create(true).append(true).open(self.filler_path()).expect("room");
         let block = vec![7; 1 << 20];
         let blocks = available.saturating_sub(free) / (1 << 20) + u64::from(free == 0);
         for _ in 0..blocks {
@@ -54,7 +55,7 @@ impl SmallDisk {
         }
     }
 
-    fn filler(&self) -> PathBuf {
+    fn filler_path(&self) -> PathBuf {
         self.0.join("somebody-elses-file")
     }
 }
@@ -74,7 +75,7 @@ async fn node_with_full_disk_reports_it() {
     }
     let mut cluster = Cluster::start().await;
     let small = (cluster.leader().await + 1) % 3;
-    let disk = small_disk(&mut cluster, small).await;
+    let disk = move_to_small_disk(&mut cluster, small).await;
 
     let country = SyntheticCountry::create(&cluster.client(), 6, 2).await;
     let desk = Desk::new(cluster.client(), country, Duration::from_secs(20));
@@ -101,7 +102,7 @@ async fn node_with_full_disk_reports_it() {
             "{log_tail}"
         );
     }
-    fs::remove_file(disk.filler()).expect("a file can be removed");
+    fs::remove_file(disk.filler_path()).expect("a file can be removed");
     if ended {
         // Restart it, as a supervisor would.
         cluster.nodes[small].start();
@@ -122,7 +123,7 @@ async fn leader_with_full_disk_transfers_leadership() {
     // Put the small disk on the first node, because a leader that stops gracefully hands over to
     // the first eligible node. That lets the loop below make this node the leader.
     let small = 0;
-    let disk = small_disk(&mut cluster, small).await;
+    let disk = move_to_small_disk(&mut cluster, small).await;
     loop {
         let leader = cluster.leader().await;
         if leader == small {
@@ -142,20 +143,20 @@ async fn leader_with_full_disk_transfers_leadership() {
     }
     assert_booking_continues(&mut cluster, &desk).await;
     assert_eq!(probe_write(&desk.client, small, true).await, Some(ErrorReason::DiskFull));
-    fs::remove_file(disk.filler()).expect("a file can be removed");
+    fs::remove_file(disk.filler_path()).expect("a file can be removed");
     assert_eq!(probe_write(&desk.client, small, false).await, None, "writes succeed again");
     final_check(&mut cluster, &desk, load, "a leader's small disk").await;
 }
 
 /// Moves a node's data onto a small disk.
-async fn small_disk(cluster: &mut Cluster, node_index: usize) -> SmallDisk {
+async fn move_to_small_disk(cluster: &mut Cluster, node_index: usize) -> SmallDisk {
     let node = &mut cluster.nodes[node_index];
     node.stop().await;
-    let aside = node.data.with_extension("aside");
-    fs::rename(&node.data, &aside).expect("a directory can be renamed");
-    fs::create_dir(&node.data).expect("a new directory");
-    let disk = SmallDisk::mount(&node.data).expect("mounting succeeded before");
-    copy_all(&aside, &node.data);
+    let aside = node.data_dir.with_extension("aside");
+    fs::rename(&node.data_dir, &aside).expect("a directory can be renamed");
+    fs::create_dir(&node.data_dir).expect("a new directory");
+    let disk = SmallDisk::mount(&node.data_dir).expect("mounting succeeded before");
+    copy_all(&aside, &node.data_dir);
     node.start();
     cluster.wait_until_ready().await;
     disk
@@ -164,14 +165,14 @@ async fn small_disk(cluster: &mut Cluster, node_index: usize) -> SmallDisk {
 /// Reruns the named test in a user namespace, where it may mount.
 async fn rerun_in_user_namespace(test_name: &str) {
     assert!(
-        std::env::var_os(IN_NAMESPACE).is_none(),
+        std::env::var_os(IN_NAMESPACE_VAR).is_none(),
         "cannot mount a tmpfs, even in a user namespace"
     );
     let _permit = lock_cluster_slot().await;
     let mut inside = Command::new("unshare");
     inside.arg("-Urm").arg(std::env::current_exe().expect("the test binary's path is known"));
     inside.args(["--exact", "--include-ignored", &format!("faults::full_disk::{test_name}")]);
-    inside.env(IN_NAMESPACE, "yes");
+    inside.env(IN_NAMESPACE_VAR, "yes");
     let output =
         tokio::task::spawn_blocking(|| run(inside)).await.expect("the task does not panic");
     let out = output.expect_success();
@@ -180,9 +181,9 @@ async fn rerun_in_user_namespace(test_name: &str) {
 
 /// Checks that the nodes with free space keep booking.
 async fn assert_booking_continues(cluster: &mut Cluster, desk: &Desk) {
-    let before = desk.history.granted();
+    let before = desk.history.granted_count();
     tokio::time::sleep(Duration::from_secs(2)).await;
-    assert!(desk.history.granted() > before, "the other nodes stopped booking");
+    assert!(desk.history.granted_count() > before, "the other nodes stopped booking");
     let alive = cluster.nodes.iter_mut().filter_map(|node| node.is_running().then_some(())).count();
     assert!(alive >= 2, "only {alive} nodes are left");
 }

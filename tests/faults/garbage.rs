@@ -2,7 +2,7 @@
 
 use crate::support::client::with_deadline;
 use crate::support::country::random_person;
-use crate::support::desk::{book_request, items};
+use crate::support::desk::{book_request, booking_items};
 use crate::support::http2::{self, PREFACE, SETTINGS};
 use crate::support::observer::{Outcome, check_history};
 use crate::support::scenario::seed;
@@ -17,7 +17,7 @@ use tokio::net::TcpStream;
 use wire::v1::booking_service_client::BookingServiceClient;
 
 /// How long a client waits for a response.
-const WAIT: Duration = Duration::from_millis(500);
+const RESPONSE_TIMEOUT: Duration = Duration::from_millis(500);
 
 /// The limit on a node's memory growth over the whole test, in bytes.
 const MEMORY_MAX: u64 = 96 << 20;
@@ -28,10 +28,10 @@ const UNIMPLEMENTED: &str = "12";
 /// The name of the test case whose message consists only of empty protobuf submessages. The client
 /// port parses the submessages as the items of a booking request, and the peer port as the headers
 /// in which a peer identifies itself.
-const EMPTY_PARTS: &str = "half a million empty parts";
+const EMPTY_PARTS_CASE: &str = "half a million empty parts";
 
 /// The length of a long run of garbage, in bytes.
-const LONG: usize = 1 << 20;
+const LONG_GARBAGE_BYTES: usize = 1 << 20;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn node_survives_malformed_input_and_keeps_booking() {
@@ -45,7 +45,7 @@ async fn node_survives_malformed_input_and_keeps_booking() {
     let process = cluster.nodes[node_index].pid();
     let client_address = cluster.nodes[node_index].address.clone();
     let peer_address = format!("127.0.0.1:{}", cluster.peer_port(node_index));
-    let before = cluster.nodes[node_index].memory();
+    let before = cluster.nodes[node_index].resident_bytes();
 
     for (name, bytes) in malformed_streams(&mut rng) {
         for address in [&client_address, &peer_address] {
@@ -64,8 +64,9 @@ async fn node_survives_malformed_input_and_keeps_booking() {
             // UNIMPLEMENTED does not count as a rejection, since it means that the input was never
             // parsed. The peer port may return OK for the empty submessages, which it reads as an
             // anonymous handshake followed by no request.
-            let is_empty_handshake =
-                name == EMPTY_PARTS && address == &peer_address && code.as_deref() == Some("0");
+            let is_empty_handshake = name == EMPTY_PARTS_CASE
+                && address == &peer_address
+                && code.as_deref() == Some("0");
             let rejected = code.is_some_and(|code| code != "0" && code != UNIMPLEMENTED);
             assert!(
                 rejected || is_empty_handshake,
@@ -77,7 +78,7 @@ async fn node_survives_malformed_input_and_keeps_booking() {
     let unknown_method = call(&client_address, "/cupo.v1.BookingService/Steal", Bytes::new()).await;
     assert_eq!(unknown_method.as_deref(), Some(UNIMPLEMENTED));
 
-    let grown = cluster.nodes[node_index].memory().saturating_sub(before);
+    let grown = cluster.nodes[node_index].resident_bytes().saturating_sub(before);
     eprintln!("memory grew by {} KiB in total", grown >> 10);
     assert!(grown < MEMORY_MAX, "memory grew by {grown} bytes, seed {seed}");
     assert!(
@@ -133,12 +134,12 @@ fn malformed_streams(rng: &mut StdRng) -> Vec<(&'static str, Vec<u8>)> {
     vec![
         ("nothing", Vec::new()),
         ("one byte", vec![b'P']),
-        ("noise", noise(LONG)),
+        ("noise", noise(LONG_GARBAGE_BYTES)),
         ("an older protocol", b"GET / HTTP/1.1\r\nHost: x\r\n\r\n".to_vec()),
         ("a TLS ClientHello", [&[22, 3, 1, 2, 0, 1, 0, 1, 0xfc, 3, 3][..], &noise(507)].concat()),
         ("half a preface", PREFACE[..12].to_vec()),
-        ("a preface and noise", [PREFACE, &noise(LONG)].concat()),
-        ("settings and noise", after(&noise(LONG))),
+        ("a preface and noise", [PREFACE, &noise(LONG_GARBAGE_BYTES)].concat()),
+        ("settings and noise", after(&noise(LONG_GARBAGE_BYTES))),
         ("the longest frame", after(&[0xff, 0xff, 0xff, 0, 0, 0, 0, 0, 1])),
         ("half a frame", after(&[0, 0, 100, 1, 4, 0, 0, 0, 1, 0x82])),
         ("data on no stream", after(&frame(0, 0, 1, &[1; 100]))),
@@ -182,14 +183,14 @@ fn malformed_bodies(rng: &mut StdRng) -> Vec<(&'static str, Bytes)> {
         ("an unterminated varint", whole(&[0xff; 32])),
         ("a random message", whole(&noise)),
         ("deeply nested messages", whole(&nested)),
-        (EMPTY_PARTS, whole(&many)),
+        (EMPTY_PARTS_CASE, whole(&many)),
     ]
 }
 
 /// Sends raw bytes and briefly drains the response.
 async fn send_raw(address: &str, bytes: &[u8]) {
     let mut stream = TcpStream::connect(address).await.expect("the node accepts connections");
-    let until = Instant::now() + WAIT;
+    let until = Instant::now() + RESPONSE_TIMEOUT;
     let exchange = async {
         // The server may close the connection before all bytes are sent.
         drop(stream.write_all(bytes).await);
@@ -248,7 +249,7 @@ async fn book(desk: &Desk, node_index: usize, after: &str) {
     };
     let slot = desk.country.slots().find(|place| !taken(place)).expect("a free slot");
     let person = random_person();
-    let request = book_request(items([slot]), &person);
+    let request = book_request(booking_items([slot]), &person);
     let mut service = BookingServiceClient::new(desk.client.channel(node_index));
     let response = service.book(with_deadline(Duration::from_secs(5), request)).await;
     let granted =

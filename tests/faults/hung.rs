@@ -2,7 +2,7 @@
 
 use crate::support::client::with_deadline;
 use crate::support::country::random_person;
-use crate::support::desk::{book_request, items};
+use crate::support::desk::{book_request, booking_items};
 use crate::support::observer::Outcome;
 use crate::support::{Cluster, Desk, Load, SyntheticCountry, final_check};
 use bytes::Bytes;
@@ -27,7 +27,7 @@ const COMMAND_SECONDS: u64 = 16;
 const COMMAND_DELAY_MAX: Duration = Duration::from_secs(6);
 
 /// The number of reads, and of bookings, queued in a hung node's sockets until it resumes.
-const QUEUED: usize = 16;
+const QUEUED_REQUESTS: usize = 16;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn hung_node_costs_little_and_serves_no_stale_reads() {
@@ -52,13 +52,13 @@ async fn hang(cluster: &mut Cluster, desk: &Desk, hung: usize, label: &str) {
     let channel = endpoint.connect().await.expect("a running node accepts connections");
     cluster.nodes[hung].signal("STOP");
     let began = Instant::now();
-    let before = desk.history.granted();
+    let before = desk.history.granted_count();
     wait_for_new_leader(desk, hung).await;
     let failover = began.elapsed();
     assert!(failover < FAILOVER_TIMEOUT, "{label}: a new leader took {failover:?}");
     let command = book_at_the_command_line(cluster, desk, hung).await;
     tokio::time::sleep(Duration::from_secs(1)).await;
-    let granted_count = desk.history.granted() - before;
+    let granted_count = desk.history.granted_count() - before;
     assert!(granted_count > 0, "{label}: nothing was booked while it hung");
 
     // The running nodes acknowledge this booking before any read is sent to the hung node, so every
@@ -100,7 +100,7 @@ async fn hang(cluster: &mut Cluster, desk: &Desk, hung: usize, label: &str) {
     eprintln!(
         "{label}: node {} hung, new leader after {failover:?}, {granted_count} granted meanwhile, a \
          command took {command:?}; after resuming it served {served} and rejected {rejected} \
-         reads, and booked {late} of {QUEUED}",
+         reads, and booked {late} of {QUEUED_REQUESTS}",
         hung + 1
     );
     cluster.wait_until_ready().await;
@@ -144,7 +144,7 @@ async fn book_at_the_command_line(cluster: &Cluster, desk: &Desk, hung: usize) -
 async fn book_one(desk: &Desk, place: &String) -> (u64, Bytes) {
     let person = random_person();
     desk.history.record(&person, Outcome::Unknown);
-    let granted = desk.book(items([place]), &person).await.expect("there is a quorum");
+    let granted = desk.book(booking_items([place]), &person).await.expect("there is a quorum");
     (granted.grants[0].id, person)
 }
 
@@ -155,7 +155,7 @@ fn queue_reads(
 ) -> JoinSet<Result<Response<ListBookingsResponse>, Status>> {
     let facility = place.split("/services/").next().expect("a ward name includes its facility");
     let mut reads = JoinSet::new();
-    for _ in 0..QUEUED {
+    for _ in 0..QUEUED_REQUESTS {
         let consistency = Some(Consistency { want: Some(Want::Linearizable(true)) });
         let (parent, page_size) = (facility.to_owned(), 1_000);
         let request = ListBookingsRequest { parent, page_size, consistency, ..Default::default() };
@@ -175,10 +175,10 @@ fn queue_bookings(
     place: &String,
 ) -> JoinSet<(Bytes, Result<Response<GrantResponse>, Status>)> {
     let mut bookings = JoinSet::new();
-    for nth in 0..QUEUED {
+    for nth in 0..QUEUED_REQUESTS {
         let person = random_person();
         desk.history.record(&person, Outcome::Unknown);
-        let request = book_request(items([place]), &person);
+        let request = book_request(booking_items([place]), &person);
         let timeout = if nth % 2 == 0 { Duration::from_millis(200) } else { REQUEST_TIMEOUT };
         let mut service = BookingServiceClient::new(channel.clone());
         bookings.spawn(async move {

@@ -2,7 +2,7 @@
 
 use crate::support::client::with_deadline;
 use crate::support::country::random_person;
-use crate::support::desk::{book_request, items};
+use crate::support::desk::{book_request, booking_items};
 use crate::support::http2::{PREFACE, SETTINGS};
 use crate::support::observer::Outcome;
 use crate::support::scenario::env_number;
@@ -17,7 +17,7 @@ use wire::v1::ErrorReason;
 use wire::v1::booking_service_client::BookingServiceClient;
 
 /// Default number of idle connections. Set `CUPO_IDLE` for more.
-const IDLE: usize = 1_000;
+const IDLE_CONNECTIONS: usize = 1_000;
 
 /// Maximum server memory per idle connection, in bytes: a few times the measured value.
 const BYTES_PER_CONNECTION_MAX: u64 = 64 << 10;
@@ -34,7 +34,7 @@ const SETTINGS_ACK: &[u8] = b"\0\0\0\x04\x01\0\0\0\0";
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn idle_connections_are_cheap_and_do_not_block_bookings() {
-    let wanted: usize = env_number("CUPO_IDLE").unwrap_or(IDLE);
+    let wanted: usize = env_number("CUPO_IDLE").unwrap_or(IDLE_CONNECTIONS);
     let allowed = raise_descriptor_limit();
     assert!(
         allowed > wanted as u64 + 256,
@@ -48,7 +48,7 @@ async fn idle_connections_are_cheap_and_do_not_block_bookings() {
     let leader = cluster.leader().await;
     // Let the booking load reach its steady memory use before taking the baseline.
     tokio::time::sleep(Duration::from_secs(1)).await;
-    let before = cluster.nodes[leader].memory();
+    let before = cluster.nodes[leader].resident_bytes();
     let started = Instant::now();
     let mut idle = Vec::with_capacity(wanted);
     for _ in 0..wanted {
@@ -58,13 +58,13 @@ async fn idle_connections_are_cheap_and_do_not_block_bookings() {
                 .expect("the server accepts the connection"),
         );
     }
-    let (opened, granted) = (started.elapsed(), desk.history.granted());
+    let (opened, granted) = (started.elapsed(), desk.history.granted_count());
     tokio::time::sleep(Duration::from_secs(1)).await;
     assert!(
-        desk.history.granted() > granted,
+        desk.history.granted_count() > granted,
         "no booking succeeded with {wanted} idle connections open"
     );
-    let bytes_each = cluster.nodes[leader].memory().saturating_sub(before) / wanted as u64;
+    let bytes_each = cluster.nodes[leader].resident_bytes().saturating_sub(before) / wanted as u64;
     eprintln!("{wanted} idle connections opened in {opened:?}, {bytes_each} bytes of memory each");
     assert!(bytes_each < BYTES_PER_CONNECTION_MAX, "an idle connection uses {bytes_each} bytes");
     drop(idle);
@@ -123,9 +123,9 @@ async fn node_out_of_descriptors_rejects_clients_and_recovers() {
         tokio::time::sleep(Duration::from_millis(200)).await;
     };
     assert_eq!(reason_of(&status), Some(ErrorReason::TooManyConnections), "{status:?}");
-    let granted = desk.history.granted();
+    let granted = desk.history.granted_count();
     tokio::time::sleep(Duration::from_secs(1)).await;
-    assert!(desk.history.granted() > granted, "existing connections are not served");
+    assert!(desk.history.granted_count() > granted, "existing connections are not served");
     assert!(cluster.nodes[limited_node].is_running(), "{}", cluster.nodes[limited_node].log_tail());
 
     drop(accepted);
@@ -155,7 +155,7 @@ async fn open_http2(address: &str) -> std::io::Result<TcpStream> {
 /// Books over a new connection, without retries.
 async fn book_once(desk: &Desk, address: &str) -> Result<(), Status> {
     let person = random_person();
-    let request = book_request(items([desk.country.ward()]), &person);
+    let request = book_request(booking_items([desk.country.ward()]), &person);
     desk.history.record(&person, Outcome::Unknown);
     let endpoint = Endpoint::from_shared(format!("http://{address}")).expect("a valid address");
     let connected = endpoint.connect_timeout(Duration::from_secs(1)).connect().await;

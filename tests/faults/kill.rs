@@ -26,7 +26,7 @@ async fn acknowledged_writes_survive_random_kills_exactly_once() {
     let desk = Desk::new(cluster.client(), country, RETRY_TIMEOUT);
     let load = Load::start(&desk, 8, seed);
     for kill in 1..=kills {
-        let before = desk.history.granted();
+        let before = desk.history.granted_count();
         tokio::time::sleep(Duration::from_millis(rng.random_range(200..1_800))).await;
         let victim = rng.random_range(0..cluster.nodes.len());
         cluster.nodes[victim].kill();
@@ -40,9 +40,9 @@ async fn acknowledged_writes_survive_random_kills_exactly_once() {
         eprintln!(
             "kill {kill}: node {}, {} places granted in this round",
             victim + 1,
-            desk.history.granted() - before
+            desk.history.granted_count() - before
         );
     }
     final_check(&mut cluster, &desk, load, &repro_command).await;
-    assert!(desk.history.granted() > 100, "{repro_command}: too few bookings succeeded");
+    assert!(desk.history.granted_count() > 100, "{repro_command}: too few bookings succeeded");
 }

@@ -79,7 +79,7 @@ impl Fault {
                 links.change(from, to, |link| link.delay_max = delay);
             }
             Self::Throttled { from, to, rate } => {
-                links.change(from, to, |link| link.rate = Some(rate));
+                links.change(from, to, |link| link.bytes_per_second = Some(rate));
             }
             Self::OneWay { from, to } => block(from, to),
             Self::Partition { first, other } => {

@@ -2,7 +2,7 @@
 
 use crate::support::client::with_deadline;
 use crate::support::country::random_person;
-use crate::support::desk::{book_request, items};
+use crate::support::desk::{book_request, booking_items};
 use crate::support::observer::{Outcome, check_history};
 use crate::support::{Client, Cluster, Desk, SyntheticCountry, reason_of};
 use std::time::{Duration, Instant};
@@ -43,7 +43,8 @@ async fn check_quorum_loss(cluster: &mut Cluster, desk: &Desk, survivor: usize, 
     // The ward has enough beds for all requests in this test, acknowledged or not.
     let place = desk.country.ward();
     let person = random_person();
-    let granted = desk.book(items([place]), &person).await.expect("booking succeeds with a quorum");
+    let granted =
+        desk.book(booking_items([place]), &person).await.expect("booking succeeds with a quorum");
     let id = granted.grants[0].id;
     desk.history.record(&person, Outcome::Booked { id, place: granted.grants[0].place.clone() });
     // Wait until the surviving node has the booking too.
@@ -67,7 +68,7 @@ async fn check_quorum_loss(cluster: &mut Cluster, desk: &Desk, survivor: usize, 
     let facility =
         place.split("/services/").next().expect("a ward's name starts with its facility");
     let hour = prost_types::Duration { seconds: 3_600, nanos: 0 };
-    let stale = list(client, survivor, facility, Want::MaxStaleness(hour))
+    let stale = list_bookings(client, survivor, facility, Want::MaxStaleness(hour))
         .await
         .expect("a stale read succeeds");
     let stale = stale.into_inner();
@@ -78,10 +79,10 @@ async fn check_quorum_loss(cluster: &mut Cluster, desk: &Desk, survivor: usize, 
         status.figures.get("age.millis").expect("the status includes the age of the node's state");
     assert!(age.parse::<u64>().is_ok_and(|millis| millis > 0), "{case}: {age}");
     let millisecond = prost_types::Duration { seconds: 0, nanos: 1_000_000 };
-    let fresh = list(client, survivor, facility, Want::MaxStaleness(millisecond)).await;
+    let fresh = list_bookings(client, survivor, facility, Want::MaxStaleness(millisecond)).await;
     let reason = fresh.as_ref().err().and_then(reason_of);
     assert_eq!(reason, Some(ErrorReason::TooStale), "{case}: {fresh:?}");
-    let newest = list(client, survivor, facility, Want::Linearizable(true)).await;
+    let newest = list_bookings(client, survivor, facility, Want::Linearizable(true)).await;
     let reason = newest.as_ref().err().and_then(reason_of);
     assert_eq!(reason, Some(ErrorReason::NoQuorum), "{case}: {newest:?}");
 
@@ -94,7 +95,7 @@ async fn check_quorum_loss(cluster: &mut Cluster, desk: &Desk, survivor: usize, 
     let started = Instant::now();
     let person = random_person();
     let granted = desk
-        .book(items([place]), &person)
+        .book(booking_items([place]), &person)
         .await
         .expect("booking succeeds once the quorum is restored");
     let (id, place) = (granted.grants[0].id, granted.grants[0].place.clone());
@@ -115,7 +116,7 @@ async fn wait_for_no_quorum(client: &Client, index: usize, place: &String, desk:
     let deadline = Instant::now() + DETECTION_TIMEOUT;
     loop {
         let person = random_person();
-        let request = book_request(items([place]), &person);
+        let request = book_request(booking_items([place]), &person);
         let response: Result<Response<GrantResponse>, Status> =
             BookingServiceClient::new(client.channel(index))
                 .book(with_deadline(Duration::from_secs(1), request))
@@ -131,7 +132,7 @@ async fn wait_for_no_quorum(client: &Client, index: usize, place: &String, desk:
     }
 }
 
-async fn list(
+async fn list_bookings(
     client: &Client,
     index: usize,
     facility: &str,

@@ -24,14 +24,14 @@ use wire::v1::{
 };
 
 /// The number of reports per message.
-const REPORTS: u64 = 8_000;
+const REPORTS_PER_MESSAGE: u64 = 8_000;
 
 /// The number of report messages. Together they produce more events than a node buffers for lagging
 /// watchers.
 const MESSAGES: u64 = 34;
 
 /// The transient reasons for which a report can be rejected.
-const TRANSIENT: [ErrorReason; 4] = [
+const TRANSIENT_REASONS: [ErrorReason; 4] = [
     ErrorReason::NotReady,
     ErrorReason::NoQuorum,
     ErrorReason::Overloaded,
@@ -42,7 +42,7 @@ const TRANSIENT: [ErrorReason; 4] = [
 const WATCHES: usize = 32;
 
 /// The number of operations per message of a bulk stream.
-const OPERATIONS: usize = 4_000;
+const OPERATIONS_PER_MESSAGE: usize = 4_000;
 
 /// The memory limit for all slow consumers together, in bytes.
 const MEMORY_MAX: u64 = 160 << 20;
@@ -65,9 +65,9 @@ async fn slow_consumer_blocks_only_itself_and_is_dropped() {
 
     // Send enough reports to fill the node's event buffer for lagging watchers first, so that the
     // buffer is part of the memory baseline.
-    let mut reports = Reports { client: cluster.client(), ward, sequence: 1 };
+    let mut reports = ReportingWard { client: cluster.client(), ward, sequence: 1 };
     reports.send(MESSAGES).await;
-    let before = cluster.nodes[node_index].memory();
+    let before = cluster.nodes[node_index].resident_bytes();
     let mut watches = Vec::new();
     for _ in 0..WATCHES {
         watches.push(watch(&address).await);
@@ -77,9 +77,9 @@ async fn slow_consumer_blocks_only_itself_and_is_dropped() {
     let load = Load::start(&desk, 4, 13);
     let sent = Instant::now();
     reports.send(MESSAGES).await;
-    let (sent, granted) = (sent.elapsed(), desk.history.granted());
+    let (sent, granted) = (sent.elapsed(), desk.history.granted_count());
     assert!(granted > 0, "nothing was booked while the slow consumers were connected");
-    let grown = cluster.nodes[node_index].memory().saturating_sub(before);
+    let grown = cluster.nodes[node_index].resident_bytes().saturating_sub(before);
     // By now the flow-control windows, sockets and queues of the unread bulk stream are full, so
     // its count of accepted messages must stop growing.
     tokio::time::sleep(Duration::from_secs(1)).await;
@@ -89,7 +89,7 @@ async fn slow_consumer_blocks_only_itself_and_is_dropped() {
     eprintln!(
         "{} reports in {sent:?}, {granted} booked concurrently; {WATCHES} unread watches and \
          an unread bulk stream cost {} KiB; the bulk stream accepted {accepted} messages",
-        REPORTS * MESSAGES,
+        REPORTS_PER_MESSAGE * MESSAGES,
         grown >> 10
     );
     assert!(grown < MEMORY_MAX, "slow consumers cost {grown} bytes");
@@ -111,20 +111,20 @@ async fn slow_consumer_blocks_only_itself_and_is_dropped() {
 }
 
 /// A ward that reports as often as it can.
-struct Reports {
+struct ReportingWard {
     client: Client,
     ward: String,
     sequence: u64,
 }
 
-impl Reports {
+impl ReportingWard {
     /// Sends ward reports that alternate between two bed counts, until `messages` messages' worth
     /// are accepted. Rejected reports are made up for by retrying, because the leader may change on
     /// a slow machine.
     async fn send(&mut self, messages: u64) {
         let mut left = messages;
         for _ in 0..20 {
-            left = self.send_once(left).await.div_ceil(REPORTS);
+            left = self.send_once(left).await.div_ceil(REPORTS_PER_MESSAGE);
             if left == 0 {
                 return;
             }
@@ -140,17 +140,20 @@ impl Reports {
         let request = |first: u64| StreamCapacityRequest {
             facility: facility.to_owned(),
             stream_id: stream_id.clone(),
-            items: (first..first + REPORTS).map(|sequence| self.report(sequence)).collect(),
+            items: (first..first + REPORTS_PER_MESSAGE)
+                .map(|sequence| self.report(sequence))
+                .collect(),
             ..Default::default()
         };
         let first = self.sequence + 1;
-        let requests: Vec<_> = (0..messages).map(|nth| request(first + nth * REPORTS)).collect();
-        self.sequence += messages * REPORTS;
+        let requests: Vec<_> =
+            (0..messages).map(|nth| request(first + nth * REPORTS_PER_MESSAGE)).collect();
+        self.sequence += messages * REPORTS_PER_MESSAGE;
         let outbound = tokio_stream::iter(requests).chain(tokio_stream::pending());
         let mut service = CapacityServiceClient::new(self.client.channel(0));
         let mut responses =
             service.stream_capacity(outbound).await.expect("a stream opens").into_inner();
-        let (mut left, mut lost) = (messages * REPORTS, 0);
+        let (mut left, mut lost) = (messages * REPORTS_PER_MESSAGE, 0);
         while left > 0 {
             // If keep-alive pings time out, the connection closes. Count the outstanding reports as
             // not accepted, so that the caller sends them again.
@@ -158,7 +161,7 @@ impl Reports {
             if let Some(Message::Outcomes(batch)) = response.message {
                 for outcome in batch.outcomes {
                     assert!(
-                        outcome.reason == 0 || TRANSIENT.contains(&outcome.reason()),
+                        outcome.reason == 0 || TRANSIENT_REASONS.contains(&outcome.reason()),
                         "{outcome:?}"
                     );
                     lost += u64::from(outcome.reason != 0);
@@ -224,8 +227,8 @@ async fn unread_bulk_stream(
         let cancel = Operation { operation: Some(operation::Operation::Cancel(1 << 40)) };
         StreamBookingsRequest {
             stream_id: stream_id.clone(),
-            first_sequence: 1 + nth * OPERATIONS as u64,
-            operations: vec![cancel; OPERATIONS],
+            first_sequence: 1 + nth * OPERATIONS_PER_MESSAGE as u64,
+            operations: vec![cancel; OPERATIONS_PER_MESSAGE],
             ..Default::default()
         }
     });

@@ -36,7 +36,7 @@ fn top_level_modules_form_no_cycle() {
         let exports = re_exports(&Path::new(package).join("src/lib.rs"));
         let text = std::fs::read_to_string(&path).expect("a source file is UTF-8 text");
         let used =
-            roots_used(&text).into_iter().map(|root| exports.get(&root).unwrap_or(&root).clone());
+            used_modules(&text).into_iter().map(|root| exports.get(&root).unwrap_or(&root).clone());
         let edges = graphs.entry(package.to_owned()).or_default().entry(parts[0].to_owned());
         edges.or_default().extend(used.filter(|module| module != parts[0]));
     }
@@ -49,7 +49,7 @@ fn top_level_modules_form_no_cycle() {
 fn cycle_is_found_through_grouped_imports() {
     let files =
         [("a", "use crate::{b::{X, Y}, c};"), ("b", "crate::a::f();"), ("c", "// crate::a")];
-    let graph = files.map(|(module, text)| (module.to_owned(), roots_used(text))).into();
+    let graph = files.map(|(module, text)| (module.to_owned(), used_modules(text))).into();
     assert_eq!(cyclic_part(graph).keys().collect::<Vec<_>>(), ["a", "b"]);
 }
 
@@ -58,7 +58,7 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Returns the first segment of every `crate::` path outside comments and inline tests.
-fn roots_used(text: &str) -> BTreeSet<String> {
+fn used_modules(text: &str) -> BTreeSet<String> {
     let lines = text.lines().take(non_test_lines(text));
     let code: String = lines.filter(|line| !line.trim_start().starts_with("//")).collect();
     let mut roots = BTreeSet::new();

@@ -10,7 +10,7 @@ use std::process::{Child, Command, Stdio};
 /// A command in a manual, and the output shown for it.
 struct DocumentedCommand {
     command: String,
-    documented: Vec<String>,
+    shown_output: Vec<String>,
 }
 
 /// Returns the commands in a manual's `console` blocks: the lines that begin with `$ `.
@@ -23,10 +23,10 @@ fn documented_commands(manual: &str) -> Vec<DocumentedCommand> {
                 (Some(command), _) => {
                     commands.push(DocumentedCommand {
                         command: command.to_owned(),
-                        documented: Vec::new(),
+                        shown_output: Vec::new(),
                     });
                 }
-                (None, Some(previous)) => previous.documented.push(line.to_owned()),
+                (None, Some(previous)) => previous.shown_output.push(line.to_owned()),
                 (None, None) => panic!("{manual} shows output before any command: {line}"),
             }
         }
@@ -41,7 +41,7 @@ struct IdMap(BTreeMap<String, String>);
 impl IdMap {
     /// Matches the documented output with the actual output, line by line, and records the IDs.
     fn learn(&mut self, command: &DocumentedCommand, output: &str) {
-        for line in &command.documented {
+        for line in &command.shown_output {
             // Split at the last space, because the label can have several words but the ID after it
             // has only one.
             let (title, documented) =
@@ -157,7 +157,7 @@ async fn run_pages(pages: &[String]) -> usize {
 }
 
 /// Returns a manual's code blocks in the given language.
-fn blocks(manual: &str, language: &str) -> Vec<String> {
+fn code_blocks(manual: &str, language: &str) -> Vec<String> {
     let text = std::fs::read_to_string(root().join(manual)).expect("the manual exists");
     let fence = format!("```{language}\n");
     let blocks = text.split(&fence).skip(1).filter_map(|rest| rest.split("```").next());
@@ -189,7 +189,7 @@ async fn assert_examples_book(interpreters: &[(&str, &str, &[&str])]) {
     let address = cluster.split('"').find(|text| text.starts_with("127.0.0.1:"));
     let address = address.expect("a server has an address");
     for (language, program, arguments) in interpreters {
-        let example = blocks("proto/README.md", language).remove(0);
+        let example = code_blocks("proto/README.md", language).remove(0);
         let mut command = Command::new(program);
         command.args(*arguments).arg(example.replace("127.0.0.1:7401", address)).env_remove("AUTH");
         let output = CommandOutput::from(command.output().expect(program));

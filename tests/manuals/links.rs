@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 fn relative_links_and_anchors_resolve() {
     let (mut count, mut broken) = (0, Vec::new());
     for page in pages(&root()) {
-        for link in relative_links(&prose(&page)) {
+        for link in relative_links(&without_code_blocks(&page)) {
             count += 1;
             if !resolves(&page, &link) {
                 broken.push(format!("{}: {link}", page.display()));
@@ -24,7 +24,7 @@ fn relative_links_and_anchors_resolve() {
 fn source_paths_exist() {
     let (mut count, mut missing) = (0, Vec::new());
     for page in pages(&root()) {
-        let text = prose(&page);
+        let text = without_code_blocks(&page);
         for span in text.split('`').skip(1).step_by(2).filter(|span| is_source_path(span)) {
             count += 1;
             if !root().join(span).exists() && !root().join("crates").join(span).exists() {
@@ -75,7 +75,7 @@ fn pages(folder: &Path) -> Vec<PathBuf> {
 }
 
 /// Returns a page without its fenced code blocks.
-fn prose(page: &Path) -> String {
+fn without_code_blocks(page: &Path) -> String {
     let text = fs::read_to_string(page).expect("a page is text");
     text.split("```").step_by(2).collect()
 }
@@ -100,7 +100,7 @@ fn resolves(page: &Path, link: &str) -> bool {
 /// Returns the anchors that GitHub derives from a page's headings.
 fn anchors(page: &Path) -> Vec<String> {
     let mut found: Vec<String> = Vec::new();
-    for heading in prose(page).lines().filter(|line| line.starts_with('#')) {
+    for heading in without_code_blocks(page).lines().filter(|line| line.starts_with('#')) {
         let mut base = heading.trim_start_matches('#').trim().to_lowercase().replace(' ', "-");
         base.retain(|letter| letter.is_alphanumeric() || "-_".contains(letter));
         let (mut anchor, mut repeats) = (base.clone(), 0);

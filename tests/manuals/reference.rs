@@ -7,18 +7,18 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-const REGENERATE: &str = "CUPO_GENERATE=1 cargo test -p tests --test tests reference";
+const REGENERATE_COMMAND: &str = "CUPO_GENERATE=1 cargo test -p tests --test tests reference";
 
 /// Fails if the page differs from `parts`. With `CUPO_GENERATE`, rewrites the page instead.
 fn check_page(page: &str, parts: &[String]) {
-    let notice = format!("<!-- Generated. Do not edit; run `{REGENERATE}`. -->");
+    let notice = format!("<!-- Generated. Do not edit; run `{REGENERATE_COMMAND}`. -->");
     let expected = format!("{notice}\n\n{}\n", parts.join("\n\n"));
     let path = root().join(page);
     if std::env::var_os("CUPO_GENERATE").is_some() {
         fs::write(&path, &expected).expect("the page is writable");
     }
     let is_current = fs::read_to_string(&path).is_ok_and(|actual| actual == expected);
-    assert!(is_current, "{page} is out of date: run {REGENERATE}");
+    assert!(is_current, "{page} is out of date: run {REGENERATE_COMMAND}");
 }
 
 /// Formats a Markdown table.

@@ -29,7 +29,7 @@ async fn replacement_node_catches_up_from_a_checkpoint() {
     let lost = (leader + 1) % 3;
     cluster.nodes[lost].kill();
     let (dead, new) = (cluster.nodes[lost].id.to_string(), 4);
-    cluster.add(new).start();
+    cluster.add_node(new).start();
     let address = cluster.nodes[3].address.clone();
     let client = cluster.client();
     wait_until_responding(&cluster, &client, 3).await;
@@ -68,7 +68,7 @@ async fn node_with_lost_disk_cannot_rejoin_under_its_old_id() {
     let country = SyntheticCountry::create(&cluster.client(), 1, 1).await;
     let wiped = (cluster.leader().await + 1) % 3;
     cluster.nodes[wiped].kill();
-    fs::remove_dir_all(&cluster.nodes[wiped].data).expect("the data directory exists");
+    fs::remove_dir_all(&cluster.nodes[wiped].data_dir).expect("the data directory exists");
     cluster.nodes[wiped].start();
     let exit_status = cluster.nodes[wiped].wait_for_exit().await;
     let log = cluster.nodes[wiped].log_tail();
@@ -77,7 +77,7 @@ async fn node_with_lost_disk_cannot_rejoin_under_its_old_id() {
     assert!(log.contains("cupo cluster replace"), "{log}");
 
     let dead = cluster.nodes[wiped].id.to_string();
-    cluster.add(4).start();
+    cluster.add_node(4).start();
     let address = cluster.nodes[3].address.clone();
     wait_until_responding(&cluster, &cluster.client(), 3).await;
     let replace = ["cluster", "replace", "--dead", &dead, "--node", "4", "--address", &address];
@@ -91,7 +91,7 @@ async fn node_with_lost_disk_cannot_rejoin_under_its_old_id() {
 
 /// Asserts that a node cannot join with the ID of an existing member.
 async fn assert_duplicate_id_rejected(cluster: &mut Cluster, new: u64) {
-    cluster.add(new);
+    cluster.add_node(new);
     let duplicate = cluster.nodes.last_mut().expect("a node was just added");
     duplicate.start();
     let address = duplicate.address.clone();
@@ -116,8 +116,8 @@ async fn assert_mismatched_nodes_rejected(cluster: &mut Cluster) {
     ] {
         let file = cluster.directory().join(format!("cluster-of-{number}.toml"));
         copy_replacing(&cluster.config_file(), &file, original, replacement);
-        let outsider = cluster.add(number);
-        outsider.cluster = Some(file);
+        let outsider = cluster.add_node(number);
+        outsider.cluster_config = Some(file);
         outsider.start();
         let address = outsider.address.clone();
         let client = cluster.client();

@@ -15,9 +15,9 @@ async fn rolling_restart_under_load_rejects_no_request() {
     // Restart the leader last, so that leadership changes as late and as rarely as possible.
     let leader = cluster.leader().await;
     for index in [leader + 1, leader + 2, leader].map(|index| index % 3) {
-        let before = desk.history.granted();
+        let before = desk.history.granted_count();
         restart(&mut cluster, &desk, index).await;
-        let granted = desk.history.granted() - before;
+        let granted = desk.history.granted_count() - before;
         assert!(granted > 0, "nothing was booked while node {} was restarted", index + 1);
     }
     let records = final_check(&mut cluster, &desk, load, "rolling restart").await;
@@ -59,11 +59,11 @@ async fn restart(cluster: &mut Cluster, desk: &Desk, index: usize) {
         eprintln!(
             "{label}: through node {}, {} granted, slowest {:?}",
             other + 1,
-            pinned_desk.history.granted(),
+            pinned_desk.history.granted_count(),
             records.max_latency
         );
         assert!(
-            pinned_desk.history.granted() > 10,
+            pinned_desk.history.granted_count() > 10,
             "{label}: too few bookings through node {}",
             other + 1
         );

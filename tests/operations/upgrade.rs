@@ -38,7 +38,7 @@ async fn upgrade(packed: &Path) {
         node.program = Some(released.clone());
     }
     cluster.bootstrap().await;
-    let old = known_level(&cluster, 0).await;
+    let old = supported_level(&cluster, 0).await;
     if old > 1 {
         cluster.cli(&UPGRADE).await.expect_success();
         assert!(cluster.wait_until_converged().await.iter().all(|status| status.level == old));
@@ -49,11 +49,11 @@ async fn upgrade(packed: &Path) {
 
     let last = cluster.leader().await;
     let (first, second) = ((last + 1) % 3, (last + 2) % 3);
-    replace(&mut cluster, &desk, first, None).await;
-    replace(&mut cluster, &desk, second, None).await;
+    restart_with_binary(&mut cluster, &desk, first, None).await;
+    restart_with_binary(&mut cluster, &desk, second, None).await;
     // If no feature level was added since the release, both binaries support the same newest level,
     // so `new` may equal `old`.
-    let new = known_level(&cluster, first).await;
+    let new = supported_level(&cluster, first).await;
     assert!(new >= old, "the current binary supports level {new}, the release {old}");
     let early_upgrade = cluster.cli(&UPGRADE).await;
     if new > old {
@@ -68,9 +68,9 @@ async fn upgrade(packed: &Path) {
         early_upgrade.expect_success();
     }
     // A node can be downgraded as long as the feature level has not been raised.
-    replace(&mut cluster, &desk, first, Some(&released)).await;
-    replace(&mut cluster, &desk, first, None).await;
-    replace(&mut cluster, &desk, last, None).await;
+    restart_with_binary(&mut cluster, &desk, first, Some(&released)).await;
+    restart_with_binary(&mut cluster, &desk, first, None).await;
+    restart_with_binary(&mut cluster, &desk, last, None).await;
 
     cluster.cli(&UPGRADE).await.expect_success();
     wait_for_booking(&desk, "after the level was raised").await;
@@ -99,7 +99,12 @@ async fn upgrade(packed: &Path) {
 }
 
 /// Restarts a node with another binary. `None` selects the current one.
-async fn replace(cluster: &mut Cluster, desk: &Desk, index: usize, program: Option<&Path>) {
+async fn restart_with_binary(
+    cluster: &mut Cluster,
+    desk: &Desk,
+    index: usize,
+    program: Option<&Path>,
+) {
     cluster.nodes[index].stop().await;
     cluster.nodes[index].program = program.map(Path::to_owned);
     cluster.nodes[index].start();
@@ -109,8 +114,8 @@ async fn replace(cluster: &mut Cluster, desk: &Desk, index: usize, program: Opti
 
 /// Waits until the background load has booked or held at least one more place.
 async fn wait_for_booking(desk: &Desk, when: &str) {
-    let (before, deadline) = (desk.history.granted(), Instant::now() + READY_TIMEOUT);
-    while desk.history.granted() == before {
+    let (before, deadline) = (desk.history.granted_count(), Instant::now() + READY_TIMEOUT);
+    while desk.history.granted_count() == before {
         assert!(Instant::now() < deadline, "nothing was booked {when}");
         tokio::time::sleep(Duration::from_millis(50)).await;
     }
@@ -118,7 +123,7 @@ async fn wait_for_booking(desk: &Desk, when: &str) {
 
 /// Returns the newest feature level that a node's binary supports. The first release reports none
 /// and has level 1.
-async fn known_level(cluster: &Cluster, index: usize) -> u32 {
+async fn supported_level(cluster: &Cluster, index: usize) -> u32 {
     cluster.client().status(index).await.expect("the node is running").known_level.max(1)
 }
 

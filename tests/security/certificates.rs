@@ -4,7 +4,7 @@
 use crate::faults::network::{namespaced_cluster, run_in_namespaces};
 use crate::support::client::with_deadline;
 use crate::support::country::random_person;
-use crate::support::desk::{book_request, items};
+use crate::support::desk::{book_request, booking_items};
 use crate::support::node::Node;
 use crate::support::program::{cupo, root, run};
 use crate::support::terminal::{Section, Terminal};
@@ -39,9 +39,12 @@ impl Certificates {
         .expect_success();
     }
 
-    fn nodes(&self, days: u16) {
+    fn issue_node_certs(&self, days: u16) {
         for node in 1..=3 {
-            self.run_command(&format!("node {node} --address {} --days {days}", machine(node - 1)));
+            self.run_command(&format!(
+                "node {node} --address {} --days {days}",
+                node_address(node - 1)
+            ));
         }
     }
 
@@ -58,7 +61,7 @@ impl Certificates {
     }
 
     /// Returns the client TLS settings that present the named certificate.
-    fn outgoing(&self, name: &str) -> ClientTls {
+    fn client_tls(&self, name: &str) -> ClientTls {
         let (own, key) = (self.0.join(format!("{name}.pem")), self.0.join(format!("{name}.key")));
         let authority = self.0.join("authority.pem");
         ClientTls::new(Some(&authority), Some((&own, &key))).expect("the files are valid")
@@ -66,11 +69,11 @@ impl Certificates {
 }
 
 /// Returns a node's address in the network namespaces. Its certificate is also valid for loopback.
-fn machine(nth: usize) -> Ipv4Addr {
+fn node_address(nth: usize) -> Ipv4Addr {
     Ipv4Addr::new(10, 77, 0, nth as u8 + 1)
 }
 
-fn caller(cluster: &Cluster, tls: &ClientTls) -> Client {
+fn tls_client(cluster: &Cluster, tls: &ClientTls) -> Client {
     Client::with_tls(cluster.nodes.iter().map(|node| node.address.as_str()), tls)
 }
 
@@ -102,7 +105,7 @@ async fn certificate_changes_reject_only_revoked_callers() {
     let load = Load::start(&desk, 2, 3);
     let certificates = Certificates(cluster.directory().join("certificates"));
     certificates.run_command("authority three");
-    certificates.nodes(30);
+    certificates.issue_node_certs(30);
     certificates.run_command("author operator:1");
     certificates.run_command("facility OCIMB000011");
 
@@ -114,14 +117,14 @@ async fn certificate_changes_reject_only_revoked_callers() {
         cluster.nodes[node_index].start();
         cluster.wait_until_ready().await;
     }
-    let operator = caller(&cluster, &certificates.outgoing("operator-1"));
-    let ward = caller(&cluster, &certificates.outgoing("facility-OCIMB000011"));
+    let operator = tls_client(&cluster, &certificates.client_tls("operator-1"));
+    let ward = tls_client(&cluster, &certificates.client_tls("facility-OCIMB000011"));
     let secured = Desk { client: operator.into(), ..desk.clone() };
     let more = Load::start(&secured, 2, 4);
     assert!(responds(&ward, 0).await, "the certificate is accepted");
 
-    let granted = desk.history.granted();
-    certificates.nodes(90);
+    let granted = desk.history.granted_count();
+    certificates.issue_node_certs(90);
     // Wait for the reload before renewing again: nodes poll their TLS files, so two renewals
     // between polls would count as one reload.
     wait_until("every node has its new files", async || reload_count(&cluster) >= 1).await;
@@ -133,9 +136,9 @@ async fn certificate_changes_reject_only_revoked_callers() {
     let client = cluster.client();
     let is_ready = async || client.status(follower).await.is_ok_and(|status| status.ready);
     wait_until("the node is isolated", async || !is_ready().await).await;
-    certificates.nodes(90);
+    certificates.issue_node_certs(90);
     wait_until("the node is back with a new certificate", is_ready).await;
-    assert!(desk.history.granted() > granted, "nothing was booked meanwhile");
+    assert!(desk.history.granted_count() > granted, "nothing was booked meanwhile");
     wait_until("every node has new files again", async || reload_count(&cluster) >= 2).await;
     more.stop().await;
     final_check(&mut cluster, &desk, load, "certificates renewed and revoked").await;
@@ -146,7 +149,7 @@ async fn web_ui_uses_https_and_certificate_selects_portal() {
     let mut cluster = Cluster::configure().await;
     let certificates = Certificates(cluster.directory().join("certificates"));
     certificates.run_command("authority three");
-    certificates.nodes(30);
+    certificates.issue_node_certs(30);
     cluster.nodes.iter().for_each(|node| certificates.enable_tls(node));
     cluster.bootstrap().await;
     let country = SyntheticCountry::create(&cluster.client(), 0, 1).await;
@@ -177,7 +180,7 @@ async fn only_browsers_get_the_public_certificate() {
     let mut cluster = Cluster::configure().await;
     let [own, public] = ["own", "public"].map(|name| Certificates(cluster.directory().join(name)));
     own.run_command("authority three");
-    own.nodes(30);
+    own.issue_node_certs(30);
     // A second CA stands in for a public one.
     public.run_command("authority public");
     public.run_command(&format!("node 1 --address {HOST}"));
@@ -233,11 +236,11 @@ async fn key_rotation_across_machines_rejects_no_caller() {
 }
 
 async fn change_keys() {
-    let mut cluster = namespaced_cluster(machine).await;
+    let mut cluster = namespaced_cluster(node_address).await;
     let folder = cluster.directory().to_owned();
     let certificates = Certificates(folder.join("certificates"));
     certificates.run_command("authority three");
-    certificates.nodes(30);
+    certificates.issue_node_certs(30);
     certificates.run_command("author operator:1");
     let token = |args: &str| {
         let mut command = cupo(&["token"]);
@@ -260,7 +263,7 @@ async fn change_keys() {
         certificates.enable_tls(node);
     }
     let plain = cluster.client();
-    cluster.tls = Some(certificates.outgoing("operator-1"));
+    cluster.tls = Some(certificates.client_tls("operator-1"));
     cluster.bootstrap().await;
     assert!(!responds(&plain, 0).await, "plaintext from another machine is rejected");
 
@@ -273,11 +276,11 @@ async fn change_keys() {
     let desk = Desk::new(cluster.client(), country, REQUEST_TIMEOUT);
     let load = Load::start(&desk, 2, 5);
     for node in &cluster.nodes {
-        let (number, granted) = (node.id, desk.history.granted());
+        let (number, granted) = (node.id, desk.history.granted_count());
         fs::remove_file(certificates.0.join(format!("node-{number}.key")))
             .expect("the key file exists");
         certificates
-            .run_command(&format!("node {number} --address {}", machine(number as usize - 1)));
+            .run_command(&format!("node {number} --address {}", node_address(number as usize - 1)));
         token("keys rotate issuer.toml");
         tokens.push(publish_and_issue());
         let has_seen = async || node.read_log().contains("TLS files reloaded");
@@ -290,7 +293,7 @@ async fn change_keys() {
                 "logged"
             );
         }
-        wait_until("desks keep booking", async || desk.history.granted() > granted).await;
+        wait_until("desks keep booking", async || desk.history.granted_count() > granted).await;
     }
     // Restart a node to force new peer connections, on which the nodes must authenticate each other
     // with their new keys.
@@ -317,7 +320,7 @@ async fn book_at_each(cluster: &Cluster, certificates: &Certificates, token: &st
     for node in &cluster.nodes {
         let client = Client::with_tls([node.address.as_str()].into_iter(), &tls);
         let booked = client.call_with_retry(
-            book_request(items([ward]), &random_person()),
+            book_request(booking_items([ward]), &random_person()),
             REQUEST_TIMEOUT,
             check_transient,
             book,

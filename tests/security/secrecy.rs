@@ -54,7 +54,7 @@ async fn no_file_or_response_contains_a_personal_identifier() {
         }
     }
     for (part, batch) in subjects.chunks(100).enumerate() {
-        transcript += &feed(&channel, part as u64 + 1, batch).await;
+        transcript += &feed_affiliations(&channel, part as u64 + 1, batch).await;
     }
     transcript += &verify_people(&channel, &subjects).await;
     transcript += &exchange_notes(&cluster, &country, &subjects[1..=PEOPLE_WITH_NOTES]).await;
@@ -197,7 +197,7 @@ async fn send_invalid_requests(channel: &Channel, subject: &TestPerson) -> Strin
     transcript + &format!("{plain:?}")
 }
 
-async fn feed(channel: &Channel, sequence: u64, batch: &[TestPerson]) -> String {
+async fn feed_affiliations(channel: &Channel, sequence: u64, batch: &[TestPerson]) -> String {
     let line = |subject: &TestPerson| v1::AffiliationLine {
         person: by_curp(&subject.curp),
         coverage: v1::Coverage::Active.into(),
@@ -263,10 +263,10 @@ async fn exchange_notes(
         fs::write(&note, subject.note()).expect("the file is writable");
         let register = ["person", "register", "--curp", &curp, "-o", "json"];
         let registered = run_ok(&[&register[..], &desk].concat()).await;
-        let person = value(&registered, "number");
+        let person = json_field(&registered, "number");
         let book = ["booking", "create", country.ward(), "--person", &person, "-o", "json"];
         let booked = run_ok(&[&book[..], &desk].concat()).await;
-        let booking = value(&booked, "id");
+        let booking = json_field(&booked, "id");
         let target = ["--booking", &booking, "--person", &person];
         run_ok(&[&["envelope", "seal", &note, "--to", &sealed], &target[..]].concat()).await;
         let attached =
@@ -286,7 +286,7 @@ async fn exchange_notes(
 }
 
 /// Returns a field of the single record that a command printed as JSON.
-fn value(printed: &str, key: &str) -> String {
+fn json_field(printed: &str, key: &str) -> String {
     let printed: serde_json::Value = serde_json::from_str(printed).expect("the output is JSON");
     let record = printed.as_array().map_or(&printed, |records| &records[0]);
     record[key].as_str().map_or_else(|| record[key].to_string(), str::to_owned)

@@ -87,13 +87,13 @@ impl Cluster {
     pub async fn configure_on(host: fn(usize) -> Ipv4Addr) -> Self {
         let permit = lock_cluster_slot().await;
         let directory = tempfile::tempdir().expect("a temporary directory");
-        let (nodes, port) = (Vec::new(), free_ports());
+        let (nodes, port) = (Vec::new(), first_free_port());
         let mut cluster = Self { nodes, tls: None, directory, port, host, _permit: permit };
         let text = fs::read_to_string(root().join("cluster/three/cluster.toml"));
         let text = cluster.with_ports(&text.expect("cluster/three exists"));
         fs::write(cluster.config_file(), text).expect("the directory is writable");
         for number in 1..=3 {
-            cluster.add(number);
+            cluster.add_node(number);
         }
         cluster
     }
@@ -147,7 +147,7 @@ impl Cluster {
     }
 
     /// Writes the configuration of another node, based on node 1 of `cluster/three`.
-    pub fn add(&mut self, number: u64) -> &mut Node {
+    pub fn add_node(&mut self, number: u64) -> &mut Node {
         let nth = self.nodes.len();
         let address = format!("{}:{}", (self.host)(nth), self.port + nth as u16);
         assert!(self.nodes.len() < usize::from(NODES_MAX), "too many nodes for the reserved ports");
@@ -159,7 +159,7 @@ impl Cluster {
         let lines = text.lines().map(|line| match line.split_once(" = ").map(|(key, _)| key) {
             Some("node") => format!("node = {number}"),
             Some("listen") => format!("listen = {:?}", node.address),
-            Some("data") => format!("data = {:?}", node.data),
+            Some("data") => format!("data = {:?}", node.data_dir),
             _ => line.to_owned(),
         });
         let text = lines.collect::<Vec<_>>().join("\n") + "\n";
@@ -282,7 +282,7 @@ impl Drop for Cluster {
 /// Returns the first of `NODES_MAX` consecutive free ports whose peer ports are free too. The
 /// search starts at an offset derived from the process ID, so that concurrent test runs do not
 /// collide.
-pub fn free_ports() -> u16 {
+pub fn first_free_port() -> u16 {
     let free = |port: u16| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).is_ok();
     let steps = (PORTS.end - PORTS.start) / 10;
     let first = (std::process::id() % u32::from(steps)) as u16;

@@ -52,10 +52,10 @@ impl SyntheticCountry {
         let (clinic_names, wards) = country.facilities.split_at(clinics as usize);
         let mut capacities = BTreeMap::new();
         for facility in clinic_names {
-            capacities.extend(publish(client, facility).await);
+            capacities.extend(publish_slots(client, facility).await);
         }
         for facility in wards {
-            capacities.extend(report(client, facility).await);
+            capacities.extend(report_free_beds(client, facility).await);
         }
         country.capacities = capacities;
         country
@@ -77,7 +77,7 @@ impl SyntheticCountry {
     async fn register(&mut self, client: &Client, clinics: u32, hospitals: u32) {
         put_institution(client, INSTITUTION).await;
         let facilities: Vec<_> =
-            (0..clinics + hospitals).map(|nth| record(nth, nth >= clinics)).collect();
+            (0..clinics + hospitals).map(|nth| facility_record(nth, nth >= clinics)).collect();
         self.facilities =
             facilities.iter().map(|item| format!("facilities/{}", item.clues)).collect();
         let request =
@@ -119,7 +119,7 @@ pub async fn put_institution(client: &Client, code: &str) {
         .expect("the institution is registered");
 }
 
-fn record(nth: u32, hospital: bool) -> FacilityRecord {
+fn facility_record(nth: u32, hospital: bool) -> FacilityRecord {
     let (code, kind, beds) = if hospital {
         let bed = BedType { area: BedArea::General.into(), censable: true, ..Default::default() };
         (WARD, Kind::Bed(bed), Some(BEDS))
@@ -146,7 +146,7 @@ fn record(nth: u32, hospital: bool) -> FacilityRecord {
 }
 
 /// Publishes two weeks of slots for a clinic, starting tomorrow, and returns their capacities.
-pub async fn publish(client: &Client, facility: &str) -> BTreeMap<String, u32> {
+pub async fn publish_slots(client: &Client, facility: &str) -> BTreeMap<String, u32> {
     let now = SystemTime::now().duration_since(UNIX_EPOCH).expect("it is after 1970");
     let tomorrow = (now.as_secs() / 86_400 + 1) * 86_400 + 14 * 3_600;
     let shape = AgendaShape {
@@ -176,7 +176,7 @@ pub async fn publish(client: &Client, facility: &str) -> BTreeMap<String, u32> {
 }
 
 /// Reports all beds of a hospital's ward as free, and returns the ward's capacity.
-pub async fn report(client: &Client, facility: &str) -> BTreeMap<String, u32> {
+pub async fn report_free_beds(client: &Client, facility: &str) -> BTreeMap<String, u32> {
     assert_eq!(send_report(client, facility, 1, 1).await, None, "the report is accepted");
     BTreeMap::from([(format!("{facility}/services/{WARD}"), BEDS)])
 }

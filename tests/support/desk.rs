@@ -57,7 +57,7 @@ impl Load {
             let mut rng = StdRng::seed_from_u64(seed.wrapping_mul(1_000).wrapping_add(number));
             load.desks.spawn(async move {
                 while !stop.load(Ordering::Relaxed) {
-                    desk.serve(&mut rng).await;
+                    desk.serve_patient(&mut rng).await;
                     tokio::time::sleep(PAUSE).await;
                 }
             });
@@ -82,17 +82,17 @@ impl Desk {
     }
 
     /// Runs one random booking workflow for a new person and records its outcome.
-    pub async fn serve(&self, rng: &mut StdRng) {
+    pub async fn serve_patient(&self, rng: &mut StdRng) {
         let (items, person) = (self.random_items(rng), random_person());
         let roll = rng.random_range(0..100);
         self.history.record(&person, Outcome::Unknown);
         let started = Instant::now();
         let outcome = match roll {
-            0..60 => self.book(items, &person).await.map(booked),
+            0..60 => self.book(items, &person).await.map(booked_outcome),
             60..70 => self.book_and_cancel(items, &person).await,
             70..90 => self.hold_and_confirm(items, &person).await,
             90..95 => self.hold_and_release(items, &person).await,
-            _ => self.hold(items, &person).await.map(abandoned),
+            _ => self.hold(items, &person).await.map(abandoned_outcome),
         };
         self.history.record_latency(started.elapsed());
         match outcome {
@@ -111,7 +111,7 @@ impl Desk {
         let pool =
             if rng.random_bool(0.5) { &all[..CONTENDED_PLACES.min(all.len())] } else { &all };
         let count = rng.random_range(1..=4);
-        items(pool.choose_multiple(rng, count).copied())
+        booking_items(pool.choose_multiple(rng, count).copied())
     }
 
     /// Books the first candidate that has free capacity.
@@ -126,7 +126,7 @@ impl Desk {
 
     async fn book_and_cancel(&self, items: Vec<Leg>, person: &Bytes) -> Result<Outcome, Status> {
         let granted = self.book(items, person).await?;
-        let name = format!("bookings/{}", id(&granted));
+        let name = format!("bookings/{}", commitment_id(&granted));
         let request = CancelBookingRequest { name, request_id: request_id(), ..Default::default() };
         let on_transient_error = |status: &Status| self.history.record_transient_error(status);
         let cancel = |channel, request| async move {
@@ -137,9 +137,11 @@ impl Desk {
             .call_with_retry(request, self.retry_timeout, on_transient_error, cancel)
             .await
         {
-            Ok(_) => Ok(Outcome::Ended { id: id(&granted) }),
+            Ok(_) => Ok(Outcome::Ended { id: commitment_id(&granted) }),
             // The cancellation missed its deadline and was not applied, so the booking remains.
-            Err(status) if reason_of(&status) == Some(ErrorReason::TooLate) => Ok(booked(granted)),
+            Err(status) if reason_of(&status) == Some(ErrorReason::TooLate) => {
+                Ok(booked_outcome(granted))
+            }
             Err(status) => Err(status),
         }
     }
@@ -173,7 +175,7 @@ impl Desk {
         self.client
             .call_with_retry(request, self.retry_timeout, on_transient_error, confirm)
             .await?;
-        Ok(booked(held))
+        Ok(booked_outcome(held))
     }
 
     async fn hold_and_release(&self, items: Vec<Leg>, person: &Bytes) -> Result<Outcome, Status> {
@@ -188,12 +190,12 @@ impl Desk {
         self.client
             .call_with_retry(request, self.retry_timeout, on_transient_error, release)
             .await?;
-        Ok(Outcome::Ended { id: id(&held) })
+        Ok(Outcome::Ended { id: commitment_id(&held) })
     }
 }
 
 /// Builds one booking item with these places as candidates.
-pub fn items<'a>(places: impl IntoIterator<Item = &'a String>) -> Vec<Leg> {
+pub fn booking_items<'a>(places: impl IntoIterator<Item = &'a String>) -> Vec<Leg> {
     let place = |name: &String| Place { place: Some(place::Place::Name(name.clone())) };
     vec![Leg { candidates: places.into_iter().map(place).collect() }]
 }
@@ -204,14 +206,14 @@ pub fn book_request(items: Vec<Leg>, person: &Bytes) -> BookRequest {
     BookRequest { legs: items, person, request_id, ..Default::default() }
 }
 
-fn id(granted: &GrantResponse) -> u64 {
+fn commitment_id(granted: &GrantResponse) -> u64 {
     granted.grants[0].id
 }
 
-fn abandoned(held: GrantResponse) -> Outcome {
-    Outcome::Abandoned { id: id(&held), since: Instant::now() }
+fn abandoned_outcome(held: GrantResponse) -> Outcome {
+    Outcome::Abandoned { id: commitment_id(&held), since: Instant::now() }
 }
 
-fn booked(granted: GrantResponse) -> Outcome {
-    Outcome::Booked { id: id(&granted), place: granted.grants[0].place.clone() }
+fn booked_outcome(granted: GrantResponse) -> Outcome {
+    Outcome::Booked { id: commitment_id(&granted), place: granted.grants[0].place.clone() }
 }

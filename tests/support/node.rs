@@ -19,14 +19,14 @@ pub struct Node {
     /// The node's configuration file.
     pub config: PathBuf,
     /// The path of `cluster.toml`, or `None` to use the file next to the node's configuration.
-    pub cluster: Option<PathBuf>,
+    pub cluster_config: Option<PathBuf>,
     /// The binary to run, or `None` to run the binary built from this workspace.
     pub program: Option<PathBuf>,
     /// A command that wraps the binary, for example to set resource limits. Empty by default. It
     /// must `exec` the binary, not run it as a child.
     pub wrapper: Vec<String>,
     /// The data directory.
-    pub data: PathBuf,
+    pub data_dir: PathBuf,
     /// The file that receives stdout and stderr.
     pub log: PathBuf,
     child: Option<Child>,
@@ -39,10 +39,10 @@ impl Node {
             id,
             address,
             config: directory.join(format!("{name}.toml")),
-            cluster: None,
+            cluster_config: None,
             program: None,
             wrapper: Vec::new(),
-            data: directory.join(name),
+            data_dir: directory.join(name),
             log: directory.join(format!("{name}.log")),
             child: None,
         }
@@ -68,7 +68,7 @@ impl Node {
             command = wrap_command(outer, &command);
         }
         command.arg(&self.config);
-        if let Some(file) = &self.cluster {
+        if let Some(file) = &self.cluster_config {
             command.arg("--cluster-file").arg(file);
         }
         command.stdin(Stdio::null()).stdout(out).stderr(err);
@@ -125,7 +125,7 @@ impl Node {
     }
 
     /// Returns the resident memory in bytes.
-    pub fn memory(&self) -> u64 {
+    pub fn resident_bytes(&self) -> u64 {
         let status = fs::read_to_string(format!("/proc/{}/status", self.pid()));
         let status = status.expect("/proc has the status of a running process");
         let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:"));

@@ -81,7 +81,7 @@ impl History {
     }
 
     /// Returns the number of places granted, including those later released.
-    pub fn granted(&self) -> usize {
+    pub fn granted_count(&self) -> usize {
         let records = self.records();
         records
             .outcomes

@@ -17,7 +17,7 @@ pub async fn final_check(cluster: &mut Cluster, desk: &Desk, load: Load, label: 
     eprintln!(
         "{label}: {} requests, {} granted, transient errors {:?}, slowest {:?}",
         records.outcomes.len(),
-        desk.history.granted(),
+        desk.history.granted_count(),
         records.transient_errors,
         records.max_latency
     );

@@ -75,15 +75,15 @@ impl Scenario {
                 remaining_kinds.shuffle(&mut rng);
             }
             let kind = remaining_kinds.pop().expect("the list was just refilled");
-            let before = desk.history.granted();
+            let before = desk.history.granted_count();
             let fault = inject(kind, &mut rng).await;
             faults += 1;
-            eprintln!("{fault:?}: {} granted", desk.history.granted() - before);
+            eprintln!("{fault:?}: {} granted", desk.history.granted_count() - before);
         }
         heal();
         let healed = Instant::now();
         let wait_for_grants = async |more_than: usize| {
-            while desk.history.granted() <= more_than {
+            while desk.history.granted_count() <= more_than {
                 assert!(
                     healed.elapsed() < RECOVERY_TIMEOUT,
                     "{repro_command}: no booking succeeded after the faults were healed"
@@ -91,7 +91,7 @@ impl Scenario {
                 tokio::time::sleep(Duration::from_millis(10)).await;
             }
         };
-        wait_for_grants(desk.history.granted()).await;
+        wait_for_grants(desk.history.granted_count()).await;
         eprintln!("{faults} faults; bookings resumed {:?} after the last", healed.elapsed());
         // Wait for at least `GRANTED_MIN` granted places, which a slow machine may not have reached
         // yet.

@@ -4,7 +4,7 @@
 //! because another test or a demo may use the documented ones, and all hosts are mapped to this
 //! machine.
 
-use super::cluster::{free_ports, lock_cluster_slot};
+use super::cluster::{first_free_port, lock_cluster_slot};
 use super::program::{CommandOutput, cupo, root};
 use std::fs::{self, File};
 use std::path::Path;
@@ -29,7 +29,7 @@ impl Terminal {
         let permit = lock_cluster_slot().await;
         let folder = tempfile::tempdir().expect("a temporary directory");
         let (exports, servers) = (vec!["export CUPO_LANG=en".to_owned()], Vec::new());
-        let terminal = Self { folder, port: free_ports(), exports, servers, _permit: permit };
+        let terminal = Self { folder, port: first_free_port(), exports, servers, _permit: permit };
         for example in ["cluster/three", "cluster/machines"] {
             let target = terminal.folder().join(example);
             fs::create_dir_all(&target).expect("a new directory");

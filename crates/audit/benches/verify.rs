@@ -1,8 +1,8 @@
 //! Measures export verification: `cargo bench -p audit`. Events have 100 bytes, like those of a
 //! booking, and come in batches of 10 (a quiet cluster) and 200 (a busy one).
 
-use audit::export::{self, Base, Header};
-use audit::{Head, Jurisdiction, Signer, chain, leaf, verify};
+use audit::export::{self, BaseState, Header};
+use audit::{Head, Jurisdiction, Signer, leaf_hash, next_chain_head, verify};
 use criterion::{BatchSize, Criterion, Throughput, criterion_group, criterion_main};
 use std::hint::black_box;
 
@@ -28,7 +28,7 @@ fn payload(first: u64, count: u64) -> Vec<u8> {
 
 fn export_of(per_batch: u64) -> Vec<u8> {
     let signer = Signer::new(&[5; 32]);
-    let mut at = Base::genesis();
+    let mut at = BaseState::genesis();
     let home = Jurisdiction::MEXICO;
     let header = Header {
         cluster: "bench".to_owned(),
@@ -37,27 +37,27 @@ fn export_of(per_batch: u64) -> Vec<u8> {
         from: home,
         to: home,
         base: at.clone(),
-        last: EVENTS,
-        key: signer.key(),
+        last_revision: EVENTS,
+        public_key: signer.public_key(),
     };
-    let mut out = export::begin(&header);
+    let mut out = export::opening_bytes(&header);
     let batches = EVENTS / per_batch;
     for batch in 1..=batches {
         let (first, last) = (at.revision + 1, at.revision + per_batch);
         let payload = payload(first, per_batch);
-        at.chain = chain(&at.chain, first, last, &payload);
-        at.tree.push(leaf(first, last, &at.chain), |_| {});
-        export::batch(&mut out, first, last, &at.chain, &payload);
-        (at.revision, at.events, at.moment) = (last, at.events + per_batch, first);
+        at.chain_head = next_chain_head(&at.chain_head, first, last, &payload);
+        at.tree.push(leaf_hash(first, last, &at.chain_head), |_| {});
+        export::append_batch(&mut out, first, last, &at.chain_head, &payload);
+        (at.revision, at.event_count, at.moment) = (last, at.event_count + per_batch, first);
         if batch % audit::limits::BATCHES_PER_HEAD == 0 || batch == batches {
-            export::head(&mut out, &signer.sign(head(&at)));
+            export::append_head(&mut out, &signer.sign(head(&at)));
         }
     }
-    export::end(&mut out, &header, batches, &signer);
+    export::append_trailer(&mut out, &header, batches, &signer);
     out
 }
 
-fn head(at: &Base) -> Head {
+fn head(at: &BaseState) -> Head {
     Head {
         cluster: "bench".to_owned(),
         incarnation: 1,
@@ -65,8 +65,8 @@ fn head(at: &Base) -> Head {
         jurisdiction: Jurisdiction::MEXICO,
         revision: at.revision,
         batches: at.tree.size(),
-        events: at.events,
-        chain: at.chain,
+        events: at.event_count,
+        chain: at.chain_head,
         root: at.tree.root(),
         moment: at.moment,
     }

@@ -5,7 +5,7 @@
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct EventSummary {
     /// The number of events.
-    pub events: u64,
+    pub event_count: u64,
     /// The timestamp of the last event.
     pub moment: u64,
 }
@@ -16,7 +16,7 @@ pub(crate) struct EventSummary {
 ///
 /// # Errors
 /// A description of the first violation.
-pub(crate) fn count(
+pub(crate) fn summarize_events(
     payload: &[u8],
     first: u64,
     last: u64,
@@ -24,8 +24,8 @@ pub(crate) fn count(
 ) -> Result<EventSummary, &'static str> {
     let mut input = Input(payload);
     let (mut base, mut base_moment) = (0, 0);
-    let (mut events, mut revision, mut moment) = (0, first, since);
-    while let Some((number, wire_type)) = input.key()? {
+    let (mut event_count, mut revision, mut moment) = (0, first, since);
+    while let Some((number, wire_type)) = input.read_field_key()? {
         match (number, wire_type) {
             (2, VARINT) => base = input.varint()?,
             (3, FIXED64) => base_moment = input.fixed64()?,
@@ -39,19 +39,19 @@ pub(crate) fn count(
                 if event_moment < moment {
                     return Err("an event's moment goes backwards");
                 }
-                (events, revision, moment) = (events + 1, event_revision, event_moment);
+                (event_count, revision, moment) = (event_count + 1, event_revision, event_moment);
             }
             _ => input.skip(wire_type)?,
         }
     }
-    Ok(EventSummary { events, moment })
+    Ok(EventSummary { event_count, moment })
 }
 
 /// Returns an event's revision and timestamp, as offsets from the batch's base revision and base
 /// timestamp.
 fn read_deltas(mut input: Input<'_>) -> Result<(u64, u64), &'static str> {
     let (mut revision, mut moment) = (0, 0);
-    while let Some((number, wire_type)) = input.key()? {
+    while let Some((number, wire_type)) = input.read_field_key()? {
         match (number, wire_type) {
             (10, VARINT) => revision = input.varint()?,
             (11, VARINT) => moment = input.varint()?,
@@ -72,7 +72,7 @@ struct Input<'a>(&'a [u8]);
 const TRUNCATED: &str = "the events end in the middle of a value";
 
 impl<'a> Input<'a> {
-    fn key(&mut self) -> Result<Option<(u64, u8)>, &'static str> {
+    fn read_field_key(&mut self) -> Result<Option<(u64, u8)>, &'static str> {
         if self.0.is_empty() {
             return Ok(None);
         }
@@ -126,7 +126,7 @@ impl<'a> Input<'a> {
 
 #[cfg(test)]
 mod tests {
-    use super::{EventSummary, count};
+    use super::{EventSummary, summarize_events};
 
     /// Encodes a batch based at revision 5 and timestamp 100, with events at these offsets.
     pub fn batch(events: &[(u8, u8)]) -> Vec<u8> {
@@ -143,14 +143,14 @@ mod tests {
     fn events_are_counted_and_their_order_is_checked() {
         #[track_caller]
         fn check(events: &[(u8, u8)], expected: Result<EventSummary, &str>) {
-            let result = count(&batch(events), 5, 7, 90);
+            let result = summarize_events(&batch(events), 5, 7, 90);
             match (&result, &expected) {
                 (Err(result), Err(expected)) => assert!(result.contains(expected), "{result}"),
                 _ => assert_eq!(result, expected),
             }
         }
-        check(&[], Ok(EventSummary { events: 0, moment: 90 }));
-        check(&[(0, 0), (1, 0), (2, 3)], Ok(EventSummary { events: 3, moment: 103 }));
+        check(&[], Ok(EventSummary { event_count: 0, moment: 90 }));
+        check(&[(0, 0), (1, 0), (2, 3)], Ok(EventSummary { event_count: 3, moment: 103 }));
         check(&[(3, 0)], Err("not in its batch"));
         check(&[(1, 0), (0, 0)], Err("goes back"));
         check(&[(0, 3), (0, 2)], Err("moment goes back"));
@@ -160,10 +160,10 @@ mod tests {
     fn truncated_input_never_panics() {
         let whole = batch(&[(0, 0), (1, 0)]);
         for end in 0..whole.len() {
-            if let Ok(result) = count(&whole[..end], 5, 7, 90) {
-                assert!(result.events < 2, "{end}");
+            if let Ok(result) = summarize_events(&whole[..end], 5, 7, 90) {
+                assert!(result.event_count < 2, "{end}");
             }
         }
-        assert!(count(&[0xff; 20], 1, 2, 0).is_err());
+        assert!(summarize_events(&[0xff; 20], 1, 2, 0).is_err());
     }
 }

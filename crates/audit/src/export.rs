@@ -19,24 +19,30 @@ use sha2::{Digest, Sha256};
 
 /// The state of a journal before an export's first batch.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Base {
+pub struct BaseState {
     /// The revision before the first batch.
     pub revision: u64,
     /// The head of the journal's hash chain at `revision`.
-    pub chain: Hash,
+    pub chain_head: Hash,
     /// The number of events up to `revision`.
-    pub events: u64,
+    pub event_count: u64,
     /// The timestamp of the last event up to `revision`, in UTC microseconds.
     pub moment: u64,
     /// The Merkle tree over the batches up to `revision`.
     pub tree: Frontier,
 }
 
-impl Base {
+impl BaseState {
     /// Returns the state of an empty journal.
     #[must_use]
     pub fn genesis() -> Self {
-        Self { revision: 0, chain: GENESIS, events: 0, moment: 0, tree: Frontier::default() }
+        Self {
+            revision: 0,
+            chain_head: GENESIS,
+            event_count: 0,
+            moment: 0,
+            tree: Frontier::default(),
+        }
     }
 }
 
@@ -54,31 +60,31 @@ pub struct Header {
     /// The jurisdiction in which the export may be stored.
     pub to: Jurisdiction,
     /// The journal's state before the first batch.
-    pub base: Base,
+    pub base: BaseState,
     /// The last revision in the export.
-    pub last: u64,
+    pub last_revision: u64,
     /// The node's public key.
-    pub key: [u8; 32],
+    pub public_key: [u8; 32],
 }
 
-const HEADER: &str = "cupo export 1";
-const END: &str = "cupo export end 1";
+const HEADER_TITLE: &str = "cupo export 1";
+const TRAILER_TITLE: &str = "cupo export end 1";
 
 impl Header {
     /// Returns the header as text.
     #[must_use]
     pub fn text(&self) -> String {
-        let mut lines = Writer::new(HEADER);
+        let mut lines = Writer::new(HEADER_TITLE);
         lines.line("cluster", &self.cluster);
         lines.line("incarnation", self.incarnation);
         lines.line("node", self.node);
         lines.line("from", self.from);
         lines.line("to", self.to);
-        lines.line("key", to_hex(&self.key));
-        lines.line("last", self.last);
+        lines.line("key", to_hex(&self.public_key));
+        lines.line("last", self.last_revision);
         lines.line("before.revision", self.base.revision);
-        lines.line("before.chain", to_hex(&self.base.chain));
-        lines.line("before.events", self.base.events);
+        lines.line("before.chain", to_hex(&self.base.chain_head));
+        lines.line("before.events", self.base.event_count);
         lines.line("before.moment", self.base.moment);
         lines.line("before.batches", self.base.tree.size());
         for peak in self.base.tree.peaks() {
@@ -92,14 +98,14 @@ impl Header {
     /// # Errors
     /// Identifies the line that is missing or invalid.
     pub fn parse(text: &str) -> Result<Self, TextError> {
-        let mut lines = Reader::new(text, HEADER)?;
+        let mut lines = Reader::new(text, HEADER_TITLE)?;
         let (cluster, incarnation) =
             (lines.text("cluster")?.to_owned(), lines.value("incarnation")?);
         let (node, from, to) = (lines.value("node")?, lines.value("from")?, lines.value("to")?);
-        let (key, last) = (lines.bytes("key")?, lines.value("last")?);
+        let (public_key, last_revision) = (lines.bytes("key")?, lines.value("last")?);
         let revision = lines.value("before.revision")?;
-        let chain = lines.bytes("before.chain")?;
-        let (events, moment) = (lines.value("before.events")?, lines.value("before.moment")?);
+        let chain_head = lines.bytes("before.chain")?;
+        let (event_count, moment) = (lines.value("before.events")?, lines.value("before.moment")?);
         let size = lines.value("before.batches")?;
         let mut peaks = Vec::new();
         while lines.next_is("before.peak") && peaks.len() < PEAKS_MAX {
@@ -107,65 +113,65 @@ impl Header {
         }
         lines.finish()?;
         let tree = Frontier::new(size, peaks).ok_or(TextError { key: "before.peak" })?;
-        if size == 0 && (revision, chain) != (0, GENESIS) {
+        if size == 0 && (revision, chain_head) != (0, GENESIS) {
             return Err(TextError { key: "before.batches" });
         }
-        let base = Base { revision, chain, events, moment, tree };
-        Ok(Self { cluster, incarnation, node, from, to, base, last, key })
+        let base = BaseState { revision, chain_head, event_count, moment, tree };
+        Ok(Self { cluster, incarnation, node, from, to, base, last_revision, public_key })
     }
 }
 
 /// The trailer of an export: the number of batches and the header's hash, signed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Trailer {
-    pub batches: u64,
-    pub header: Hash,
+    pub batch_count: u64,
+    pub header_hash: Hash,
     pub signature: [u8; 64],
 }
 
 impl Trailer {
     fn signed_text(batches: u64, header: &Hash) -> String {
-        let mut lines = Writer::new(END);
+        let mut lines = Writer::new(TRAILER_TITLE);
         lines.line("batches", batches);
         lines.line("header", to_hex(header));
         lines.finish()
     }
 
     pub fn parse(text: &str) -> Result<Self, TextError> {
-        let mut lines = Reader::new(text, END)?;
-        let (batches, header) = (lines.value("batches")?, lines.bytes("header")?);
+        let mut lines = Reader::new(text, TRAILER_TITLE)?;
+        let (batch_count, header_hash) = (lines.value("batches")?, lines.bytes("header")?);
         let signature = lines.bytes("signature")?;
         lines.finish()?;
-        Ok(Self { batches, header, signature })
+        Ok(Self { batch_count, header_hash, signature })
     }
 
     pub fn is_signed_by(&self, key: &[u8; 32]) -> bool {
-        let text = Self::signed_text(self.batches, &self.header);
-        crate::head::is_signed(key, text.as_bytes(), &self.signature)
+        let text = Self::signed_text(self.batch_count, &self.header_hash);
+        crate::head::is_valid_signature(key, text.as_bytes(), &self.signature)
     }
 }
 
 /// Returns the first bytes of an export: the magic number and the header.
 #[must_use]
-pub fn begin(header: &Header) -> Vec<u8> {
+pub fn opening_bytes(header: &Header) -> Vec<u8> {
     let mut out = MAGIC.to_vec();
     frame::write(&mut out, Kind::Header, &[header.text().as_bytes()]);
     out
 }
 
 /// Appends a batch, exactly as it is in the journal.
-pub fn batch(out: &mut Vec<u8>, first: u64, last: u64, head: &Hash, payload: &[u8]) {
+pub fn append_batch(out: &mut Vec<u8>, first: u64, last: u64, head: &Hash, payload: &[u8]) {
     let (first, last) = (first.to_le_bytes(), last.to_le_bytes());
     frame::write(out, Kind::Batch, &[&first, &last, head, payload]);
 }
 
 /// Appends a signed head that covers the batches so far.
-pub fn head(out: &mut Vec<u8>, head: &SignedHead) {
+pub fn append_head(out: &mut Vec<u8>, head: &SignedHead) {
     frame::write(out, Kind::Head, &[head.text().as_bytes()]);
 }
 
 /// Appends the trailer, which must follow the last batch's signed head.
-pub fn end(out: &mut Vec<u8>, header: &Header, batches: u64, signer: &Signer) {
+pub fn append_trailer(out: &mut Vec<u8>, header: &Header, batches: u64, signer: &Signer) {
     let hash = hash_of_header(header.text().as_bytes());
     let text = Trailer::signed_text(batches, &hash);
     let signature = to_hex(&signer.sign_bytes(text.as_bytes()));

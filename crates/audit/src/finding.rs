@@ -13,9 +13,9 @@ pub struct Finding {
     /// The batch's number in this file, counting from 1. `None` if the frame is not a batch.
     pub batch: Option<u64>,
     /// The first revision that could not be verified.
-    pub first: u64,
+    pub first_revision: u64,
     /// The last affected revision, if known.
-    pub last: Option<u64>,
+    pub last_revision: Option<u64>,
 }
 
 impl fmt::Display for Finding {
@@ -24,9 +24,9 @@ impl fmt::Display for Finding {
         if let Some(batch) = self.batch {
             write!(out, ", batch {batch}")?;
         }
-        match self.last {
-            Some(last) => write!(out, ", revisions {} to {last})", self.first),
-            None => write!(out, ", from revision {} onwards)", self.first),
+        match self.last_revision {
+            Some(last) => write!(out, ", revisions {} to {last})", self.first_revision),
+            None => write!(out, ", from revision {} onwards)", self.first_revision),
         }
     }
 }
@@ -45,25 +45,25 @@ pub enum Problem {
     TrailingData,
     /// A frame does not match its checksum.
     #[error("this frame was changed: its checksum does not match")]
-    Checksum,
+    ChecksumMismatch,
     /// A frame has an unknown kind, a wrong position or an invalid size.
     #[error("unexpected or invalid frame")]
-    Frame,
+    InvalidFrame,
     /// A text frame is malformed.
     #[error("{0}")]
-    Text(crate::TextError),
+    MalformedText(crate::TextError),
     /// Revisions have a gap, overlap, or go back.
     #[error("the batch does not follow the previous one: its revisions leave a gap or overlap")]
-    Gap,
+    RevisionGap,
     /// A batch's content does not match its chain hash.
     #[error("the batch's content does not match its hash")]
-    Chain,
+    ChainMismatch,
     /// The events are inconsistent with their batch.
     #[error("{0}")]
-    Events(&'static str),
+    InconsistentEvents(&'static str),
     /// A signature is invalid.
     #[error("the signature does not match the signed content")]
-    Signature,
+    InvalidSignature,
     /// The signing key is not trusted.
     #[error("signed by a key that is not trusted")]
     UntrustedKey,

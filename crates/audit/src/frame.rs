@@ -77,7 +77,7 @@ pub(crate) struct FrameReader<R> {
     input: R,
     /// The file offset of the last frame read.
     pub offset: u64,
-    next: u64,
+    next_offset: u64,
     pub content: Vec<u8>,
 }
 
@@ -89,19 +89,19 @@ impl<R: Read> FrameReader<R> {
         if magic != *MAGIC {
             return Err(FrameError::Invalid(Problem::UnknownFormat));
         }
-        let next = MAGIC.len() as u64;
-        Ok(Self { input, offset: next, next, content: Vec::new() })
+        let next_offset = MAGIC.len() as u64;
+        Ok(Self { input, offset: next_offset, next_offset, content: Vec::new() })
     }
 
     /// Reads the next frame into [`FrameReader::content`].
     pub fn advance(&mut self) -> Result<Kind, FrameError> {
-        self.offset = self.next;
+        self.offset = self.next_offset;
         let mut prefix = [0; PREFIX_BYTES];
         self.input.read_exact(&mut prefix)?;
         let [a, b, c, d, e, f, g, h, number] = prefix;
         let length = u32::from_le_bytes([a, b, c, d]);
         if length as usize > FRAME_BYTES_MAX {
-            return Err(FrameError::Invalid(Problem::Frame));
+            return Err(FrameError::Invalid(Problem::InvalidFrame));
         }
         // Grow the buffer as bytes arrive, instead of trusting the declared length.
         self.content.clear();
@@ -110,15 +110,15 @@ impl<R: Read> FrameReader<R> {
             return Err(FrameError::Invalid(Problem::Truncated));
         }
         if checksum(length, number, &[&self.content]) != u32::from_le_bytes([e, f, g, h]) {
-            return Err(FrameError::Invalid(Problem::Checksum));
+            return Err(FrameError::Invalid(Problem::ChecksumMismatch));
         }
-        self.next += PREFIX_BYTES as u64 + u64::from(length);
-        Kind::from_number(number).ok_or(FrameError::Invalid(Problem::Frame))
+        self.next_offset += PREFIX_BYTES as u64 + u64::from(length);
+        Kind::from_number(number).ok_or(FrameError::Invalid(Problem::InvalidFrame))
     }
 
     /// Checks that no data follows the trailer.
     pub fn finish(&mut self) -> Result<(), FrameError> {
-        self.offset = self.next;
+        self.offset = self.next_offset;
         if self.input.read(&mut [0])? == 0 {
             Ok(())
         } else {

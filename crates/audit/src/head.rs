@@ -84,7 +84,7 @@ impl SignedHead {
     /// Returns whether the signature is valid for this key and head.
     #[must_use]
     pub fn is_valid(&self) -> bool {
-        is_signed(&self.key, self.head.text().as_bytes(), &self.signature)
+        is_valid_signature(&self.key, self.head.text().as_bytes(), &self.signature)
     }
 
     /// Returns the head's text, followed by the key and the signature.
@@ -109,7 +109,7 @@ impl SignedHead {
 
 /// Returns whether `signature` is valid for `key` and `bytes`. Rejects weak keys, for which one
 /// signature matches several messages.
-pub(crate) fn is_signed(key: &[u8; 32], bytes: &[u8], signature: &[u8; 64]) -> bool {
+pub(crate) fn is_valid_signature(key: &[u8; 32], bytes: &[u8], signature: &[u8; 64]) -> bool {
     let signature = Signature::from_bytes(signature);
     VerifyingKey::from_bytes(key).is_ok_and(|key| key.verify_strict(bytes, &signature).is_ok())
 }
@@ -127,7 +127,7 @@ impl Signer {
 
     /// Returns the public key.
     #[must_use]
-    pub fn key(&self) -> [u8; 32] {
+    pub fn public_key(&self) -> [u8; 32] {
         self.0.verifying_key().to_bytes()
     }
 
@@ -135,7 +135,7 @@ impl Signer {
     #[must_use]
     pub fn sign(&self, head: Head) -> SignedHead {
         let signature = self.sign_bytes(head.text().as_bytes());
-        SignedHead { head, key: self.key(), signature }
+        SignedHead { head, key: self.public_key(), signature }
     }
 
     pub(crate) fn sign_bytes(&self, bytes: &[u8]) -> [u8; 64] {
@@ -146,7 +146,7 @@ impl Signer {
 impl std::fmt::Debug for Signer {
     /// Prints only the public key.
     fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        out.debug_tuple("Signer").field(&to_hex(&self.key())).finish()
+        out.debug_tuple("Signer").field(&to_hex(&self.public_key())).finish()
     }
 }
 
@@ -176,7 +176,7 @@ mod tests {
         assert_eq!(SignedHead::parse(&signed.text()), Ok(signed.clone()));
         let other = SignedHead { head: Head { revision: 31, ..head() }, ..signed.clone() };
         assert!(!other.is_valid());
-        let key = Signer::new(&[4; 32]).key();
+        let key = Signer::new(&[4; 32]).public_key();
         assert!(!SignedHead { key, ..signed }.is_valid());
     }
 

@@ -1,7 +1,7 @@
 //! Tools for auditors: the journal's hash chain and Merkle tree, signed heads, and exports.
 //!
 //! Start at [`verify`], which checks an [`Export`](export) without a cluster, and at
-//! [`SignedHead`], [`Inclusion`] and [`Consistency`], which check a node's claims. Nodes write
+//! [`SignedHead`], [`InclusionProof`] and [`ConsistencyProof`], which check a node's claims. Nodes write
 //! exports with [`export`].
 //!
 //! Invariants: the chain is computed independently of `store`, so that a bug there is detected
@@ -26,12 +26,12 @@ mod proof;
 mod tree;
 mod verify;
 
-pub use chain::{GENESIS, Hash, chain};
+pub use chain::{GENESIS, Hash, next_chain_head};
 pub use finding::{Finding, Problem, VerifyError};
 pub use head::{Head, SignedHead, Signer};
 pub use hexadecimal::{from_hex, to_hex};
 pub use jurisdiction::Jurisdiction;
 pub use lines::TextError;
-pub use proof::{Consistency, Inclusion, Nodes};
-pub use tree::{Frontier, leaf};
+pub use proof::{ConsistencyProof, InclusionProof, SubtreeRoots};
+pub use tree::{Frontier, leaf_hash};
 pub use verify::{Report, verify};

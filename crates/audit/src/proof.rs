@@ -2,10 +2,10 @@
 //! generated and verified as in RFC 9162 §2.1.3 and §2.1.4.
 
 use crate::chain::Hash;
-use crate::tree::join;
+use crate::tree::parent_hash;
 
 /// Storage for the roots of a tree's complete subtrees.
-pub trait Nodes {
+pub trait SubtreeRoots {
     /// The error returned when a subtree's root cannot be read.
     type Error;
 
@@ -18,7 +18,7 @@ pub trait Nodes {
 
 /// A proof that a leaf is in a tree.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Inclusion {
+pub struct InclusionProof {
     /// The leaf's index, counting from 0.
     pub index: u64,
     /// The number of leaves in the tree.
@@ -29,7 +29,7 @@ pub struct Inclusion {
 
 /// A proof that one tree is a prefix of another.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Consistency {
+pub struct ConsistencyProof {
     /// The number of leaves in the earlier tree.
     pub from: u64,
     /// The number of leaves in the later tree.
@@ -38,13 +38,17 @@ pub struct Consistency {
     pub path: Vec<Hash>,
 }
 
-impl Inclusion {
+impl InclusionProof {
     /// Proves that the leaf at `index` is in the tree of `size` leaves. Returns `None` if `index`
     /// is out of range.
     ///
     /// # Errors
     /// Fails if a subtree's hash cannot be read from `nodes`.
-    pub fn prove<N: Nodes>(nodes: &N, index: u64, size: u64) -> Result<Option<Self>, N::Error> {
+    pub fn prove<N: SubtreeRoots>(
+        nodes: &N,
+        index: u64,
+        size: u64,
+    ) -> Result<Option<Self>, N::Error> {
         if index >= size {
             return Ok(None);
         }
@@ -76,12 +80,12 @@ impl Inclusion {
                 return None;
             }
             if at & 1 == 1 || at == last {
-                root = join(hash, &root);
+                root = parent_hash(hash, &root);
                 while at & 1 == 0 && at != 0 {
                     (at, last) = (at >> 1, last >> 1);
                 }
             } else {
-                root = join(&root, hash);
+                root = parent_hash(&root, hash);
             }
             (at, last) = (at >> 1, last >> 1);
         }
@@ -89,13 +93,13 @@ impl Inclusion {
     }
 }
 
-impl Consistency {
+impl ConsistencyProof {
     /// Proves that the tree of `from` leaves is a prefix of the tree of `to` leaves. Returns `None`
     /// if `from` exceeds `to`, or is 0, because an empty tree is a prefix of every tree.
     ///
     /// # Errors
     /// Fails if a node cannot be read.
-    pub fn prove<N: Nodes>(nodes: &N, from: u64, to: u64) -> Result<Option<Self>, N::Error> {
+    pub fn prove<N: SubtreeRoots>(nodes: &N, from: u64, to: u64) -> Result<Option<Self>, N::Error> {
         if from == 0 || from > to {
             return Ok(None);
         }
@@ -146,12 +150,13 @@ impl Consistency {
                 return None;
             }
             if at & 1 == 1 || at == last {
-                (earlier_root, later_root) = (join(hash, &earlier_root), join(hash, &later_root));
+                (earlier_root, later_root) =
+                    (parent_hash(hash, &earlier_root), parent_hash(hash, &later_root));
                 while at & 1 == 0 && at != 0 {
                     (at, last) = (at >> 1, last >> 1);
                 }
             } else {
-                later_root = join(&later_root, hash);
+                later_root = parent_hash(&later_root, hash);
             }
             (at, last) = (at >> 1, last >> 1);
         }
@@ -166,27 +171,27 @@ const fn split_point(count: u64) -> u64 {
 
 /// Returns the Merkle root over the leaves `low..high`. That range must be a subtree of the whole
 /// tree.
-fn subtree_root<N: Nodes>(nodes: &N, low: u64, high: u64) -> Result<Hash, N::Error> {
+fn subtree_root<N: SubtreeRoots>(nodes: &N, low: u64, high: u64) -> Result<Hash, N::Error> {
     let count = high - low;
     if count.is_power_of_two() {
         let level = count.trailing_zeros();
         return nodes.node(level, low >> level);
     }
     let middle = low + split_point(count);
-    Ok(join(&subtree_root(nodes, low, middle)?, &subtree_root(nodes, middle, high)?))
+    Ok(parent_hash(&subtree_root(nodes, low, middle)?, &subtree_root(nodes, middle, high)?))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::tree::{Frontier, leaf};
+    use crate::tree::{Frontier, leaf_hash};
     use std::convert::Infallible;
 
     /// The root hashes of all complete subtrees, held in memory and indexed by level.
     #[derive(Default)]
     struct MemoryNodes(Vec<Vec<Hash>>);
 
-    impl Nodes for MemoryNodes {
+    impl SubtreeRoots for MemoryNodes {
         type Error = Infallible;
 
         fn node(&self, level: u32, index: u64) -> Result<Hash, Infallible> {
@@ -201,7 +206,7 @@ mod tests {
         let mut roots = vec![frontier.root()];
         for at in 0..size {
             let mut level = 0;
-            frontier.push(leaf(at + 1, at + 1, &[7; 32]), |hash| {
+            frontier.push(leaf_hash(at + 1, at + 1, &[7; 32]), |hash| {
                 if nodes.0.len() == level {
                     nodes.0.push(Vec::new());
                 }
@@ -226,21 +231,21 @@ mod tests {
         let (nodes, roots) = grow_tree(33);
         for size in 1..=33 {
             for index in 0..size {
-                let Ok(Some(proof)) = Inclusion::prove(&nodes, index, size) else {
+                let Ok(Some(proof)) = InclusionProof::prove(&nodes, index, size) else {
                     panic!("{index} of {size}")
                 };
-                let own = leaf(index + 1, index + 1, &[7; 32]);
+                let own = leaf_hash(index + 1, index + 1, &[7; 32]);
                 assert_eq!(proof.root(&own), Some(roots[size as usize]), "{index} of {size}");
-                let other = leaf(index + 1, index + 1, &[8; 32]);
+                let other = leaf_hash(index + 1, index + 1, &[8; 32]);
                 assert_ne!(proof.root(&other), Some(roots[size as usize]));
-                let moved = Inclusion { index: index ^ 1, ..proof.clone() };
+                let moved = InclusionProof { index: index ^ 1, ..proof.clone() };
                 assert!(size == 1 || moved.root(&own) != Some(roots[size as usize]));
                 let mut longer = proof;
                 longer.path.push([0; 32]);
                 assert_ne!(longer.root(&own), Some(roots[size as usize]));
             }
         }
-        assert_eq!(Inclusion::prove(&nodes, 33, 33), Ok(None));
+        assert_eq!(InclusionProof::prove(&nodes, 33, 33), Ok(None));
     }
 
     #[test]
@@ -248,7 +253,7 @@ mod tests {
         let (nodes, roots) = grow_tree(33);
         for to in 1..=33 {
             for from in 1..=to {
-                let Ok(Some(proof)) = Consistency::prove(&nodes, from, to) else {
+                let Ok(Some(proof)) = ConsistencyProof::prove(&nodes, from, to) else {
                     panic!("{from} of {to}")
                 };
                 let (earlier, later) = (roots[from as usize], roots[to as usize]);
@@ -260,7 +265,7 @@ mod tests {
                 assert!(!longer.verify(&earlier, &later), "{from} of {to}");
             }
         }
-        assert_eq!(Consistency::prove(&nodes, 0, 3), Ok(None));
-        assert_eq!(Consistency::prove(&nodes, 4, 3), Ok(None));
+        assert_eq!(ConsistencyProof::prove(&nodes, 0, 3), Ok(None));
+        assert_eq!(ConsistencyProof::prove(&nodes, 4, 3), Ok(None));
     }
 }

@@ -10,7 +10,7 @@ use sha2::{Digest, Sha256};
 /// Returns a batch's leaf hash, computed from its revisions and the chain head after it. The head
 /// is a hash over the batch's bytes, so a proof does not need to include those bytes.
 #[must_use]
-pub fn leaf(first: u64, last: u64, head: &Hash) -> Hash {
+pub fn leaf_hash(first: u64, last: u64, head: &Hash) -> Hash {
     let mut bytes = [0; 49];
     bytes[1..9].copy_from_slice(&first.to_le_bytes());
     bytes[9..17].copy_from_slice(&last.to_le_bytes());
@@ -19,7 +19,7 @@ pub fn leaf(first: u64, last: u64, head: &Hash) -> Hash {
 }
 
 /// Returns the parent hash of two sibling subtrees.
-pub(crate) fn join(left: &Hash, right: &Hash) -> Hash {
+pub(crate) fn parent_hash(left: &Hash, right: &Hash) -> Hash {
     let mut bytes = [1; 65];
     bytes[1..33].copy_from_slice(left);
     bytes[33..].copy_from_slice(right);
@@ -61,7 +61,7 @@ impl Frontier {
         on_complete(&top);
         for _ in 0..self.size.trailing_ones() {
             let left = self.peaks.pop().expect("there is a peak for each bit of the size");
-            top = join(&left, &top);
+            top = parent_hash(&left, &top);
             on_complete(&top);
         }
         self.peaks.push(top);
@@ -76,6 +76,6 @@ impl Frontier {
         let Some(last) = peaks.next() else {
             return Sha256::digest([]).into();
         };
-        peaks.fold(*last, |right, left| join(left, &right))
+        peaks.fold(*last, |right, left| parent_hash(left, &right))
     }
 }

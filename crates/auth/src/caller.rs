@@ -29,7 +29,7 @@ pub(crate) const EXTERNAL_PRINCIPAL_MIN: u64 = 1 << 52;
 /// Derives a principal number (the numeric ID of a caller) from a token's issuer and subject,
 /// identically on every node. It is below 2⁵³, so that every client can represent it exactly.
 #[must_use]
-pub fn principal(issuer: &str, subject: &str) -> u64 {
+pub fn derive_principal(issuer: &str, subject: &str) -> u64 {
     let digest = Sha256::new().chain_update(issuer).chain_update("\n").chain_update(subject);
     let mut first = [0; 8];
     first.copy_from_slice(&digest.finalize()[..8]);
@@ -42,10 +42,10 @@ mod tests {
 
     #[test]
     fn principal_is_stable_per_issuer_and_subject() {
-        let number = principal("https://login.imss.example", "17");
-        assert_eq!(number, principal("https://login.imss.example", "17"));
-        assert_ne!(number, principal("https://login.issste.example", "17"));
-        assert_ne!(number, principal("https://login.imss.example", "18"));
+        let number = derive_principal("https://login.imss.example", "17");
+        assert_eq!(number, derive_principal("https://login.imss.example", "17"));
+        assert_ne!(number, derive_principal("https://login.issste.example", "17"));
+        assert_ne!(number, derive_principal("https://login.imss.example", "18"));
         assert!((1 << 52..1 << 53).contains(&number));
     }
 }

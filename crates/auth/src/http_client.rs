@@ -3,7 +3,7 @@
 
 use crate::Secret;
 use crate::limits::{RESPONSE_BYTES_MAX, RESPONSE_TIMEOUT};
-use crate::tls::provider;
+use crate::tls::crypto_provider;
 use i18n::{Texts, t};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
@@ -37,12 +37,12 @@ impl HttpClient {
     /// If the URL or the CA file is invalid.
     pub fn new(authorities: Option<&Path>, address: &str) -> Result<Self, Texts<String>> {
         let is_loopback = is_loopback(address);
-        check(address, is_loopback)?;
+        check_secure_url(address, is_loopback)?;
         let roots =
             if address.starts_with("https:") { trusted_roots(authorities)? } else { Vec::new() };
         let tls = TlsConfig::builder()
             .root_certs(RootCerts::from(roots))
-            .unversioned_rustls_crypto_provider(provider())
+            .unversioned_rustls_crypto_provider(crypto_provider())
             .build();
         let mut config = Agent::config_builder()
             .tls_config(tls)
@@ -60,7 +60,7 @@ impl HttpClient {
     /// # Errors
     /// If the URL is not HTTPS, unless both it and the issuer are on localhost.
     pub fn agent(&self, address: &str) -> Result<&Agent, Texts<String>> {
-        check(address, self.is_loopback).map(|()| &self.agent)
+        check_secure_url(address, self.is_loopback).map(|()| &self.agent)
     }
 
     /// Fetches an issuer's OpenID Connect discovery document.
@@ -84,12 +84,12 @@ impl HttpClient {
     /// # Errors
     /// If the request fails or the status is not successful.
     pub fn get(&self, address: &str) -> Result<String, Texts<String>> {
-        check(address, self.is_loopback)?;
+        check_secure_url(address, self.is_loopback)?;
         let with_url =
             |error: ureq::Error| describe(&error).map(|error| format!("{address}: {error}"));
         let response = self.agent.get(address).call().map_err(with_url)?;
         let status = response.status();
-        let text = read(response.into_body()).map_err(with_url)?;
+        let text = read_body(response.into_body()).map_err(with_url)?;
         if status.is_success() { Ok(text) } else { Err(t!("auth-address-status", address, status)) }
     }
 
@@ -98,12 +98,12 @@ impl HttpClient {
     /// # Errors
     /// If the request fails.
     pub fn post(&self, address: &str, form: &[(&str, &str)]) -> Result<Secret, Texts<String>> {
-        check(address, self.is_loopback)?;
+        check_secure_url(address, self.is_loopback)?;
         let with_url =
             |error: ureq::Error| describe(&error).map(|error| format!("{address}: {error}"));
         let request = self.agent.post(address).header("accept", "application/json");
         let response = request.send_form(form.iter().copied()).map_err(with_url)?;
-        read(response.into_body()).map(Secret::from).map_err(with_url)
+        read_body(response.into_body()).map(Secret::from).map_err(with_url)
     }
 }
 
@@ -120,12 +120,12 @@ fn file_error(path: &Path, error: &std::io::Error) -> Texts<String> {
     i18n::io_error(error).map(|error| format!("{}: {error}", path.display()))
 }
 
-fn read(mut body: Body) -> Result<String, ureq::Error> {
+fn read_body(mut body: Body) -> Result<String, ureq::Error> {
     body.with_config().limit(RESPONSE_BYTES_MAX as u64).read_to_string()
 }
 
 /// Rejects a URL whose traffic could be read or modified in transit.
-fn check(address: &str, allow_plaintext: bool) -> Result<(), Texts<String>> {
+fn check_secure_url(address: &str, allow_plaintext: bool) -> Result<(), Texts<String>> {
     let is_safe = address.starts_with("https://") || (allow_plaintext && is_loopback(address));
     if is_safe { Ok(()) } else { Err(t!("auth-https-url-required", address)) }
 }
@@ -163,7 +163,7 @@ fn trusted_roots(authorities: Option<&Path>) -> Result<Vec<Certificate<'static>>
 ///
 /// # Errors
 /// If it is unreadable or too large.
-pub(crate) fn file(path: &Path) -> Result<String, Texts<String>> {
+pub(crate) fn read_text_file(path: &Path) -> Result<String, Texts<String>> {
     use std::io::Read;
     let mut text = String::new();
     let read = std::fs::File::open(path)
@@ -196,10 +196,10 @@ mod tests {
             ("http://127.0.0.1@login.example/keys", false),
             ("keys.json", false),
         ] {
-            assert_eq!(check(address, true).is_ok(), is_safe, "{address}");
+            assert_eq!(check_secure_url(address, true).is_ok(), is_safe, "{address}");
         }
         assert!(
-            check("http://127.0.0.1:8080/keys", false).is_err(),
+            check_secure_url("http://127.0.0.1:8080/keys", false).is_err(),
             "a remote issuer cannot refer to a plaintext localhost URL"
         );
     }

@@ -13,7 +13,7 @@ mod testing;
 mod tls;
 mod tokens;
 
-pub use caller::{Caller, principal};
+pub use caller::{Caller, derive_principal};
 pub use oidc::llave_mx::{Account, CitizenSignInError};
 pub use oidc::pkce::Pkce;
 pub use oidc::sign_in::{DeviceAuthorization, Provider, SignInError, Tokens};
@@ -30,4 +30,4 @@ pub use tokens::authenticator::{AuthError, Authenticator};
 pub use tokens::citizens::CitizenSignIn;
 pub use tokens::dpop::{Binding, RequestTarget};
 pub use tokens::issuer::{BuiltInIssuer, IssuerError, TokenClaims};
-pub use tokens::unverified::{UnverifiedClaims, binding};
+pub use tokens::unverified::{UnverifiedClaims, parse_binding};

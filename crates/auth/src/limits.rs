@@ -45,23 +45,23 @@ pub const CACHED_TOKENS_MAX: usize = 16_384;
 pub const SIGN_INS_MAX: usize = 64;
 
 /// The interval at which files are reloaded.
-pub const FILE_INTERVAL: Duration = Duration::from_secs(1);
+pub const FILE_RELOAD_INTERVAL: Duration = Duration::from_secs(1);
 
 /// The minimum interval between two reloads of a key file that are triggered by tokens with an
 /// unknown key ID.
-pub const FILE_INTERVAL_MIN: Duration = Duration::from_millis(100);
+pub const FILE_RELOAD_INTERVAL_MIN: Duration = Duration::from_millis(100);
 
 /// The regular refresh interval of a remote issuer's keys. It is therefore also the longest time
 /// for which a retired key is still accepted.
-pub const KEYS_INTERVAL: Duration = Duration::from_secs(15 * 60);
+pub const KEY_REFRESH_INTERVAL: Duration = Duration::from_secs(15 * 60);
 
 /// The minimum interval between two fetches of an issuer's keys that are triggered by tokens with
 /// an unknown key ID.
-pub const KEYS_INTERVAL_MIN: Duration = Duration::from_secs(10);
+pub const KEY_REFRESH_INTERVAL_MIN: Duration = Duration::from_secs(10);
 
 /// How long a call waits for the issuer's keys to be refreshed, when its token has an unknown key
 /// ID.
-pub const KEYS_TIMEOUT: Duration = Duration::from_secs(2);
+pub const KEY_REFRESH_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The timeout of a request to an issuer.
 pub const RESPONSE_TIMEOUT: Duration = Duration::from_secs(5);
@@ -72,7 +72,7 @@ pub const POLL_INTERVAL: Duration = Duration::from_secs(5);
 /// The maximum time that a user has to confirm a device code, even if the provider allows more.
 pub const DEVICE_CODE_TIMEOUT: Duration = Duration::from_secs(30 * 60);
 
-const _: () = assert!(KEYS_TIMEOUT.as_secs() < RESPONSE_TIMEOUT.as_secs());
+const _: () = assert!(KEY_REFRESH_TIMEOUT.as_secs() < RESPONSE_TIMEOUT.as_secs());
 
 /// The maximum number of DPoP proofs (signatures by which a client shows that it holds the key
 /// bound to its token) that a node stores to detect replays. Each is kept until it expires.

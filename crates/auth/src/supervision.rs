@@ -5,21 +5,21 @@
 
 use std::sync::OnceLock;
 
-static HANDLER: OnceLock<fn(&'static str)> = OnceLock::new();
+static PANIC_HANDLER: OnceLock<fn(&'static str)> = OnceLock::new();
 
 /// Registers the function that receives the name of a reload task that panicked. The first
 /// registration in a process applies.
 pub fn on_panic(handler: fn(&'static str)) {
-    HANDLER.get_or_init(|| handler);
+    PANIC_HANDLER.get_or_init(|| handler);
 }
 
 /// A guard that calls the registered handler if it is dropped during a panic. Each reload task
 /// holds one for as long as it runs.
-pub(crate) struct Guard(pub &'static str);
+pub(crate) struct PanicGuard(pub &'static str);
 
-impl Drop for Guard {
+impl Drop for PanicGuard {
     fn drop(&mut self) {
-        if let Some(handler) = HANDLER.get().filter(|_| std::thread::panicking()) {
+        if let Some(handler) = PANIC_HANDLER.get().filter(|_| std::thread::panicking()) {
             handler(self.0);
         }
     }
@@ -35,14 +35,14 @@ mod tests {
     #[tokio::test]
     async fn handler_is_called_only_for_tasks_that_panic() {
         on_panic(|task| REPORTED.lock().unwrap().push(task));
-        drop(Guard("finished"));
+        drop(PanicGuard("finished"));
         let thread = std::thread::spawn(|| {
-            let _guard = Guard("thread");
+            let _guard = PanicGuard("thread");
             panic!("injected");
         });
         thread.join().unwrap_err();
         let task = tokio::spawn(async {
-            let _guard = Guard("task");
+            let _guard = PanicGuard("task");
             tokio::task::yield_now().await;
             panic!("injected");
         });

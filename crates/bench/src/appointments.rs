@@ -3,12 +3,12 @@
 
 use super::bulk::{self, BulkOptions};
 use super::command::{SEED, TestBed, print_line};
-use super::echo::person;
+use super::echo::unregistered_person;
 use super::interleave::interleave;
 use super::measurement::Measurement;
 use super::unary::book_request;
 use crate::arguments::BenchAppointments;
-use demo::people::DESK;
+use demo::people::DESK_AUTHOR;
 use demo::{Connections, DemoError};
 use futures::{StreamExt, future, stream};
 use ledger::model::Moment;
@@ -54,7 +54,7 @@ impl TestBed {
             print_line(&other.to_json(name, &parameters));
         }
         self.publish_schedules(args, loaded_at).await?;
-        self.peak(args, loaded_at, 0).await?;
+        self.measure_morning_peak(args, loaded_at, 0).await?;
         let duration = args.seconds;
         let messages = BulkOptions {
             streams: 2,
@@ -63,8 +63,9 @@ impl TestBed {
             duration,
             steady: false,
         };
-        let (filled, _) = bulk::book(&self.leader().await?, &self.pool, messages).await?;
-        self.peak(args, loaded_at, filled.counted).await
+        let (filled, _) =
+            bulk::book(&self.leader_connections().await?, &self.pool, messages).await?;
+        self.measure_morning_peak(args, loaded_at, filled.counted_for_rate).await
     }
 
     async fn publish_schedules(
@@ -72,11 +73,13 @@ impl TestBed {
         args: BenchAppointments,
         loaded_at: Moment,
     ) -> Result<(), DemoError> {
-        let (connections, country) =
-            (self.leader().await?, SyntheticCountry { seed: SEED, facilities: args.facilities });
+        let (connections, country) = (
+            self.leader_connections().await?,
+            SyntheticCountry { seed: SEED, facilities: args.facilities },
+        );
         let clinics = country.establishments();
-        let requests =
-            clinics.flat_map(|clinic| demo::schedules::requests(&clinic, loaded_at, args.days));
+        let requests = clinics
+            .flat_map(|clinic| demo::schedules::schedule_requests(&clinic, loaded_at, args.days));
         let calls = stream::iter(requests.enumerate()).map(async |(index, request)| {
             let sent_at = Instant::now();
             (
@@ -86,12 +89,13 @@ impl TestBed {
                     .await,
             )
         });
-        let mut slots: u64 = self.country.agendas.iter().map(|a| u64::from(a.shape.slots())).sum();
+        let mut slots: u64 =
+            self.country.agendas.iter().map(|a| u64::from(a.shape.slot_count())).sum();
         let (mut responses, mut measurement) =
             (calls.buffer_unordered(IN_FLIGHT), Measurement::new());
         let started = Instant::now();
         while let Some((sent_at, response)) = responses.next().await {
-            let response = measurement.count(sent_at, response).unwrap_or_default();
+            let response = measurement.record_call(sent_at, response).unwrap_or_default();
             slots = slots + u64::from(response.opened) - u64::from(response.removed);
         }
         measurement.elapsed = started.elapsed();
@@ -107,7 +111,7 @@ impl TestBed {
         change: BookingAction,
         seconds: Duration,
     ) -> Result<Measurement, DemoError> {
-        let connections = self.leader().await?;
+        let connections = self.leader_connections().await?;
         let workers =
             (0..IN_FLIGHT).map(|worker| self.run_worker(&connections, worker, change, seconds));
         let (mut total, mut booked) = (Measurement::new(), Vec::new());
@@ -130,7 +134,8 @@ impl TestBed {
         let single_candidate =
             |number| vec![v1::Place { place: Some(v1::place::Place::Number(number)) }];
         while let Some(place) = self.pool.take().filter(|_| started.elapsed() < seconds) {
-            let mut request = book_request(place, person(worker as u64, measurement.operations));
+            let mut request =
+                book_request(place, unregistered_person(worker as u64, measurement.operations));
             if change == BookingAction::TwoLegBooking {
                 let other =
                     self.pool.take().map(|place| v1::Leg { candidates: single_candidate(place) });
@@ -144,14 +149,14 @@ impl TestBed {
                     let request = request.map(|booking| v1::TransferBookingRequest {
                         name: format!("bookings/{id}"),
                         candidates: single_candidate(place),
-                        author: Some(DESK),
+                        author: Some(DESK_AUTHOR),
                         request_id: booking.request_id,
                         ..Default::default()
                     });
                     client.transfer_booking(request).await
                 }
             };
-            let granted = measurement.count(sent_at, response).unwrap_or_default();
+            let granted = measurement.record_call(sent_at, response).unwrap_or_default();
             live.extend(granted.grants.first().map(|grant| grant.id).or(moved));
         }
         measurement.elapsed = started.elapsed();

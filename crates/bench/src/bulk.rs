@@ -1,11 +1,11 @@
 //! Bulk benchmark: many bookings per message.
 
-use super::echo::person;
+use super::echo::unregistered_person;
 use super::measurement::Measurement;
-use super::pool::Pool;
+use super::pool::PlacePool;
 use client::is_retryable;
 use demo::Connections;
-use demo::people::DESK;
+use demo::people::DESK_AUTHOR;
 use futures::StreamExt;
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -49,7 +49,7 @@ pub struct BulkOptions {
 /// Fails if a stream breaks, which invalidates the measurement.
 pub async fn book(
     connections: &Connections,
-    pool: &Arc<Pool>,
+    pool: &Arc<PlacePool>,
     options: BulkOptions,
 ) -> Result<(Measurement, Vec<u64>), Status> {
     let mut streams = JoinSet::new();
@@ -57,15 +57,15 @@ pub async fn book(
         let channel = connections.channel(stream as usize);
         let source = OperationSource {
             pool: Some(Arc::clone(pool)),
-            cancel: VecDeque::new(),
+            bookings_to_cancel: VecDeque::new(),
             author: None,
             worker: u64::from(stream),
             number: 0,
             options,
         };
-        streams.spawn(drive(channel, source, options.duration));
+        streams.spawn(run_stream(channel, source, options.duration));
     }
-    gather(streams).await
+    join_streams(streams).await
 }
 
 /// Cancels bookings as cleanup between measurements.
@@ -83,13 +83,14 @@ pub async fn cancel_all(
         duration: Duration::from_secs(600),
         steady: false,
     };
-    let (author, cancel) = (Some(DESK), booked.into());
-    let source = OperationSource { pool: None, cancel, author, worker: 0, number: 0, options };
-    let (measurement, _) = drive(connections.channel(0), source, options.duration).await?;
+    let (author, bookings_to_cancel) = (Some(DESK_AUTHOR), booked.into());
+    let source =
+        OperationSource { pool: None, bookings_to_cancel, author, worker: 0, number: 0, options };
+    let (measurement, _) = run_stream(connections.channel(0), source, options.duration).await?;
     Ok(measurement)
 }
 
-async fn gather(
+async fn join_streams(
     mut streams: JoinSet<Result<(Measurement, Vec<u64>), Status>>,
 ) -> Result<(Measurement, Vec<u64>), Status> {
     let (mut total, mut booked) = (Measurement::new(), Vec::new());
@@ -104,9 +105,9 @@ async fn gather(
 /// Generates the operations of one stream.
 struct OperationSource {
     /// The places to book, or `None` when only cancelling.
-    pool: Option<Arc<Pool>>,
+    pool: Option<Arc<PlacePool>>,
     /// Bookings to cancel.
-    cancel: VecDeque<u64>,
+    bookings_to_cancel: VecDeque<u64>,
     /// The author of the operations. Only the desk that made a booking may cancel it.
     author: Option<Author>,
     worker: u64,
@@ -116,23 +117,25 @@ struct OperationSource {
 
 impl OperationSource {
     /// Returns the next message's operations, or an empty list when there is nothing left to do.
-    fn next(&mut self) -> Vec<Operation> {
+    fn next_operations(&mut self) -> Vec<Operation> {
         let count = self.options.per_message as usize;
-        let surplus = self.cancel.len() > count * self.options.messages_in_flight as usize;
+        let surplus =
+            self.bookings_to_cancel.len() > count * self.options.messages_in_flight as usize;
         let cancels = self.pool.is_none() || (self.options.steady && surplus);
         if cancels {
-            let ids = self.cancel.drain(..count.min(self.cancel.len()));
+            let ids = self.bookings_to_cancel.drain(..count.min(self.bookings_to_cancel.len()));
             return ids.map(|id| Operation { operation: Some(Asked::Cancel(id)) }).collect();
         }
         let mut operations = Vec::with_capacity(count);
         while operations.len() < count {
             let steady = self.options.steady;
-            let place = |pool: &Arc<Pool>| if steady { pool.cycle() } else { pool.take() };
+            let place =
+                |pool: &Arc<PlacePool>| if steady { pool.take_wrapping() } else { pool.take() };
             let Some(place) = self.pool.as_ref().and_then(place) else { break };
             self.number += 1;
             let take = BulkTake {
                 candidates: vec![place],
-                person: person(self.worker, self.number),
+                person: unregistered_person(self.worker, self.number),
                 ..BulkTake::default()
             };
             operations.push(Operation { operation: Some(Asked::Book(take)) });
@@ -143,12 +146,12 @@ impl OperationSource {
 
 /// A message that awaits its response.
 struct InFlight {
-    sent: Instant,
+    sent_at: Instant,
     is_booking: bool,
     message: StreamBookingsRequest,
 }
 
-async fn drive(
+async fn run_stream(
     channel: Channel,
     mut source: OperationSource,
     duration: Duration,
@@ -169,7 +172,7 @@ async fn drive(
         while in_flight.len() < source.options.messages_in_flight as usize
             && started.elapsed() < duration
         {
-            let operations = source.next();
+            let operations = source.next_operations();
             let Some(first) = operations.first() else { break };
             let is_booking = matches!(first.operation, Some(Asked::Book(_)));
             let count = u64::try_from(operations.len()).unwrap_or(0);
@@ -183,7 +186,7 @@ async fn drive(
             };
             sequence += count;
             send(&requests, message.clone()).await?;
-            in_flight.push_back(InFlight { sent: Instant::now(), is_booking, message });
+            in_flight.push_back(InFlight { sent_at: Instant::now(), is_booking, message });
         }
         let Some(oldest) = in_flight.front() else { break };
         if let Some(queue) = queue.take() {
@@ -204,11 +207,11 @@ async fn drive(
             continue;
         }
         let Some(completed) = in_flight.pop_front() else { break };
-        measurement.record_latency(completed.sent.elapsed());
-        count_outcomes(&response, &completed, &mut measurement, &mut source.cancel);
+        measurement.record_latency(completed.sent_at.elapsed());
+        count_outcomes(&response, &completed, &mut measurement, &mut source.bookings_to_cancel);
     }
     measurement.elapsed = started.elapsed();
-    Ok((measurement, source.cancel.into()))
+    Ok((measurement, source.bookings_to_cancel.into()))
 }
 
 async fn send(
@@ -229,7 +232,7 @@ fn count_outcomes(
             ErrorReason::Unspecified => {
                 measurement.operations += 1;
                 if completed.is_booking {
-                    measurement.counted += 1;
+                    measurement.counted_for_rate += 1;
                     booked.extend(outcome.commitment);
                 }
             }

@@ -3,16 +3,16 @@
 use super::bulk::{self, BulkOptions};
 use super::disk;
 use super::echo;
-use super::failover::{FailoverResults, failover};
+use super::failover::{FailoverResults, measure_failover};
 use super::interleave::interleave;
 use super::login;
 use super::measurement::Measurement;
 use super::permission;
-use super::pool::Pool;
+use super::pool::PlacePool;
 use super::reports;
 use super::unary::{self, CallOptions};
 use crate::arguments::{Bench, BenchBulk, BenchFailover, BenchScale, BenchUnary};
-use demo::bootstrap::{LoadedCountry, bootstrap_cluster, load_country, session, status};
+use demo::bootstrap::{LoadedCountry, bootstrap_cluster, fetch_status, load_country, new_session};
 use demo::{Connections, DemoError, Layout, Logins, Servers};
 use errors::Exit;
 use ledger::model::Moment;
@@ -37,7 +37,7 @@ const CONNECTIONS: usize = 4;
 
 /// Maximum duration of the bulk measurement against the echo server (the baseline that does no
 /// work). Its throughput is stable within this time.
-const ECHO_MAX: Duration = Duration::from_secs(30);
+const ECHO_DURATION_MAX: Duration = Duration::from_secs(30);
 
 /// Pause before a killed server is restarted: longer than an election.
 const RESTART_PAUSE: Duration = Duration::from_secs(3);
@@ -57,18 +57,21 @@ pub async fn run(args: &Bench, now: Moment) -> Result<Exit, DemoError> {
             Ok(Exit::Success)
         }
         Bench::All(scale) => {
-            with_test_bed(scale.facilities, now, async |bed: &TestBed| bed.all(*scale).await).await
+            with_test_bed(scale.facilities, now, async |bed: &TestBed| {
+                bed.run_main_benchmarks(*scale).await
+            })
+            .await
         }
         Bench::Unary(args) => {
-            let measure = async |bed: &TestBed| bed.unary(args).await;
+            let measure = async |bed: &TestBed| bed.measure_unary(args).await;
             with_test_bed(args.scale.facilities, now, measure).await.map(|_| Exit::Success)
         }
         Bench::Bulk(args) => {
-            let measure = async |bed: &TestBed| bed.bulk(*args).await;
+            let measure = async |bed: &TestBed| bed.measure_bulk(*args).await;
             with_test_bed(args.scale.facilities, now, measure).await.map(|_| Exit::Success)
         }
         Bench::Reports(args) => {
-            let measure = async |bed: &TestBed| bed.reports(*args).await;
+            let measure = async |bed: &TestBed| bed.measure_reports(*args).await;
             with_test_bed(args.scale.facilities, now, measure).await.map(|_| Exit::Success)
         }
         Bench::Search(args) => {
@@ -84,7 +87,7 @@ pub async fn run(args: &Bench, now: Moment) -> Result<Exit, DemoError> {
             with_test_bed(args.scale.facilities, now, measure).await.map(|()| Exit::Success)
         }
         Bench::Verify(args) => {
-            let measure = async |bed: &TestBed| bed.verify(args).await;
+            let measure = async |bed: &TestBed| bed.measure_verifications(args).await;
             with_test_bed(args.scale.facilities, now, measure).await.map(|()| Exit::Success)
         }
         Bench::Permission(args) => {
@@ -106,7 +109,7 @@ pub async fn run(args: &Bench, now: Moment) -> Result<Exit, DemoError> {
             with_test_bed(args.scale.facilities, now, measure).await.map(|()| Exit::Success)
         }
         Bench::Checkpoint(args) => {
-            let measure = async |bed: &TestBed| bed.checkpoint(args).await;
+            let measure = async |bed: &TestBed| bed.measure_checkpoints(args).await;
             with_test_bed(args.scale.facilities, now, measure).await.map(|()| Exit::Success)
         }
         Bench::Failover(args) => {
@@ -137,7 +140,7 @@ pub(super) struct TestBed {
     logins: Option<Logins>,
     disks: Vec<PathBuf>,
     pub(super) country: LoadedCountry,
-    pub(super) pool: Arc<Pool>,
+    pub(super) pool: Arc<PlacePool>,
     echo: Child,
     pub(super) echo_connections: Connections,
 }
@@ -163,8 +166,8 @@ impl TestBed {
         let connections = Connections::new(&addresses, 1)?;
         bootstrap_cluster(&connections, &addresses).await?;
         let synthetic = SyntheticCountry { seed: SEED, facilities };
-        let country = load_country(&session(&addresses)?, &connections, synthetic, now).await?;
-        let pool = Arc::new(Pool::from_agendas(&country.agendas));
+        let country = load_country(&new_session(&addresses)?, &connections, synthetic, now).await?;
+        let pool = Arc::new(PlacePool::from_agendas(&country.agendas));
         let (echo, address) = start_echo().await?;
         let echo_connections = Connections::new(&[address], CONNECTIONS)?;
         Ok(Self {
@@ -192,12 +195,12 @@ impl TestBed {
     }
 
     /// Returns connections to the leader only, which avoids forwarding.
-    pub(super) async fn leader(&self) -> Result<Connections, DemoError> {
+    pub(super) async fn leader_connections(&self) -> Result<Connections, DemoError> {
         let all = Connections::new(&self.addresses, 1)?;
-        let first_status = status(&all.channel(0)).await?;
+        let first_status = fetch_status(&all.channel(0)).await?;
         let is_leader = |index: usize| {
             let channel = all.channel(index);
-            async move { status(&channel).await.is_ok_and(|s| Some(s.node_id) == s.leader_id) }
+            async move { fetch_status(&channel).await.is_ok_and(|s| Some(s.node_id) == s.leader_id) }
         };
         for (index, address) in self.addresses.iter().enumerate() {
             if is_leader(index).await {
@@ -216,15 +219,16 @@ impl TestBed {
         }
     }
 
-    async fn all(&self, scale: BenchScale) -> Result<Exit, DemoError> {
+    async fn run_main_benchmarks(&self, scale: BenchScale) -> Result<Exit, DemoError> {
         let unary = BenchUnary { scale, in_flight: vec![64, 256], rate: None };
-        let ratios = self.unary(&unary).await?;
+        let ratios = self.measure_unary(&unary).await?;
         let bulk = BenchBulk { scale, streams: 8, per_message: 64, ahead: 4, disk_every: None };
-        let small = self.bulk(bulk).await?;
+        let small = self.measure_bulk(bulk).await?;
         let large = self
-            .bulk(BenchBulk { streams: 2, per_message: LARGE_MESSAGE_OPERATIONS, ..bulk })
+            .measure_bulk(BenchBulk { streams: 2, per_message: LARGE_MESSAGE_OPERATIONS, ..bulk })
             .await?;
-        let reports = self.reports(BenchBulk { streams: 4, per_message: 256, ..bulk }).await?;
+        let reports =
+            self.measure_reports(BenchBulk { streams: 4, per_message: 256, ..bulk }).await?;
         print_line(&json!({
             "measurement": "summary",
             "booking_to_echo": ratios,
@@ -238,10 +242,10 @@ impl TestBed {
 
     /// Measures single bookings, alternating with calls to the echo server. Returns the booking
     /// rate divided by the echo rate, for each number of calls in flight.
-    async fn unary(&self, args: &BenchUnary) -> Result<BTreeMap<String, f64>, DemoError> {
+    async fn measure_unary(&self, args: &BenchUnary) -> Result<BTreeMap<String, f64>, DemoError> {
         let mut ratios = BTreeMap::new();
         let steady = args.scale.steady;
-        let connections = self.leader().await?;
+        let connections = self.leader_connections().await?;
         for in_flight in args.in_flight.iter().copied() {
             let echo = async |duration| {
                 let calls = CallOptions { in_flight, duration, steady: false, json: false };
@@ -263,7 +267,7 @@ impl TestBed {
                     .await?;
             let parameters = json!({ "in_flight": in_flight, "operation": "one echoed call" });
             print_line(&echoed.to_json("echo", &parameters));
-            let operation = operation(steady, "one booking (hold and confirm in one command)");
+            let operation = operation_name(steady, "one booking (hold and confirm in one command)");
             let loop_kind = if args.rate.is_some() { "open" } else { "closed" };
             print_line(&measured.to_json(
                 "unary",
@@ -288,10 +292,10 @@ impl TestBed {
         Ok(ratios)
     }
 
-    async fn bulk(&self, args: BenchBulk) -> Result<Measurement, DemoError> {
+    async fn measure_bulk(&self, args: BenchBulk) -> Result<Measurement, DemoError> {
         let options = bulk_options(args);
-        let connections = self.leader().await?;
-        let short = BulkOptions { duration: options.duration.min(ECHO_MAX), ..options };
+        let connections = self.leader_connections().await?;
+        let short = BulkOptions { duration: options.duration.min(ECHO_DURATION_MAX), ..options };
         let (echoed, _) = bulk::book(&self.echo_connections, &self.pool, short).await?;
         self.pool.rewind();
         let parameters = |operation: &str| {
@@ -306,7 +310,7 @@ impl TestBed {
             never = self.disks(&connections, args.disk_every) => match never {},
         };
         self.cancel_bookings(booked).await?;
-        let operation = operation(options.steady, "one booking");
+        let operation = operation_name(options.steady, "one booking");
         print_line(&measured.to_json("bulk", &parameters(&operation)));
         Ok(measured)
     }
@@ -321,8 +325,8 @@ impl TestBed {
         }
     }
 
-    async fn reports(&self, args: BenchBulk) -> Result<Measurement, DemoError> {
-        let connections = self.leader().await?;
+    async fn measure_reports(&self, args: BenchBulk) -> Result<Measurement, DemoError> {
+        let connections = self.leader_connections().await?;
         let measured =
             reports::report(&connections, &self.country.wards, bulk_options(args)).await?;
         print_line(&measured.to_json(
@@ -339,7 +343,7 @@ impl TestBed {
     async fn failover(&self, args: BenchFailover) -> Result<Exit, DemoError> {
         let connections = Connections::new(&self.addresses, 1)?;
         let (failovers, measure) =
-            failover(&self.servers, &connections, &self.country, args.kills).await?;
+            measure_failover(&self.servers, &connections, &self.country, args.kills).await?;
         let parameters = json!({ "operation": "one booking, retried until it gets a response" });
         print_line(&measure.to_json("bookings-through-failover", &parameters));
         print_line(&failover_summary(&failovers));
@@ -348,7 +352,7 @@ impl TestBed {
 
     /// Cancels the bookings, so that the next measurement starts with the same free capacity.
     pub(super) async fn cancel_bookings(&self, booked: Vec<u64>) -> Result<(), DemoError> {
-        let connections = self.leader().await?;
+        let connections = self.leader_connections().await?;
         bulk::cancel_all(&connections, booked).await?;
         self.pool.rewind();
         Ok(())
@@ -365,12 +369,12 @@ const fn bulk_options(args: BenchBulk) -> BulkOptions {
     }
 }
 
-fn operation(steady: bool, booking: &str) -> String {
+fn operation_name(steady: bool, booking: &str) -> String {
     if steady { format!("{booking}, or the cancellation of one") } else { booking.to_owned() }
 }
 
 fn failover_summary(failovers: &FailoverResults) -> Value {
-    let mut millis: Vec<u128> = failovers.gaps.iter().map(Duration::as_millis).collect();
+    let mut millis: Vec<u128> = failovers.recovery_times.iter().map(Duration::as_millis).collect();
     millis.sort_unstable();
     // Nearest-rank percentile.
     let percentile = |percent: usize| {

@@ -1,6 +1,6 @@
 //! Periodically reports the servers' disk usage, by subdirectory.
 
-use demo::bootstrap::status;
+use demo::bootstrap::fetch_status;
 use serde_json::{Map, Value, json};
 use std::convert::Infallible;
 use std::fs;
@@ -21,7 +21,7 @@ pub async fn watch(
     loop {
         tokio::time::sleep(interval).await;
         // If the server is too busy to return its status, this line has no revision.
-        let revision = status(server).await.map(|status| status.revision).ok();
+        let revision = fetch_status(server).await.map(|status| status.revision).ok();
         let sizes: io::Result<Vec<Value>> = disks.iter().map(|disk| usage_by_entry(disk)).collect();
         match sizes {
             Ok(nodes) => report(&json!({
@@ -43,21 +43,21 @@ fn usage_by_entry(disk: &Path) -> io::Result<Value> {
     for entry in fs::read_dir(disk)? {
         let entry = entry?;
         let name = entry.file_name().to_string_lossy().into_owned();
-        usage.insert(name, bytes(&entry.path())?.into());
+        usage.insert(name, size_in_bytes(&entry.path())?.into());
     }
     Ok(Value::Object(usage))
 }
 
 /// Returns the size in bytes of a file or a directory tree. A file that is removed meanwhile counts
 /// as zero.
-fn bytes(path: &Path) -> io::Result<u64> {
+fn size_in_bytes(path: &Path) -> io::Result<u64> {
     let zero_if_missing = |error: io::Error| match error.kind() {
         io::ErrorKind::NotFound => Ok(0),
         _ => Err(error),
     };
     match fs::metadata(path) {
         Ok(file) if file.is_dir() => match fs::read_dir(path) {
-            Ok(entries) => entries.map(|entry| bytes(&entry?.path())).sum(),
+            Ok(entries) => entries.map(|entry| size_in_bytes(&entry?.path())).sum(),
             Err(error) => zero_if_missing(error),
         },
         Ok(file) => Ok(file.len()),

@@ -118,7 +118,7 @@ impl UnaryService<VerifyRequest> for EchoVerify {
             permitted: true,
             since_date: "2020-01-01".to_owned(),
             institution_codes: vec![request.into_inner().institution_code],
-            number: person(1, 2),
+            number: unregistered_person(1, 2),
             revision: 1_234_567,
             staleness_milliseconds: 12,
             ..VerifyResponse::default()
@@ -187,7 +187,7 @@ impl StreamingService<StreamBookingsRequest> for EchoStream {
 
 /// Returns an unregistered person number that is unique for each `worker` and `number`.
 #[must_use]
-pub fn person(worker: u64, number: u64) -> Bytes {
+pub fn unregistered_person(worker: u64, number: u64) -> Bytes {
     let mut bytes = [0; 16];
     bytes[..8].copy_from_slice(&(worker + 1).to_be_bytes());
     bytes[8..].copy_from_slice(&number.to_be_bytes());

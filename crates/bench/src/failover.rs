@@ -3,10 +3,10 @@
 
 use super::echo;
 use super::measurement::Measurement;
-use super::pool::Pool;
+use super::pool::PlacePool;
 use super::unary::book_request;
 use client::{is_final, reason_of};
-use demo::bootstrap::{LoadedCountry, status, wait_for_server};
+use demo::bootstrap::{LoadedCountry, fetch_status, wait_for_server};
 use demo::check::{Capacities, Violation, find_violations, read_commitments};
 use demo::history::{History, Outcome};
 use demo::{Connections, DemoError, Servers};
@@ -22,7 +22,7 @@ const CALLERS: u64 = 32;
 
 /// Pause between two bookings of one client. This gives about a thousand bookings per second, which
 /// leaves CPU for the election.
-const PAUSE: Duration = Duration::from_millis(25);
+const BOOKING_PAUSE: Duration = Duration::from_millis(25);
 
 /// The pause before a caller tries the next server.
 const RETRY_PAUSE: Duration = Duration::from_millis(10);
@@ -40,7 +40,7 @@ const RECOVERY_TIMEOUT: Duration = Duration::from_secs(60);
 #[derive(Clone, Debug)]
 pub struct FailoverResults {
     /// Time from each kill to the first acknowledged booking that was sent after it.
-    pub gaps: Vec<Duration>,
+    pub recovery_times: Vec<Duration>,
     /// Bookings acknowledged.
     pub booked: usize,
     /// Requests that never got a response.
@@ -63,13 +63,13 @@ type LastKill = Arc<Mutex<Option<Kill>>>;
 ///
 /// # Errors
 /// Fails if the cluster does not recover.
-pub async fn failover(
+pub async fn measure_failover(
     servers: &Servers,
     connections: &Connections,
     country: &LoadedCountry,
     kills: u32,
 ) -> Result<(FailoverResults, Measurement), DemoError> {
-    let pool = Arc::new(Pool::from_agendas(&country.agendas));
+    let pool = Arc::new(PlacePool::from_agendas(&country.agendas));
     let history = Arc::new(History::default());
     let last_kill: LastKill = Arc::default();
     let stop = CancellationToken::new();
@@ -100,7 +100,7 @@ pub async fn failover(
     while let Some(Ok(counted)) = callers.join_next().await {
         measurement.merge(&counted);
     }
-    let results = compare(servers, connections, country, &history, gaps).await?;
+    let results = check_against_history(servers, connections, country, &history, gaps).await?;
     Ok((results, measurement))
 }
 
@@ -109,7 +109,7 @@ async fn kill_leader(
     connections: &Connections,
     last_kill: &LastKill,
 ) -> Result<Duration, DemoError> {
-    let leader = status(&connections.channel(0)).await?.leader_id.unwrap_or(1);
+    let leader = fetch_status(&connections.channel(0)).await?.leader_id.unwrap_or(1);
     let at = Instant::now();
     *last_kill.lock().unwrap_or_else(PoisonError::into_inner) =
         Some(Kill { at, next_booking: None });
@@ -124,12 +124,12 @@ async fn kill_leader(
     Err(DemoError::NoLeader { timeout: RECOVERY_TIMEOUT })
 }
 
-async fn compare(
+async fn check_against_history(
     servers: &Servers,
     connections: &Connections,
     country: &LoadedCountry,
     history: &History,
-    gaps: Vec<Duration>,
+    recovery_times: Vec<Duration>,
 ) -> Result<FailoverResults, DemoError> {
     let outcomes = history.outcomes();
     let capacities = Capacities::from_country(country);
@@ -143,7 +143,7 @@ async fn compare(
         outcomes.values().filter(|outcome| predicate(outcome)).count()
     };
     Ok(FailoverResults {
-        gaps,
+        recovery_times,
         booked: count(|outcome| matches!(outcome, Outcome::Booked { .. })),
         unanswered: count(|outcome| matches!(outcome, Outcome::Unknown)),
         violations,
@@ -154,7 +154,7 @@ async fn compare(
 /// response.
 struct Caller {
     connections: Connections,
-    pool: Arc<Pool>,
+    pool: Arc<PlacePool>,
     history: Arc<History>,
     last_kill: LastKill,
     stop: CancellationToken,
@@ -171,14 +171,14 @@ impl Caller {
             }
             let Some(place) = self.pool.take() else { break };
             self.book_one(place, nth, &mut measurement).await;
-            tokio::time::sleep(PAUSE).await;
+            tokio::time::sleep(BOOKING_PAUSE).await;
         }
         measurement.elapsed = started.elapsed();
         measurement
     }
 
     async fn book_one(&self, place: u64, nth: u64, measurement: &mut Measurement) {
-        let message = book_request(place, echo::person(self.number, nth)).into_inner();
+        let message = book_request(place, echo::unregistered_person(self.number, nth)).into_inner();
         let mut person = [0; 16];
         person.copy_from_slice(&message.person);
         self.history.record_sent(person);
@@ -197,10 +197,10 @@ impl Caller {
                     let Some(grant) = response.grants.first() else { return };
                     let outcome = Outcome::Booked { id: grant.id, place: grant.place_number };
                     self.history.record(person, outcome);
-                    self.acknowledged(sent_at);
+                    self.record_acknowledgement(sent_at);
                     measurement.record_latency(sent_at.elapsed());
                     measurement.operations += 1;
-                    measurement.counted += 1;
+                    measurement.counted_for_rate += 1;
                     return;
                 }
                 Err(status) if reason_of(&status).is_some_and(is_final) => {
@@ -213,7 +213,7 @@ impl Caller {
         }
     }
 
-    fn acknowledged(&self, sent_at: Instant) {
+    fn record_acknowledgement(&self, sent_at: Instant) {
         let mut last_kill = self.last_kill.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(kill) = last_kill.as_mut()
             && sent_at >= kill.at

@@ -5,7 +5,7 @@ use super::measurement::Measurement;
 use std::time::Duration;
 
 /// How long one measurement runs before `interleave` switches to the other.
-const SLICE: Duration = Duration::from_secs(1);
+const TIME_SLICE: Duration = Duration::from_secs(1);
 
 /// Alternates between two measurements until each has run for `seconds`. Each call receives the
 /// duration of its slice.
@@ -17,7 +17,8 @@ pub async fn interleave<E>(
     mut measure_first: impl AsyncFnMut(Duration) -> Result<Measurement, E>,
     mut measure_second: impl AsyncFnMut(Duration) -> Result<Measurement, E>,
 ) -> Result<(Measurement, Measurement), E> {
-    let slices = u32::try_from(seconds.as_millis().div_ceil(SLICE.as_millis())).unwrap_or(u32::MAX);
+    let slices =
+        u32::try_from(seconds.as_millis().div_ceil(TIME_SLICE.as_millis())).unwrap_or(u32::MAX);
     let slice = seconds / slices.max(1);
     let (mut first, mut second) = (Measurement::new(), Measurement::new());
     for _ in 0..slices {

@@ -17,13 +17,13 @@ pub struct Measurement {
     pub operations: u64,
     /// Number of acknowledged operations that count towards the rate: bookings, or reports in the
     /// report benchmark. Cancellations are not included.
-    pub counted: u64,
+    pub counted_for_rate: u64,
     /// Number of operations that the ledger rejected.
     pub rejected: u64,
     /// Number of operations that got no response, or that the server asked to retry later.
     pub failed: u64,
     /// Number of failed calls, by error reason or status code.
-    failures: BTreeMap<String, u64>,
+    failures_by_reason: BTreeMap<String, u64>,
     /// Elapsed time.
     pub elapsed: Duration,
     latency: Histogram<u64>,
@@ -38,10 +38,10 @@ impl Measurement {
         let elapsed = Duration::ZERO;
         Self {
             operations: 0,
-            counted: 0,
+            counted_for_rate: 0,
             rejected: 0,
             failed: 0,
-            failures: BTreeMap::new(),
+            failures_by_reason: BTreeMap::new(),
             elapsed,
             latency,
         }
@@ -54,7 +54,7 @@ impl Measurement {
     }
 
     /// Counts a call that was sent at `sent_at`, and returns its response if it succeeded.
-    pub fn count<T>(
+    pub fn record_call<T>(
         &mut self,
         sent_at: Instant,
         response: Result<Response<T>, Status>,
@@ -62,7 +62,7 @@ impl Measurement {
         let response = response.inspect_err(|status| self.count_error(status)).ok()?;
         self.record_latency(sent_at.elapsed());
         self.operations += 1;
-        self.counted += 1;
+        self.counted_for_rate += 1;
         Some(response.into_inner())
     }
 
@@ -74,7 +74,7 @@ impl Measurement {
         } else {
             let name =
                 reason.map_or_else(|| format!("{:?}", status.code()), |cause| format!("{cause:?}"));
-            *self.failures.entry(name).or_default() += 1;
+            *self.failures_by_reason.entry(name).or_default() += 1;
             self.failed += 1;
         }
     }
@@ -90,11 +90,11 @@ impl Measurement {
     /// of the two durations.
     pub fn merge(&mut self, other: &Self) {
         self.operations += other.operations;
-        self.counted += other.counted;
+        self.counted_for_rate += other.counted_for_rate;
         self.rejected += other.rejected;
         self.failed += other.failed;
-        for (cause, count) in &other.failures {
-            *self.failures.entry(cause.clone()).or_default() += count;
+        for (cause, count) in &other.failures_by_reason {
+            *self.failures_by_reason.entry(cause.clone()).or_default() += count;
         }
         self.elapsed = self.elapsed.max(other.elapsed);
         // Adding histograms fails only if their bounds differ, and all measurements use the same
@@ -105,7 +105,7 @@ impl Measurement {
     /// Returns bookings or reports per second.
     #[must_use]
     pub fn rate(&self) -> f64 {
-        per_second(self.counted, self.elapsed)
+        per_second(self.counted_for_rate, self.elapsed)
     }
 
     /// Returns this rate divided by another's, rounded to three decimals.
@@ -122,12 +122,12 @@ impl Measurement {
             "measurement": name,
             "parameters": parameters,
             "per_second": rounded(self.rate()),
-            "counted": self.counted,
+            "counted": self.counted_for_rate,
             "operations": self.operations,
             "operations_per_second": rounded(per_second(self.operations, self.elapsed)),
             "refused": self.rejected,
             "failed": self.failed,
-            "failures": self.failures,
+            "failures": self.failures_by_reason,
             "seconds": self.elapsed.as_secs_f64(),
             "latency_micros": {
                 "p50": quantile_micros(0.5), "p90": quantile_micros(0.9),
@@ -160,7 +160,8 @@ mod tests {
     fn merged_measurements_sum_counts_and_rates() {
         let mut total = Measurement::new();
         for worker in 1..=4 {
-            let mut single = Measurement { operations: 100, counted: 50, ..Measurement::new() };
+            let mut single =
+                Measurement { operations: 100, counted_for_rate: 50, ..Measurement::new() };
             single.elapsed = Duration::from_millis(500 * worker);
             single.record_latency(Duration::from_millis(worker));
             total.merge(&single);
@@ -172,10 +173,13 @@ mod tests {
         let max = report["latency_micros"]["max"].as_u64().expect("a number");
         assert!((4_000..4_010).contains(&max), "{report}");
         assert!(Measurement::new().rate().abs() < f64::EPSILON);
-        let half =
-            Measurement { counted: 100, elapsed: Duration::from_secs(2), ..Measurement::new() };
+        let half = Measurement {
+            counted_for_rate: 100,
+            elapsed: Duration::from_secs(2),
+            ..Measurement::new()
+        };
         assert!((half.ratio_to(&total) - 0.5).abs() < f64::EPSILON);
         total.append(&half);
-        assert_eq!((total.counted, total.elapsed), (300, Duration::from_secs(4)));
+        assert_eq!((total.counted_for_rate, total.elapsed), (300, Duration::from_secs(4)));
     }
 }

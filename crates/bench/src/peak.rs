@@ -3,9 +3,9 @@
 //! contention.
 
 use super::command::{SEED, TestBed, print_line};
-use super::echo::person;
+use super::echo::unregistered_person;
 use super::measurement::Measurement;
-use super::refer::positions;
+use super::refer::fetch_hospital_positions;
 use super::search::on_one_thread;
 use super::unary::book_request;
 use crate::arguments::BenchAppointments;
@@ -37,13 +37,13 @@ const SPECIALTIES: [Specialty; 4] = [
 impl TestBed {
     /// Benchmarks the 8:00 peak of searches and bookings. `booked` is the number of bookings that
     /// the cluster already has.
-    pub(super) async fn peak(
+    pub(super) async fn measure_morning_peak(
         &self,
         args: BenchAppointments,
         now: Moment,
         booked: u64,
     ) -> Result<(), DemoError> {
-        let places = positions(&self.all_servers()?).await?;
+        let places = fetch_hospital_positions(&self.all_servers()?).await?;
         self.wait_until_idle().await;
         let alone = self.search_alone(args.seconds, &places, now).await?;
         print_line(&alone.to_json("search-alone", &json!({ "booked_before": booked })));
@@ -53,10 +53,13 @@ impl TestBed {
             let connections = Connections::new(&addresses, 1)?;
             // Warm up: connect to each server and let it build its search index before timing.
             for channel in (0..addresses.len()).map(|index| connections.channel(index)) {
-                let first = search(&mut rng, &places, now);
+                let first = random_search_request(&mut rng, &places, now);
                 BookingServiceClient::new(channel).search_places(first).await?;
             }
-            Ok(run_open_loop(&connections, args, booked, || search(&mut rng, &places, now)).await)
+            Ok(run_open_loop(&connections, args, booked, || {
+                random_search_request(&mut rng, &places, now)
+            })
+            .await)
         })
         .await?;
         let used = self.cpu_seconds().into_iter().zip(before).map(|(after, before)| {
@@ -92,11 +95,12 @@ impl TestBed {
         on_one_thread(async move || {
             let mut client = BookingServiceClient::new(Connections::new(&addresses, 1)?.channel(0));
             let mut rng = SeededRng::new(SEED, 1);
-            client.search_places(search(&mut rng, &places, now)).await?;
+            client.search_places(random_search_request(&mut rng, &places, now)).await?;
             let (mut measurement, started) = (Measurement::new(), Instant::now());
             while started.elapsed() < seconds {
-                let (request, sent_at) = (search(&mut rng, &places, now), Instant::now());
-                measurement.count(sent_at, client.search_places(request).await);
+                let (request, sent_at) =
+                    (random_search_request(&mut rng, &places, now), Instant::now());
+                measurement.record_call(sent_at, client.search_places(request).await);
             }
             measurement.elapsed = started.elapsed();
             Ok(measurement)
@@ -128,13 +132,15 @@ async fn run_open_loop(
     let visit = async |number: u32, search| {
         let mut client = BookingServiceClient::new(connections.channel(number as usize));
         let (sent_at, response) = (Instant::now(), client.search_places(search).await);
-        let response = measurements.borrow_mut()[0].count(sent_at, response).unwrap_or_default();
+        let response =
+            measurements.borrow_mut()[0].record_call(sent_at, response).unwrap_or_default();
         if let Some(best) =
             response.candidates.first().filter(|_| number.is_multiple_of(SEARCHES_PER_BOOKING))
         {
-            let request = book_request(best.place_number, person(!round - 1, number.into()));
+            let request =
+                book_request(best.place_number, unregistered_person(!round - 1, number.into()));
             let (sent_at, booked) = (Instant::now(), client.book(request).await);
-            measurements.borrow_mut()[1].count(sent_at, booked);
+            measurements.borrow_mut()[1].record_call(sent_at, booked);
         }
     };
     let mut timer =
@@ -160,7 +166,11 @@ async fn run_open_loop(
 
 /// Builds a slot search near a random one of `places`. It asks for six candidates with three days
 /// of slots each, within the next half year. Half of the searches ask for mornings only.
-fn search(rng: &mut SeededRng, places: &[v1::Position], now: Moment) -> v1::SearchPlacesRequest {
+fn random_search_request(
+    rng: &mut SeededRng,
+    places: &[v1::Position],
+    now: Moment,
+) -> v1::SearchPlacesRequest {
     let slot = v1::SlotNeed {
         specialty: (*rng.pick(&SPECIALTIES)).into(),
         latest_time: wire::time::timestamp(now.plus_seconds(180 * 86_400)),

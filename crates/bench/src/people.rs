@@ -16,8 +16,11 @@ pub const INSTITUTION: &str = "IMS";
 const LINES_PER_PART: usize = 256;
 
 /// Registers `people` people through an affiliation feed, and returns their CURPs.
-pub async fn feed(connections: &Connections, people: u32) -> Result<Arc<[String]>, tonic::Status> {
-    let curps: Arc<[String]> = (0..people).map(curp).collect();
+pub async fn register_people(
+    connections: &Connections,
+    people: u32,
+) -> Result<Arc<[String]>, tonic::Status> {
+    let curps: Arc<[String]> = (0..people).map(fictitious_curp).collect();
     let mut client = PeopleServiceClient::new(connections.channel(0));
     for (sequence, part) in (1..).zip(curps.chunks(LINES_PER_PART)) {
         let line = |curp: &String| v1::AffiliationLine {
@@ -41,7 +44,7 @@ pub async fn feed(connections: &Connections, people: u32) -> Result<Arc<[String]
 
 /// Picks the person for call `number` of `worker`. Successive calls jump through the list by a
 /// large prime, so they visit everyone before repeating and avoid adjacent entries.
-pub fn pick<T>(people: &[T], worker: usize, number: usize) -> Option<&T> {
+pub fn pick_person<T>(people: &[T], worker: usize, number: usize) -> Option<&T> {
     let index = worker.wrapping_mul(104_729).wrapping_add(number.wrapping_mul(7_919));
     people.get(index.checked_rem(people.len())?)
 }
@@ -52,7 +55,7 @@ pub fn by_curp(curp: &str) -> v1::PersonReference {
 }
 
 /// Returns a fictitious CURP, distinct for each number below [`crate::limits::PEOPLE_MAX`].
-fn curp(number: u32) -> String {
+fn fictitious_curp(number: u32) -> String {
     const LETTERS: &[u8; 20] = b"BCDFGHJKLMNPQRSTVWXY";
     let mut rest = number as usize;
     let mut digit = |base: usize| {
@@ -78,6 +81,6 @@ mod tests {
     fn generated_curps_are_distinct() {
         let numbers = (0..PEOPLE_MAX).step_by(7_919);
         let count = numbers.clone().count();
-        assert_eq!(numbers.map(curp).collect::<BTreeSet<_>>().len(), count);
+        assert_eq!(numbers.map(fictitious_curp).collect::<BTreeSet<_>>().len(), count);
     }
 }

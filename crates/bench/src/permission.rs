@@ -59,31 +59,34 @@ pub async fn measure(
 
 /// One of the two clusters, and the people registered there.
 struct ClusterUnderTest<'a> {
-    bed: &'a TestBed,
+    test_bed: &'a TestBed,
     connections: Connections,
     persons: Arc<[Bytes]>,
 }
 
 impl<'a> ClusterUnderTest<'a> {
-    async fn open(bed: &'a TestBed, args: &BenchPeople) -> Result<Self, DemoError> {
-        let connections = bed.leader().await?;
-        let curps = people::feed(&connections, args.people).await?;
-        let persons: Arc<[Bytes]> = numbers(&connections, &curps).await?.into();
+    async fn open(test_bed: &'a TestBed, args: &BenchPeople) -> Result<Self, DemoError> {
+        let connections = test_bed.leader_connections().await?;
+        let curps = people::register_people(&connections, args.people).await?;
+        let persons: Arc<[Bytes]> = fetch_person_numbers(&connections, &curps).await?.into();
         grant_consents(&connections, &persons).await?;
-        Ok(Self { bed, connections, persons })
+        Ok(Self { test_bed, connections, persons })
     }
 
     async fn book(&self, in_flight: u32, duration: Duration) -> Result<Measurement, DemoError> {
         let calls = CallOptions { in_flight, duration, steady: false, json: false };
-        let pool = &self.bed.pool;
+        let pool = &self.test_bed.pool;
         let (measured, booked) =
             unary::closed_loop_for(&self.connections, pool, calls, &self.persons).await;
-        self.bed.cancel_bookings(booked).await.map(|()| measured)
+        self.test_bed.cancel_bookings(booked).await.map(|()| measured)
     }
 }
 
 /// Looks up the person numbers of these CURPs.
-async fn numbers(connections: &Connections, curps: &[String]) -> Result<Vec<Bytes>, Status> {
+async fn fetch_person_numbers(
+    connections: &Connections,
+    curps: &[String],
+) -> Result<Vec<Bytes>, Status> {
     let mut client = PeopleServiceClient::new(connections.channel(0));
     let mut numbers = Vec::with_capacity(curps.len());
     for batch in curps.chunks(VERIFY_BATCH) {

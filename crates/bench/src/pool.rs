@@ -5,23 +5,23 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 /// Place numbers, interleaved across all agendas to resemble nationwide demand.
 #[derive(Debug)]
-pub struct Pool {
+pub struct PlacePool {
     places: Vec<u64>,
     next: AtomicUsize,
 }
 
-impl Pool {
+impl PlacePool {
     /// Builds a pool from the slots of these agendas.
     #[must_use]
     pub fn from_agendas(agendas: &[PublishedAgenda]) -> Self {
-        let longest = agendas.iter().map(|agenda| agenda.shape.slots()).max().unwrap_or(0);
+        let longest = agendas.iter().map(|agenda| agenda.shape.slot_count()).max().unwrap_or(0);
         let max_capacity = agendas.iter().map(|agenda| agenda.shape.capacity).max().unwrap_or(0);
         let mut places = Vec::new();
         for round in 0..max_capacity {
             for index in 0..longest {
                 let index = u16::try_from(index).unwrap_or(u16::MAX);
                 let has_capacity = |a: &&PublishedAgenda| {
-                    u32::from(index) < a.shape.slots() && round < a.shape.capacity
+                    u32::from(index) < a.shape.slot_count() && round < a.shape.capacity
                 };
                 let matching = agendas.iter().filter(has_capacity);
                 places.extend(matching.map(|agenda| slot_number(agenda.number, index)));
@@ -37,7 +37,7 @@ impl Pool {
 
     /// Like `take`, but starts over when the pool is exhausted. This suits callers that soon cancel
     /// their bookings, which frees the places again. Returns `None` only if the pool is empty.
-    pub fn cycle(&self) -> Option<u64> {
+    pub fn take_wrapping(&self) -> Option<u64> {
         let next = self.next.fetch_add(1, Ordering::Relaxed);
         self.places.get(next.checked_rem(self.places.len())?).copied()
     }
@@ -68,7 +68,7 @@ mod tests {
                 capacity,
             },
         };
-        let pool = Pool::from_agendas(&[agenda(1, 3, 1), agenda(2, 2, 3)]);
+        let pool = PlacePool::from_agendas(&[agenda(1, 3, 1), agenda(2, 2, 3)]);
         let mut seen: BTreeMap<u64, u32> = BTreeMap::new();
         while let Some(place) = pool.take() {
             *seen.entry(place).or_default() += 1;
@@ -77,8 +77,8 @@ mod tests {
         assert!(seen.iter().all(|(place, times)| *times == if place >> 17 == 1 { 1 } else { 3 }));
         assert_eq!(seen.values().sum::<u32>(), 6 + 12);
         assert_eq!(pool.take(), None);
-        assert_eq!(pool.cycle(), Some(slot_number(1, 1)));
-        assert_eq!(Pool::from_agendas(&[]).cycle(), None);
+        assert_eq!(pool.take_wrapping(), Some(slot_number(1, 1)));
+        assert_eq!(PlacePool::from_agendas(&[]).take_wrapping(), None);
         pool.rewind();
         assert_eq!(pool.take(), Some(slot_number(1, 0)));
     }

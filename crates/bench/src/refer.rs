@@ -7,7 +7,7 @@ use super::measurement::Measurement;
 use super::unary::{self, CallOptions};
 use crate::arguments::BenchUnary;
 use crate::limits::TIMEOUT;
-use demo::people::DESK;
+use demo::people::DESK_AUTHOR;
 use demo::{Connections, DemoError};
 use serde_json::json;
 use std::sync::Arc;
@@ -26,8 +26,8 @@ impl TestBed {
     /// referral counts towards the rate only if its response shows that a place was held and
     /// offered.
     pub(super) async fn refer(&self, args: &BenchUnary) -> Result<(), DemoError> {
-        let connections = self.leader().await?;
-        let places: Arc<[v1::Position]> = positions(&connections).await?.into();
+        let connections = self.leader_connections().await?;
+        let places: Arc<[v1::Position]> = fetch_hospital_positions(&connections).await?.into();
         for in_flight in args.in_flight.iter().copied() {
             let calls = |duration| CallOptions { in_flight, duration, steady: false, json: false };
             let book = async |seconds| {
@@ -63,7 +63,9 @@ impl TestBed {
 }
 
 /// Returns the positions of all hospitals.
-pub(super) async fn positions(connections: &Connections) -> Result<Vec<v1::Position>, DemoError> {
+pub(super) async fn fetch_hospital_positions(
+    connections: &Connections,
+) -> Result<Vec<v1::Position>, DemoError> {
     let mut client = CatalogueServiceClient::new(connections.channel(0));
     let mut request = v1::ListFacilitiesRequest {
         page_size: 1_000,
@@ -122,7 +124,7 @@ async fn run_worker(
             Ok(referral) => {
                 measurement.record_latency(sent_at.elapsed());
                 measurement.operations += 1;
-                measurement.counted += u64::from(!referral.commitment.is_empty());
+                measurement.counted_for_rate += u64::from(!referral.commitment.is_empty());
                 referred.push(referral.name);
             }
             Err(_) => measurement.failed += 1,
@@ -142,7 +144,7 @@ async fn withdraw(connections: &Connections, referred: Vec<Vec<String>>) {
                 let close = v1::CloseReferralRequest {
                     name,
                     reason: v1::CloseReason::Withdrawn.into(),
-                    author: Some(DESK),
+                    author: Some(DESK_AUTHOR),
                     request_id: Uuid::now_v7().to_string(),
                     ..Default::default()
                 };
@@ -161,7 +163,7 @@ fn referral_request(near: v1::Position) -> v1::CreateReferralRequest {
     v1::CreateReferralRequest {
         need: Some(v1::Need { kind, near: Some(near), ..Default::default() }),
         triage: v1::Triage::Green.into(),
-        author: Some(DESK),
+        author: Some(DESK_AUTHOR),
         request_id: Uuid::now_v7().to_string(),
         ..Default::default()
     }

@@ -21,10 +21,10 @@ const CHECKPOINT_TIMEOUT: Duration = Duration::from_secs(120);
 
 impl TestBed {
     /// Measures one verification per call, alternating with the echo baseline.
-    pub(super) async fn verify(&self, args: &BenchPeople) -> Result<(), DemoError> {
-        let connections = self.leader().await?;
+    pub(super) async fn measure_verifications(&self, args: &BenchPeople) -> Result<(), DemoError> {
+        let connections = self.leader_connections().await?;
         install_default_policy(&connections).await?;
-        let curps = people::feed(&connections, args.people).await?;
+        let curps = people::register_people(&connections, args.people).await?;
         for in_flight in args.in_flight.iter().copied() {
             let calls = |duration| CallOptions { in_flight, duration, steady: false, json: false };
             let echo = async |seconds| {
@@ -52,17 +52,17 @@ impl TestBed {
 
     /// Measures bookings without checkpoints, and then while the leader writes them continuously.
     /// The bookings are for unregistered people, and no policy is set.
-    pub(super) async fn checkpoint(&self, args: &BenchPeople) -> Result<(), DemoError> {
-        let connections = self.leader().await?;
-        people::feed(&connections, args.people).await?;
+    pub(super) async fn measure_checkpoints(&self, args: &BenchPeople) -> Result<(), DemoError> {
+        let connections = self.leader_connections().await?;
+        people::register_people(&connections, args.people).await?;
         for in_flight in args.in_flight.iter().copied() {
-            self.book_while(args, &connections, in_flight, false).await?;
-            self.book_while(args, &connections, in_flight, true).await?;
+            self.measure_bookings(args, &connections, in_flight, false).await?;
+            self.measure_bookings(args, &connections, in_flight, true).await?;
         }
         Ok(())
     }
 
-    async fn book_while(
+    async fn measure_bookings(
         &self,
         args: &BenchPeople,
         connections: &Connections,

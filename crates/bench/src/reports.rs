@@ -33,7 +33,7 @@ pub async fn report(
     let mut streams = JoinSet::new();
     let share = wards.len().div_ceil(options.streams as usize).max(1);
     for (stream, wards) in wards.chunks(share).enumerate() {
-        streams.spawn(drive(connections.channel(stream), wards.to_vec(), options));
+        streams.spawn(run_stream(connections.channel(stream), wards.to_vec(), options));
     }
     let mut total = Measurement::new();
     while let Some(joined) = streams.join_next().await {
@@ -43,7 +43,7 @@ pub async fn report(
     Ok(total)
 }
 
-async fn drive(
+async fn run_stream(
     channel: Channel,
     mut wards: Vec<Ward>,
     options: BulkOptions,
@@ -95,7 +95,7 @@ async fn drive(
                     match outcome.reason() {
                         ErrorReason::Unspecified => {
                             measurement.operations += 1;
-                            measurement.counted += 1;
+                            measurement.counted_for_rate += 1;
                         }
                         reason if is_retryable(reason) => measurement.failed += 1,
                         _ => measurement.rejected += 1,
@@ -111,7 +111,7 @@ async fn drive(
 
 /// Builds a ward's next report, with one bed more or fewer than the last.
 fn next_report(ward: &mut Ward, incarnation: u64) -> Item {
-    let mut census: Census = ward.simulated.count();
+    let mut census: Census = ward.simulated.take_census();
     if census.sequence.is_multiple_of(2) && census.available > 0 {
         census.available -= 1;
     }

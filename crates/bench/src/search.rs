@@ -2,7 +2,7 @@
 
 use super::command::{TestBed, print_line};
 use super::measurement::Measurement;
-use super::refer::positions;
+use super::refer::fetch_hospital_positions;
 use super::unary::CallOptions;
 use crate::arguments::BenchUnary;
 use crate::limits::TIMEOUT;
@@ -22,13 +22,14 @@ use wire::v1::need::Kind;
 
 /// Number of results requested per search. It equals the row limit of the equivalent SQL query in
 /// the other systems that cupo is benchmarked against.
-const LIMIT: i32 = 8;
+const RESULTS_PER_SEARCH: i32 = 8;
 
 impl TestBed {
     /// Measures searches for a common bed, a rare bed and an appointment, near hospitals across the
     /// country.
     pub(super) async fn search(&self, args: &BenchUnary) -> Result<(), DemoError> {
-        let places: Arc<[v1::Position]> = positions(&self.all_servers()?).await?.into();
+        let places: Arc<[v1::Position]> =
+            fetch_hospital_positions(&self.all_servers()?).await?.into();
         let bed =
             |area: v1::BedArea| Kind::Bed(v1::BedNeed { area: area.into(), ..Default::default() });
         let specialty = v1::Specialty::GeneralPractice.into();
@@ -109,7 +110,7 @@ async fn run_worker(
         let mut request = Request::new(search_request(*rng.pick(&places), need));
         request.set_timeout(TIMEOUT);
         let sent_at = Instant::now();
-        let response = measure.count(sent_at, client.search_places(request).await);
+        let response = measure.record_call(sent_at, client.search_places(request).await);
         measure.rejected +=
             u64::from(response.is_some_and(|response| response.candidates.is_empty()));
     }
@@ -120,7 +121,7 @@ async fn run_worker(
 fn search_request(near: v1::Position, kind: Kind) -> v1::SearchPlacesRequest {
     v1::SearchPlacesRequest {
         need: Some(v1::Need { kind: Some(kind), near: Some(near), ..Default::default() }),
-        limit: LIMIT,
+        limit: RESULTS_PER_SEARCH,
         // Request only the basic fields, to match the columns of the equivalent SQL query in the
         // other systems that cupo is benchmarked against.
         view: v1::CandidateView::Basic.into(),

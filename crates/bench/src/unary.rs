@@ -1,14 +1,14 @@
 //! Unary benchmark: one booking per call.
 
-use super::echo::person;
+use super::echo::unregistered_person;
 use super::json;
 use super::measurement::Measurement;
-use super::people::pick;
-use super::pool::Pool;
+use super::people::pick_person;
+use super::pool::PlacePool;
 use crate::limits::TIMEOUT;
 use bytes::Bytes;
 use demo::Connections;
-use demo::people::DESK;
+use demo::people::DESK_AUTHOR;
 use std::collections::VecDeque;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -44,7 +44,7 @@ pub struct CallOptions {
 /// is for a different, unregistered person.
 pub async fn closed_loop(
     connections: &Connections,
-    pool: &Arc<Pool>,
+    pool: &Arc<PlacePool>,
     calls: CallOptions,
 ) -> (Measurement, Vec<u64>) {
     closed_loop_for(connections, pool, calls, &Arc::default()).await
@@ -53,7 +53,7 @@ pub async fn closed_loop(
 /// Runs a closed loop for the registered people with these person numbers.
 pub async fn closed_loop_for(
     connections: &Connections,
-    pool: &Arc<Pool>,
+    pool: &Arc<PlacePool>,
     calls: CallOptions,
     registered: &Arc<[Bytes]>,
 ) -> (Measurement, Vec<u64>) {
@@ -72,7 +72,7 @@ pub async fn closed_loop_for(
 
 async fn run_worker(
     connections: Connections,
-    pool: Arc<Pool>,
+    pool: Arc<PlacePool>,
     worker: u32,
     calls: CallOptions,
     registered: Arc<[Bytes]>,
@@ -86,7 +86,7 @@ async fn run_worker(
         if started.elapsed() >= calls.duration {
             break;
         }
-        let place = if calls.steady { pool.cycle() } else { pool.take() };
+        let place = if calls.steady { pool.take_wrapping() } else { pool.take() };
         let Some(place) = place else { break };
         let patient = next_person(&registered, worker.into(), number);
         let sent_at = Instant::now();
@@ -97,7 +97,7 @@ async fn run_worker(
                 client.book(connections.authenticated(book_request(place, patient))).await;
             response.map(|granted| granted.into_inner().grants.first().map(|grant| grant.id))
         };
-        live.extend(measurement.count(sent_at, response.map(Response::new)).flatten());
+        live.extend(measurement.record_call(sent_at, response.map(Response::new)).flatten());
         if calls.steady && live.len() > LIVE_PER_WORKER {
             let oldest = live.pop_front().unwrap_or_default();
             match client.cancel_booking(connections.authenticated(cancel_request(oldest))).await {
@@ -115,7 +115,7 @@ async fn run_worker(
 /// calls is counted too (avoiding coordinated omission).
 pub async fn open_loop(
     connections: &Connections,
-    pool: &Arc<Pool>,
+    pool: &Arc<PlacePool>,
     calls: CallOptions,
     rate: u32,
 ) -> (Measurement, Vec<u64>) {
@@ -139,8 +139,10 @@ pub async fn open_loop(
             in_flight.spawn(async move {
                 let mut measurement = Measurement::new();
                 let Ok(_permit) = permits.acquire_owned().await else { return (measurement, None) };
-                let response = client.book(book_request(place, person(u64::MAX - 1, number))).await;
-                let granted = measurement.count(due, response).unwrap_or_default();
+                let response = client
+                    .book(book_request(place, unregistered_person(u64::MAX - 1, number)))
+                    .await;
+                let granted = measurement.record_call(due, response).unwrap_or_default();
                 (measurement, granted.grants.first().map(|grant| grant.id))
             });
         }
@@ -159,8 +161,8 @@ pub async fn open_loop(
 
 /// Returns the person for a worker's next booking.
 fn next_person(registered: &[Bytes], worker: u64, number: u64) -> Bytes {
-    let picked = pick(registered, worker as usize, number as usize).cloned();
-    picked.unwrap_or_else(|| person(worker, number))
+    let picked = pick_person(registered, worker as usize, number as usize).cloned();
+    picked.unwrap_or_else(|| unregistered_person(worker, number))
 }
 
 /// Builds a desk's request to book one place for `person`.
@@ -170,7 +172,7 @@ pub fn book_request(place: u64, person: Bytes) -> Request<BookRequest> {
     let mut request = Request::new(BookRequest {
         legs: vec![Leg { candidates: vec![candidate] }],
         person,
-        author: Some(DESK),
+        author: Some(DESK_AUTHOR),
         request_id: Uuid::now_v7().to_string(),
         ..BookRequest::default()
     });
@@ -181,7 +183,7 @@ pub fn book_request(place: u64, person: Bytes) -> Request<BookRequest> {
 fn cancel_request(id: u64) -> Request<CancelBookingRequest> {
     let mut request = Request::new(CancelBookingRequest {
         name: format!("bookings/{id}"),
-        author: Some(DESK),
+        author: Some(DESK_AUTHOR),
         request_id: Uuid::now_v7().to_string(),
         ..CancelBookingRequest::default()
     });

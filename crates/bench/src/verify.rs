@@ -2,7 +2,7 @@
 //! CURP.
 
 use super::measurement::Measurement;
-use super::people::{INSTITUTION, by_curp, pick};
+use super::people::{INSTITUTION, by_curp, pick_person};
 use super::unary::CallOptions;
 use crate::limits::TIMEOUT;
 use demo::Connections;
@@ -49,7 +49,7 @@ async fn run_worker(
         if started.elapsed() >= duration {
             break;
         }
-        let Some(curp) = pick(&people, worker, number) else { break };
+        let Some(curp) = pick_person(&people, worker, number) else { break };
         let mut request = Request::new(VerifyRequest {
             person: Some(by_curp(curp)),
             institution_code: INSTITUTION.to_owned(),
@@ -61,7 +61,7 @@ async fn run_worker(
             Ok(response) if response.get_ref().permitted => {
                 measurement.record_latency(sent_at.elapsed());
                 measurement.operations += 1;
-                measurement.counted += 1;
+                measurement.counted_for_rate += 1;
             }
             Ok(_) => measurement.rejected += 1,
             Err(_) => measurement.failed += 1,

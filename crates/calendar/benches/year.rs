@@ -5,7 +5,7 @@
 //! Run `cargo bench -p calendar`. Add `-- 10` for a tenth of the size.
 
 use calendar::Zone;
-use calendar::schedule::{lay_out, roll, sessions};
+use calendar::schedule::{lay_out, roll_horizon, sessions};
 use ledger::model::*;
 use ledger::operations::*;
 use ledger::{Command, Ledger, Operation, Outcome};
@@ -33,8 +33,11 @@ const MORNINGS: Shift = Shift {
 
 fn apply(ledger: &mut Ledger, now: Moment, operation: Operation) {
     let author = Some(Author { principal: 1, role: Role::Operator });
-    let applied =
-        ledger.apply(now, &[Command { author, ..Command::unkeyed(operation) }], &mut vec![]);
+    let applied = ledger.apply(
+        now,
+        &[Command { author, ..Command::without_request_id(operation) }],
+        &mut vec![],
+    );
     assert!(matches!(applied[0].outcome, Outcome::Done(_)), "{applied:?}");
 }
 
@@ -69,11 +72,12 @@ fn next_operation(
 ) -> Operation {
     // One service in ten is in a zone with daylight saving.
     let border = Zone::parse("America/Tijuana").ok().filter(|_| service.0.is_multiple_of(10));
-    let calendar = border.unwrap_or(Zone::CAPITAL).into();
+    let calendar = border.unwrap_or(Zone::MEXICO_CITY).into();
     let quotas =
         |from, until| AddedField(sessions(schedule, calendar, from, until).expect("sessions"));
     if let Some(current) = ledger.service(service).and_then(|record| record.timetable.0.as_ref()) {
-        let (horizon, shapes) = roll(schedule, calendar, now, &current.horizon).expect("hours");
+        let (horizon, shapes) =
+            roll_horizon(schedule, calendar, now, &current.horizon).expect("hours");
         let (version, sessions) = (current.version, quotas(current.horizon.until, horizon.until));
         return Operation::RollSchedule(RollSchedule {
             service,

@@ -60,13 +60,13 @@ pub enum DateError {
 pub enum LocalTimeError {
     /// The time was skipped when clocks went forward.
     #[error("that local time does not exist: it is skipped when clocks go forward")]
-    Gap {
+    Skipped {
         /// The first instant after the clocks went forward.
         gap_end: Moment,
     },
     /// The time was repeated when clocks went back.
     #[error("that local time is ambiguous: it occurs twice when clocks go back")]
-    Fold {
+    Ambiguous {
         /// The first occurrence.
         earlier: Moment,
         /// The second occurrence.
@@ -85,13 +85,13 @@ pub enum PatternError {
     NoDays,
     /// The slot length is zero or longer than a day.
     #[error("a slot must last 1 to {SLOT_SECONDS_MAX} seconds, not {seconds}")]
-    SlotLength {
+    InvalidSlotLength {
         /// The given slot length, in seconds.
         seconds: u32,
     },
     /// The next slot would start before the previous one ends.
     #[error("slots of {length_seconds} s cannot begin every {step_seconds} s; they would overlap")]
-    Step {
+    StepTooShort {
         /// The interval between slot starts, in seconds.
         step_seconds: u32,
         /// The slot length, in seconds.
@@ -99,7 +99,7 @@ pub enum PatternError {
     },
     /// The slot capacity is zero or above the maximum.
     #[error("a slot's capacity must be 1 to {SLOT_CAPACITY_MAX} patients, not {capacity}")]
-    Capacity {
+    InvalidCapacity {
         /// The given capacity, in patients.
         capacity: u8,
     },
@@ -108,7 +108,7 @@ pub enum PatternError {
     NothingFits,
     /// The period is empty or longer than can be generated at once.
     #[error("a pattern's period must be 1 to {PATTERN_DAYS_MAX} days, not {days}")]
-    Days {
+    InvalidDayCount {
         /// The given period, in days.
         days: u16,
     },

@@ -9,22 +9,22 @@ use crate::local::{LocalDate, Weekday};
 pub struct Holiday {
     /// The holiday's common name.
     pub name: &'static str,
-    fraction: &'static str,
+    law_subsection: &'static str,
 }
 
 impl Holiday {
     /// Returns the legal citation for the holiday.
     #[must_use]
-    pub fn source(&self) -> String {
-        format!("Ley Federal del Trabajo, art. 74, fr. {}", self.fraction)
+    pub fn legal_citation(&self) -> String {
+        format!("Ley Federal del Trabajo, art. 74, fr. {}", self.law_subsection)
     }
 }
 
 /// Returns the official holiday on a date, if any.
 #[must_use]
-pub fn holiday(date: LocalDate) -> Option<Holiday> {
+pub fn official_holiday_on(date: LocalDate) -> Option<Holiday> {
     let monday = date.weekday() == Weekday::Monday;
-    let (fraction, name) = match date.year_month_day() {
+    let (law_subsection, name) = match date.year_month_day() {
         (_, 1, 1) => ("I", "Año Nuevo"),
         (_, 2, 1..=7) if monday => ("II", "Día de la Constitución"),
         (_, 3, 15..=21) if monday => ("III", "Natalicio de Benito Juárez"),
@@ -37,5 +37,5 @@ pub fn holiday(date: LocalDate) -> Option<Holiday> {
         (_, 12, 25) => ("VIII", "Navidad"),
         _ => return None,
     };
-    Some(Holiday { name, fraction })
+    Some(Holiday { name, law_subsection })
 }

@@ -42,7 +42,7 @@ impl Hours {
         earliest: Moment,
         latest: Moment,
     ) -> impl Iterator<Item = DayInterval> {
-        let first = zone.local(earliest).date;
+        let first = zone.to_local(earliest).date;
         let days = (0..PATTERN_DAYS_MAX).map_while(move |day| first.plus_days(day));
         let all = days.map_while(move |date| {
             let (from, until) = self.bounds_on(zone, date)?;
@@ -108,7 +108,7 @@ mod tests {
 
     #[test]
     fn all_hours_cover_the_whole_window() {
-        let zone = Zone::CAPITAL;
+        let zone = Zone::MEXICO_CITY;
         let (from, until) = (at("2027-01-05T23:00:00-06:00"), at("2027-01-08T01:00:00-06:00"));
         let matching: Vec<_> = Hours::ALL.intervals(zone, from, until).collect();
         assert_eq!((matching.len(), matching[0].from, matching[3].until), (4, from, until));

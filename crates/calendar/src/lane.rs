@@ -8,14 +8,14 @@ use std::collections::BTreeSet;
 
 /// A subset of a schedule's shifts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Lane {
+pub(crate) enum ShiftGroup {
     /// All shifts.
     All,
     /// The shifts of one practitioner, or those without a practitioner.
     Practitioner(Option<u32>),
 }
 
-impl Lane {
+impl ShiftGroup {
     /// Returns the lanes of a schedule, ordered by staff number.
     pub fn all(schedule: &Schedule, by_practitioner: bool) -> Vec<Self> {
         let numbers =
@@ -46,7 +46,8 @@ impl Lane {
         {
             return true;
         }
-        let span = |shift: &Shift| (shift.from_minute, end(shift.from_minute, shift.until_minute));
+        let span =
+            |shift: &Shift| (shift.from_minute, end_minute(shift.from_minute, shift.until_minute));
         let mut spans: Vec<_> = regular.map(span).collect();
         spans.sort_unstable();
         spans.is_sorted_by(|shift, next| shift.1 <= next.0)
@@ -54,6 +55,6 @@ impl Lane {
 }
 
 /// Returns the end minute of a time range, plus 24 hours if the range crosses midnight.
-pub(crate) const fn end(from_minute: u16, until_minute: u16) -> u16 {
+pub(crate) const fn end_minute(from_minute: u16, until_minute: u16) -> u16 {
     if until_minute > from_minute { until_minute } else { until_minute.saturating_add(DAY_MINUTES) }
 }

@@ -26,9 +26,9 @@ mod zone;
 mod tests;
 
 pub use error::{DateError, LocalTimeError, PatternError, UnknownZone};
-pub use holidays::{Holiday, holiday};
+pub use holidays::{Holiday, official_holiday_on};
 pub use hours::{DAY_MINUTES, DayInterval, Hours};
-pub use local::{Local, LocalDate, LocalTime, Weekday, Weekdays};
+pub use local::{LocalDate, LocalDateTime, LocalTime, Weekday, Weekdays};
 pub use mexico::{BORDER_MUNICIPALITIES, MEXICAN_ZONES, zone_of_municipality};
 pub use pattern::WeeklyPattern;
 pub use zone::Zone;

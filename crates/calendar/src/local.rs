@@ -7,7 +7,7 @@ use ledger::model::Day;
 use std::fmt;
 
 /// The epoch of the ledger's day numbers.
-const FIRST_DAY: NaiveDate = NaiveDate::from_ymd_opt(2000, 1, 1).expect("valid date");
+const EPOCH_DATE: NaiveDate = NaiveDate::from_ymd_opt(2000, 1, 1).expect("valid date");
 
 /// A calendar date without a time zone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -45,18 +45,18 @@ impl LocalDate {
     /// Converts a ledger day number to a date.
     #[must_use]
     pub fn from_day(day: Day) -> Self {
-        Self(FIRST_DAY + Days::new(day.0.into()))
+        Self(EPOCH_DATE + Days::new(day.0.into()))
     }
 
     /// Returns the Unix time, in seconds, at which a day starts in UTC.
     pub(crate) const fn seconds_at_utc(day: Day) -> u64 {
-        (FIRST_DAY.to_epoch_days() as u64 + day.0 as u64) * DAY_SECONDS as u64
+        (EPOCH_DATE.to_epoch_days() as u64 + day.0 as u64) * DAY_SECONDS as u64
     }
 
     /// Returns the ledger day number, clamped to the representable range.
     #[must_use]
-    pub fn day(self) -> Day {
-        Day(u16::try_from((self.0 - FIRST_DAY).num_days().max(0)).unwrap_or(u16::MAX))
+    pub fn day_number(self) -> Day {
+        Day(u16::try_from((self.0 - EPOCH_DATE).num_days().max(0)).unwrap_or(u16::MAX))
     }
 
     /// Returns the year, month and day of the month.
@@ -135,7 +135,7 @@ impl fmt::Display for LocalTime {
 
 /// A timestamp in the local time of a zone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Local {
+pub struct LocalDateTime {
     /// The local date.
     pub date: LocalDate,
     /// The local time of day.
@@ -146,7 +146,7 @@ pub struct Local {
     pub offset_seconds: i32,
 }
 
-impl Local {
+impl LocalDateTime {
     pub(crate) fn new(naive: NaiveDateTime, offset_seconds: i32) -> Self {
         let time = naive.time().with_nanosecond(0).unwrap_or_default();
         let micros = naive.and_utc().timestamp_subsec_micros();

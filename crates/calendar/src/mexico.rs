@@ -109,7 +109,8 @@ mod tests {
         let january = Moment::from_seconds(1_799_000_000);
         for code in (1..=32).flat_map(|state| (1..=570).map(move |m| state * 1_000 + m)) {
             let zone = zone_of_municipality(code).expect("the state exists");
-            let changes = zone.local(july).offset_seconds != zone.local(january).offset_seconds;
+            let changes =
+                zone.to_local(july).offset_seconds != zone.to_local(january).offset_seconds;
             // All of Baja California has daylight saving, including codes that are not assigned
             // yet.
             let expected = BORDER_MUNICIPALITIES.contains(&code) || code / 1_000 == 2;

@@ -2,7 +2,7 @@
 
 use crate::error::DateError;
 use crate::limits::YEAR_MAX;
-use crate::zone::{Zone, utc};
+use crate::zone::{Zone, to_utc_datetime};
 use chrono::{DateTime, Datelike};
 use ledger::model::Moment;
 
@@ -22,13 +22,13 @@ pub fn parse(text: &str) -> Result<Moment, DateError> {
 /// Formats a timestamp in UTC, with zero, three or six decimals as needed.
 #[must_use]
 pub fn format(moment: Moment) -> String {
-    utc(moment).to_rfc3339_opts(chrono::SecondsFormat::AutoSi, true)
+    to_utc_datetime(moment).to_rfc3339_opts(chrono::SecondsFormat::AutoSi, true)
 }
 
 /// Formats a timestamp in a zone's local time, with its UTC offset.
 #[must_use]
 pub fn format_local(moment: Moment, zone: Zone) -> String {
-    let local = zone.local(moment);
+    let local = zone.to_local(moment);
     let (sign, offset) = match local.offset_seconds {
         seconds if seconds < 0 => ('-', seconds.unsigned_abs()),
         seconds => ('+', seconds.unsigned_abs()),
@@ -47,7 +47,7 @@ pub fn format_local(moment: Moment, zone: Zone) -> String {
 #[must_use]
 pub fn display_local(text: &str, zone: Zone) -> Option<String> {
     let moment = text.ends_with('Z').then(|| parse(text).ok()).flatten()?;
-    (utc(moment).year() < YEAR_MAX).then(|| zone.display(moment))
+    (to_utc_datetime(moment).year() < YEAR_MAX).then(|| zone.display(moment))
 }
 
 #[cfg(test)]
@@ -74,7 +74,7 @@ mod tests {
 
     #[test]
     fn utc_timestamps_are_displayed_in_local_time() {
-        let display = |text| display_local(text, Zone::CAPITAL);
+        let display = |text| display_local(text, Zone::MEXICO_CITY);
         let evening = Some("2027-01-05 23:30 (America/Mexico_City)".to_owned());
         assert_eq!(display("2027-01-06T05:30:00Z"), evening);
         for text in ["2027-01-05T23:30:00-06:00", "9999-12-30T23:59:59Z", "IMZ", ""] {

@@ -32,7 +32,7 @@ fn from_jiff(civil: jiff::civil::DateTime) -> (LocalDate, LocalTime) {
 /// converts it to local time, then reads it as a local time and converts it to a timestamp.
 fn check(zone: Zone, jiff_zone: &TimeZone, second: i64) {
     let at = Timestamp::from_second(second).unwrap();
-    let local = zone.local(moment(at));
+    let local = zone.to_local(moment(at));
     assert_eq!((local.date, local.time), from_jiff(jiff_zone.to_datetime(at)), "{zone} at {at}");
 
     let civil = TimeZone::UTC.to_datetime(at);
@@ -41,11 +41,11 @@ fn check(zone: Zone, jiff_zone: &TimeZone, second: i64) {
     let expected = match read().offset() {
         AmbiguousOffset::Unambiguous { .. } => Ok(moment(earlier)),
         AmbiguousOffset::Fold { .. } => {
-            Err(LocalTimeError::Fold { earlier: moment(earlier), later: moment(later) })
+            Err(LocalTimeError::Ambiguous { earlier: moment(earlier), later: moment(later) })
         }
         AmbiguousOffset::Gap { .. } => {
             let change = jiff_zone.following(earlier).next().unwrap();
-            Err(LocalTimeError::Gap { gap_end: moment(change.timestamp()) })
+            Err(LocalTimeError::Skipped { gap_end: moment(change.timestamp()) })
         }
     };
     let (date, time) = from_jiff(civil);

@@ -2,7 +2,7 @@
 
 use i18n::Texts;
 use i18n::t;
-use wire::names::code;
+use wire::names::last_segment;
 use wire::v1::service_kind::Kind;
 use wire::v1::{
     BedArea, BedType, Facility, FacilityRecord, ServiceKind, ServiceRecord, ServiceStatus,
@@ -11,7 +11,7 @@ use wire::v1::{
 /// Builds the record of a ward with a confirmed number of beds. Whether its beds are *censable*
 /// (census beds) follows from the area.
 #[must_use]
-pub fn ward(code: &str, bed: BedType, beds: u32) -> ServiceRecord {
+pub fn ward_record(code: &str, bed: BedType, beds: u32) -> ServiceRecord {
     let censable = matches!(bed.area(), BedArea::General | BedArea::Burns | BedArea::Psychiatric);
     let kind = Some(ServiceKind { kind: Some(Kind::Bed(BedType { censable, ..bed })) });
     ServiceRecord { code: code.to_owned(), kind, beds: Some(beds), confirmed: true }
@@ -19,7 +19,7 @@ pub fn ward(code: &str, bed: BedType, beds: u32) -> ServiceRecord {
 
 /// Builds the record of a service with appointments.
 #[must_use]
-pub fn clinic(code: &str, specialty: i32, is_remote: bool) -> ServiceRecord {
+pub fn clinic_record(code: &str, specialty: i32, is_remote: bool) -> ServiceRecord {
     let kind = if is_remote { Kind::Teleconsultation } else { Kind::Outpatient };
     let kind = Some(ServiceKind { kind: Some(kind(specialty)) });
     ServiceRecord { code: code.to_owned(), kind, ..Default::default() }
@@ -30,8 +30,8 @@ pub fn clinic(code: &str, specialty: i32, is_remote: bool) -> ServiceRecord {
 #[must_use]
 pub fn with_service(facility: &Facility, service: ServiceRecord) -> FacilityRecord {
     FacilityRecord {
-        clues: code(&facility.name).to_owned(),
-        institution_code: code(&facility.institution).to_owned(),
+        clues: last_segment(&facility.name).to_owned(),
+        institution_code: last_segment(&facility.institution).to_owned(),
         display_name: facility.display_name.clone(),
         level: facility.level,
         position: facility.position,
@@ -46,10 +46,14 @@ pub fn with_service(facility: &Facility, service: ServiceRecord) -> FacilityReco
 /// any effect: an import neither reopens a closed service nor changes a ward's confirmed number of
 /// beds.
 #[must_use]
-pub fn conflict(facility: &Facility, service: &str, is_ward: bool) -> Option<Texts<String>> {
-    let existing = facility.services.iter().find(|entry| code(&entry.name) == service)?;
+pub fn service_conflict(
+    facility: &Facility,
+    service: &str,
+    is_ward: bool,
+) -> Option<Texts<String>> {
+    let existing = facility.services.iter().find(|entry| last_segment(&entry.name) == service)?;
     let has_beds = matches!(existing.kind.and_then(|kind| kind.kind), Some(Kind::Bed(_)));
-    let clues = code(&facility.name);
+    let clues = last_segment(&facility.name);
     if existing.status() == ServiceStatus::Closed {
         let reopen = format!("cupo facility reopen {clues} {service}");
         return Some(t!("client-service-already-exists", reopen));

@@ -11,7 +11,7 @@ pub const DEFAULT_ENDPOINTS: &str = "127.0.0.1:7401,127.0.0.1:7402,127.0.0.1:740
 /// `allowed`.
 #[must_use]
 pub fn is_subset(requested: &str, allowed: &str) -> bool {
-    let (requested, allowed) = (endpoints(requested), endpoints(allowed));
+    let (requested, allowed) = (parse_endpoints(requested), parse_endpoints(allowed));
     requested.is_ok_and(|requested| {
         allowed.is_ok_and(|allowed| requested.iter().all(|address| allowed.contains(address)))
     })
@@ -30,7 +30,7 @@ pub fn uses_tls(setting: &str) -> bool {
 ///
 /// # Errors
 /// Fails if the file cannot be read, the list is empty, or an address is invalid.
-pub fn endpoints(setting: &str) -> Result<Vec<String>, ClientError> {
+pub fn parse_endpoints(setting: &str) -> Result<Vec<String>, ClientError> {
     let addresses: Vec<String> = if setting.ends_with(".toml") {
         let cluster = configuration::read_cluster(Path::new(setting))?;
         cluster.members.iter().map(|member| member.address.to_string()).collect()

@@ -27,7 +27,7 @@ pub enum ClientError {
     Configuration(#[from] ConfigurationError),
     /// A certificate file is invalid.
     #[error(transparent)]
-    Certificates(#[from] FileError),
+    InvalidCertificateFile(#[from] FileError),
     /// The server list is empty.
     #[error("{setting:?} names no server")]
     NoEndpoints {
@@ -59,7 +59,7 @@ pub enum ClientError {
     },
     /// No TLS connection could be established, for lack of a valid certificate.
     #[error("{address}: {cause}")]
-    Unsecured {
+    TlsFailed {
         /// The last server tried.
         address: String,
         /// The TLS problem.
@@ -127,7 +127,7 @@ impl ClientError {
             },
             Self::Timeout { .. } => timed_out_text(),
             Self::Rejected { status, .. } => describe(status),
-            Self::Unsecured { cause, .. } => cause.texts(),
+            Self::TlsFailed { cause, .. } => cause.texts(),
             _ => self.explain().description,
         }
     }
@@ -168,7 +168,7 @@ impl Explain for ClientError {
     fn explain(&self) -> Explanation {
         match self {
             Self::Configuration(error) => error.explain(),
-            Self::Certificates(error) => certificates(error),
+            Self::InvalidCertificateFile(error) => explain_file_error(error),
             Self::NoEndpoints { setting } => Explanation::new(
                 Exit::Usage,
                 "NO_ENDPOINTS",
@@ -188,7 +188,7 @@ impl Explain for ClientError {
                 "BAD_TOKEN",
                 t!("client-login-token-malformed"),
                 Texts::default(),
-                SIGN_IN,
+                SIGN_IN_HINT,
             ),
             Self::TokenOverPlaintext { address } => Explanation::new(
                 Exit::Denied,
@@ -197,18 +197,18 @@ impl Explain for ClientError {
                 t!("client-connection-not-encrypted"),
                 t!("client-use-server-machine-sign"),
             ),
-            Self::Unreachable { servers, request } => unreachable(servers, *request),
-            Self::Unsecured { address, cause, request } => {
+            Self::Unreachable { servers, request } => explain_unreachable(servers, *request),
+            Self::TlsFailed { address, cause, request } => {
                 explain_tls_failure(address, cause, *request)
             }
             Self::Timeout { purpose: CallKind::Read, address, timeout, no_quorum, request } => {
-                read_timeout(address, *timeout, *no_quorum, *request)
+                explain_read_timeout(address, *timeout, *no_quorum, *request)
             }
             Self::Timeout { purpose, address, timeout, no_quorum, request } => {
-                let change_timeout = change_timeout(*purpose, address, *timeout, *request);
+                let change_timeout = explain_change_timeout(*purpose, address, *timeout, *request);
                 if *no_quorum { explain_no_quorum(change_timeout) } else { change_timeout }
             }
-            Self::Rejected { status, request } => rejected(status, *request),
+            Self::Rejected { status, request } => explain_rejection(status, *request),
             Self::RevisionAhead { revision, newest, request } => {
                 explain_revision_ahead(*revision, *newest, *request)
             }
@@ -223,8 +223,8 @@ impl Explain for ClientError {
     }
 }
 
-const SIGN_IN: Message = t!("client-sign-again");
-fn certificates(FileError { file, problem }: &FileError) -> Explanation {
+const SIGN_IN_HINT: Message = t!("client-sign-again");
+fn explain_file_error(FileError { file, problem }: &FileError) -> Explanation {
     let file = file.display();
     let (exit, reason) = match problem {
         FileProblem::Io(error) if error.kind() == io::ErrorKind::AlreadyExists => {
@@ -246,7 +246,7 @@ fn certificates(FileError { file, problem }: &FileError) -> Explanation {
 
 const ENDPOINTS_HINT: Message = t!("client-pass-cluster-host-port");
 
-fn unreachable(servers: &[UnresponsiveServer], request: Uuid) -> Explanation {
+fn explain_unreachable(servers: &[UnresponsiveServer], request: Uuid) -> Explanation {
     let describe = |language| {
         let describe: Vec<String> = servers
             .iter()
@@ -278,7 +278,12 @@ fn explain_tls_failure(address: &str, why: &TlsError, request: Uuid) -> Explanat
 }
 
 /// Explains a read that timed out.
-fn read_timeout(address: &str, timeout: Duration, no_quorum: bool, request: Uuid) -> Explanation {
+fn explain_read_timeout(
+    address: &str,
+    timeout: Duration,
+    no_quorum: bool,
+    request: Uuid,
+) -> Explanation {
     let mut explanation = Explanation::new(
         Exit::NoQuorum,
         "NO_ANSWER",
@@ -310,7 +315,7 @@ fn explain_revision_ahead(revision: u64, newest: u64, request: Uuid) -> Explanat
     }
 }
 
-fn change_timeout(
+fn explain_change_timeout(
     purpose: CallKind,
     address: &str,
     timeout: Duration,
@@ -338,7 +343,7 @@ fn explain_no_quorum(change_timeout: Explanation) -> Explanation {
     Explanation { exit: Exit::NoQuorum, description, ..change_timeout }
 }
 
-fn rejected(status: &Status, request: Uuid) -> Explanation {
+fn explain_rejection(status: &Status, request: Uuid) -> Explanation {
     let details = status.get_error_details();
     let reason = reason_of(status);
     let entry = catalogue_entry(reason.unwrap_or_default());
@@ -362,7 +367,7 @@ fn rejected(status: &Status, request: Uuid) -> Explanation {
         metadata.iter().filter(|(key, _)| !["problem", "timeZone"].contains(&key.as_str()));
     let zone = metadata.get("timeZone").and_then(|name| Zone::parse(name).ok());
     let shown_metadata = shown_metadata.map(|(key, value)| {
-        let shown = calendar::rfc3339::display_local(value, zone.unwrap_or(Zone::CAPITAL));
+        let shown = calendar::rfc3339::display_local(value, zone.unwrap_or(Zone::MEXICO_CITY));
         format!("{key} = {}", shown.as_ref().unwrap_or(value))
     });
     let further: Vec<String> = resource_name.into_iter().chain(shown_metadata).collect();

@@ -33,7 +33,7 @@ pub const PAGE_SIZE_MAX: i32 = 1_000;
 const _: () = assert!(ledger::limits::SERVICES_PER_FACILITY_MAX <= PAGE_SIZE_MAX as usize);
 
 /// The most ward counts that a server accepts in one request.
-pub const COUNTS_MAX: usize = 1_000;
+pub const WARD_COUNTS_MAX: usize = 1_000;
 
 /// The largest page size that a server allows for booking history.
 pub const HISTORY_PAGE_MAX: i32 = 500;

@@ -1,6 +1,6 @@
 //! Client-side verification of journal heads and proofs.
 
-use audit::{Consistency, Hash, Inclusion, SignedHead, leaf};
+use audit::{ConsistencyProof, Hash, InclusionProof, SignedHead, leaf_hash};
 use tonic::codegen::Bytes;
 use wire::v1;
 
@@ -29,15 +29,15 @@ pub fn verify(proof: &v1::ProveResponse, revision: u64, since: Option<u64>) -> b
         bounded.then(|| list.iter().map(|hash| Hash::try_from(&hash[..]).ok()).collect())?
     };
     let Some(path) = hashes(&proof.inclusion) else { return false };
-    let inclusion = Inclusion { index: proof.leaf, size: head.head.batches, path };
-    let leaf_hash = leaf(proof.first, proof.last, &chain);
+    let inclusion = InclusionProof { index: proof.leaf, size: head.head.batches, path };
+    let leaf_hash = leaf_hash(proof.first, proof.last, &chain);
     let is_included = (proof.first..=proof.last).contains(&revision)
         && inclusion.root(&leaf_hash) == Some(head.head.root);
     let is_consistent = || {
         let earlier = proof.since.as_ref().and_then(verified_head)?;
         let path = hashes(&proof.consistency)?;
         let (from, to) = (earlier.head.batches, head.head.batches);
-        let consistency = Consistency { from, to, path };
+        let consistency = ConsistencyProof { from, to, path };
         // The empty journal is a prefix of every journal.
         let is_empty = from == 0 && earlier.head.events == 0;
         Some(is_empty || consistency.verify(&earlier.head.root, &head.head.root))

@@ -1,7 +1,7 @@
 //! The connections and settings that one CLI command uses to call the cluster.
 
 use super::call_kind::CallKind;
-use super::endpoints::{endpoints, uses_tls};
+use super::endpoints::{parse_endpoints, uses_tls};
 use super::error::{ClientError, UnresponsiveServer};
 use super::reason::reason_of;
 use super::status;
@@ -23,21 +23,21 @@ use wire::v1::cluster_service_client::ClusterServiceClient;
 use wire::v1::{Author, ErrorReason, GetStatusRequest, GetStatusResponse};
 
 /// The metadata key of the access token.
-const TOKEN: &str = "authorization";
+const TOKEN_METADATA_KEY: &str = "authorization";
 
 /// The connections to a cluster, and the settings common to all calls.
 #[derive(Debug)]
 pub struct Session {
     servers: Vec<Server>,
     /// The index of the server that responded last, which is tried first.
-    preferred: AtomicUsize,
+    preferred_server: AtomicUsize,
     timeout: Duration,
     language: Language,
     request: Uuid,
     author: Option<Author>,
     institution: String,
     /// The caller's identity metadata, sent with every call.
-    caller: MetadataMap,
+    caller_metadata: MetadataMap,
     /// The TLS configuration; `None` for plaintext connections.
     tls: Option<ClientTls>,
 }
@@ -55,17 +55,17 @@ pub struct Attempt {
     pub channel: Channel,
     /// The server's address, for error messages.
     pub address: String,
-    remaining: Duration,
+    time_left: Duration,
     language: Language,
     request: Uuid,
-    caller: MetadataMap,
+    caller_metadata: MetadataMap,
 }
 
 impl Attempt {
     /// Builds a request with this attempt's deadline, language and request ID.
     pub fn request<T>(&self, message: T) -> Request<T> {
         let mut request = self.streaming_request(message);
-        request.set_timeout(self.remaining);
+        request.set_timeout(self.time_left);
         request
     }
 
@@ -73,7 +73,7 @@ impl Attempt {
     pub fn streaming_request<T>(&self, message: T) -> Request<T> {
         let mut request = Request::new(message);
         let metadata = request.metadata_mut();
-        metadata.clone_from(&self.caller);
+        metadata.clone_from(&self.caller_metadata);
         metadata.insert("accept-language", MetadataValue::from_static(self.language.tag()));
         if let Ok(id) = MetadataValue::try_from(self.request.to_string()) {
             metadata.insert("x-request-id", id);
@@ -104,7 +104,7 @@ impl Session {
         author: Option<Author>,
         institution: String,
     ) -> Result<Self, ClientError> {
-        let session = Self::from_addresses(endpoints(cluster)?, timeout, request)?;
+        let session = Self::from_addresses(parse_endpoints(cluster)?, timeout, request)?;
         let session = Self { author, institution, ..session };
         let author = author.as_ref().map(wire::convert::request::author_text);
         Ok(session.with_metadata("x-cupo-author", author))
@@ -114,7 +114,7 @@ impl Session {
     #[must_use]
     pub fn with_metadata(mut self, key: &'static str, value: Option<String>) -> Self {
         if let Some(value) = value.and_then(|value| MetadataValue::try_from(value).ok()) {
-            self.caller.insert(key, value);
+            self.caller_metadata.insert(key, value);
         }
         self
     }
@@ -127,14 +127,14 @@ impl Session {
         let bearer: Result<MetadataValue<Ascii>, _> = format!("Bearer {token}").parse();
         let mut bearer = bearer.map_err(|_| ClientError::BadToken)?;
         bearer.set_sensitive(true);
-        self.caller.insert(TOKEN, bearer);
+        self.caller_metadata.insert(TOKEN_METADATA_KEY, bearer);
         self.check_token_transport()
     }
 
     /// Returns whether calls carry a token.
     #[must_use]
     pub fn is_signed_in(&self) -> bool {
-        self.caller.contains_key(TOKEN)
+        self.caller_metadata.contains_key(TOKEN_METADATA_KEY)
     }
 
     /// Fails if the token would be sent unencrypted to another machine.
@@ -191,13 +191,13 @@ impl Session {
             .collect::<Result<_, ClientError>>()?;
         Ok(Self {
             servers,
-            preferred: AtomicUsize::new(0),
+            preferred_server: AtomicUsize::new(0),
             timeout,
             language: process::current(),
             request,
             author: None,
             institution: String::new(),
-            caller: MetadataMap::new(),
+            caller_metadata: MetadataMap::new(),
             tls: None,
         })
     }
@@ -282,7 +282,7 @@ impl Session {
         A: Future<Output = Result<Response<T>, Status>>,
     {
         let until = Instant::now() + self.timeout;
-        let first = self.preferred.load(Ordering::Relaxed);
+        let first = self.preferred_server.load(Ordering::Relaxed);
         let mut unresponsive: Vec<UnresponsiveServer> = Vec::new();
         let (mut abandoned_attempt, mut no_quorum) = (false, false);
         let began = Instant::now();
@@ -297,7 +297,7 @@ impl Session {
             let attempt_timeout = self.attempt_timeout(purpose, turn).min(remaining);
             let status = match tokio::time::timeout(attempt_timeout, attempt(current)).await {
                 Ok(Ok(response)) => {
-                    self.preferred.store(index, Ordering::Relaxed);
+                    self.preferred_server.store(index, Ordering::Relaxed);
                     return Ok(response.into_inner());
                 }
                 Ok(Err(status)) => status,
@@ -399,19 +399,20 @@ impl Session {
         let session = Self::from_addresses(addresses, self.timeout, self.request)?
             .reconnect(self.tls.clone())?;
         let (author, institution) = (self.author, self.institution.clone());
-        Self { author, institution, caller: self.caller.clone(), ..session }.check_token_transport()
+        Self { author, institution, caller_metadata: self.caller_metadata.clone(), ..session }
+            .check_token_transport()
     }
 
     /// Converts the status that ended a stream to a client error.
     #[must_use]
     pub fn stream_error(&self, status: Status) -> ClientError {
-        let index = self.preferred.load(Ordering::Relaxed) % self.servers.len();
+        let index = self.preferred_server.load(Ordering::Relaxed) % self.servers.len();
         self.status_error(CallKind::Read, status, Vec::new(), self.servers[index].address.clone())
     }
 
     /// Makes the next server the preferred one.
     pub fn rotate_server(&self) {
-        self.preferred.fetch_add(1, Ordering::Relaxed);
+        self.preferred_server.fetch_add(1, Ordering::Relaxed);
     }
 
     fn new_attempt(&self, index: usize, remaining: Duration) -> Attempt {
@@ -420,10 +421,10 @@ impl Session {
             channel: channel.clone(),
             address: address.clone(),
             // Cap the deadline, because servers reject any deadline longer than `DEADLINE_MAX`.
-            remaining: remaining.min(wire::DEADLINE_MAX),
+            time_left: remaining.min(wire::DEADLINE_MAX),
             language: self.language,
             request: self.request,
-            caller: self.caller.clone(),
+            caller_metadata: self.caller_metadata.clone(),
         }
     }
 
@@ -443,7 +444,7 @@ impl Session {
             return self.timeout_error(purpose, &address, false);
         }
         if let Some(cause) = TlsError::find_in(&status) {
-            return ClientError::Unsecured { address, cause, request: self.request };
+            return ClientError::TlsFailed { address, cause, request: self.request };
         }
         if status::is_transport(&status) {
             record_failure(&mut servers, address, status::describe(&status));

@@ -121,12 +121,12 @@ impl Cluster {
 
     /// Returns the jurisdictions where the data may be stored.
     #[must_use]
-    pub fn allowed(&self) -> BTreeSet<Jurisdiction> {
+    pub fn allowed_jurisdictions(&self) -> BTreeSet<Jurisdiction> {
         self.jurisdictions.iter().filter_map(|name| name.parse().ok()).collect()
     }
 
     fn check_jurisdictions(&self) -> Result<(), ConfigurationError> {
-        let parsed = self.allowed();
+        let parsed = self.allowed_jurisdictions();
         if !parsed.is_empty() && parsed.iter().map(Jurisdiction::as_str).eq(&self.jurisdictions) {
             return Ok(());
         }

@@ -17,7 +17,7 @@ pub enum ConfigurationError {
     },
     /// The file is not valid TOML, or lacks a required value.
     #[error("{file}: {}", problem.en)]
-    Syntax {
+    InvalidSyntax {
         /// The file's path.
         file: String,
         /// The problem and its position.

@@ -15,19 +15,23 @@ impl Explain for ConfigurationError {
                 i18n::io_error(error),
                 t!("config-check-path-permissions"),
             ),
-            Self::Syntax { file, problem } => Explanation::new(
+            Self::InvalidSyntax { file, problem } => Explanation::new(
                 Exit::Usage,
                 "CONFIGURATION_SYNTAX",
                 t!("config-syntax-error", file),
                 problem.clone(),
                 t!("config-fix-file"),
             ),
-            Self::UnknownKey { key, origin, nearest } => {
-                unknown("CONFIGURATION_KEY_UNKNOWN", t!("config-unknown-key", key, origin), nearest)
-            }
-            Self::UnknownVariable { name, nearest } => {
-                unknown("VARIABLE_UNKNOWN", t!("config-unknown-variable", name), nearest)
-            }
+            Self::UnknownKey { key, origin, nearest } => explain_unknown_name(
+                "CONFIGURATION_KEY_UNKNOWN",
+                t!("config-unknown-key", key, origin),
+                nearest,
+            ),
+            Self::UnknownVariable { name, nearest } => explain_unknown_name(
+                "VARIABLE_UNKNOWN",
+                t!("config-unknown-variable", name),
+                nearest,
+            ),
             Self::WrongType { key, origin, found, expected } => Explanation::new(
                 Exit::Usage,
                 "CONFIGURATION_TYPE",
@@ -49,12 +53,12 @@ impl Explain for ConfigurationError {
             Self::OutsideJurisdiction { node_jurisdiction, allowed } => {
                 outside_jurisdiction(node_jurisdiction, allowed)
             }
-            Self::NotLoopback { address, missing } => not_loopback(address, missing),
+            Self::NotLoopback { address, missing } => explain_not_loopback(address, missing),
         }
     }
 }
 
-fn unknown(reason: &str, summary: Texts<String>, nearest: &str) -> Explanation {
+fn explain_unknown_name(reason: &str, summary: Texts<String>, nearest: &str) -> Explanation {
     Explanation::new(
         Exit::Usage,
         reason,
@@ -94,7 +98,7 @@ fn listen_mismatch(node: u64, listen: &str, member: &str) -> Explanation {
     )
 }
 
-fn not_loopback(address: &str, missing: &str) -> Explanation {
+fn explain_not_loopback(address: &str, missing: &str) -> Explanation {
     Explanation::new(
         Exit::Denied,
         "NOT_LOOPBACK",

@@ -63,9 +63,9 @@ pub fn read(
             member: member.address.to_string(),
         });
     }
-    if !cluster.allowed().contains(&node.residence()) {
+    if !cluster.allowed_jurisdictions().contains(&node.parsed_jurisdiction()) {
         let (node_jurisdiction, allowed) =
-            (node.residence().to_string(), cluster.jurisdictions.join(", "));
+            (node.parsed_jurisdiction().to_string(), cluster.jurisdictions.join(", "));
         return Err(ConfigurationError::OutsideJurisdiction { node_jurisdiction, allowed });
     }
     Ok(Configuration { cluster, node, values })

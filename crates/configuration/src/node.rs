@@ -219,7 +219,7 @@ pub(super) fn read(
 impl Node {
     /// Returns the node's jurisdiction.
     #[must_use]
-    pub fn residence(&self) -> Jurisdiction {
+    pub fn parsed_jurisdiction(&self) -> Jurisdiction {
         self.jurisdiction.parse().unwrap_or(Jurisdiction::MEXICO)
     }
 

@@ -68,12 +68,13 @@ where
     let path_text = file.display().to_string();
     let text = std::fs::read_to_string(file)
         .map_err(|error| ConfigurationError::Unreadable { file: path_text.clone(), error })?;
-    let syntax_error = |error: config::ConfigError| ConfigurationError::Syntax {
+    let syntax_error = |error: config::ConfigError| ConfigurationError::InvalidSyntax {
         file: path_text.clone(),
         problem: Texts::untranslated(error),
     };
-    i18n::from_toml::<toml::Table>(&text, &[])
-        .map_err(|problem| ConfigurationError::Syntax { file: path_text.clone(), problem })?;
+    i18n::from_toml::<toml::Table>(&text, &[]).map_err(|problem| {
+        ConfigurationError::InvalidSyntax { file: path_text.clone(), problem }
+    })?;
     let from_file = Config::builder()
         .add_source(File::from_str(&text, FileFormat::Toml))
         .build()
@@ -100,7 +101,7 @@ where
     let values = flattened(merged.cache.clone());
     let typed = merged
         .try_deserialize()
-        .map_err(|error| wrong_type(&error, &values, &origins, &path_text))?;
+        .map_err(|error| wrong_type_error(&error, &values, &origins, &path_text))?;
     let sourced = origins.into_iter().map(|(key, origin)| {
         let value = values.get(&key).map(format_value).unwrap_or_default();
         SourcedValue { key, value, origin }
@@ -117,13 +118,13 @@ fn set_origin(
         *current = origin;
         return Ok(());
     }
-    let nearest = nearest(origins.keys(), key);
+    let nearest = most_similar_name(origins.keys(), key);
     Err(ConfigurationError::UnknownKey { key: key.to_owned(), origin, nearest })
 }
 
 /// Returns the known name most similar to `name`.
-pub fn nearest<'a>(known: impl Iterator<Item = &'a String>, name: &str) -> String {
-    known.min_by_key(|known| distance(known, name)).cloned().unwrap_or_default()
+pub fn most_similar_name<'a>(known: impl Iterator<Item = &'a String>, name: &str) -> String {
+    known.min_by_key(|known| key_distance(known, name)).cloned().unwrap_or_default()
 }
 
 /// Returns all dotted keys of a configuration type, sorted.
@@ -135,20 +136,20 @@ pub fn keys_of<T: Default + Serialize>() -> Vec<String> {
 
 /// Returns how different two keys are: the number of bytes of the longer key that are outside their
 /// common prefix and suffix. This measure is good enough for "did you mean" suggestions.
-fn distance(known: &str, key: &str) -> usize {
+fn key_distance(known: &str, key: &str) -> usize {
     let head = known.bytes().zip(key.bytes()).take_while(|(a, b)| a == b).count();
     let tail = known.bytes().rev().zip(key.bytes().rev()).take_while(|(a, b)| a == b).count();
     known.len().max(key.len()).saturating_sub(head + tail)
 }
 
-fn wrong_type(
+fn wrong_type_error(
     error: &config::ConfigError,
     values: &BTreeMap<String, Value>,
     origins: &BTreeMap<String, Origin>,
     file: &str,
 ) -> ConfigurationError {
     let config::ConfigError::Type { key: Some(key), unexpected, expected, .. } = error else {
-        return ConfigurationError::Syntax {
+        return ConfigurationError::InvalidSyntax {
             file: file.to_owned(),
             problem: Texts::untranslated(error),
         };
@@ -156,14 +157,17 @@ fn wrong_type(
     ConfigurationError::WrongType {
         key: key.clone(),
         origin: origins.get(key).cloned().unwrap_or_else(|| Origin::File(file.to_owned())),
-        found: Box::new(Texts { en: unexpected.to_string(), ..found(values.get(key)) }),
+        found: Box::new(Texts {
+            en: unexpected.to_string(),
+            ..describe_value_type(values.get(key))
+        }),
         expected: Box::new(i18n::expected_type(expected)),
     }
 }
 
 /// Describes a value by its type, for an error message. Tables are flattened into their entries, so
 /// `None` means that the key names a table.
-fn found(value: Option<&Value>) -> Texts<String> {
+fn describe_value_type(value: Option<&Value>) -> Texts<String> {
     i18n::unexpected_value(match value.map(|value| &value.kind) {
         Some(ValueKind::Boolean(flag)) => Unexpected::Bool(*flag),
         Some(ValueKind::I64(number)) => Unexpected::Signed(*number),

@@ -7,13 +7,13 @@ use crate::{Admission, ConfigurationError};
 /// A rate, in commands per second, so high that no node reaches it. It stands for "no limit".
 const UNLIMITED: u64 = 1_000_000;
 
-const TOTAL: &str = "admission.commands_per_second";
-const INSTITUTION: &str = "admission.institution_commands_per_second";
-const CALLER: &str = "admission.caller_commands_per_second";
+const TOTAL_RATE_KEY: &str = "admission.commands_per_second";
+const INSTITUTION_RATE_KEY: &str = "admission.institution_commands_per_second";
+const CALLER_RATE_KEY: &str = "admission.caller_commands_per_second";
 
 /// The keys of the limits for one caller, in the order of [`Admission::per_caller`].
-const PER_CALLER: [&str; 5] = [
-    CALLER,
+const PER_CALLER_RATE_KEYS: [&str; 5] = [
+    CALLER_RATE_KEY,
     "admission.anonymous_commands_per_second",
     "admission.citizen_commands_per_second",
     "admission.facility_commands_per_second",
@@ -55,13 +55,13 @@ impl Admission {
         let is_set =
             |key| values.iter().any(|value| value.key == key && value.origin != Origin::Default);
         let default = |rate| if authenticates { rate } else { UNLIMITED };
-        let total = is_set(TOTAL).then_some(self.commands_per_second);
-        let caller = is_set(CALLER).then_some(self.caller_commands_per_second);
+        let total = is_set(TOTAL_RATE_KEY).then_some(self.commands_per_second);
+        let caller = is_set(CALLER_RATE_KEY).then_some(self.caller_commands_per_second);
         let ceiling = total.unwrap_or(UNLIMITED);
         self.loopback = LoopbackRates { total: ceiling, caller: caller.unwrap_or(ceiling) };
 
         let mut resolved = Vec::new();
-        for (key, rate) in PER_CALLER.into_iter().zip(self.per_caller()) {
+        for (key, rate) in PER_CALLER_RATE_KEYS.into_iter().zip(self.per_caller()) {
             if !is_set(key) {
                 *rate = caller.unwrap_or(default(*rate)).min(ceiling);
             }
@@ -69,12 +69,15 @@ impl Admission {
         }
         let highest = resolved.iter().map(|(_, rate)| *rate).max().unwrap_or_default();
         let institution = &mut self.institution_commands_per_second;
-        if !is_set(INSTITUTION) {
+        if !is_set(INSTITUTION_RATE_KEY) {
             *institution = default(*institution).max(highest).min(ceiling);
         }
         let needed = default(self.commands_per_second).max(highest).max(*institution);
         self.commands_per_second = total.unwrap_or(needed.min(ceiling));
-        resolved.extend([(INSTITUTION, *institution), (TOTAL, self.commands_per_second)]);
+        resolved.extend([
+            (INSTITUTION_RATE_KEY, *institution),
+            (TOTAL_RATE_KEY, self.commands_per_second),
+        ]);
 
         for value in values {
             if let Some((_, rate)) = resolved.iter().find(|(key, _)| *key == value.key) {
@@ -86,10 +89,10 @@ impl Admission {
     /// Checks the bounds of the resolved limits.
     pub(crate) fn check_rates(&self) -> Result<(), ConfigurationError> {
         let (total, max) = (self.commands_per_second, u32::MAX.into());
-        check_range(TOTAL, total, 1, max, "1/s")?;
-        for (key, rate) in PER_CALLER.into_iter().zip(self.clone().per_caller()) {
+        check_range(TOTAL_RATE_KEY, total, 1, max, "1/s")?;
+        for (key, rate) in PER_CALLER_RATE_KEYS.into_iter().zip(self.clone().per_caller()) {
             check_range(key, *rate, 1, total, "1/s")?;
         }
-        check_range(INSTITUTION, self.institution_commands_per_second, 1, max, "1/s")
+        check_range(INSTITUTION_RATE_KEY, self.institution_commands_per_second, 1, max, "1/s")
     }
 }

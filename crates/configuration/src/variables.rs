@@ -2,13 +2,13 @@
 
 use super::error::ConfigurationError;
 use super::node::{Node, VARIABLE_PREFIX};
-use super::origin::{keys_of, nearest};
+use super::origin::{keys_of, most_similar_name};
 
 /// The prefix of all of cupo's variables.
 const PREFIX: &str = "CUPO_";
 
 /// The variables that are not part of a node's configuration.
-const COMMON: [&str; 9] = [
+const COMMON_VARIABLES: [&str; 9] = [
     "CUPO_AUTHOR",
     "CUPO_AUTHORITY",
     "CUPO_CERTIFICATE",
@@ -42,7 +42,8 @@ pub fn known_variables() -> Vec<String> {
     let node_variables = keys
         .iter()
         .map(|key| format!("{VARIABLE_PREFIX}{}", key.replace('.', "__").to_ascii_uppercase()));
-    let mut all: Vec<String> = COMMON.map(String::from).into_iter().chain(node_variables).collect();
+    let mut all: Vec<String> =
+        COMMON_VARIABLES.map(String::from).into_iter().chain(node_variables).collect();
     all.sort_unstable();
     all
 }
@@ -67,7 +68,7 @@ pub fn unknown_variables(names: impl Iterator<Item = String>) -> Vec<UnknownVari
     let unknown = names.filter(|name| name.starts_with(PREFIX) && !known.contains(name));
     let mut unknown: Vec<UnknownVariable> = unknown
         .map(|name| {
-            let nearest = nearest(known.iter(), &name.to_ascii_uppercase());
+            let nearest = most_similar_name(known.iter(), &name.to_ascii_uppercase());
             UnknownVariable { name, nearest }
         })
         .collect();

@@ -85,8 +85,8 @@ impl Contexts {
     ///
     /// # Errors
     /// Fails if the file is unreadable, corrupt, or readable by other users.
-    pub fn read() -> Result<Self, LocalError> {
-        match file() {
+    pub fn parse_saved_value() -> Result<Self, LocalError> {
+        match contexts_file_path() {
             Some(file) => Self::read_from(&file),
             None => Ok(Self::default()),
         }
@@ -124,7 +124,8 @@ impl Contexts {
     pub fn update<T, E: From<LocalError>>(
         update: impl FnOnce(&mut Self) -> Result<T, E>,
     ) -> Result<T, E> {
-        let file = file().ok_or_else(|| LocalError::impossible(t!("cli-no-directory-contexts")))?;
+        let file = contexts_file_path()
+            .ok_or_else(|| LocalError::impossible(t!("cli-no-directory-contexts")))?;
         let unwritable = |error| LocalError::Unwritable { file: file.display().to_string(), error };
         let folder = file.parent().unwrap_or(Path::new("."));
         let lock = DirBuilder::new().recursive(true).mode(0o700).create(folder).and_then(|()| {
@@ -175,17 +176,17 @@ impl Contexts {
 impl SavedContext {
     /// Parses the saved author.
     pub fn author(&self) -> Result<Option<Author>, LocalError> {
-        read("author", self.author.as_deref(), values::author)
+        parse_saved_value("author", self.author.as_deref(), values::author)
     }
 
     /// Parses the saved facility.
     pub fn facility(&self) -> Result<Option<Clues>, LocalError> {
-        read("facility", self.facility.as_deref(), values::clues)
+        parse_saved_value("facility", self.facility.as_deref(), values::clues)
     }
 
     /// Parses the saved institution.
     pub fn on_behalf_of(&self) -> Result<Option<String>, LocalError> {
-        read("on_behalf_of", self.on_behalf_of.as_deref(), choices::institution)
+        parse_saved_value("on_behalf_of", self.on_behalf_of.as_deref(), choices::parse_institution)
     }
 
     /// Stores the tokens that a provider returned.
@@ -199,7 +200,7 @@ impl SavedContext {
     }
 
     /// Returns whether the access token has expired or is about to.
-    fn is_stale(&self, now: u64) -> bool {
+    fn token_needs_renewal(&self, now: u64) -> bool {
         let claims = self.token.as_ref().and_then(|token| UnverifiedClaims::read(token.reveal()));
         claims
             .and_then(|claims| claims.expires_at())
@@ -209,10 +210,11 @@ impl SavedContext {
     /// Returns the context with a refreshed token if the current one is about to expire. If the
     /// refresh fails, prints the provider's error as a warning and keeps the old token.
     #[must_use]
-    pub fn renewed(self, requested_name: Option<&str>, now: u64) -> Self {
+    pub fn with_fresh_token(self, requested_name: Option<&str>, now: u64) -> Self {
         let can_renew = |saved: &Self| {
             let provider = saved.provider.as_ref();
-            saved.is_stale(now) && provider.is_some_and(|provider| provider.refresh.is_some())
+            saved.token_needs_renewal(now)
+                && provider.is_some_and(|provider| provider.refresh.is_some())
         };
         if !can_renew(&self) {
             return self;
@@ -241,7 +243,7 @@ impl SavedContext {
 }
 
 /// Parses a saved value, which the user may have edited by hand.
-fn read<T, E: ToString>(
+fn parse_saved_value<T, E: ToString>(
     key: &str,
     text: Option<&str>,
     read: impl Fn(&str) -> Result<T, E>,
@@ -254,7 +256,7 @@ fn read<T, E: ToString>(
 }
 
 /// Returns the path of `cupo/contexts.toml` in the XDG configuration directory.
-fn file() -> Option<PathBuf> {
+fn contexts_file_path() -> Option<PathBuf> {
     let config_home = std::env::var_os("XDG_CONFIG_HOME").map(PathBuf::from);
     let folder = config_home.filter(|folder| folder.is_absolute());
     let folder = folder.or_else(|| std::env::home_dir().map(|home| home.join(".config")))?;

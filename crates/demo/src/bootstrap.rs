@@ -80,7 +80,7 @@ pub async fn wait_for_server(
 ) -> Result<GetStatusResponse, DemoError> {
     let deadline = Instant::now() + READY_TIMEOUT;
     loop {
-        let result = status(channel).await;
+        let result = fetch_status(channel).await;
         match result {
             Ok(status) if !with_leader || (status.leader_id.is_some() && status.ready) => {
                 return Ok(status);
@@ -96,7 +96,7 @@ pub async fn wait_for_server(
 ///
 /// # Errors
 /// Fails if the server does not respond within two seconds.
-pub async fn status(channel: &Channel) -> Result<GetStatusResponse, tonic::Status> {
+pub async fn fetch_status(channel: &Channel) -> Result<GetStatusResponse, tonic::Status> {
     let mut request = tonic::Request::new(GetStatusRequest {});
     request.set_timeout(Duration::from_secs(2));
     Ok(ClusterServiceClient::new(channel.clone()).get_status(request).await?.into_inner())
@@ -179,16 +179,16 @@ pub async fn load_country(
     let mut loaded = LoadedCountry { facilities: names.collect(), ..LoadedCountry::default() };
     let mut rng = SeededRng::new(country.seed, u64::from(u32::MAX));
     for batch in establishments.chunks(BATCH_ROWS) {
-        publish(&mut feed, batch, now, &mut loaded).await?;
+        publish_agendas(&mut feed, batch, now, &mut loaded).await?;
         bar.inc(u64::try_from(batch.len()).unwrap_or(0));
-        report(&mut feed, batch, now, &mut rng, &mut loaded).await?;
+        report_wards(&mut feed, batch, now, &mut rng, &mut loaded).await?;
         bar.inc(u64::try_from(batch.len()).unwrap_or(0));
     }
     bar.finish_and_clear();
     Ok(loaded)
 }
 
-async fn publish(
+async fn publish_agendas(
     feed: &mut Feed,
     batch: &[Establishment],
     now: Moment,
@@ -201,7 +201,7 @@ async fn publish(
         // booked.
         let first = establishment
             .zone
-            .local(now)
+            .to_local(now)
             .date
             .plus_days(1)
             .ok_or(calendar::PatternError::OutOfRange)?;
@@ -230,7 +230,7 @@ async fn publish(
     Ok(())
 }
 
-async fn report(
+async fn report_wards(
     feed: &mut Feed,
     batch: &[Establishment],
     now: Moment,
@@ -250,7 +250,7 @@ async fn report(
             // Use the current time in seconds as the report's sequence number, so that it is higher
             // than those sent by an earlier demo run in the same data directory.
             simulated.resume(now.seconds(), 0);
-            items.push(Item::Report(report_message(&name, incarnation, &simulated.count())));
+            items.push(Item::Report(report_message(&name, incarnation, &simulated.take_census())));
             let facility = format!("facilities/{}", establishment.record.clues);
             loaded.wards.push(Ward { facility, service: name, simulated, beds });
         }
@@ -294,6 +294,6 @@ fn check_outcomes(outcomes: &[Outcome], expected: &[ErrorReason]) -> Result<(), 
 ///
 /// # Errors
 /// Fails if an address is invalid.
-pub fn session(addresses: &[String]) -> Result<Session, ClientError> {
+pub fn new_session(addresses: &[String]) -> Result<Session, ClientError> {
     Session::from_addresses(addresses.to_vec(), Duration::from_secs(30), uuid::Uuid::now_v7())
 }

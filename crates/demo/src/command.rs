@@ -1,6 +1,6 @@
 //! Runs `cupo demo`.
 
-use super::bootstrap::{LoadedCountry, bootstrap_cluster, load_country, session, status};
+use super::bootstrap::{LoadedCountry, bootstrap_cluster, fetch_status, load_country, new_session};
 use super::check::{Capacities, Violation, find_violations, read_commitments};
 use super::connections::Connections;
 use super::counters::Counters;
@@ -52,13 +52,23 @@ const KILL_INTERVAL_MIN: Duration = Duration::from_secs(10);
 const RECOVERY_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Ward behaviour in a normal demo, with walk-ins and discharges.
-const DEMO_WARD_RATES: WardRates =
-    WardRates { set_bed_aside_rate: 60, arrive: 10, leave: 6, clean: 30, walk_in: 5 };
+const DEMO_WARD_RATES: WardRates = WardRates {
+    set_bed_aside_rate: 60,
+    arrival_rate: 10,
+    discharge_rate: 6,
+    cleaning_rate: 30,
+    walk_in_rate: 5,
+};
 
 /// Ward behaviour with `--check`: no walk-ins and no discharges, so that each ward's capacity stays
 /// fixed and can be compared with its live commitments.
-const CHECK_WARD_RATES: WardRates =
-    WardRates { set_bed_aside_rate: 60, arrive: 10, leave: 0, clean: 30, walk_in: 0 };
+const CHECK_WARD_RATES: WardRates = WardRates {
+    set_bed_aside_rate: 60,
+    arrival_rate: 10,
+    discharge_rate: 0,
+    cleaning_rate: 30,
+    walk_in_rate: 0,
+};
 
 /// Runs the demo until its duration elapses or it receives Ctrl-C, SIGTERM or SIGHUP.
 ///
@@ -125,14 +135,14 @@ impl DemoRun<'_> {
     ) -> Result<Exit, DemoError> {
         let mut screen = Screen::new(self.language);
         let addresses = self.servers.addresses();
-        let desk_session = Arc::new(session(&addresses)?);
+        let desk_session = Arc::new(new_session(&addresses)?);
         bootstrap_cluster(&self.connections, &addresses).await?;
         let country = SyntheticCountry { seed: self.demo.seed, facilities: self.demo.facilities };
         let loaded = load_country(&desk_session, &self.connections, country, now).await?;
         install_immediate_policy(&self.connections).await?;
         let visitor = register_with_consent(&desk_session).await?;
         let manual_facility = self.issue_logins(&desk_session, &loaded).await?;
-        screen.print(self.welcome(&loaded, Uuid::from_bytes(visitor)));
+        screen.print(self.welcome_text(&loaded, Uuid::from_bytes(visitor)));
         let counters = Arc::new(Counters::default());
         let history = Arc::new(History::default());
         let stop = CancellationToken::new();
@@ -177,13 +187,13 @@ impl DemoRun<'_> {
         let facility = intensive.or(loaded.wards.first()).map_or("", |ward| &ward.facility);
         let person =
             NonZeroU128::new(u128::from_be_bytes(register_citizen(session).await?)).map(PersonId);
-        self.logins.issue_tokens(Clues::parse(wire::names::code(facility)).ok(), person)?;
+        self.logins.issue_tokens(Clues::parse(wire::names::last_segment(facility)).ok(), person)?;
         Ok(facility.to_owned())
     }
 
     /// Returns the welcome text, with commands to try in another terminal. `visitor` is a patient
     /// who has given consent.
-    fn welcome(&self, loaded: &LoadedCountry, visitor: Uuid) -> Texts<String> {
+    fn welcome_text(&self, loaded: &LoadedCountry, visitor: Uuid) -> Texts<String> {
         let file = self.layout.cluster_file().display().to_string();
         let pids: Vec<String> = self
             .servers
@@ -193,7 +203,7 @@ impl DemoRun<'_> {
             .collect();
         let (pids, facilities) = (pids.join(" "), self.demo.facilities);
         let beds: u32 = loaded.wards.iter().map(|ward| ward.beds).sum();
-        let slots: u64 = loaded.agendas.iter().map(|a| u64::from(a.shape.slots())).sum();
+        let slots: u64 = loaded.agendas.iter().map(|a| u64::from(a.shape.slot_count())).sum();
         // Use the binary's path as the user invoked it, so that the suggested commands also work
         // when pasted into another terminal.
         let cupo = std::env::args().next().unwrap_or_else(|| "cupo".to_owned());
@@ -253,7 +263,7 @@ impl DemoRun<'_> {
             dashboard.interval = last.elapsed();
             last = Instant::now();
             if round.is_multiple_of(REDRAWS_PER_BED_COUNT) {
-                dashboard.free = self.free_beds().await.unwrap_or(dashboard.free);
+                dashboard.free_beds = self.free_beds().await.unwrap_or(dashboard.free_beds);
             }
             screen.draw(&dashboard)?;
             let remaining = duration.map(|total| total.saturating_sub(started.elapsed()));
@@ -263,7 +273,7 @@ impl DemoRun<'_> {
             if self.demo.check
                 && in_time
                 && killed.elapsed() >= kill_every
-                && let Some(leader) = dashboard.leader
+                && let Some(leader) = dashboard.leader_text
             {
                 killed = Instant::now();
                 screen.print(t!("demo-killing-leader-node-kill", leader));
@@ -276,7 +286,7 @@ impl DemoRun<'_> {
     /// Returns the status of the first server that knows a leader.
     async fn cluster_status(&self) -> Option<GetStatusResponse> {
         for server_index in 0..self.servers.states().len() {
-            if let Ok(status) = status(&self.connections.channel(server_index)).await
+            if let Ok(status) = fetch_status(&self.connections.channel(server_index)).await
                 && status.leader_id.is_some()
             {
                 return Some(status);
@@ -320,7 +330,7 @@ impl DemoRun<'_> {
         };
         let booked = count(|outcome| matches!(outcome, Outcome::Booked { .. }));
         let unknown = count(|outcome| matches!(outcome, Outcome::Unknown));
-        let starts: u32 = self.servers.states().iter().map(|(_, state)| state.starts).sum();
+        let starts: u32 = self.servers.states().iter().map(|(_, state)| state.start_count).sum();
         let kills = u64::from(starts).saturating_sub(u64::try_from(nodes).unwrap_or(0));
         let requests = outcomes.len();
         screen.print(t!(
@@ -342,7 +352,7 @@ impl DemoRun<'_> {
         let deadline = Instant::now() + RECOVERY_TIMEOUT;
         for server_index in 0..self.servers.states().len() {
             loop {
-                match status(&self.connections.channel(server_index)).await {
+                match fetch_status(&self.connections.channel(server_index)).await {
                     Ok(status) if status.ready && status.leader_id.is_some() => break,
                     _ if Instant::now() < deadline => tokio::time::sleep(REDRAW_INTERVAL / 4).await,
                     Ok(_) => return Err(DemoError::NoLeader { timeout: RECOVERY_TIMEOUT }),

@@ -14,7 +14,7 @@ pub struct Counters {
     booked: AtomicU64,
     rejected: AtomicU64,
     failed: AtomicU64,
-    reported: AtomicU64,
+    reported_items: AtomicU64,
     latency: Mutex<Histogram<u64>>,
 }
 
@@ -44,7 +44,7 @@ impl Default for Counters {
             booked: AtomicU64::new(0),
             rejected: AtomicU64::new(0),
             failed: AtomicU64::new(0),
-            reported: AtomicU64::new(0),
+            reported_items: AtomicU64::new(0),
             latency: Mutex::new(latency),
         }
     }
@@ -72,8 +72,8 @@ impl Counters {
 
     /// Records that the cluster applied `count` items from a facility's capacity stream, such as
     /// bed reports and patient arrivals.
-    pub fn reported(&self, count: usize) {
-        self.reported.fetch_add(u64::try_from(count).unwrap_or(0), Ordering::Relaxed);
+    pub fn reported_items(&self, count: usize) {
+        self.reported_items.fetch_add(u64::try_from(count).unwrap_or(0), Ordering::Relaxed);
     }
 
     /// Returns the current counters and resets the latency histogram.
@@ -83,7 +83,7 @@ impl Counters {
             booked: self.booked.load(Ordering::Relaxed),
             rejected: self.rejected.load(Ordering::Relaxed),
             failed: self.failed.load(Ordering::Relaxed),
-            reported: self.reported.load(Ordering::Relaxed),
+            reported: self.reported_items.load(Ordering::Relaxed),
             p50_micros: latency.value_at_quantile(0.5),
             p99_micros: latency.value_at_quantile(0.99),
         };
@@ -104,7 +104,7 @@ mod tests {
         }
         counters.rejected();
         counters.failed();
-        counters.reported(7);
+        counters.reported_items(7);
         let first = counters.snapshot();
         assert_eq!((first.booked, first.rejected, first.failed, first.reported), (100, 1, 1, 7));
         assert!((49_000..52_000).contains(&first.p50_micros), "{first:?}");

@@ -4,7 +4,7 @@
 
 use super::counters::Counters;
 use super::history::{History, Outcome, Person};
-use super::people::{DESK, register_with_consent};
+use super::people::{DESK_AUTHOR, register_with_consent};
 use bytes::Bytes;
 use client::{ClientError, Session, call, is_final};
 use geography::STATES;
@@ -30,7 +30,7 @@ use wire::v1::{
 const IN_FLIGHT_MAX: usize = 512;
 
 /// Number of candidates requested from a search and passed to the booking, in order.
-const CANDIDATES: i32 = 8;
+const CANDIDATES_PER_SEARCH: i32 = 8;
 
 /// Maximum number of attempts before a request counts as failed.
 const ATTEMPTS_MAX: usize = 6;
@@ -49,7 +49,7 @@ pub struct Desks {
     session: Arc<Session>,
     counters: Arc<Counters>,
     history: Arc<History>,
-    live: Arc<Mutex<VecDeque<LiveBooking>>>,
+    live_bookings: Arc<Mutex<VecDeque<LiveBooking>>>,
     live_max: usize,
 }
 
@@ -70,8 +70,8 @@ impl Desks {
         rate: u32,
     ) -> Self {
         let live_max = usize::try_from(rate * LIVE_SECONDS).unwrap_or(usize::MAX);
-        let live = Arc::new(Mutex::new(VecDeque::new()));
-        Self { session, counters, history, live, live_max }
+        let live_bookings = Arc::new(Mutex::new(VecDeque::new()));
+        Self { session, counters, history, live_bookings, live_max }
     }
 
     /// Sends `rate` requests per second until `stop` is cancelled, then waits for those in flight.
@@ -94,7 +94,7 @@ impl Desks {
                 credit -= ticks;
                 let Ok(permit) = Arc::clone(&permits).try_acquire_owned() else { break };
                 let patient_request = PatientRequest::generate(&mut rng);
-                let desk = self.desk();
+                let desk = self.new_desk();
                 in_flight.spawn(async move {
                     desk.serve(patient_request).await;
                     drop(permit);
@@ -104,12 +104,12 @@ impl Desks {
         while in_flight.join_next().await.is_some() {}
     }
 
-    fn desk(&self) -> Desk {
+    fn new_desk(&self) -> Desk {
         Desk {
             session: Arc::clone(&self.session),
             counters: Arc::clone(&self.counters),
             history: Arc::clone(&self.history),
-            live: Arc::clone(&self.live),
+            live_bookings: Arc::clone(&self.live_bookings),
             live_max: self.live_max,
         }
     }
@@ -125,12 +125,13 @@ struct PatientRequest {
 
 impl PatientRequest {
     fn generate(rng: &mut SeededRng) -> Self {
-        let state = rng.weighted(STATES.iter().map(|state| state.population_thousands));
-        let town = rng.weighted(STATES[state].towns.iter().map(|town| town.population_thousands));
+        let state = rng.weighted_index(STATES.iter().map(|state| state.population_thousands));
+        let town =
+            rng.weighted_index(STATES[state].towns.iter().map(|town| town.population_thousands));
         let town = &STATES[state].towns[town];
         let near = Position {
-            latitude: f64::from(town.north_e2) / 100.0,
-            longitude: -f64::from(town.west_e2) / 100.0,
+            latitude: f64::from(town.north_centidegrees) / 100.0,
+            longitude: -f64::from(town.west_centidegrees) / 100.0,
         };
         let slot =
             |specialty: Specialty| SlotNeed { specialty: specialty.into(), ..SlotNeed::default() };
@@ -150,7 +151,7 @@ impl PatientRequest {
             _ => Kind::Teleconsultation(slot(Specialty::FamilyMedicine)),
         };
         let need = Need { kind: Some(kind), near: Some(near), ..Need::default() };
-        Self { need, hold_first: rng.percent(40) }
+        Self { need, hold_first: rng.percent_chance(40) }
     }
 }
 
@@ -160,7 +161,7 @@ struct Desk {
     session: Arc<Session>,
     counters: Arc<Counters>,
     history: Arc<History>,
-    live: Arc<Mutex<VecDeque<LiveBooking>>>,
+    live_bookings: Arc<Mutex<VecDeque<LiveBooking>>>,
     live_max: usize,
 }
 
@@ -196,7 +197,7 @@ impl Desk {
     async fn search(&self, need: Need) -> Option<Vec<Leg>> {
         let request = SearchPlacesRequest {
             need: Some(need),
-            limit: CANDIDATES,
+            limit: CANDIDATES_PER_SEARCH,
             view: CandidateView::Basic.into(),
             ..SearchPlacesRequest::default()
         };
@@ -219,7 +220,7 @@ impl Desk {
         let request = BookRequest {
             legs: items,
             person: Bytes::copy_from_slice(&person),
-            author: Some(DESK),
+            author: Some(DESK_AUTHOR),
             request_id: Uuid::now_v7().to_string(),
             ..BookRequest::default()
         };
@@ -234,7 +235,7 @@ impl Desk {
         let request = CreateHoldRequest {
             legs: items,
             person: Bytes::copy_from_slice(&person),
-            author: Some(DESK),
+            author: Some(DESK_AUTHOR),
             request_id: Uuid::now_v7().to_string(),
             ..CreateHoldRequest::default()
         };
@@ -245,7 +246,7 @@ impl Desk {
         let request = ConfirmHoldRequest {
             name,
             fencing: granted.fencing,
-            author: Some(DESK),
+            author: Some(DESK_AUTHOR),
             request_id: Uuid::now_v7().to_string(),
             ..ConfirmHoldRequest::default()
         };
@@ -257,7 +258,7 @@ impl Desk {
     /// Records a live booking, and cancels the oldest one if there are too many.
     async fn track(&self, booking: LiveBooking) {
         let oldest = {
-            let mut live = self.live.lock().await;
+            let mut live = self.live_bookings.lock().await;
             live.push_back(booking);
             if live.len() > self.live_max { live.pop_front() } else { None }
         };
@@ -265,7 +266,7 @@ impl Desk {
         self.history.record(person, Outcome::Cancelled { id, confirmed: false });
         let request = CancelBookingRequest {
             name: format!("bookings/{id}"),
-            author: Some(DESK),
+            author: Some(DESK_AUTHOR),
             request_id: Uuid::now_v7().to_string(),
             ..CancelBookingRequest::default()
         };

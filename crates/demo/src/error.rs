@@ -15,7 +15,7 @@ pub enum DemoError {
     Io(#[from] io::Error),
     /// Another demo, or its servers, are using the directory.
     #[error("{directory} is in use")]
-    Busy {
+    DirectoryInUse {
         /// The directory.
         directory: String,
         /// The other demo's process ID, or `None` if only its servers are still running.
@@ -26,7 +26,7 @@ pub enum DemoError {
     Client(#[from] ClientError),
     /// An address is invalid.
     #[error(transparent)]
-    Address(#[from] tonic::transport::Error),
+    InvalidAddress(#[from] tonic::transport::Error),
     /// A server does not respond.
     #[error("a server does not respond: {}", .0.message())]
     Unreachable(Box<tonic::Status>),
@@ -44,7 +44,7 @@ pub enum DemoError {
     },
     /// A weekly schedule cannot be expanded into slots.
     #[error(transparent)]
-    Pattern(#[from] calendar::PatternError),
+    InvalidSchedule(#[from] calendar::PatternError),
 }
 
 impl From<tonic::Status> for DemoError {
@@ -58,8 +58,8 @@ impl Explain for DemoError {
         if let Self::Client(error) = self {
             return error.explain();
         }
-        if let Self::Busy { directory, process } = self {
-            return busy(directory, *process);
+        if let Self::DirectoryInUse { directory, process } = self {
+            return explain_directory_in_use(directory, *process);
         }
         let cause = match self {
             Self::Io(error) => i18n::io_error(error),
@@ -78,7 +78,7 @@ impl Explain for DemoError {
     }
 }
 
-fn busy(directory: &str, process: Option<u32>) -> Explanation {
+fn explain_directory_in_use(directory: &str, process: Option<u32>) -> Explanation {
     let cause = match process {
         Some(process) => t!("demo-another-demo-using-pid", process),
         None => t!("demo-servers-killed-demo-still").into(),

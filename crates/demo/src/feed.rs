@@ -41,7 +41,7 @@ pub struct Feed {
     stream_id: Uuid,
     server_index: usize,
     sequence: u64,
-    open: Option<OpenStream>,
+    open_stream: Option<OpenStream>,
 }
 
 #[derive(Debug)]
@@ -55,7 +55,13 @@ impl Feed {
     /// Creates a feed. The stream is opened on first use.
     #[must_use]
     pub fn new(connections: Connections) -> Self {
-        Self { connections, stream_id: Uuid::now_v7(), server_index: 0, sequence: 0, open: None }
+        Self {
+            connections,
+            stream_id: Uuid::now_v7(),
+            server_index: 0,
+            sequence: 0,
+            open_stream: None,
+        }
     }
 
     /// Returns the cluster's incarnation, which every report must include.
@@ -87,7 +93,7 @@ impl Feed {
         while !pending.is_empty() {
             let before = pending.len();
             if let Err(status) = self.exchange(&mut pending, &mut outcomes).await {
-                self.open = None;
+                self.open_stream = None;
                 tries = if pending.len() < before { 0 } else { tries };
                 self.fail_over(&mut tries, status).await?;
             }
@@ -115,7 +121,9 @@ impl Feed {
                     .map_err(|_| Status::cancelled("the stream ended"))?;
                 sent += count;
             }
-            let Some(Message::Outcomes(response)) = next(&mut open.responses).await?.message else {
+            let Some(Message::Outcomes(response)) =
+                next_response(&mut open.responses).await?.message
+            else {
                 continue;
             };
             let finished =
@@ -135,11 +143,11 @@ impl Feed {
     }
 
     async fn ensure_open(&mut self) -> Result<&mut OpenStream, Status> {
-        let open = match self.open.take() {
+        let open = match self.open_stream.take() {
             Some(open) => open,
             None => open(&self.connections, self.server_index, self.stream_id).await?,
         };
-        Ok(self.open.insert(open))
+        Ok(self.open_stream.insert(open))
     }
 
     /// Pauses and switches to the next server, or fails after too many attempts.
@@ -167,7 +175,7 @@ async fn open(
     let timed_out = |_| Status::deadline_exceeded("no response");
     let response = tokio::time::timeout(RESPONSE_TIMEOUT, opening).await.map_err(timed_out)??;
     let mut responses = response.into_inner();
-    match next(&mut responses).await?.message {
+    match next_response(&mut responses).await?.message {
         Some(Message::Opened(StreamOpened { incarnation, .. })) => {
             Ok(OpenStream { requests, responses, incarnation })
         }
@@ -175,7 +183,7 @@ async fn open(
     }
 }
 
-async fn next(
+async fn next_response(
     responses: &mut Streaming<StreamCapacityResponse>,
 ) -> Result<StreamCapacityResponse, Status> {
     match tokio::time::timeout(RESPONSE_TIMEOUT, responses.next()).await {

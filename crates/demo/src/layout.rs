@@ -10,10 +10,10 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 
 /// The project's example cluster file.
-const CLUSTER: &str = include_str!("../../../cluster/three/cluster.toml");
+const EXAMPLE_CLUSTER_FILE: &str = include_str!("../../../cluster/three/cluster.toml");
 
 /// The example node files.
-const NODES: [&str; 3] = [
+const EXAMPLE_NODE_FILES: [&str; 3] = [
     include_str!("../../../cluster/three/node-1.toml"),
     include_str!("../../../cluster/three/node-2.toml"),
     include_str!("../../../cluster/three/node-3.toml"),
@@ -30,10 +30,10 @@ const PEER_OFFSET: u16 = 100;
 const PORT_FALLBACK: u16 = 17_401;
 
 /// Number of fallback ports to try.
-const STEPS_MAX: u16 = 200;
+const FALLBACK_PORTS_MAX: u16 = 200;
 
 /// The file of identity keys, which turn personal identifiers into tokens.
-const KEYS: &str = "identity.toml";
+const IDENTITY_KEYS_FILE: &str = "identity.toml";
 
 /// The files and directories of three servers.
 #[derive(Debug)]
@@ -69,11 +69,11 @@ impl Layout {
         let data = |number: u64| directory.join(format!("node-{number}"));
         let lock = DemoLock::acquire(&directory, &[data(1), data(2), data(3)])?;
         let first = free_ports()?;
-        fs::write(directory.join("cluster.toml"), with_ports(CLUSTER, first))?;
-        let keys = directory.join(KEYS);
+        fs::write(directory.join("cluster.toml"), with_ports(EXAMPLE_CLUSTER_FILE, first))?;
+        let keys = directory.join(IDENTITY_KEYS_FILE);
         write_keys(&keys)?;
         let mut nodes = Vec::new();
-        for (number, text) in (1..).zip(NODES) {
+        for (number, text) in (1..).zip(EXAMPLE_NODE_FILES) {
             let config = directory.join(format!("node-{number}.toml"));
             let data = data(number);
             fs::create_dir_all(&data)?;
@@ -120,8 +120,8 @@ impl Layout {
             }
         }
         fs::remove_file(self.cluster_file())?;
-        fs::remove_file(self.directory.join(KEYS))?;
-        let logins = self.logins();
+        fs::remove_file(self.directory.join(IDENTITY_KEYS_FILE))?;
+        let logins = self.logins_directory();
         if logins.exists() {
             fs::remove_dir_all(logins)?;
         }
@@ -160,13 +160,14 @@ fn free_ports() -> io::Result<u16> {
     let free = |port: u16| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).is_ok();
     let all_free =
         |first: &u16| (0..3).all(|nth| free(first + nth) && free(first + PEER_OFFSET + nth));
-    let others = (0..STEPS_MAX).map(|step| PORT_FALLBACK + step * 10);
+    let others = (0..FALLBACK_PORTS_MAX).map(|step| PORT_FALLBACK + step * 10);
     std::iter::once(PORT_FIRST).chain(others).find(all_free).ok_or_else(|| {
         io::Error::new(io::ErrorKind::AddrInUse, "no three consecutive ports are free on 127.0.0.1")
     })
 }
 
-const _: () = assert!(PORT_FALLBACK as u32 + STEPS_MAX as u32 * 10 + 103 < u16::MAX as u32);
+const _: () =
+    assert!(PORT_FALLBACK as u32 + FALLBACK_PORTS_MAX as u32 * 10 + 103 < u16::MAX as u32);
 
 #[cfg(test)]
 mod tests {
@@ -218,7 +219,7 @@ mod tests {
         let config_text = std::process::id();
         assert!(
             matches!(
-                error, DemoError::Busy { process: Some(process), .. } if process == config_text
+                error, DemoError::DirectoryInUse { process: Some(process), .. } if process == config_text
             ),
             "{error}"
         );
@@ -230,7 +231,7 @@ mod tests {
         let server = store::identity::DirectoryLock::acquire(&node)
             .expect("the data directory is not locked");
         let error = Layout::create(directory.path()).expect_err("the directory is in use");
-        assert!(matches!(error, DemoError::Busy { process: None, .. }), "{error}");
+        assert!(matches!(error, DemoError::DirectoryInUse { process: None, .. }), "{error}");
         drop(server);
         Layout::create(directory.path()).expect("the directory is no longer in use");
     }

@@ -24,7 +24,7 @@ impl DemoLock {
     /// # Errors
     /// Fails if the directory is in use, or on an I/O error.
     pub fn acquire(directory: &Path, nodes: &[PathBuf]) -> Result<Self, DemoError> {
-        let busy = |process: Option<u32>| DemoError::Busy {
+        let busy = |process: Option<u32>| DemoError::DirectoryInUse {
             directory: directory.display().to_string(),
             process,
         };

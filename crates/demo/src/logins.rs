@@ -26,7 +26,7 @@ const VALIDITY_DAYS: u16 = 365;
 const DIRECTORY: &str = "logins";
 
 /// The file that lists the trusted token issuers.
-const CALLERS: &str = "callers.toml";
+const TOKEN_ISSUERS_FILE: &str = "callers.toml";
 
 /// The credentials of a demo.
 #[derive(Debug)]
@@ -42,7 +42,7 @@ impl Logins {
     /// # Errors
     /// Returns any I/O error.
     pub fn create(layout: &Layout) -> Result<Self, DemoError> {
-        let directory = layout.logins();
+        let directory = layout.logins_directory();
         if directory.exists() {
             fs::remove_dir_all(&directory)?;
         }
@@ -53,7 +53,7 @@ impl Logins {
         write_private(&directory.join("token-keys.toml"), &issuer.to_text())?;
         let published = directory.join("token-keys.json");
         write_private(&published, &issuer.public_keys())?;
-        let callers = directory.join(CALLERS);
+        let callers = directory.join(TOKEN_ISSUERS_FILE);
         let name = issuer.name();
         let issuers = format!("[[issuer]]\nissuer = \"{name}\"\nkeys = {published:?}\n");
         write_private(&callers, &format!("trust_loopback = true\n\n{issuers}"))?;
@@ -69,7 +69,7 @@ impl Logins {
                  key = {:?}\nauthorities = {:?}\nrevoked = {:?}\n",
                 issued.file,
                 issued.file.with_extension("key"),
-                authority.file(),
+                authority.certificate_file(),
                 authority.revoked_file(),
             );
             fs::write(&node.config, config_text)?;
@@ -91,7 +91,7 @@ impl Logins {
         // Two authors with the same principal number are the same person even if their roles
         // differ, so give each role its own number.
         let author = |role| Author { principal: role as u64, role };
-        let citizen = person.map_or(author(Role::Citizen), CitizenSignIn::author);
+        let citizen = person.map_or(author(Role::Citizen), CitizenSignIn::citizen_author);
         for (name, author, facility, person) in [
             ("desk", author(Role::Desk), facility, None),
             ("ward", author(Role::Facility), facility, None),
@@ -134,7 +134,7 @@ impl Logins {
 
 impl Layout {
     /// Returns the directory of certificates and tokens.
-    pub(crate) fn logins(&self) -> PathBuf {
+    pub(crate) fn logins_directory(&self) -> PathBuf {
         self.cluster_file().with_file_name(DIRECTORY)
     }
 }

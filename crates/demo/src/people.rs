@@ -20,7 +20,7 @@ use wire::v1::policy_service_client::PolicyServiceClient;
 pub const OPERATOR: v1::Author = v1::Author { principal: 1, role: v1::Role::Operator as i32 };
 
 /// The author of the demo's bookings. A booking can be cancelled only by the author who made it.
-pub const DESK: v1::Author = v1::Author { principal: 1, role: v1::Role::Desk as i32 };
+pub const DESK_AUTHOR: v1::Author = v1::Author { principal: 1, role: v1::Role::Desk as i32 };
 
 /// Expiry of the consents: 1 January 2100.
 const CONSENT_EXPIRY: Timestamp = Timestamp { seconds: 4_102_444_800, nanos: 0 };
@@ -85,7 +85,7 @@ async fn register(
 ) -> Result<Person, ClientError> {
     let register = v1::RegisterPersonRequest {
         person: Some(v1::PersonReference { person: Some(person), ..Default::default() }),
-        author: Some(DESK),
+        author: Some(DESK_AUTHOR),
         request_id: Uuid::now_v7().to_string(),
         ..Default::default()
     };
@@ -96,7 +96,7 @@ async fn register(
 }
 
 /// The fictitious CURP of the demo's signed-in citizen.
-const CITIZEN: &str = "XEXA400101HDFBBB01";
+const CITIZEN_CURP: &str = "XEXA400101HDFBBB01";
 
 /// Returns a sample CURP for the citizen's child, who is 6 to 15 years old on `today`. The CURP
 /// changes only once a decade, so a demo restarted on existing data finds the same child.
@@ -116,22 +116,22 @@ pub async fn register_citizen(session: &Session) -> Result<Person, ClientError> 
     let curp = |curp: &str| v1::person_reference::Person::Curp(curp.to_owned());
     let by_curp =
         |text: &str| Some(v1::PersonReference { person: Some(curp(text)), ..Default::default() });
-    let child = child_curp(Zone::CAPITAL.local(output::tables::now()).date);
-    let number = register(session, curp(CITIZEN)).await?;
+    let child = child_curp(Zone::MEXICO_CITY.to_local(output::tables::now()).date);
+    let number = register(session, curp(CITIZEN_CURP)).await?;
     register(session, curp(&child)).await?;
     let parent = v1::AddRepresentativeRequest {
         person: by_curp(&child),
-        representative: by_curp(CITIZEN),
+        representative: by_curp(CITIZEN_CURP),
         kind: v1::RepresentationKind::Parent.into(),
-        author: Some(DESK),
+        author: Some(DESK_AUTHOR),
         request_id: Uuid::now_v7().to_string(),
         ..Default::default()
     };
     let added = session.send(call!(PeopleServiceClient::add_representative, parent));
     let issue = v1::ChangeCredentialRequest {
-        person: by_curp(CITIZEN),
+        person: by_curp(CITIZEN_CURP),
         change: v1::change_credential_request::Change::Issue.into(),
-        author: Some(DESK),
+        author: Some(DESK_AUTHOR),
         request_id: Uuid::now_v7().to_string(),
         ..Default::default()
     };
@@ -159,7 +159,7 @@ pub fn consent_request(person: Bytes) -> v1::GrantConsentRequest {
             ..Default::default()
         }),
         given: Some(v1::Utterance { channel: v1::Channel::Counter.into(), witness: Some(1) }),
-        author: Some(DESK),
+        author: Some(DESK_AUTHOR),
         request_id: Uuid::now_v7().to_string(),
         ..Default::default()
     }
@@ -173,7 +173,7 @@ mod tests {
     fn the_sample_child_is_a_minor_in_any_year() {
         for year in 2026..2100 {
             let today = LocalDate::new(year, 12, 31).expect("a date");
-            let born = Curp::parse(&child_curp(today)).expect("a valid CURP").birth();
+            let born = Curp::parse(&child_curp(today)).expect("a valid CURP").birth_date();
             let age = (identity::Day::parse(&today.to_string()).expect("a date").0 - born.0) / 366;
             assert!((6..=15).contains(&age), "{age} years old in {year}");
         }

@@ -18,7 +18,7 @@ use wire::v1::{GetSchedulesRequest, PublishScheduleRequest, Quotas, Shift};
 
 /// Pause between publishing one clinic's schedules and the next's, which leaves CPU for the
 /// simulated booking desks on a small machine.
-const PAUSE: std::time::Duration = std::time::Duration::from_millis(20);
+const PAUSE_BETWEEN_CLINICS: std::time::Duration = std::time::Duration::from_millis(20);
 
 /// Quotas that reserve three slots of each shift: for a walk-in, a first visit and a follow-up. No
 /// slots are reserved for the desk or app channel, so a desk can book any slot that an anonymous
@@ -37,7 +37,7 @@ pub async fn publish(
     all.sort_by_key(|clinic| clinic.record.clues.state() != "OC");
     for clinic in all {
         match stop.run_until_cancelled(publish_clinic(&session, &clinic, loaded_at)).await {
-            Some(Ok(())) => tokio::time::sleep(PAUSE).await,
+            Some(Ok(())) => tokio::time::sleep(PAUSE_BETWEEN_CLINICS).await,
             // Only log the error, because the clinic keeps its existing slots.
             Some(Err(error)) => {
                 print_stderr(&format!("cupo schedule publish {}: {error}", clinic.record.clues))
@@ -57,7 +57,7 @@ async fn publish_clinic(
     let existing = session.read(call!(CapacityServiceClient::get_schedules, request));
     // Keep schedules that the user or an earlier demo has published.
     let existing = existing.await?.schedules;
-    let mut missing = requests(clinic, loaded_at, AGENDA_DAYS);
+    let mut missing = schedule_requests(clinic, loaded_at, AGENDA_DAYS);
     missing.retain(|request| existing.iter().all(|existing| existing.service != request.service));
     for request in missing {
         session.send(call!(CapacityServiceClient::publish_schedule, request)).await?;
@@ -68,12 +68,12 @@ async fn publish_clinic(
 /// Builds a schedule request for each service of a clinic that was loaded at `loaded_at`, with
 /// slots open `days` days ahead.
 #[must_use]
-pub fn requests(
+pub fn schedule_requests(
     clinic: &Establishment,
     loaded_at: Moment,
     days: u16,
 ) -> Vec<PublishScheduleRequest> {
-    let first = clinic.zone.local(loaded_at).date.plus_days(1).map(|day| day.to_string());
+    let first = clinic.zone.to_local(loaded_at).date.plus_days(1).map(|day| day.to_string());
     let mut services = BTreeMap::<_, Vec<_>>::new();
     for pattern in &clinic.patterns {
         let name = format!("facilities/{}/services/{}", clinic.record.clues, pattern.service);
@@ -82,7 +82,7 @@ pub fn requests(
     }
     let request = |(service, mut shifts): (String, Vec<Shift>)| {
         let mut all = clinic.record.services.iter();
-        let record = all.find(|record| record.code.as_str() == wire::names::code(&service));
+        let record = all.find(|record| record.code.as_str() == wire::names::last_segment(&service));
         let is_remote = record
             .is_some_and(|record| matches!(record.profile.kind, ServiceKind::Teleconsultation(_)));
         for shift in shifts.iter_mut().filter(|_| !is_remote) {

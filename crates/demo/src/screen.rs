@@ -13,7 +13,7 @@ use std::time::Duration;
 #[derive(Clone, Debug, Default)]
 pub struct Dashboard {
     /// The leader's node ID, if known.
-    pub leader: Option<u64>,
+    pub leader_text: Option<u64>,
     /// The newest revision seen.
     pub revision: u64,
     /// The ID and process state of each server.
@@ -25,14 +25,14 @@ pub struct Dashboard {
     /// Time between the two snapshots.
     pub interval: Duration,
     /// Free beds by institution.
-    pub free: BTreeMap<String, u64>,
+    pub free_beds: BTreeMap<String, u64>,
 }
 
 impl Dashboard {
     /// Updates the leader and the revision from a server's status, if one responded. The revision
     /// never decreases, although a server that is catching up reports an older one.
     pub fn update(&mut self, status: Option<(Option<u64>, u64)>) {
-        self.leader = status.and_then(|(leader, _)| leader);
+        self.leader_text = status.and_then(|(leader, _)| leader);
         self.revision = self.revision.max(status.map_or(0, |(_, revision)| revision));
     }
 }
@@ -41,8 +41,8 @@ impl Dashboard {
 #[derive(Debug)]
 pub struct Screen {
     language: Language,
-    terminal: bool,
-    lines: usize,
+    is_terminal: bool,
+    lines_drawn: usize,
     /// The most recent event messages.
     recent_events: Vec<String>,
 }
@@ -54,8 +54,8 @@ impl Screen {
     /// Creates a screen on stdout.
     #[must_use]
     pub fn new(language: Language) -> Self {
-        let terminal = io::stdout().is_terminal();
-        Self { language, terminal, lines: 0, recent_events: Vec::new() }
+        let is_terminal = io::stdout().is_terminal();
+        Self { language, is_terminal, lines_drawn: 0, recent_events: Vec::new() }
     }
 
     /// Prints a message that is not overwritten.
@@ -66,7 +66,7 @@ impl Screen {
     /// Shows a server event.
     pub fn show_event(&mut self, event: &ServerEvent) {
         let text = describe_event(event).into_language(self.language);
-        if !self.terminal {
+        if !self.is_terminal {
             println!("{text}");
             return;
         }
@@ -81,16 +81,16 @@ impl Screen {
     /// Fails if stdout cannot be written.
     pub fn draw(&mut self, dashboard: &Dashboard) -> io::Result<()> {
         let mut out = io::stdout().lock();
-        if !self.terminal {
-            writeln!(out, "{}", line(dashboard).into_language(self.language))?;
+        if !self.is_terminal {
+            writeln!(out, "{}", status_line(dashboard).into_language(self.language))?;
             return out.flush();
         }
         let mut text = String::new();
-        if self.lines > 0 {
+        if self.lines_drawn > 0 {
             // Move the cursor up to the first line of the previous drawing.
-            let _ = write!(text, "\x1b[{}A", self.lines);
+            let _ = write!(text, "\x1b[{}A", self.lines_drawn);
         }
-        let lines = lines(dashboard, self.language);
+        let lines = dashboard_lines(dashboard, self.language);
         let message = self.recent_events.iter().map(|message| format!("  {message}"));
         let all: Vec<String> = lines.into_iter().chain(message).collect();
         for line in &all {
@@ -98,7 +98,7 @@ impl Screen {
             let _ = writeln!(text, "{line}\x1b[K");
         }
         text.push_str("\x1b[J");
-        self.lines = all.len();
+        self.lines_drawn = all.len();
         out.write_all(text.as_bytes())?;
         out.flush()
     }
@@ -115,25 +115,28 @@ fn rates(dashboard: &Dashboard) -> [u64; 2] {
     [rate(counters.booked, previous.booked), rate(counters.reported, previous.reported)]
 }
 
-fn millis(micros: u64) -> String {
+fn format_millis(micros: u64) -> String {
     format!("{}.{} ms", micros / 1_000, micros % 1_000 / 100)
 }
 
-fn leader(dashboard: &Dashboard, language: Language) -> String {
-    match dashboard.leader {
+fn leader_text(dashboard: &Dashboard, language: Language) -> String {
+    match dashboard.leader_text {
         Some(leader) => leader.to_string(),
         None => t!(language, "demo-none").to_owned(),
     }
 }
 
-fn line(dashboard: &Dashboard) -> Texts<String> {
+fn status_line(dashboard: &Dashboard) -> Texts<String> {
     let [booked, reported] = rates(dashboard);
-    let (p50, p99) = (millis(dashboard.counters.p50_micros), millis(dashboard.counters.p99_micros));
-    let free: u64 = dashboard.free.values().sum();
+    let (p50, p99) = (
+        format_millis(dashboard.counters.p50_micros),
+        format_millis(dashboard.counters.p99_micros),
+    );
+    let free: u64 = dashboard.free_beds.values().sum();
     let total = dashboard.counters.booked;
     t!(
         "demo-leader-revision-bookings",
-        leader = Texts::from_fn(|language| leader(dashboard, language)),
+        leader = Texts::from_fn(|language| leader_text(dashboard, language)),
         revision = dashboard.revision,
         booked,
         total,
@@ -144,7 +147,7 @@ fn line(dashboard: &Dashboard) -> Texts<String> {
     )
 }
 
-fn lines(dashboard: &Dashboard, language: Language) -> Vec<String> {
+fn dashboard_lines(dashboard: &Dashboard, language: Language) -> Vec<String> {
     let [booked, reported] = rates(dashboard);
     let Snapshot { rejected, failed, p50_micros, p99_micros, .. } = dashboard.counters;
     let total = dashboard.counters.booked;
@@ -167,14 +170,17 @@ fn lines(dashboard: &Dashboard, language: Language) -> Vec<String> {
             None => format!("{node}: –"),
         })
         .collect();
-    let free: Vec<String> =
-        dashboard.free.iter().map(|(institution, beds)| format!("{institution} {beds}")).collect();
+    let free: Vec<String> = dashboard
+        .free_beds
+        .iter()
+        .map(|(institution, beds)| format!("{institution} {beds}"))
+        .collect();
     vec![
         String::new(),
         format!(
             "  {} {}   {} {}   {}",
             labels[0],
-            leader(dashboard, language),
+            leader_text(dashboard, language),
             labels[1],
             dashboard.revision,
             servers.join("   "),
@@ -182,8 +188,8 @@ fn lines(dashboard: &Dashboard, language: Language) -> Vec<String> {
         format!(
             "  {} {booked}   p50 {}   p99 {}   {reports} {reported}",
             labels[2],
-            millis(p50_micros),
-            millis(p99_micros),
+            format_millis(p50_micros),
+            format_millis(p99_micros),
         ),
         format!("  {} {total}   {} {rejected}   {} {failed}", labels[3], labels[4], labels[5]),
         format!("  {beds}: {}", free.join("   ")),
@@ -213,7 +219,7 @@ mod tests {
         let mut shown = Vec::new();
         for status in [Some((Some(1), 10)), None, Some((Some(2), 7)), Some((None, 12))] {
             dashboard.update(status);
-            shown.push((dashboard.leader, dashboard.revision));
+            shown.push((dashboard.leader_text, dashboard.revision));
         }
         assert_eq!(shown, [(Some(1), 10), (None, 10), (Some(2), 10), (None, 12)]);
     }
@@ -221,18 +227,18 @@ mod tests {
     #[test]
     fn status_is_rendered_in_both_languages() {
         let dashboard = Dashboard {
-            leader: Some(2),
+            leader_text: Some(2),
             revision: 4_711,
             servers: vec![
-                (1, ProcessState { pid: Some(10), starts: 1 }),
-                (2, ProcessState { pid: None, starts: 3 }),
+                (1, ProcessState { pid: Some(10), start_count: 1 }),
+                (2, ProcessState { pid: None, start_count: 3 }),
             ],
             counters: Snapshot { booked: 300, p50_micros: 5_900, ..Snapshot::default() },
             previous: Snapshot { booked: 100, ..Snapshot::default() },
             interval: Duration::from_secs(2),
-            free: BTreeMap::from([("IMB".to_owned(), 12), ("IMS".to_owned(), 30)]),
+            free_beds: BTreeMap::from([("IMB".to_owned(), 12), ("IMS".to_owned(), 30)]),
         };
-        let message = line(&dashboard);
+        let message = status_line(&dashboard);
         assert!(
             message.es.starts_with("líder 2 · revisión 4711 · 100 reservas/s"),
             "{}",
@@ -243,11 +249,11 @@ mod tests {
             "{}",
             message.en
         );
-        let drawn = lines(&dashboard, Language::En).join("\n");
+        let drawn = dashboard_lines(&dashboard, Language::En).join("\n");
         for part in ["leader 2", "1: pid 10", "2: –", "IMB 12   IMS 30", "created 300"] {
             assert!(drawn.contains(part), "{drawn}");
         }
-        let leaderless = Dashboard { leader: None, ..dashboard };
-        assert!(line(&leaderless).es.starts_with("líder ninguno"));
+        let leaderless = Dashboard { leader_text: None, ..dashboard };
+        assert!(status_line(&leaderless).es.starts_with("líder ninguno"));
     }
 }

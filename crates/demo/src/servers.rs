@@ -39,7 +39,7 @@ pub struct ProcessState {
     /// The process ID, or `None` while the server is down.
     pub pid: Option<u32>,
     /// Number of times the server was started.
-    pub starts: u32,
+    pub start_count: u32,
 }
 
 /// A change in a server's process state.
@@ -96,7 +96,8 @@ impl Servers {
                 log: node.log.clone(),
             };
             let child = process.start()?;
-            let (state_sender, state) = watch::channel(ProcessState { pid: child.id(), starts: 1 });
+            let (state_sender, state) =
+                watch::channel(ProcessState { pid: child.id(), start_count: 1 });
             let (commands, command_receiver) = mpsc::channel(8);
             let supervisor = Supervisor {
                 process,
@@ -158,7 +159,7 @@ struct ProcessSpec {
 
 impl ProcessSpec {
     fn start(&self) -> io::Result<Child> {
-        let log = append(&self.log)?;
+        let log = open_log_for_append(&self.log)?;
         self.command()
             .stdin(Stdio::null())
             .stdout(Stdio::from(log.try_clone()?))
@@ -186,7 +187,7 @@ impl ProcessSpec {
     }
 }
 
-fn append(log: &Path) -> io::Result<File> {
+fn open_log_for_append(log: &Path) -> io::Result<File> {
     OpenOptions::new().create(true).append(true).open(log)
 }
 
@@ -244,7 +245,7 @@ impl Supervisor {
                 Ok(child) => {
                     let pid = child.id();
                     self.state_sender.send_modify(|state| {
-                        *state = ProcessState { pid, starts: state.starts + 1 };
+                        *state = ProcessState { pid, start_count: state.start_count + 1 };
                     });
                     let process = pid.unwrap_or_default();
                     let _ = self.events.send(ServerEvent::Restarted { node, process });

@@ -33,7 +33,7 @@ use wire::v1::{
 pub const STREAMS_MAX: usize = 256;
 
 /// Interval between simulation steps of a hospital's wards.
-const ROUND: Duration = Duration::from_millis(2_000);
+const ROUND_INTERVAL: Duration = Duration::from_millis(2_000);
 
 /// Number of rounds without changes after which a hospital sends a heartbeat.
 const HEARTBEAT_ROUNDS: u32 = 15;
@@ -50,7 +50,7 @@ pub struct Hospital {
     stream_id: Uuid,
     sequence: u64,
     revision: Option<u64>,
-    live: BTreeMap<String, BTreeMap<u64, ReceivedCommitment>>,
+    live_commitments: BTreeMap<String, BTreeMap<u64, ReceivedCommitment>>,
     rates: WardRates,
 }
 
@@ -69,7 +69,7 @@ impl Hospital {
             stream_id: Uuid::now_v7(),
             sequence: 0,
             revision: None,
-            live: BTreeMap::new(),
+            live_commitments: BTreeMap::new(),
             rates,
         };
         (0..).zip(hospitals).map(build).take(STREAMS_MAX).collect()
@@ -87,7 +87,7 @@ impl Hospital {
             tokio::select! {
                 () = stop.cancelled() => return,
                 // Whatever ended the stream, resume it at the next server.
-                _ = self.stream(&connections, server_index, &counters) => {}
+                _ = self.run_stream(&connections, server_index, &counters) => {}
             }
             tokio::select! {
                 () = stop.cancelled() => return,
@@ -96,7 +96,7 @@ impl Hospital {
         }
     }
 
-    async fn stream(
+    async fn run_stream(
         &mut self,
         connections: &Connections,
         server_index: usize,
@@ -116,7 +116,7 @@ impl Hospital {
         let mut idle_rounds = 0;
         // Start after a random delay, so that the hospitals do not all run their rounds at once.
         let offset = Duration::from_millis(u64::from(self.rng.below(2_000)));
-        let mut rounds = tokio::time::interval_at(Instant::now() + offset, ROUND);
+        let mut rounds = tokio::time::interval_at(Instant::now() + offset, ROUND_INTERVAL);
         loop {
             tokio::select! {
                 response = responses.next() => {
@@ -125,7 +125,7 @@ impl Hospital {
                 }
                 _ = rounds.tick() => {
                     let Some(incarnation) = incarnation else { continue };
-                    let items = self.round(incarnation, &mut idle_rounds);
+                    let items = self.advance_round(incarnation, &mut idle_rounds);
                     if !items.is_empty() {
                         let message = StreamCapacityRequest { items, ..Default::default() };
                         let closed = |_| Status::unavailable("the stream ended");
@@ -155,7 +155,7 @@ impl Hospital {
             Some(Message::Outcomes(batch)) => {
                 let reasons = batch.outcomes.iter().map(wire::v1::Outcome::reason);
                 let applied = reasons.clone().filter(|reason| *reason == ErrorReason::Unspecified);
-                counters.reported(applied.count());
+                counters.reported_items(applied.count());
                 if reasons.into_iter().any(is_retryable) {
                     return Err(Status::unavailable("an item failed with a retryable error"));
                 }
@@ -185,12 +185,12 @@ impl Hospital {
             CommitmentStatus::Arrived => CommitmentState::Arrived,
             _ => CommitmentState::Booked,
         };
-        let ward = self.live.entry(commitment.service).or_default();
+        let ward = self.live_commitments.entry(commitment.service).or_default();
         ward.insert(commitment.number, ReceivedCommitment { id: commitment.id, state });
     }
 
     fn apply_live(&mut self) {
-        let live = std::mem::take(&mut self.live);
+        let live = std::mem::take(&mut self.live_commitments);
         let none = BTreeMap::new();
         for ward in &mut self.wards {
             ward.simulated.resync(live.get(&ward.service).unwrap_or(&none));
@@ -213,10 +213,10 @@ impl Hospital {
     }
 
     /// Advances every ward by one round and returns the items to send.
-    fn round(&mut self, incarnation: u64, idle_rounds: &mut u32) -> Vec<CapacityItem> {
+    fn advance_round(&mut self, incarnation: u64, idle_rounds: &mut u32) -> Vec<CapacityItem> {
         let mut items = Vec::new();
         for Ward { service, simulated, .. } in &mut self.wards {
-            for action in simulated.round(self.rates, &mut self.rng) {
+            for action in simulated.simulate_round(self.rates, &mut self.rng) {
                 items.push(match action {
                     WardEvent::Arrived(id) => Item::Arrived(id),
                     WardEvent::Discharged(id) => Item::Discharged(id),
@@ -226,7 +226,7 @@ impl Hospital {
                         number,
                     }),
                     WardEvent::Counted => {
-                        Item::Report(report_message(service, incarnation, &simulated.count()))
+                        Item::Report(report_message(service, incarnation, &simulated.take_census()))
                     }
                 });
             }

@@ -19,4 +19,4 @@ pub use code::Code;
 pub use exit::Exit;
 pub use explanation::{Explain, Explanation};
 pub use local::LocalError;
-pub use reason::{Metadata, Reason, problem};
+pub use reason::{Metadata, Reason, file_problem_message};

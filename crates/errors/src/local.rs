@@ -61,20 +61,20 @@ pub enum LocalError {
     /// The booking belongs to a person other than the one that the envelope is about, so the
     /// booking's facility could not decrypt the envelope.
     #[error("bookings/{booking} is for another person")]
-    OtherPatient {
+    PatientMismatch {
         /// The booking ID.
         booking: u64,
     },
     /// The requested action is not possible.
     #[error("{}", problem.en)]
-    Impossible {
+    ImpossibleAction {
         /// The reason and its remedy.
         problem: Texts<String>,
     },
     /// The caller is not an operator. Bootstrapping a cluster installs an initial policy, whose
     /// author must be an operator.
     #[error("bootstrapping a cluster installs a policy, whose author must be an operator")]
-    NoOperator,
+    NotAnOperator,
     /// No CLI context (a saved set of connection settings) has this name.
     #[error("there is no context {name:?}")]
     NoContext {
@@ -85,7 +85,7 @@ pub enum LocalError {
     },
     /// There is no previous sign-in, and no identity provider was given.
     #[error("no identity provider is configured")]
-    NoProvider,
+    NoIdentityProvider,
     /// Sign-in failed.
     #[error("not signed in: {}", .0.en)]
     NotSignedIn(Texts<String>),
@@ -109,11 +109,11 @@ impl Explain for LocalError {
             Self::InvalidCredential { .. } => (Exit::Denied, "CREDENTIAL_NOT_GOOD"),
             Self::NoCredential => (Exit::NotFound, "NO_CREDENTIAL"),
             Self::NoFacilityKey { .. } => (Exit::NotFound, "NO_ENVELOPE_KEY"),
-            Self::OtherPatient { .. } => (Exit::Denied, "OTHER_PERSON"),
-            Self::Impossible { .. } => (Exit::Usage, "IMPOSSIBLE"),
-            Self::NoOperator => (Exit::Denied, "ROLE_MISSING"),
+            Self::PatientMismatch { .. } => (Exit::Denied, "OTHER_PERSON"),
+            Self::ImpossibleAction { .. } => (Exit::Usage, "IMPOSSIBLE"),
+            Self::NotAnOperator => (Exit::Denied, "ROLE_MISSING"),
             Self::NoContext { .. } => (Exit::NotFound, "NO_CONTEXT"),
-            Self::NoProvider => (Exit::Usage, "NO_PROVIDER"),
+            Self::NoIdentityProvider => (Exit::Usage, "NO_PROVIDER"),
             Self::NotSignedIn(_) => (Exit::Denied, "NOT_SIGNED_IN"),
             Self::NoRandomness(_) => (Exit::Other, "NO_RANDOMNESS"),
         };
@@ -124,7 +124,7 @@ impl Explain for LocalError {
 impl LocalError {
     /// Creates an error for an action that is not possible, with its reason in both languages.
     pub fn impossible(problem: impl Into<Texts<String>>) -> Self {
-        Self::Impossible { problem: problem.into() }
+        Self::ImpossibleAction { problem: problem.into() }
     }
 
     fn summary(&self) -> Texts<String> {
@@ -136,18 +136,18 @@ impl LocalError {
             Self::InvalidCredential { .. } => t!("cli-credential-not-valid").into(),
             Self::NoCredential => t!("cli-no-credential-sign").into(),
             Self::NoFacilityKey { facility } => t!("cli-published-no-key", facility),
-            Self::OtherPatient { booking } => t!("cli-booking-another-person", booking),
-            Self::Impossible { .. } => t!("cli-operation-not-possible").into(),
-            Self::NoOperator => t!("cli-policy-needs-operator").into(),
+            Self::PatientMismatch { booking } => t!("cli-booking-another-person", booking),
+            Self::ImpossibleAction { .. } => t!("cli-operation-not-possible").into(),
+            Self::NotAnOperator => t!("cli-policy-needs-operator").into(),
             Self::NoContext { name, .. } => t!("cli-no-context", name),
-            Self::NoProvider => t!("cli-no-identity-provider").into(),
+            Self::NoIdentityProvider => t!("cli-no-identity-provider").into(),
             Self::NotSignedIn(_) => t!("cli-sign-failed").into(),
             Self::NoRandomness(_) => t!("cli-system-random-number").into(),
         }
     }
 
     fn details(&self) -> Texts<String> {
-        if matches!(self, Self::NoOperator) {
+        if matches!(self, Self::NotAnOperator) {
             return t!("cli-without-policy-access").into();
         }
         let message = match self {
@@ -155,7 +155,7 @@ impl LocalError {
                 return i18n::io_error(error);
             }
             Self::InvalidCredential { problem }
-            | Self::Impossible { problem }
+            | Self::ImpossibleAction { problem }
             | Self::NotSignedIn(problem)
             | Self::InvalidFile { problem, .. } => return problem.clone(),
             Self::NoContext { existing: problem, .. } | Self::NoRandomness(problem) => {
@@ -164,9 +164,9 @@ impl LocalError {
             Self::TooLong { .. }
             | Self::NoCredential
             | Self::NoFacilityKey { .. }
-            | Self::OtherPatient { .. }
-            | Self::NoProvider
-            | Self::NoOperator => String::new(),
+            | Self::PatientMismatch { .. }
+            | Self::NoIdentityProvider
+            | Self::NotAnOperator => String::new(),
         };
         Texts::untranslated(message)
     }
@@ -189,11 +189,11 @@ impl LocalError {
                 t!("cli-issue-first")
             }
             Self::NoFacilityKey { .. } => t!("cli-ask-facility-publish-cupo"),
-            Self::OtherPatient { .. } => t!("cli-check-booking-number"),
-            Self::Impossible { .. } => t!("cli-correct-problem-shown"),
-            Self::NoOperator => t!("cli-specify-operator-author"),
+            Self::PatientMismatch { .. } => t!("cli-check-booking-number"),
+            Self::ImpossibleAction { .. } => t!("cli-correct-problem-shown"),
+            Self::NotAnOperator => t!("cli-specify-operator-author"),
             Self::NoContext { .. } => t!("cli-use-create"),
-            Self::NoProvider => t!("cli-specify-provider"),
+            Self::NoIdentityProvider => t!("cli-specify-provider"),
             Self::NotSignedIn(_) => t!("cli-run-cupo-login-again"),
             Self::NoRandomness(_) => t!("cli-try-again"),
         };
@@ -221,11 +221,11 @@ mod tests {
             (LocalError::InvalidCredential { problem: both(problem()) }, Exit::Denied),
             (LocalError::NoCredential, Exit::NotFound),
             (LocalError::NoFacilityKey { facility: file() }, Exit::NotFound),
-            (LocalError::OtherPatient { booking: 31 }, Exit::Denied),
-            (LocalError::Impossible { problem: both(problem()) }, Exit::Usage),
-            (LocalError::NoOperator, Exit::Denied),
+            (LocalError::PatientMismatch { booking: 31 }, Exit::Denied),
+            (LocalError::ImpossibleAction { problem: both(problem()) }, Exit::Usage),
+            (LocalError::NotAnOperator, Exit::Denied),
             (LocalError::NoContext { name: file(), existing: problem() }, Exit::NotFound),
-            (LocalError::NoProvider, Exit::Usage),
+            (LocalError::NoIdentityProvider, Exit::Usage),
             (LocalError::NotSignedIn(both(problem())), Exit::Denied),
             (LocalError::NoRandomness(problem()), Exit::Other),
         ] {

@@ -11,8 +11,8 @@ use workers::{Executor, restart_on_panic};
 /// Starts the audit logging of reads and the leader's workers. Dropping the set aborts them.
 pub(crate) fn start(gateway: &Arc<GatewayState>) -> JoinSet<()> {
     let mut tasks = JoinSet::new();
-    tasks.spawn(supervised(gateway, read_audit::TASK, journal_reads));
-    if gateway.settings.dispatch {
+    tasks.spawn(run_supervised(gateway, read_audit::TASK_NAME, journal_reads));
+    if gateway.settings.runs_dispatcher {
         tasks.spawn(workers::run(workers::Node {
             replica: gateway.replica.clone(),
             clock: Arc::clone(&gateway.clock),
@@ -26,7 +26,7 @@ pub(crate) fn start(gateway: &Arc<GatewayState>) -> JoinSet<()> {
 }
 
 /// Runs a task until it returns, and restarts it after each panic.
-pub(crate) fn supervised<T, F>(
+pub(crate) fn run_supervised<T, F>(
     gateway: &Arc<GatewayState>,
     name: &'static str,
     task: T,
@@ -45,9 +45,9 @@ async fn journal_reads(gateway: Arc<GatewayState>) {
     loop {
         tokio::time::sleep(READINESS_INTERVAL).await;
         while gateway.accepts_requests()
-            && let Some(batch) = gateway.reads.take_batch(gateway.replica.failures())
+            && let Some(batch) = gateway.read_audit.take_batch(gateway.replica.failures())
         {
-            if !gateway.reads.record(&gateway.replica, batch, deadline()).await {
+            if !gateway.read_audit.record(&gateway.replica, batch, deadline()).await {
                 break;
             }
         }

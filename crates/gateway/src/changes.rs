@@ -50,13 +50,16 @@ impl Changes {
     }
 
     fn watch(&self) -> Option<replica::Watch> {
-        self.gateway.replica.watch(self.gateway.replica.look_up(|view| view.revision())).ok()
+        self.gateway
+            .replica
+            .watch(self.gateway.replica.with_latest_view(|view| view.revision()))
+            .ok()
     }
 
     /// Runs [`Changes::follow`]. After a panic all streams end, so that their pages reconnect.
     async fn supervise(self, watch: Option<replica::Watch>) {
         let follow = self.clone().follow(watch);
-        if self.gateway.replica.failures().catch_future("live-pages", follow).await.is_none() {
+        if self.gateway.replica.failures().catch_panic_async("live-pages", follow).await.is_none() {
             self.subscribers().clear();
         }
     }
@@ -68,7 +71,7 @@ impl Changes {
         while let Some(watch) = watch.as_mut().filter(|_| !*self.gateway.closing.borrow()) {
             let changed: Vec<String> = match tokio::time::timeout_at(next_check, watch.next()).await
             {
-                Ok(Ok(batch)) => self.gateway.replica.look_up(|view| {
+                Ok(Ok(batch)) => self.gateway.replica.with_latest_view(|view| {
                     batch.events.iter().flat_map(|event| changed_resources(view, event)).collect()
                 }),
                 Ok(Err(_)) => break,

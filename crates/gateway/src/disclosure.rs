@@ -31,7 +31,7 @@ pub(crate) struct Reader<'a> {
 
 impl Reader<'_> {
     fn author(&self, call: &CallContext) -> Result<Author, ApiError> {
-        Ok(call.caller.author(self.author)?.ok_or(Rejection::RoleMissing)?)
+        Ok(call.caller.parse_author_header(self.author)?.ok_or(Rejection::RoleMissing)?)
     }
 
     fn institution(
@@ -41,13 +41,13 @@ impl Reader<'_> {
     ) -> Result<Option<InstitutionCode>, ApiError> {
         let code = Some(self.institution_code).filter(|code| !code.is_empty());
         let code = code.map(|code| person::institution("institution_code", code)).transpose()?;
-        call.caller.on_behalf_of(view, code)
+        call.caller.acting_institution(view, code)
     }
 }
 
 impl GatewayState {
     /// Journals a read of a person's data, and returns a view that includes the journalled read.
-    pub(crate) async fn disclose(
+    pub(crate) async fn record_read_and_view(
         &self,
         call: &CallContext,
         subject: &PersonRef,
@@ -74,11 +74,13 @@ impl GatewayState {
     ) -> Result<(), ApiError> {
         let ownership = |view: &View| self.check_ownership(call, view, &Resource::Record(person));
         let if_unregistered = |view: &View| view.person(person).is_err().then(|| ownership(view));
-        if let Some(ownership) = self.replica.look_up(if_unregistered) {
+        if let Some(ownership) = self.replica.with_latest_view(if_unregistered) {
             return ownership;
         }
         let subject = PersonRef::Number(person);
-        self.disclose(call, &subject, reader, Purpose::ReferralDocuments).await.map(drop)
+        self.record_read_and_view(call, &subject, reader, Purpose::ReferralDocuments)
+            .await
+            .map(drop)
     }
 
     /// Journals one read for each registered person in a list, made by a reader who does not act
@@ -111,12 +113,12 @@ impl GatewayState {
     ) -> Result<(), ApiError> {
         let check =
             |view: &View| (self.check_ownership(call, view, &Resource::AllPeople), view.level());
-        let (ownership, level) = self.replica.look_up(check);
+        let (ownership, level) = self.replica.with_latest_view(check);
         ownership?;
         if !level.supports(Feature::OwnershipChecks) {
             return Ok(());
         }
-        let author = call.caller.author(author)?;
+        let author = call.caller.parse_author_header(author)?;
         self.record_reads(call, author, vec![Operation::RecordExport(export)]).await.map(drop)
     }
 
@@ -134,7 +136,8 @@ impl GatewayState {
         if !view.level().supports(Feature::OwnershipChecks) {
             return;
         }
-        let (request, not_after, author) = (RequestId::Natural, call.not_after, call.caller.author);
+        let (request, not_after, author) =
+            (RequestId::Natural, call.not_after, call.caller.parse_author_header);
         let registered: BTreeSet<PersonId> =
             people.into_iter().filter(|person| view.person(*person).is_ok()).collect();
         let commands = registered.into_iter().map(|person| {
@@ -146,15 +149,16 @@ impl GatewayState {
 
     /// Journals one read for each person in a list that an identified caller received. Facility
     /// staff read their lists all day, so each of them produces at most one event per person per
-    /// `READ_INTERVAL`.
+    /// `READ_DEDUP_INTERVAL`.
     pub(crate) fn record_listed_people(
         &self,
         call: &CallContext,
         people: impl IntoIterator<Item = PersonId>,
     ) {
-        let Some(author) = call.caller.author else { return };
+        let Some(author) = call.caller.parse_author_header else { return };
         let should_record = |person: &PersonId| {
-            author.role != Role::Facility || self.reads.is_new((author, person), Instant::now())
+            author.role != Role::Facility
+                || self.read_audit.is_new((author, person), Instant::now())
         };
         self.record_disclosure_async(
             call,
@@ -172,25 +176,25 @@ impl GatewayState {
         facility: FacilityId,
         people: impl IntoIterator<Item = PersonId>,
     ) {
-        match call.caller.author {
+        match call.caller.parse_author_header {
             Some(Author { role: Role::Facility, .. }) => self.record_list_read(call, facility),
             _ => self.record_listed_people(call, people),
         }
     }
 
     /// Journals a read of a facility's bookings or events, at most once per reader per
-    /// `READ_INTERVAL`.
+    /// `READ_DEDUP_INTERVAL`.
     pub(crate) fn record_list_read(&self, call: &CallContext, facility: FacilityId) {
-        let author = call.caller.author;
+        let author = call.caller.parse_author_header;
         if author.is_some()
-            && self.replica.look_up(|view| view.level().supports(Feature::ListReadAudit))
-            && self.reads.is_new((author, facility), Instant::now())
+            && self.replica.with_latest_view(|view| view.level().supports(Feature::ListReadAudit))
+            && self.read_audit.is_new((author, facility), Instant::now())
         {
             let operation = Operation::ReadList(ReadList { facility, at: self.clock.now() });
             let caller = self.caller_context(call).unwrap_or_default();
             self.record_reads_async(
                 call,
-                vec![Command { author, caller, ..Command::unkeyed(operation) }],
+                vec![Command { author, caller, ..Command::without_request_id(operation) }],
             );
         }
     }
@@ -208,10 +212,10 @@ impl GatewayState {
         }
         if !self.accepts_requests() {
             let key = |record: &Command| (record.author, ledger::record_hash(0, &record.operation));
-            records.retain(|record| self.reads.is_new(key(record), Instant::now()));
-            return self.reads.enqueue(records);
+            records.retain(|record| self.read_audit.is_new(key(record), Instant::now()));
+            return self.read_audit.enqueue(records);
         }
-        self.reads.record_in_background(&self.replica, records, call.deadline);
+        self.read_audit.record_in_background(&self.replica, records, call.deadline);
     }
 
     /// Commits read records and returns the revision of the last one. The records have no request

@@ -3,7 +3,8 @@
 
 use crate::errors::ApiError;
 use identity::{
-    Bilingual, Curp, CurpError, Identifier, Keys, Temporary, TemporaryError, TemporaryKind, Token,
+    Bilingual, Curp, CurpError, Identifier, Keys, TemporaryId, TemporaryIdError, TemporaryKind,
+    Token,
 };
 use ledger::model::{Clues, Link, PersonId, PersonStatus};
 use ledger::{Rejection, View};
@@ -20,18 +21,18 @@ pub(crate) enum PersonRef {
     /// A person id.
     Number(PersonId),
     /// A pseudonymized identifier.
-    Identified(Identified),
+    IdentifierTokens(IdentifierTokens),
 }
 
 /// The tokens and attributes derived from an identifier.
 #[derive(Clone, Debug)]
-pub(crate) struct Identified {
+pub(crate) struct IdentifierTokens {
     /// The identifier's pseudonymous token, derived with the current identity key.
-    pub current: Link,
+    pub current_link: Link,
     /// The identifier's pseudonymous tokens, one for each identity key, newest key first.
     pub links: Vec<Link>,
     /// The status of a person with this kind of identifier.
-    pub status: PersonStatus,
+    pub status_for_kind: PersonStatus,
     /// The year and month of birth encoded in the identifier.
     birth_month: Option<(u16, u8)>,
     token: Token,
@@ -41,7 +42,7 @@ impl PersonRef {
     /// Returns the year and month of birth, if the reference is a CURP.
     pub const fn birth_month(&self) -> Option<(u16, u8)> {
         match self {
-            Self::Identified(identified) => identified.birth_month,
+            Self::IdentifierTokens(identified) => identified.birth_month,
             Self::Number(_) => None,
         }
     }
@@ -54,12 +55,12 @@ impl PersonRef {
         let unknown = || InputError::unknown(field, "", Rejection::UnknownPerson);
         match self {
             Self::Number(id) => Ok(*id),
-            Self::Identified(identified) => identified.find(view).ok_or_else(unknown),
+            Self::IdentifierTokens(identified) => identified.find(view).ok_or_else(unknown),
         }
     }
 }
 
-impl Identified {
+impl IdentifierTokens {
     /// Resolves the person in a view, if one matches.
     pub fn find(&self, view: &View) -> Option<PersonId> {
         self.links.iter().find_map(|link| view.find_person(link))
@@ -67,19 +68,19 @@ impl Identified {
 
     /// Returns the pseudonymous token under which the person is registered. If they are not
     /// registered, returns the token derived with the current key.
-    pub fn link(&self, view: &View) -> Link {
+    pub fn token_to_link(&self, view: &View) -> Link {
         let registered = self.links.iter().find(|link| view.find_person(link).is_some());
-        registered.copied().unwrap_or(self.current)
+        registered.copied().unwrap_or(self.current_link)
     }
 
     /// Returns the person and their tokens that were derived from older keys. Returns `None` if
     /// there are no such tokens, or if another gateway has already registered the person under a
     /// key newer than this node's current one.
     pub fn outdated_links(&self, view: &View) -> Option<(PersonId, Vec<Link>)> {
-        let newest = self.link(view);
+        let newest = self.token_to_link(view);
         let person =
-            view.find_person(&newest).filter(|_| newest.version <= self.current.version)?;
-        let older = self.links.iter().filter(|link| link.version < self.current.version);
+            view.find_person(&newest).filter(|_| newest.version <= self.current_link.version)?;
+        let older = self.links.iter().filter(|link| link.version < self.current_link.version);
         let older = older.filter(|link| view.find_person(link) == Some(person));
         let older: Vec<Link> = older.copied().collect();
         (!older.is_empty()).then_some((person, older))
@@ -101,42 +102,48 @@ pub(crate) fn parse_reference(
     field: &str,
     input: Option<&v1::PersonReference>,
 ) -> Result<PersonRef, ApiError> {
-    let identifier: Identifier = match person::reference(field, input)? {
+    let identifier: Identifier = match person::parse_reference(field, input)? {
         ParsedPersonReference::Number(id) => return Ok(PersonRef::Number(id)),
         ParsedPersonReference::Curp(text) => {
             let invalid = |error: CurpError| {
-                let problem = Problem::Identifier(error.texts());
+                let problem = Problem::InvalidIdentifier(error.texts());
                 FieldError::new("curp", problem).within(field)
             };
             Curp::parse(text).map_err(invalid)?.into()
         }
-        ParsedPersonReference::Temporary(input) => {
-            temporary(input).map_err(|error| error.within("temporary").within(field))?.into()
-        }
+        ParsedPersonReference::Temporary(input) => parse_temporary_id(input)
+            .map_err(|error| error.within("temporary").within(field))?
+            .into(),
     };
     let keys = keys.ok_or(ErrorReason::IdentityKeysMissing)?;
-    let tokens = keys.all(&identifier);
+    let tokens = keys.all_tokens(&identifier);
     let token = tokens.iter().find(|token| token.version == keys.current_version());
     let token = *token.expect("the tokens include one for the current key");
-    let links = tokens.into_iter().map(link).collect();
-    let (status, birth_month) = match &identifier {
+    let links = tokens.into_iter().map(token_to_link).collect();
+    let (status_for_kind, birth_month) = match &identifier {
         Identifier::Curp(curp) => {
-            let (year, month, _) = curp.birth().civil();
+            let (year, month, _) = curp.birth_date().year_month_day();
             (PersonStatus::Registered, u16::try_from(year).ok().map(|year| (year, month)))
         }
         Identifier::Nss(_) => (PersonStatus::Registered, None),
-        Identifier::Temporary(temporary) => (status(temporary.kind()), None),
+        Identifier::Temporary(temporary) => (status_for_kind(temporary.kind()), None),
     };
-    let current = link(token);
-    Ok(PersonRef::Identified(Identified { current, links, status, birth_month, token }))
+    let current_link = token_to_link(token);
+    Ok(PersonRef::IdentifierTokens(IdentifierTokens {
+        current_link,
+        links,
+        status_for_kind,
+        birth_month,
+        token,
+    }))
 }
 
-fn link(token: Token) -> Link {
+fn token_to_link(token: Token) -> Link {
     let version = NonZeroU8::new(token.version).unwrap_or(NonZeroU8::MIN);
     Link { version, token: token.bytes }
 }
 
-const fn status(kind: TemporaryKind) -> PersonStatus {
+const fn status_for_kind(kind: TemporaryKind) -> PersonStatus {
     match kind {
         TemporaryKind::Newborn => PersonStatus::Newborn,
         TemporaryKind::Foreigner => PersonStatus::Foreigner,
@@ -144,7 +151,7 @@ const fn status(kind: TemporaryKind) -> PersonStatus {
     }
 }
 
-fn temporary(input: &v1::TemporaryIdentifier) -> Result<Temporary, FieldError> {
+fn parse_temporary_id(input: &v1::TemporaryIdentifier) -> Result<TemporaryId, FieldError> {
     let kind = match person::registration_status("kind", input.kind)? {
         PersonStatus::Newborn => TemporaryKind::Newborn,
         PersonStatus::Foreigner => TemporaryKind::Foreigner,
@@ -157,11 +164,11 @@ fn temporary(input: &v1::TemporaryIdentifier) -> Result<Temporary, FieldError> {
         }
     };
     let clues = Clues::parse(&input.clues);
-    let clues = clues.map_err(|error| FieldError::new("clues", Problem::Clues(error)))?;
+    let clues = clues.map_err(|error| FieldError::new("clues", Problem::InvalidClues(error)))?;
     let invalid = |error| FieldError::new("label", temporary_problem(&error));
-    Temporary::new(kind, clues, &input.label).map_err(invalid)
+    TemporaryId::new(kind, clues, &input.label).map_err(invalid)
 }
 
-fn temporary_problem(error: &TemporaryError) -> Problem {
-    Problem::Identifier(error.texts())
+fn temporary_problem(error: &TemporaryIdError) -> Problem {
+    Problem::InvalidIdentifier(error.texts())
 }

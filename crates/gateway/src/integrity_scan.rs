@@ -29,7 +29,7 @@ impl IntegrityScan {
         check: impl FnOnce() -> IntegrityReport + Send + 'static,
         deadline: Instant,
     ) -> Result<IntegrityReport, ApiError> {
-        let mut current = self.current(check);
+        let mut current = self.current_or_start(check);
         let finished = tokio::time::timeout_at(deadline, current.wait_for(Option::is_some)).await;
         let finished = finished.map_err(|_| ErrorReason::Verifying)?;
         // `report` is `None` if the check was aborted. The slot is cleared below, so the next
@@ -43,7 +43,7 @@ impl IntegrityScan {
         report.ok_or_else(|| ErrorReason::Stopping.into())
     }
 
-    fn current(
+    fn current_or_start(
         &self,
         check: impl FnOnce() -> IntegrityReport + Send + 'static,
     ) -> watch::Receiver<ScanResult> {

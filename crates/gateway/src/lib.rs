@@ -37,7 +37,7 @@ mod streams;
 mod tree_head;
 
 pub use changes::Changes;
-pub use connections::{Connection, ConnectionInfo, connections};
+pub use connections::{Connection, ConnectionInfo, accept_connections};
 pub use serve::{Gateway, ServeError};
-pub use settings::{Attestation, RateLimit, RateLimits, Settings};
+pub use settings::{RateLimit, RateLimits, Settings, SigningIdentity};
 pub use site::Site;

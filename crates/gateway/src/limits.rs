@@ -8,7 +8,7 @@ pub(crate) const IMPORT_ROWS_MAX: usize = 500;
 
 /// The maximum number of wards in one request that reports bed counts: enough for four hospitals of
 /// maximum size.
-pub(crate) const COUNTS_MAX: usize = 1_000;
+pub(crate) const WARD_COUNTS_MAX: usize = 1_000;
 
 /// The maximum operations or items per stream message, equal to the replica's limit per call.
 pub(crate) const BATCH_MAX: usize = 8_192;
@@ -18,7 +18,7 @@ pub(crate) const BATCH_MAX: usize = 8_192;
 pub(crate) const STREAM_MESSAGES_IN_FLIGHT_MAX: usize = 16;
 
 /// The maximum people verified per request: enough for everyone in a waiting room.
-pub(crate) const VERIFY_MAX: usize = 256;
+pub(crate) const VERIFY_PEOPLE_MAX: usize = 256;
 
 /// The maximum entries per page.
 pub(crate) const PAGE_SIZE_MAX: usize = 1_000;
@@ -206,7 +206,7 @@ pub(crate) const CONNECT_LATE_SECONDS: u64 = 3_600;
 
 /// The maximum affected appointments listed for a schedule change; fits in the 4 MiB that clients
 /// accept.
-pub(crate) const AFFECTED_MAX: usize = 10_000;
+pub(crate) const AFFECTED_APPOINTMENTS_MAX: usize = 10_000;
 
 const _: () = {
     assert!(PAGE_SIZE_DEFAULT <= PAGE_SIZE_MAX);
@@ -218,7 +218,7 @@ const _: () = {
 
 /// The interval within which a reader's repeated reads of a list are journalled as a single event.
 /// Without it, screens that reload on every change would flood the journal.
-pub const READ_INTERVAL: Duration = Duration::from_secs(10 * 60);
+pub const READ_DEDUP_INTERVAL: Duration = Duration::from_secs(10 * 60);
 
 /// The maximum recent reads cached for deduplication. Beyond this limit, some repeated reads are
 /// journalled again.

@@ -53,19 +53,19 @@ pub(crate) struct PageToken<K> {
     /// The key at which the next page starts.
     pub key: K,
     /// The hash of the request's filter, which ties the token to requests with the same filter.
-    filter: u64,
+    filter_hash: u64,
 }
 
 impl<K: PageKey> PageToken<K> {
     /// Creates the token for the next page.
-    pub const fn new(revision: Revision, key: K, filter: u64) -> Self {
-        Self { revision, key, filter }
+    pub const fn new(revision: Revision, key: K, filter_hash: u64) -> Self {
+        Self { revision, key, filter_hash }
     }
 
     /// Encodes the token as text.
     pub fn text(self) -> String {
         let key: String = self.key.numbers().iter().map(|number| format!("{number:x}.")).collect();
-        format!("{:x}.{key}{:x}", self.revision.0, self.filter)
+        format!("{:x}.{key}{:x}", self.revision.0, self.filter_hash)
     }
 
     /// Parses a request's token; `None` for the first page.
@@ -111,7 +111,7 @@ impl PageCapacity {
 }
 
 /// Returns a filter's fingerprint: the FNV-1a hash of a request without its paging fields.
-pub(crate) fn filter(request: &impl Message) -> u64 {
+pub(crate) fn filter_fingerprint(request: &impl Message) -> u64 {
     request.encode_to_vec().iter().fold(0xcbf2_9ce4_8422_2325, |hash, byte| {
         (hash ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3)
     })
@@ -126,7 +126,7 @@ pub(crate) fn page_size(requested: i32, max: usize) -> Result<usize, ApiError> {
         Ok(0) => Ok(PAGE_SIZE_DEFAULT.min(max)),
         Ok(requested) => Ok(requested.min(max)),
         Err(_) => {
-            let problem = Problem::Range { actual: requested.into(), min: 0, max: max as i64 };
+            let problem = Problem::OutOfRange { actual: requested.into(), min: 0, max: max as i64 };
             Err(FieldError::new("page_size", problem).into())
         }
     }
@@ -156,7 +156,7 @@ mod tests {
             assert_eq!(page_size(requested, 1_000), Ok(expected), "{requested}");
         }
         for requested in [-1, i32::MIN] {
-            let problem = Problem::Range { actual: requested.into(), min: 0, max: 500 };
+            let problem = Problem::OutOfRange { actual: requested.into(), min: 0, max: 500 };
             let invalid = FieldError::new("page_size", problem);
             assert_eq!(page_size(requested, 500), Err(invalid.into()), "{requested}");
         }

@@ -1,6 +1,6 @@
 //! Asynchronous audit logging of reads, so that reads do not need a quorum.
 
-use crate::limits::{PENDING_READS_MAX, READ_INTERVAL, READS_PER_STEP, RECENT_READS_MAX};
+use crate::limits::{PENDING_READS_MAX, READ_DEDUP_INTERVAL, READS_PER_STEP, RECENT_READS_MAX};
 use ledger::Command;
 use replica::{Instant, Replica, TaskFailures};
 use std::collections::{HashSet, VecDeque};
@@ -9,7 +9,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use workers::report_proposal;
 
 /// The name of this worker in logs and status.
-pub(crate) const TASK: &str = "read-journal";
+pub(crate) const TASK_NAME: &str = "read-journal";
 
 /// One node's recent and pending read records.
 #[derive(Clone, Default)]
@@ -21,7 +21,7 @@ struct State {
     /// The hasher's key is random.
     recent: HashSet<u64>,
     /// The hashes in `recent` with the times at which they were added, oldest first.
-    order: VecDeque<(Instant, u64)>,
+    recent_by_age: VecDeque<(Instant, u64)>,
     pending: VecDeque<Command>,
     /// The number of records dropped because the queue was full.
     dropped: usize,
@@ -33,18 +33,18 @@ impl ReadAudit {
     }
 
     /// Remembers this read, and returns whether it is new: true unless the same read was seen
-    /// within `READ_INTERVAL`.
+    /// within `READ_DEDUP_INTERVAL`.
     pub fn is_new(&self, read: impl Hash, now: Instant) -> bool {
-        let State { recent, order, .. } = &mut *self.state();
-        while let Some(&(time, oldest)) = order.front()
-            && (time + READ_INTERVAL <= now || order.len() >= RECENT_READS_MAX)
+        let State { recent, recent_by_age, .. } = &mut *self.state();
+        while let Some(&(time, oldest)) = recent_by_age.front()
+            && (time + READ_DEDUP_INTERVAL <= now || recent_by_age.len() >= RECENT_READS_MAX)
         {
-            order.pop_front();
+            recent_by_age.pop_front();
             recent.remove(&oldest);
         }
         let read = recent.hasher().hash_one(read);
         let is_new = recent.insert(read);
-        order.extend(is_new.then_some((now, read)));
+        recent_by_age.extend(is_new.then_some((now, read)));
         is_new
     }
 
@@ -65,7 +65,7 @@ impl ReadAudit {
         deadline: Instant,
     ) -> bool {
         let Err(error) = replica.propose(records.clone(), deadline).await else { return true };
-        report_proposal(replica, TASK, &error);
+        report_proposal(replica, TASK_NAME, &error);
         self.enqueue(records);
         false
     }
@@ -79,7 +79,10 @@ impl ReadAudit {
     ) {
         let (reads, replica) = (self.clone(), replica.clone());
         tokio::spawn(async move {
-            replica.failures().catch_future(TASK, reads.record(&replica, records, deadline)).await
+            replica
+                .failures()
+                .catch_panic_async(TASK_NAME, reads.record(&replica, records, deadline))
+                .await
         });
     }
 
@@ -88,7 +91,7 @@ impl ReadAudit {
         let mut state = self.state();
         if let dropped @ 1.. = std::mem::take(&mut state.dropped) {
             failures.record(
-                TASK,
+                TASK_NAME,
                 "",
                 &format!("queue overflow: {dropped} reads are not journalled"),
             );
@@ -107,10 +110,10 @@ mod tests {
     fn reads_are_deduplicated_and_the_queue_is_bounded() {
         let (reads, now) = (ReadAudit::default(), Instant::now());
         let records = [(1, 0), (1, 1), (2, 1), (1, 2), (2, 2)];
-        let new =
-            records.map(|(read, halves)| reads.is_new(read, now + READ_INTERVAL / 2 * halves));
+        let new = records
+            .map(|(read, halves)| reads.is_new(read, now + READ_DEDUP_INTERVAL / 2 * halves));
         assert_eq!(new, [true, false, true, true, false]);
-        reads.enqueue(vec![Command::unkeyed(Operation::Tick); PENDING_READS_MAX + 3]);
+        reads.enqueue(vec![Command::without_request_id(Operation::Tick); PENDING_READS_MAX + 3]);
         assert_eq!(reads.state().dropped, 3);
         let failures =
             TaskFailures::new(replica::NodeId(1), Arc::new(replica::SystemClock::default()));

@@ -3,7 +3,7 @@
 use crate::admission::{Admission, AdmissionLayer};
 use crate::background;
 use crate::changes::Changes;
-use crate::connections::connections;
+use crate::connections::accept_connections;
 use crate::integrity_scan::IntegrityScan;
 use crate::json::ProtocolRouter;
 use crate::limits::{
@@ -59,10 +59,10 @@ pub enum ServeError {
     },
     /// The listener's address is not known.
     #[error("the listener has no address: {0}")]
-    Listener(#[from] std::io::Error),
+    ListenerFailed(#[from] std::io::Error),
     /// The descriptors for reflection cannot be read.
     #[error("cannot read the message descriptors: {0}")]
-    Descriptors(#[from] tonic_reflection::server::Error),
+    InvalidDescriptors(#[from] tonic_reflection::server::Error),
     /// A method has no row in the access table.
     #[error("{method} has no access rule: add a row to gateway/src/admission/roles.rs")]
     MissingAccessRule {
@@ -97,7 +97,7 @@ impl Gateway {
             clock,
             service_index,
             integrity_scan: IntegrityScan::default(),
-            reads: ReadAudit::default(),
+            read_audit: ReadAudit::default(),
             closing: closing.subscribe(),
             settings,
         };
@@ -185,16 +185,17 @@ impl Gateway {
         let (routes, reporter) = self.routes()?;
         let mut workers = background::start(&self.gateway);
         let health = move |gateway| report_health(gateway, reporter.clone());
-        workers.spawn(background::supervised(&self.gateway, "health", health));
+        workers.spawn(background::run_supervised(&self.gateway, "health", health));
         let Settings { connections_max, acceptor, .. } = &self.gateway.settings;
-        let incoming = connections(listener, *connections_max, acceptor.clone());
+        let incoming = accept_connections(listener, *connections_max, acceptor.clone());
         let mut closing = self.closing.subscribe();
         let stopped = async move {
             drop(closing.wait_for(|closing| *closing).await);
         };
         let settings = &self.gateway.settings;
         let router = ProtocolRouter::new(routes, Arc::clone(&self.gateway), self.site.clone());
-        let serving = server(settings).serve_with_incoming_shutdown(router, incoming, stopped);
+        let serving =
+            server_builder(settings).serve_with_incoming_shutdown(router, incoming, stopped);
         tokio::pin!(serving);
         tokio::pin!(shutdown);
         let served = tokio::select! {
@@ -211,7 +212,7 @@ impl Gateway {
 }
 
 /// Returns a server builder with the gateway's transport limits.
-fn server(settings: &Settings) -> Server {
+fn server_builder(settings: &Settings) -> Server {
     Server::builder()
         .accept_http1(true)
         .max_concurrent_streams(settings.calls_per_connection_max)
@@ -226,7 +227,7 @@ fn server(settings: &Settings) -> Server {
 
 /// Keeps the health service in line with readiness.
 async fn report_health(gateway: Arc<GatewayState>, reporter: HealthReporter) {
-    let (mut closing, services) = (gateway.closing.clone(), services());
+    let (mut closing, services) = (gateway.closing.clone(), health_service_names());
     loop {
         let status =
             if gateway.is_ready() { ServingStatus::Serving } else { ServingStatus::NotServing };
@@ -247,7 +248,7 @@ async fn report_health(gateway: Arc<GatewayState>, reporter: HealthReporter) {
 
 /// Returns the names for which the gRPC health service reports the node's readiness: every
 /// service's name, the empty name (the node as a whole), and `readyz`.
-fn services() -> Vec<String> {
+fn health_service_names() -> Vec<String> {
     let descriptors = FileDescriptorSet::decode(v1::FILE_DESCRIPTOR_SET);
     let files = descriptors.expect("the generated descriptors are valid").file;
     let service_names = files.iter().flat_map(|file| {

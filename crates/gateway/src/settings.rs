@@ -43,28 +43,28 @@ pub struct Settings {
     /// The maximum staleness of reads that specify no consistency.
     pub staleness_default: Duration,
     /// Whether this node runs the referral dispatcher while it is leader.
-    pub dispatch: bool,
+    pub runs_dispatcher: bool,
     /// Measured travel times between municipalities, which replace estimates in searches and
     /// dispatch.
     pub travel_times: Arc<MeasuredTravelTimes>,
     /// The grace period for open calls when the node stops.
     pub stop_grace: Duration,
     /// The origins allowed to call from a browser, such as `https://citas.example.mx`.
-    pub origins: Vec<String>,
+    pub allowed_origins: Vec<String>,
     /// The keys that pseudonymize personal identifiers such as the CURP. Without these keys,
     /// requests can refer to people only by person ID.
     pub identity_keys: Option<Arc<identity::Keys>>,
     /// The verifier of the signed credentials (health cards) that people present at a counter.
-    pub credentials: Option<Arc<identity::Verifier>>,
+    pub credential_verifier: Option<Arc<identity::Verifier>>,
     /// The node's signing identity. Without it, nothing is signed or exported.
-    pub attestation: Option<Attestation>,
+    pub attestation: Option<SigningIdentity>,
     /// The TLS acceptor. Without it, only localhost is served.
     pub acceptor: Option<Acceptor>,
 }
 
 /// A node's signing identity.
 #[derive(Clone, Debug)]
-pub struct Attestation {
+pub struct SigningIdentity {
     /// The cluster's name.
     pub cluster: String,
     /// The node id.
@@ -72,7 +72,7 @@ pub struct Attestation {
     /// The node's jurisdiction.
     pub jurisdiction: Jurisdiction,
     /// The jurisdictions where the cluster's data may be stored.
-    pub allowed: BTreeSet<Jurisdiction>,
+    pub allowed_jurisdictions: BTreeSet<Jurisdiction>,
     /// The node's signing key.
     pub signer: Signer,
 }
@@ -142,7 +142,7 @@ impl Default for Settings {
             caller_holds_max: 1_000,
             authenticator: None,
             proxies: Vec::new(),
-            dispatch: true,
+            runs_dispatcher: true,
             travel_times: Arc::default(),
             calls_max: 4_096,
             streams_max: 16_384,
@@ -152,9 +152,9 @@ impl Default for Settings {
             deadline_max: wire::DEADLINE_MAX,
             staleness_default: Duration::from_secs(10),
             stop_grace: Duration::from_secs(5),
-            origins: Vec::new(),
+            allowed_origins: Vec::new(),
             identity_keys: None,
-            credentials: None,
+            credential_verifier: None,
             attestation: None,
             acceptor: None,
         }

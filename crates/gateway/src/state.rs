@@ -38,7 +38,7 @@ pub(crate) struct GatewayState {
     /// The integrity check of this node's data.
     pub integrity_scan: IntegrityScan,
     /// The asynchronous audit log of reads.
-    pub reads: ReadAudit,
+    pub read_audit: ReadAudit,
     /// Becomes true when the node starts shutting down, so that open streams can end before the
     /// server stops.
     pub closing: watch::Receiver<bool>,
@@ -55,10 +55,14 @@ pub(crate) struct AppliedChange {
 impl GatewayState {
     /// Splits a request into its call context and message.
     pub fn begin<T>(&self, request: Request<T>) -> Result<(CallContext, T), Status> {
-        Ok((self.call(request.metadata(), request.extensions())?, request.into_inner()))
+        Ok((self.call_context(request.metadata(), request.extensions())?, request.into_inner()))
     }
 
-    fn call(&self, metadata: &MetadataMap, extensions: &Extensions) -> Result<CallContext, Status> {
+    fn call_context(
+        &self,
+        metadata: &MetadataMap,
+        extensions: &Extensions,
+    ) -> Result<CallContext, Status> {
         let waited = extensions.get::<AdmissionDelay>().copied().unwrap_or_default();
         let call = CallContext::begin(metadata, waited, &self.settings, self.clock.as_ref())?;
         let caller = CallerIdentity::read(metadata, extensions)
@@ -68,19 +72,19 @@ impl GatewayState {
 
     /// Checks that the caller's credentials are still valid.
     pub fn check_credentials(&self, caller: &CallerIdentity) -> Result<(), ApiError> {
-        if caller.authenticated().is_none() {
+        if caller.authenticated_author().is_none() {
             return Ok(());
         }
-        self.replica.look_up(|view| caller.check_valid(view, self.clock.now()))
+        self.replica.with_latest_view(|view| caller.check_valid(view, self.clock.now()))
     }
 
     /// Returns the caller's facility and person for the ledger, if the feature level supports them.
     pub fn caller_context(&self, call: &CallContext) -> Result<CallerContext, InputError> {
-        let CallerIdentity { facility, person, .. } = call.caller;
-        if facility.is_none() && person.is_none() {
+        let CallerIdentity { facility, parse_person_header, .. } = call.caller;
+        if facility.is_none() && parse_person_header.is_none() {
             return Ok(CallerContext::default());
         }
-        self.replica.look_up(|view| {
+        self.replica.with_latest_view(|view| {
             if !view.level().supports(Feature::OwnershipChecks) {
                 return Ok(CallerContext::default());
             }
@@ -88,12 +92,12 @@ impl GatewayState {
                 let rejection = Rejection::UnknownFacility;
                 InputError::unknown("x-cupo-facility", &format!("facilities/{code}"), rejection)
             };
-            let resolve = |code: &Clues| view.resolve(code).ok_or_else(|| unknown(code));
+            let resolve = |code: &Clues| view.resolve_clues(code).ok_or_else(|| unknown(code));
             let facility = facility.as_ref().map(resolve).transpose()?;
             let representative = AddedField(call.caller.representative);
             Ok(CallerContext {
                 facility: AddedField(facility),
-                person: AddedField(person),
+                person: AddedField(parse_person_header),
                 representative,
             })
         })
@@ -109,10 +113,10 @@ impl GatewayState {
         deadline: Instant,
     ) -> Result<Vec<Result<Applied, ApiError>>, ApiError> {
         let mut errors = Vec::new();
-        if caller.own_only {
+        if caller.own_resources_only {
             let quotas = &self.admission.quotas;
             let quota_owner = caller
-                .author
+                .parse_author_header
                 .filter(|_| commands.iter().any(|item| Quotas::places_requested(item).is_some()));
             if quota_owner.is_some() {
                 quotas.catch_up(&self.replica).await;
@@ -125,10 +129,10 @@ impl GatewayState {
                 }
                 errors
             };
-            errors = self.replica.look_up(validate);
+            errors = self.replica.with_latest_view(validate);
             if errors.iter().any(Option::is_some) {
                 self.replica.read(Consistency::Linearizable, deadline).await?;
-                errors = self.replica.look_up(validate);
+                errors = self.replica.with_latest_view(validate);
             }
             let mut verdicts = errors.iter();
             commands.retain(|_| verdicts.next().is_some_and(Option::is_none));
@@ -156,7 +160,7 @@ impl GatewayState {
         view: &View,
         target: &Resource,
     ) -> Result<(), ApiError> {
-        if call.caller.own_only { call.caller.authorize(view, target) } else { Ok(()) }
+        if call.caller.own_resources_only { call.caller.authorize(view, target) } else { Ok(()) }
     }
 
     /// Builds one operation from a request message and applies it. If the message names something
@@ -179,15 +183,16 @@ impl GatewayState {
         build: &(dyn Fn(&View) -> Result<Operation, InputError> + Sync),
     ) -> Result<AppliedChange, ApiError> {
         let request = RequestId::Unique(request::uuid("request_id", message.request_id())?);
-        let (author, caller) = (call.caller.author(message.author())?, self.caller_context(call)?);
-        let operation = match self.replica.look_up(build) {
-            Err(InputError::Unknown { .. }) => {
+        let (author, caller) =
+            (call.caller.parse_author_header(message.author())?, self.caller_context(call)?);
+        let operation = match self.replica.with_latest_view(build) {
+            Err(InputError::UnknownResource { .. }) => {
                 let view = self.replica.read(Consistency::Linearizable, call.deadline).await?;
                 build(&view)?
             }
             built => built?,
         };
-        let policy = request::policy(message.policy_version());
+        let policy = request::expected_policy_version(message.policy_version());
         let not_after = call.not_after;
         let command = Command { request, not_after, author, caller, policy, operation };
         let applied = self.propose(&call.caller, vec![command], call.deadline).await?;
@@ -195,8 +200,8 @@ impl GatewayState {
         match result.outcome {
             Outcome::Done(done) => Ok(AppliedChange { done, revision: result.revision }),
             Outcome::Rejected(rejection) => {
-                let zone = |view: &View| resources::zone(view, &build(view).ok()?);
-                Err(ApiError::rejected_at(rejection, || self.replica.look_up(zone)))
+                let zone = |view: &View| resources::operation_time_zone(view, &build(view).ok()?);
+                Err(ApiError::rejected_at(rejection, || self.replica.with_latest_view(zone)))
             }
         }
     }
@@ -231,7 +236,7 @@ impl GatewayState {
         let if_applied = |view: &View| {
             (view.revision() >= changed.revision).then(|| conflict_names(view, ids.clone()))
         };
-        match self.replica.look_up(if_applied) {
+        match self.replica.with_latest_view(if_applied) {
             Some(names_found) => names_found,
             // The change is committed but not yet applied on this node.
             None => self
@@ -252,7 +257,7 @@ impl GatewayState {
             None => Consistency::Stale { age_max: self.settings.staleness_default },
             Some(Want::Linearizable(true)) => Consistency::Linearizable,
             Some(Want::Linearizable(false)) => {
-                let problem = Problem::Range { actual: 0, min: 1, max: 1 };
+                let problem = Problem::OutOfRange { actual: 0, min: 1, max: 1 };
                 return Err(FieldError::new("consistency.linearizable", problem).into());
             }
             Some(Want::MinRevision(revision)) => Consistency::AtLeast(Revision(*revision)),
@@ -288,7 +293,7 @@ impl GatewayState {
     /// Returns whether this node accepts requests: it has had recent contact with a leader.
     pub fn accepts_requests(&self) -> bool {
         let status = self.replica.status();
-        let fresh = status.age.is_some_and(|age| age <= self.settings.staleness_default);
+        let fresh = status.staleness.is_some_and(|age| age <= self.settings.staleness_default);
         let accepting = !status.disk_full && !status.diverged && status.role != Role::Stopped;
         status.leader.is_some() && fresh && accepting && !*self.closing.borrow()
     }

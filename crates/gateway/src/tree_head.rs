@@ -1,7 +1,7 @@
 //! The journal's Merkle tree head, signed by this node.
 
 use crate::errors::ApiError;
-use crate::settings::Attestation;
+use crate::settings::SigningIdentity;
 use crate::state::GatewayState;
 use audit::{Head, SignedHead};
 use ledger::model::Revision;
@@ -19,15 +19,18 @@ impl GatewayState {
         read: impl FnOnce(&Tree<'_>) -> Result<T, HistoryError> + Send + 'static,
     ) -> Result<T, ApiError> {
         let replica = self.replica.clone();
-        let read = tokio::task::spawn_blocking(move || replica.tree(read)).await;
+        let read = tokio::task::spawn_blocking(move || replica.with_merkle_tree(read)).await;
         Ok(read.map_err(|_| ErrorReason::Stopping)??)
     }
 
     /// Returns this node's signing identity.
-    pub(crate) fn attestation(&self) -> Result<&Attestation, ApiError> {
+    pub(crate) fn attestation(&self) -> Result<&SigningIdentity, ApiError> {
         let identity = self.settings.attestation.as_ref();
         identity.ok_or_else(|| {
-            ApiError::failed(ErrorReason::HistoryUnavailable, "this node has no signing key")
+            ApiError::lower_layer_failure(
+                ErrorReason::HistoryUnavailable,
+                "this node has no signing key",
+            )
         })
     }
 
@@ -42,7 +45,7 @@ impl GatewayState {
             revision: head.revision.0,
             batches: head.batches,
             events: head.events,
-            chain: head.chain,
+            chain: head.chain_head,
             root: head.root,
             moment: head.moment.micros(),
         }))
@@ -65,12 +68,12 @@ pub(crate) fn head_at(
     };
     match head_found {
         Some(head_found) => Ok(Ok(head_found)),
-        None => ahead(tree).map(Err),
+        None => revision_not_reached(tree).map(Err),
     }
 }
 
 /// Returns the error for a revision that the tree has not reached.
-pub(crate) fn ahead(tree: &Tree<'_>) -> Result<ApiError, HistoryError> {
+pub(crate) fn revision_not_reached(tree: &Tree<'_>) -> Result<ApiError, HistoryError> {
     let newest = tree.head_at(tree.size())?.map_or(Revision::ZERO, |head| head.revision);
-    Ok(ApiError::ahead(newest))
+    Ok(ApiError::revision_not_reached(newest))
 }

@@ -16,7 +16,7 @@ pub struct State {
     pub population_thousands: u32,
     /// Whether the state transferred its health services to the federal provider IMSS-Bienestar. If
     /// `false`, the state runs them itself.
-    pub handed_over: bool,
+    pub joined_imss_bienestar: bool,
     /// The main towns, ordered so that neighbours are adjacent in the list. Synthetic data places
     /// rural facilities between adjacent towns.
     pub towns: &'static [Town],
@@ -32,29 +32,29 @@ pub struct Town {
     /// Population of the municipality in 2020, in thousands.
     pub population_thousands: u32,
     /// Degrees north × 100.
-    pub north_e2: i32,
+    pub north_centidegrees: i32,
     /// Degrees west × 100.
-    pub west_e2: i32,
+    pub west_centidegrees: i32,
 }
 
 const fn state(
     clues_prefix: &'static str,
     name: &'static str,
     population_thousands: u32,
-    handed_over: bool,
+    joined_imss_bienestar: bool,
     towns: &'static [Town],
 ) -> State {
-    State { clues_prefix, name, population_thousands, handed_over, towns }
+    State { clues_prefix, name, population_thousands, joined_imss_bienestar, towns }
 }
 
 const fn town(
     municipality: u16,
     name: &'static str,
     population_thousands: u32,
-    north_e2: i32,
-    west_e2: i32,
+    north_centidegrees: i32,
+    west_centidegrees: i32,
 ) -> Town {
-    Town { municipality, name, population_thousands, north_e2, west_e2 }
+    Town { municipality, name, population_thousands, north_centidegrees, west_centidegrees }
 }
 
 /// The states in INEGI's order.

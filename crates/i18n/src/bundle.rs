@@ -19,9 +19,9 @@ pub struct Bundle {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SyntaxError {
     /// The line with this number, counted from 1, is not valid Fluent.
-    Line(usize),
+    InvalidLine(usize),
     /// This id is defined twice.
-    Duplicate(String),
+    DuplicateId(String),
 }
 
 impl Bundle {
@@ -33,14 +33,14 @@ impl Bundle {
         let resource = FluentResource::try_new(source).map_err(|(resource, errors)| {
             let offset = errors.first().map_or(0, |error| error.pos.start);
             let before = resource.source().bytes().take(offset);
-            SyntaxError::Line(1 + before.filter(|byte| *byte == b'\n').count())
+            SyntaxError::InvalidLine(1 + before.filter(|byte| *byte == b'\n').count())
         })?;
         let mut texts = BTreeMap::new();
         for entry in resource.entries() {
             if let Entry::Message(message) = entry
                 && texts.insert(message.id.name.to_owned(), OnceLock::new()).is_some()
             {
-                return Err(SyntaxError::Duplicate(message.id.name.to_owned()));
+                return Err(SyntaxError::DuplicateId(message.id.name.to_owned()));
             }
         }
         // All arguments are passed as strings, so the locale does not affect formatting. It is

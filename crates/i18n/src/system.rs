@@ -6,7 +6,7 @@ use std::io::{Error, ErrorKind};
 /// The OS error codes `EPERM`, `EIO` and `EMFILE`, which have no `ErrorKind` of their own. The
 /// numbers are the same on every Unix.
 const NOT_PERMITTED: i32 = 1;
-const INPUT_OUTPUT: i32 = 5;
+const OS_ERROR_EIO: i32 = 5;
 const TOO_MANY_FILES: i32 = 24;
 
 /// Describes an I/O error in every language. An error of an unknown kind, or one that carries its
@@ -39,7 +39,7 @@ pub fn error_chain(error: &(dyn std::error::Error + 'static)) -> Texts<String> {
 fn describe(error: &Error) -> Option<Message> {
     Some(match (error.kind(), error.raw_os_error()) {
         (_, Some(NOT_PERMITTED)) => t!("system-not-permitted"),
-        (_, Some(INPUT_OUTPUT)) => t!("system-input-output"),
+        (_, Some(OS_ERROR_EIO)) => t!("system-input-output"),
         (_, Some(TOO_MANY_FILES)) => t!("system-too-many-files"),
         // `read_to_string` returns `InvalidData` for invalid UTF-8. Other `InvalidData` errors
         // carry their own description, which `io_error` uses instead of this message.

@@ -3,7 +3,7 @@
 use std::fmt;
 
 /// Days in 400 years, the period of the Gregorian calendar.
-const ERA_DAYS: i32 = 146_097;
+const DAYS_PER_400_YEARS: i32 = 146_097;
 
 /// Seconds per day.
 pub(crate) const DAY_SECONDS: u64 = 86_400;
@@ -22,7 +22,7 @@ pub struct Day(pub i32);
 /// Converts a ledger day, which counts from 2000, to this crate's day, which counts from 1970.
 impl From<ledger::model::Day> for Day {
     fn from(day: ledger::model::Day) -> Self {
-        Self(Self::number(2000, 1, 1) + i32::from(day.0))
+        Self(Self::days_since_epoch(2000, 1, 1) + i32::from(day.0))
     }
 }
 
@@ -30,11 +30,11 @@ impl Day {
     /// Returns the day of a valid date in years 1 to 9999.
     #[must_use]
     pub fn of(year: i32, month: u8, day: u8) -> Option<Self> {
-        let number = Self::number(year, i32::from(month), i32::from(day));
+        let number = Self::days_since_epoch(year, i32::from(month), i32::from(day));
         let candidate = Self(number);
         let exists = (1..=9999).contains(&year)
             && (1..=12).contains(&month)
-            && candidate.civil() == (year, month, day);
+            && candidate.year_month_day() == (year, month, day);
         exists.then_some(candidate)
     }
 
@@ -57,12 +57,12 @@ impl Day {
 
     /// Returns the year, month and day of the month.
     #[must_use]
-    pub fn civil(self) -> (i32, u8, u8) {
+    pub fn year_month_day(self) -> (i32, u8, u8) {
         // Count days from 1 March of year 0, so that a leap day is the last day of its year (Howard
         // Hinnant's `civil_from_days` algorithm).
         let shifted = i64::from(self.0) + 719_468;
-        let era = shifted.div_euclid(i64::from(ERA_DAYS));
-        let day_of_era = shifted.rem_euclid(i64::from(ERA_DAYS));
+        let era = shifted.div_euclid(i64::from(DAYS_PER_400_YEARS));
+        let day_of_era = shifted.rem_euclid(i64::from(DAYS_PER_400_YEARS));
         let year_of_era =
             (day_of_era - day_of_era / 1_460 + day_of_era / 36_524 - day_of_era / 146_096) / 365;
         let day_of_year = day_of_era - (365 * year_of_era + year_of_era / 4 - year_of_era / 100);
@@ -81,20 +81,20 @@ impl Day {
         self.0.checked_add_unsigned(days).map(Self)
     }
 
-    fn number(year: i32, month: i32, day: i32) -> i32 {
+    fn days_since_epoch(year: i32, month: i32, day: i32) -> i32 {
         let year = year.clamp(-1, 10_000) - i32::from(month <= 2);
         let era = year.div_euclid(400);
         let year_of_era = year.rem_euclid(400);
         let month_from_march = if month > 2 { month - 3 } else { month + 9 };
         let day_of_year = (153 * month_from_march + 2) / 5 + day - 1;
         let day_of_era = year_of_era * 365 + year_of_era / 4 - year_of_era / 100 + day_of_year;
-        era * ERA_DAYS + day_of_era - 719_468
+        era * DAYS_PER_400_YEARS + day_of_era - 719_468
     }
 }
 
 impl fmt::Display for Day {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (year, month, day) = self.civil();
+        let (year, month, day) = self.year_month_day();
         write!(f, "{year:04}-{month:02}-{day:02}")
     }
 }
@@ -151,10 +151,10 @@ mod tests {
         fn arbitrary_numbers_and_text_do_not_panic(
             number: i32, year: i32, month: u8, day: u8, text: String
         ) {
-            let _ = Day(number).civil();
+            let _ = Day(number).year_month_day();
             let _ = Day::parse(&text);
             if let Some(candidate) = Day::of(year, month, day) {
-                prop_assert_eq!(candidate.civil(), (year, month, day));
+                prop_assert_eq!(candidate.year_month_day(), (year, month, day));
             }
         }
     }

@@ -2,7 +2,7 @@
 
 use crate::curp::Curp;
 use crate::nss::Nss;
-use crate::temporary::Temporary;
+use crate::temporary::TemporaryId;
 
 /// An identifier of a person. It never leaves the gateway; only its [token](crate::Keys), a keyed
 /// pseudonym, does.
@@ -13,7 +13,7 @@ pub enum Identifier {
     /// The IMSS social security number.
     Nss(Nss),
     /// A temporary identifier assigned by a facility.
-    Temporary(Temporary),
+    Temporary(TemporaryId),
 }
 
 impl Identifier {
@@ -48,8 +48,8 @@ impl From<Nss> for Identifier {
     }
 }
 
-impl From<Temporary> for Identifier {
-    fn from(temporary: Temporary) -> Self {
+impl From<TemporaryId> for Identifier {
+    fn from(temporary: TemporaryId) -> Self {
         Self::Temporary(temporary)
     }
 }

@@ -28,8 +28,8 @@ mod token;
 
 pub use credential::revocation::RevocationList;
 pub use credential::{
-    Credential, Issuer, Midnight, PresentationTime, PublishedKey, PublishedKeys, RevocationStatus,
-    SignedCredential, Verified, Verifier,
+    Credential, ExpiryMidnight, Issuer, PresentationTime, PublishedKey, PublishedKeys,
+    RevocationStatus, SignedCredential, VerifiedCredential, Verifier,
 };
 pub use curp::Curp;
 pub use day::Day;
@@ -37,13 +37,13 @@ pub use envelope::{
     Destination, Envelope, FacilityKey, FacilityPublicKey, Fingerprint, open, seal,
 };
 pub use error::{
-    Bilingual, CredentialError, CurpError, FacilityKeyError, IssueError, KeysError, ListError,
-    NssError, OpenError, PublishedKeysError, SealError, SigningKeyError, TemporaryError,
-    VerifyError,
+    Bilingual, CredentialError, CurpError, FacilityKeyError, IssueError, KeysError, NssError,
+    OpenError, PublishedKeysError, RevocationListError, SealError, SigningKeyError,
+    TemporaryIdError, VerifyError,
 };
 pub use identifier::Identifier;
 pub use key_id::KeyId;
 pub use nss::Nss;
 pub use random_bytes::RandomBytes;
-pub use temporary::{Temporary, TemporaryKind};
+pub use temporary::{TemporaryId, TemporaryKind};
 pub use token::{Keys, Token};

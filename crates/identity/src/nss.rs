@@ -20,17 +20,17 @@ impl Nss {
     pub fn parse(text: &str) -> Result<Self, NssError> {
         let characters = text.chars().count();
         if characters != NSS_DIGITS {
-            return Err(NssError::Length { characters });
+            return Err(NssError::WrongLength { characters });
         }
         if let Some(position) = text.chars().position(|c| !c.is_ascii_digit()) {
-            return Err(NssError::Digit { position: position + 1 });
+            return Err(NssError::NotADigit { position: position + 1 });
         }
         let nss = Self(text.as_bytes().try_into().expect("eleven ASCII digits are eleven bytes"));
         // All zeros passes the Luhn check, but is a common placeholder in forms.
         if nss.0.iter().all(|b| *b == b'0') {
-            return Err(NssError::Zeros);
+            return Err(NssError::AllZeros);
         }
-        if luhn_sum(&nss.0).is_multiple_of(10) { Ok(nss) } else { Err(NssError::CheckDigit) }
+        if luhn_sum(&nss.0).is_multiple_of(10) { Ok(nss) } else { Err(NssError::WrongCheckDigit) }
     }
 
     pub(crate) fn as_bytes(&self) -> &[u8; NSS_DIGITS] {
@@ -84,13 +84,13 @@ mod tests {
         check("12345678903", Ok(()));
         check("98765432103", Ok(()));
         check("00000000018", Ok(()));
-        check("12345678904", Err(NssError::CheckDigit));
-        check("21345678903", Err(NssError::CheckDigit));
-        check("00000000000", Err(NssError::Zeros));
-        check("1234567890", Err(NssError::Length { characters: 10 }));
-        check("123456789033", Err(NssError::Length { characters: 12 }));
-        check("1234567890A", Err(NssError::Digit { position: 11 }));
-        check("１2345678903", Err(NssError::Digit { position: 1 }));
+        check("12345678904", Err(NssError::WrongCheckDigit));
+        check("21345678903", Err(NssError::WrongCheckDigit));
+        check("00000000000", Err(NssError::AllZeros));
+        check("1234567890", Err(NssError::WrongLength { characters: 10 }));
+        check("123456789033", Err(NssError::WrongLength { characters: 12 }));
+        check("1234567890A", Err(NssError::NotADigit { position: 11 }));
+        check("１2345678903", Err(NssError::NotADigit { position: 1 }));
     }
 
     #[test]

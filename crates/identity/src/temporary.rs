@@ -1,7 +1,7 @@
 //! Temporary identifiers, which a facility assigns to patients who have or present no CURP.
 
 use crate::curp::Curp;
-use crate::error::TemporaryError;
+use crate::error::TemporaryIdError;
 use crate::limits::TEMPORARY_CHARACTERS_MAX;
 use crate::nss::Nss;
 use ledger::model::Clues;
@@ -24,30 +24,34 @@ pub enum TemporaryKind {
 /// An identifier assigned by a facility, such as a wristband number, unique per facility and kind.
 /// Its label is redacted when formatted and zeroized on drop.
 #[derive(Clone, PartialEq, Eq)]
-pub struct Temporary {
+pub struct TemporaryId {
     kind: TemporaryKind,
     facility: Clues,
     label: Zeroizing<String>,
 }
 
-impl Temporary {
+impl TemporaryId {
     /// Creates an identifier, converting the label to upper case.
     ///
     /// # Errors
     /// Fails if the label is empty, longer than 32 characters, contains characters outside `A-Z
     /// 0-9 - . /`, or is a CURP or NSS (which must be passed as such). The error does not contain
     /// the label.
-    pub fn new(kind: TemporaryKind, facility: Clues, label: &str) -> Result<Self, TemporaryError> {
+    pub fn new(
+        kind: TemporaryKind,
+        facility: Clues,
+        label: &str,
+    ) -> Result<Self, TemporaryIdError> {
         let characters = label.chars().count();
         if characters == 0 || characters > TEMPORARY_CHARACTERS_MAX {
-            return Err(TemporaryError::Length { characters });
+            return Err(TemporaryIdError::InvalidLength { characters });
         }
         let is_allowed = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '.' | '/');
         if let Some(position) = label.chars().position(|c| !is_allowed(c)) {
-            return Err(TemporaryError::Character { position: position + 1 });
+            return Err(TemporaryIdError::InvalidCharacter { position: position + 1 });
         }
         if Curp::parse(label).is_ok() || Nss::parse(label).is_ok() {
-            return Err(TemporaryError::Permanent);
+            return Err(TemporaryIdError::IsPermanentId);
         }
         Ok(Self { kind, facility, label: Zeroizing::new(label.to_ascii_uppercase()) })
     }
@@ -67,13 +71,13 @@ impl Temporary {
     }
 }
 
-impl fmt::Debug for Temporary {
+impl fmt::Debug for TemporaryId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "Temporary({:?}, {}, …)", self.kind, self.facility)
     }
 }
 
-impl fmt::Display for Temporary {
+impl fmt::Display for TemporaryId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("…")
     }
@@ -90,10 +94,10 @@ mod tests {
     #[test]
     fn new_validates_and_uppercases_label() {
         #[track_caller]
-        fn check(label: &str, expected: Result<&str, TemporaryError>) {
-            let identifier = Temporary::new(TemporaryKind::Newborn, facility(), label);
+        fn check(label: &str, expected: Result<&str, TemporaryIdError>) {
+            let identifier = TemporaryId::new(TemporaryKind::Newborn, facility(), label);
             assert_eq!(
-                identifier.as_ref().map(Temporary::label),
+                identifier.as_ref().map(TemporaryId::label),
                 expected.as_ref().map(|l| *l),
                 "{label}"
             );
@@ -101,17 +105,17 @@ mod tests {
         check("rn-2026/0007", Ok("RN-2026/0007"));
         check("X", Ok("X"));
         check(&"7".repeat(32), Ok(&"7".repeat(32)));
-        check(&"7".repeat(33), Err(TemporaryError::Length { characters: 33 }));
-        check("", Err(TemporaryError::Length { characters: 0 }));
-        check("RN 7", Err(TemporaryError::Character { position: 3 }));
-        check("RNÑ", Err(TemporaryError::Character { position: 3 }));
-        check("12345678903", Err(TemporaryError::Permanent));
-        check("zaxa400101hdfbbb03", Err(TemporaryError::Permanent));
+        check(&"7".repeat(33), Err(TemporaryIdError::InvalidLength { characters: 33 }));
+        check("", Err(TemporaryIdError::InvalidLength { characters: 0 }));
+        check("RN 7", Err(TemporaryIdError::InvalidCharacter { position: 3 }));
+        check("RNÑ", Err(TemporaryIdError::InvalidCharacter { position: 3 }));
+        check("12345678903", Err(TemporaryIdError::IsPermanentId));
+        check("zaxa400101hdfbbb03", Err(TemporaryIdError::IsPermanentId));
     }
 
     #[test]
     fn debug_and_display_redact_label() {
-        let identifier = Temporary::new(TemporaryKind::Unidentified, facility(), "RN-7");
+        let identifier = TemporaryId::new(TemporaryKind::Unidentified, facility(), "RN-7");
         let identifier = identifier.expect("valid label");
         assert_eq!(
             format!("{identifier:?} {identifier}"),

@@ -11,7 +11,7 @@ use std::os::unix::fs::OpenOptionsExt;
 use std::path::Path;
 
 /// Reads a file, or stdin if the path is `-`.
-pub fn bytes(file: &Path, bytes_max: usize) -> Result<Vec<u8>, LocalError> {
+pub fn read_bytes(file: &Path, bytes_max: usize) -> Result<Vec<u8>, LocalError> {
     if file == Path::new("-") {
         return read_limited(io::stdin().lock(), file, bytes_max);
     }
@@ -29,22 +29,22 @@ fn read_limited(reader: impl Read, file: &Path, bytes_max: usize) -> Result<Vec<
 }
 
 /// Reads a text file, or stdin if the path is `-`, detecting its encoding.
-pub fn text(file: &Path, bytes_max: usize) -> Result<String, LocalError> {
-    let text = match String::from_utf8(bytes(file, bytes_max)?) {
+pub fn read_text(file: &Path, bytes_max: usize) -> Result<String, LocalError> {
+    let text = match String::from_utf8(read_bytes(file, bytes_max)?) {
         Ok(text) if !text.starts_with('\u{feff}') => text,
         Ok(text) => table::encoding::decode(text.as_bytes()).into_owned(),
         Err(other) => table::encoding::decode(other.as_bytes()).into_owned(),
     };
     match text.contains(char::REPLACEMENT_CHARACTER) {
-        true => Err(invalid(file, t!("cli-corrupt-characters").into())),
+        true => Err(invalid_file_error(file, t!("cli-corrupt-characters").into())),
         false => Ok(table::encoding::to_nfc(text)),
     }
 }
 
 /// Reads a whole text file, or a single line from stdin so that typed input ends with Enter.
-pub fn line(file: &Path, bytes_max: usize) -> Result<String, LocalError> {
+pub fn read_file_or_line(file: &Path, bytes_max: usize) -> Result<String, LocalError> {
     if file != Path::new("-") {
-        return text(file, bytes_max);
+        return read_text(file, bytes_max);
     }
     let mut line = String::new();
     let limit = u64::try_from(bytes_max).unwrap_or(u64::MAX).saturating_add(1);
@@ -96,7 +96,7 @@ pub fn write_secret(file: &Path, bytes: &[u8]) -> Result<(), LocalError> {
 }
 
 /// Returns an invalid-file error from a bilingual message.
-pub fn invalid(file: &Path, problem: Texts<String>) -> LocalError {
+pub fn invalid_file_error(file: &Path, problem: Texts<String>) -> LocalError {
     LocalError::InvalidFile { file: display_name(file), problem }
 }
 
@@ -143,17 +143,18 @@ mod tests {
         let sheet = directory.path().join("sheet");
         for text in [b"three".as_slice(), b"one"] {
             write_private(&sheet, text).expect("the file is written or overwritten");
-            assert_eq!(bytes(&sheet, 5).expect("the file is within the limit"), text);
+            assert_eq!(read_bytes(&sheet, 5).expect("the file is within the limit"), text);
         }
         let mode = fs::metadata(&sheet).expect("the file exists").permissions().mode();
         assert_eq!(mode & 0o777, 0o600);
-        assert_eq!(bytes(&file, 3).expect("the file is within the limit"), b"one");
-        assert!(matches!(bytes(&file, 2), Err(LocalError::TooLong { .. })));
+        assert_eq!(read_bytes(&file, 3).expect("the file is within the limit"), b"one");
+        assert!(matches!(read_bytes(&file, 2), Err(LocalError::TooLong { .. })));
     }
 
     #[test]
     fn curp_passed_as_file_name_is_redacted() {
-        let error = text(Path::new("XEXA400413MOCXXXA5"), 256).expect_err("there is no such file");
+        let error =
+            read_text(Path::new("XEXA400413MOCXXXA5"), 256).expect_err("there is no such file");
         assert!(!format!("{error} {error:?}").contains("XEXA"), "{error:?}");
         assert_eq!(display_name(Path::new("keys/curp.txt")), "keys/curp.txt");
     }

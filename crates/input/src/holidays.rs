@@ -78,13 +78,17 @@ pub fn read(
         (Vec::new(), LineErrors::default(), DateOrder::default());
     warnings.prepend(table::read(bytes, |_, row| {
         row.iter().for_each(|row| {
-            date_list::infer_date_order(&mut order, &dates(row), year(row.title()))
+            date_list::infer_date_order(
+                &mut order,
+                &date_range_text(row),
+                year_in_title(row.title()),
+            )
         });
     })?);
     let _repeated = table::read(bytes, |line, row| {
         let added = row.map_err(|broken: RowError| broken.texts()).and_then(|row| {
-            let source = source(&row, file_name, warnings);
-            add(&row, order, source, &mut days)
+            let source = holiday_source(&row, file_name, warnings);
+            add_row_holidays(&row, order, source, &mut days)
         });
         added.unwrap_or_else(|problem| errors.add(line.number, problem));
     })?;
@@ -95,7 +99,7 @@ pub fn read(
 }
 
 /// Returns a row's date cell or, if the row also has a last date, the text `<date> to <last date>`.
-fn dates(row: &Row<'_>) -> String {
+fn date_range_text(row: &Row<'_>) -> String {
     match row.get(Column::Last) {
         "" => row.get(Column::Date).to_owned(),
         last => format!("{} to {last}", row.get(Column::Date)),
@@ -103,13 +107,13 @@ fn dates(row: &Row<'_>) -> String {
 }
 
 /// Returns the year in a title, if it contains exactly one.
-fn year(title: &str) -> Option<&str> {
+fn year_in_title(title: &str) -> Option<&str> {
     let numbers = title.split(|letter: char| !letter.is_ascii_digit());
     let mut years = numbers.filter(|number| number.len() == 4 && number.starts_with("20"));
     years.next().filter(|first| years.all(|year| year == *first))
 }
 
-fn source<'a>(row: &'a Row<'_>, file_name: &'a str, warnings: &mut Warnings) -> &'a str {
+fn holiday_source<'a>(row: &'a Row<'_>, file_name: &'a str, warnings: &mut Warnings) -> &'a str {
     if row.has(Column::Source) {
         return row.get(Column::Source);
     }
@@ -120,13 +124,13 @@ fn source<'a>(row: &'a Row<'_>, file_name: &'a str, warnings: &mut Warnings) -> 
 }
 
 /// Appends to `days` one holiday for each day that the row lists.
-fn add(
+fn add_row_holidays(
     row: &Row<'_>,
     order: DateOrder,
     source: &str,
     days: &mut Vec<Holiday>,
 ) -> Result<(), Texts<String>> {
-    let ranges = date_list::ranges(&dates(row), order, year(row.title()));
+    let ranges = date_list::parse_ranges(&date_range_text(row), order, year_in_title(row.title()));
     let expand = |[first, last]: [LocalDate; 2]| {
         successors(Some(first), |day| day.plus_days(1)).take_while(move |day| *day <= last)
     };
@@ -134,7 +138,7 @@ fn add(
         ranges.map_err(|error| column_error(Column::Date, &error))?.into_iter().flat_map(expand)
     {
         let columns = [Column::Date, Column::Name, Column::Source];
-        let holiday = day([&date.to_string(), row.get(Column::Name), source]);
+        let holiday = parse_holiday([&date.to_string(), row.get(Column::Name), source]);
         let holiday = holiday.map_err(|(index, error)| column_error(columns[index], &error))?;
         if days.iter().any(|existing| existing.date == holiday.date) {
             let duplicate = invalid(t!("input-day-already-another-line"));
@@ -153,8 +157,8 @@ fn add(
 ///
 /// # Errors
 /// Returns the zero-based index of the invalid value, and the problem.
-pub fn day([date, name, source]: [&str; 3]) -> Result<Holiday, (usize, ValueError)> {
-    let date = DateOrder::default().day(date).map_err(|error| (0, error))?.to_string();
+pub fn parse_holiday([date, name, source]: [&str; 3]) -> Result<Holiday, (usize, ValueError)> {
+    let date = DateOrder::default().parse_date(date).map_err(|error| (0, error))?.to_string();
     let holiday = Holiday { date, display_name: name.to_owned(), source: source.to_owned() };
     wire::convert::schedule::holiday(&holiday).map_err(|FieldError { field, problem }| {
         let index = match field.as_ref() {
@@ -162,7 +166,7 @@ pub fn day([date, name, source]: [&str; 3]) -> Result<Holiday, (usize, ValueErro
             "source" => 2,
             _ => 1,
         };
-        (index, ValueError::Formatted(problem.texts()))
+        (index, ValueError::FormattedMessage(problem.texts()))
     })?;
     Ok(holiday)
 }
@@ -185,7 +189,7 @@ mod tests {
         let dates: Vec<_> = days.iter().map(|day| day.date.as_str()).collect();
         assert_eq!(dates, ["2028-04-13", "2028-04-14", "2028-11-01", "2028-11-02"]);
         assert!(days.iter().all(|day| day.source == "Días inhábiles 2028"));
-        let warnings = warnings.english();
+        let warnings = warnings.to_english_text();
         assert!(warnings.contains(r#"["Mes"] are not read"#), "{warnings}");
         assert!(warnings.contains("is recorded as the source"), "{warnings}");
     }

@@ -12,7 +12,7 @@ const STOP_WORDS: [&str; 7] = ["de", "del", "la", "el", "y", "e", "and"];
 /// Converts a service name to a code: `Medicina Interna` becomes `medicina-interna`. Returns `None`
 /// if the name has no Latin letter or digit, or is too long for a code.
 #[must_use]
-pub fn code(name: &str) -> Option<ServiceCode> {
+pub fn code_from_name(name: &str) -> Option<ServiceCode> {
     ServiceCode::parse(&name.to_ascii_lowercase())
         .or_else(|| ServiceCode::parse(&normalize(name).to_ascii_lowercase().replace(' ', "-")))
 }
@@ -36,7 +36,7 @@ pub fn resolve<'a>(
     let wanted_meanings = specialty_and_area(wanted);
     let is_same = |code: &str| {
         let shared = |(one, other): (&Option<i32>, Option<i32>)| one.is_some() && *one == other;
-        words(code) == words(wanted)
+        significant_words(code) == significant_words(wanted)
             || wanted_meanings.iter().zip(specialty_and_area(code)).any(shared)
     };
     let matches: Vec<_> = codes.into_iter().filter(|(_, code)| is_same(code)).collect();
@@ -45,7 +45,7 @@ pub fn resolve<'a>(
     Some(name)
 }
 
-fn words(code: &str) -> Vec<&str> {
+fn significant_words(code: &str) -> Vec<&str> {
     code.split('-').filter(|word| !STOP_WORDS.contains(word)).collect()
 }
 
@@ -58,8 +58,8 @@ fn specialty_and_area(code: &str) -> [Option<i32>; 2] {
         return [None; 2];
     }
     match code.strip_prefix("bed-") {
-        Some(area) => [None, values::area(area).ok()],
-        None => [values::specialty(code).ok(), values::area(code).ok()],
+        Some(area) => [None, values::parse_bed_area(area).ok()],
+        None => [values::specialty(code).ok(), values::parse_bed_area(code).ok()],
     }
 }
 
@@ -75,9 +75,15 @@ mod tests {
             ("Clínica del Niño / Piso 2", "clinica-del-nino-piso-2"),
             ("Tele--Derma", "tele--derma"),
         ] {
-            assert_eq!(code(name).map(|code| code.to_string()).as_deref(), Some(expected));
+            assert_eq!(
+                code_from_name(name).map(|code| code.to_string()).as_deref(),
+                Some(expected)
+            );
         }
-        assert_eq!([code(""), code("¿?"), code(&"x".repeat(49))], [None, None, None]);
+        assert_eq!(
+            [code_from_name(""), code_from_name("¿?"), code_from_name(&"x".repeat(49))],
+            [None, None, None]
+        );
     }
 
     #[test]
@@ -101,7 +107,7 @@ mod tests {
             let found = resolve(&name(wanted), &existing, &mut warnings);
             assert_eq!(found, expected.map(name).as_ref(), "{wanted}");
             let is_renamed = expected.is_some_and(|code| code != wanted);
-            assert_eq!(warnings.english().contains("is read as"), is_renamed, "{wanted}");
+            assert_eq!(warnings.to_english_text().contains("is read as"), is_renamed, "{wanted}");
         }
     }
 }

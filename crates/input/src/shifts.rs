@@ -1,6 +1,6 @@
 //! Parses a clinic's shifts from a command, a form, or a table with one shift per row.
 
-use crate::counts::service;
+use crate::counts::parse_service_columns;
 use crate::normalize::normalize;
 use crate::table::error::column_error;
 use crate::table::{self, LineErrors, RowError, TableError, Warnings};
@@ -15,8 +15,10 @@ use std::collections::BTreeMap;
 use wire::FieldError;
 use wire::v1::{Quotas, ScheduleException, Shift};
 
-pub use crate::values::shift_hours::{TypedTime, hour, minute, span};
-pub use crate::values::weekdays::{Days, days};
+pub use crate::values::shift_hours::{
+    TypedTime, parse_minute_of_day, parse_time, resolve_shift_minutes,
+};
+pub use crate::values::weekdays::{Days, parse_days};
 
 /// The columns of a table of shifts, and the fields of a form.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -146,13 +148,13 @@ impl table::Column for Column {
 
 /// A list of weeks of the month. 1 to 4 select the first to fourth occurrence of a weekday in the
 /// month, and 5 selects the last.
-pub type Weeks = Vec<u32>;
+pub type WeeksOfMonth = Vec<u32>;
 
 /// Parses weeks of the month, such as `1, 3` or `last`.
 ///
 /// # Errors
 /// Fails if any item is not a valid week.
-pub fn weeks(text: &str) -> Result<Weeks, ValueError> {
+pub fn parse_month_weeks(text: &str) -> Result<WeeksOfMonth, ValueError> {
     const INVALID: ValueError = invalid(t!("input-weeks-month-1-2"));
     let week = |word: &str| match word {
         "LAST" | "ULTIMA" | "ULTIMO" => Ok(5),
@@ -182,7 +184,7 @@ pub fn read_shifts(
         let row = row.map_err(|error: RowError| error.texts());
         let service_columns = [Column::Clues, Column::Service];
         match row.and_then(|row| {
-            Ok((service(&row, service_columns, facility)?.1, parse_row(&row, order)?))
+            Ok((parse_service_columns(&row, service_columns, facility)?.1, parse_row(&row, order)?))
         }) {
             Ok((name, shift)) => shifts.entry(name).or_default().push(shift),
             Err(problem) => errors.add(line.number, problem),
@@ -195,8 +197,8 @@ pub fn read_shifts(
     errors.into_result(shifts)
 }
 
-fn parse_row(row: &table::Row<'_, Column>, order: DateOrder) -> Result<Shift, Texts<String>> {
-    let shift = Cells { get: &|column| row.get(column), order }.shift();
+fn parse_row(row: &table::Row<'_, Column>, date_order: DateOrder) -> Result<Shift, Texts<String>> {
+    let shift = Cells { cell_text: &|column| row.get(column), date_order }.parse_shift();
     let shift = shift.map_err(|(column, error)| column_error(column, &error))?;
     wire::convert::schedule::shift(&shift).map_err(|FieldError { field, problem }| {
         t!("input-field-problem-2", field, problem = problem.texts())
@@ -206,45 +208,45 @@ fn parse_row(row: &table::Row<'_, Column>, order: DateOrder) -> Result<Shift, Te
 
 /// The text of each column of a row, or of each field of a form.
 pub struct Cells<'a> {
-    get: &'a dyn Fn(Column) -> &'a str,
-    order: DateOrder,
+    cell_text: &'a dyn Fn(Column) -> &'a str,
+    date_order: DateOrder,
 }
 
 impl<'a> Cells<'a> {
     /// Creates the cells from the fields of a form.
-    pub fn new(get: &'a dyn Fn(Column) -> &'a str) -> Self {
-        Self { get, order: DateOrder::default() }
+    pub fn new(cell_text: &'a dyn Fn(Column) -> &'a str) -> Self {
+        Self { cell_text, date_order: DateOrder::default() }
     }
 
     /// Parses the cells as a shift.
     ///
     /// # Errors
     /// Returns the first invalid column and its error.
-    pub fn shift(&self) -> Result<Shift, (Column, ValueError)> {
+    pub fn parse_shift(&self) -> Result<Shift, (Column, ValueError)> {
         let (weekdays, [from_minute, until_minute]) =
-            (self.read(Column::Days, days)?, self.hours()?);
+            (self.read(Column::Days, parse_days)?, self.parse_hours()?);
         Ok(Shift {
             weekdays,
             from_minute,
             until_minute,
-            slot_minutes: self.read(Column::Minutes, minutes::<1>)?,
-            buffer_minutes: self.read(Column::Buffer, minutes::<0>)?,
-            capacity: self.read(Column::Capacity, number::<1>)?,
-            every_weeks: self.read(Column::EveryWeeks, number::<1>)?,
-            month_weeks: self.read(Column::MonthWeeks, weeks)?,
-            first_date: self.date(Column::First)?,
-            last_date: match is_open_ended((self.get)(Column::Last)) {
+            slot_minutes: self.read(Column::Minutes, parse_minutes::<1>)?,
+            buffer_minutes: self.read(Column::Buffer, parse_minutes::<0>)?,
+            capacity: self.read(Column::Capacity, parse_number::<1>)?,
+            every_weeks: self.read(Column::EveryWeeks, parse_number::<1>)?,
+            month_weeks: self.read(Column::MonthWeeks, parse_month_weeks)?,
+            first_date: self.parse_date(Column::First)?,
+            last_date: match is_open_ended((self.cell_text)(Column::Last)) {
                 true => String::new(),
-                false => self.date(Column::Last)?,
+                false => self.parse_date(Column::Last)?,
             },
             on_holidays: self.read(Column::Holidays, parse_bool)?,
-            practitioner: self.read(Column::Practitioner, number::<1>)?,
+            practitioner: self.read(Column::Practitioner, parse_number::<1>)?,
             quotas: Some(Quotas {
-                walk_in: self.read(Column::WalkIn, number::<0>)?,
-                desk: self.read(Column::Desk, number::<0>)?,
-                app: self.read(Column::App, number::<0>)?,
-                first_visit: self.read(Column::FirstVisit, number::<0>)?,
-                follow_up: self.read(Column::FollowUp, number::<0>)?,
+                walk_in: self.read(Column::WalkIn, parse_number::<0>)?,
+                desk: self.read(Column::Desk, parse_number::<0>)?,
+                app: self.read(Column::App, parse_number::<0>)?,
+                first_visit: self.read(Column::FirstVisit, parse_number::<0>)?,
+                follow_up: self.read(Column::FollowUp, parse_number::<0>)?,
             }),
         })
     }
@@ -254,33 +256,36 @@ impl<'a> Cells<'a> {
     ///
     /// # Errors
     /// Returns the first invalid column and its error.
-    pub fn exception(&self) -> Result<ScheduleException, (Column, ValueError)> {
-        let hour = |text: &str| if text.is_empty() { Ok(0) } else { minute(text) };
-        let [from_minute, until_minute] = match [Column::From, Column::To].map(self.get) {
+    pub fn parse_exception(&self) -> Result<ScheduleException, (Column, ValueError)> {
+        let hour = |text: &str| if text.is_empty() { Ok(0) } else { parse_minute_of_day(text) };
+        let [from_minute, until_minute] = match [Column::From, Column::To].map(self.cell_text) {
             ["", _] | [_, ""] => [self.read(Column::From, hour)?, self.read(Column::To, hour)?],
-            _ => self.hours()?,
+            _ => self.parse_hours()?,
         };
         Ok(ScheduleException {
-            first_date: self.date(Column::First)?,
-            last_date: self.date(Column::Last)?,
+            first_date: self.parse_date(Column::First)?,
+            last_date: self.parse_date(Column::Last)?,
             from_minute,
             until_minute,
-            slot_minutes: self.read(Column::Minutes, minutes::<1>)?,
-            capacity: self.read(Column::Capacity, number::<1>)?,
-            practitioner: self.read(Column::Practitioner, number::<1>)?,
+            slot_minutes: self.read(Column::Minutes, parse_minutes::<1>)?,
+            capacity: self.read(Column::Capacity, parse_number::<1>)?,
+            practitioner: self.read(Column::Practitioner, parse_number::<1>)?,
         })
     }
 
     /// Returns the start and end minutes, from the `From` and `To` columns or, if both are empty,
     /// from the `Hours` column.
-    fn hours(&self) -> Result<[u32; 2], (Column, ValueError)> {
-        let range = |text: &str| span(shift_hours::range(text)?).map_err(|(_, error)| error);
+    fn parse_hours(&self) -> Result<[u32; 2], (Column, ValueError)> {
+        let range = |text: &str| {
+            resolve_shift_minutes(shift_hours::parse_range(text)?).map_err(|(_, error)| error)
+        };
         let ends = [Column::From, Column::To];
-        if ends.map(self.get) == ["", ""] && !(self.get)(Column::Hours).is_empty() {
+        if ends.map(self.cell_text) == ["", ""] && !(self.cell_text)(Column::Hours).is_empty() {
             return self.read(Column::Hours, range);
         }
-        let [from, to] = ends.map(|column| self.read(column, hour));
-        let span = span([from?, to?]).map_err(|(end, error)| (ends[end], error))?;
+        let [from, to] = ends.map(|column| self.read(column, parse_time));
+        let span =
+            resolve_shift_minutes([from?, to?]).map_err(|(end, error)| (ends[end], error))?;
         // If `From` and `To` are given, `Hours` may hold a label such as "matutino". If it holds a
         // time range instead, the two must agree.
         if self.read(Column::Hours, range).is_ok_and(|other| other != span) {
@@ -290,10 +295,10 @@ impl<'a> Cells<'a> {
         Ok(span)
     }
 
-    fn date(&self, column: Column) -> Result<String, (Column, ValueError)> {
+    fn parse_date(&self, column: Column) -> Result<String, (Column, ValueError)> {
         self.read(column, |text| match text {
             "" => Ok(String::new()),
-            text => self.order.day(text).map(|day| day.to_string()),
+            text => self.date_order.parse_date(text).map(|day| day.to_string()),
         })
     }
 
@@ -303,7 +308,7 @@ impl<'a> Cells<'a> {
         read: impl Fn(&str) -> Result<T, ValueError>,
     ) -> Result<T, (Column, ValueError)> {
         // A dash marks an empty cell.
-        let text = Some((self.get)(column)).filter(|text| !["-", "–", "—"].contains(text));
+        let text = Some((self.cell_text)(column)).filter(|text| !["-", "–", "—"].contains(text));
         read(text.unwrap_or_default()).map_err(|error| (column, error))
     }
 }
@@ -312,17 +317,19 @@ impl<'a> Cells<'a> {
 ///
 /// # Errors
 /// Fails if the text is not a whole number or is less than `MIN`.
-pub fn number<const MIN: u32>(text: &str) -> Result<u32, ValueError> {
-    match units::count(text) {
+pub fn parse_number<const MIN: u32>(text: &str) -> Result<u32, ValueError> {
+    match units::parse_count(text) {
         _ if text.is_empty() => Ok(0),
         Some(number) if number >= MIN => Ok(number),
-        _ => Err(ValueError::Formatted(t!("input-must-whole-number-more", min = MIN))),
+        _ => Err(ValueError::FormattedMessage(t!("input-must-whole-number-more", min = MIN))),
     }
 }
 
 /// A duration in minutes, with or without a unit; 0 if the text is empty.
-fn minutes<const MIN: u32>(text: &str) -> Result<u32, ValueError> {
-    units::minutes(text).filter(|minutes| *minutes >= MIN).map_or_else(|| number::<MIN>(text), Ok)
+fn parse_minutes<const MIN: u32>(text: &str) -> Result<u32, ValueError> {
+    units::parse_minutes(text)
+        .filter(|minutes| *minutes >= MIN)
+        .map_or_else(|| parse_number::<MIN>(text), Ok)
 }
 
 fn parse_bool(text: &str) -> Result<bool, ValueError> {
@@ -345,7 +352,7 @@ mod tests {
         let mut warnings = Warnings::default();
         read_shifts(text.as_bytes(), Clues::parse("BCSSA000015").ok(), &mut warnings)
             .expect("a valid table");
-        assert!(warnings.english().contains(r#"["capcity", "to"]"#), "{warnings:?}");
+        assert!(warnings.to_english_text().contains(r#"["capcity", "to"]"#), "{warnings:?}");
     }
 
     fn read(text: &str) -> Result<Vec<Shift>, TableError> {
@@ -359,8 +366,8 @@ mod tests {
 
     #[test]
     fn parses_list_of_month_weeks() {
-        assert_eq!(weeks("1 y última"), Ok(vec![1, 5]));
-        assert!(weeks("1-3").is_err() && weeks("5").is_err());
+        assert_eq!(parse_month_weeks("1 y última"), Ok(vec![1, 5]));
+        assert!(parse_month_weeks("1-3").is_err() && parse_month_weeks("5").is_err());
     }
 
     #[test]
@@ -373,7 +380,8 @@ mod tests {
         let shifts = read_shifts(text.as_bytes(), clues, &mut warnings).expect("a valid table");
         let summary = |(name, shifts): (&String, &Vec<Shift>)| {
             let Shift { weekdays, from_minute, until_minute, slot_minutes, .. } = &shifts[0];
-            let (code, Shift { capacity, last_date, .. }) = (wire::names::code(name), &shifts[0]);
+            let (code, Shift { capacity, last_date, .. }) =
+                (wire::names::last_segment(name), &shifts[0]);
             format!(
                 "{code} {weekdays:?} {from_minute}-{until_minute} {slot_minutes} {capacity} \
                  {last_date}"

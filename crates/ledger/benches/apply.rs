@@ -52,7 +52,7 @@ impl SyntheticCountry {
             rows: (slots_per_agenda / 18) as u16,
             capacity: 1,
         };
-        country.slots_per_agenda = u64::from(shape.slots());
+        country.slots_per_agenda = u64::from(shape.slot_count());
         let publish = |n| {
             Operation::PublishAgenda(PublishAgenda { service: ServiceId(service_of(n)), shape })
         };
@@ -66,7 +66,8 @@ impl SyntheticCountry {
         let before = resident_bytes();
         while self.ledger.live_count() < bookings {
             self.millis += 1;
-            let commands: Vec<_> = (0..BATCH).map(|_| Command::unkeyed(self.booking())).collect();
+            let commands: Vec<_> =
+                (0..BATCH).map(|_| Command::without_request_id(self.booking())).collect();
             self.ledger.apply(self.moment(), &commands, &mut Vec::new());
         }
         report("live booking", resident_bytes() - before, self.ledger.live_count());
@@ -78,7 +79,7 @@ impl SyntheticCountry {
         let mut outcomes = Vec::new();
         for group in operations.chunks(BATCH) {
             let author = Some(Author { principal: 1, role: Role::Operator });
-            let command = |act| Command { author, ..Command::unkeyed(act) };
+            let command = |act| Command { author, ..Command::without_request_id(act) };
             let commands: Vec<_> = group.iter().cloned().map(command).collect();
             let applied = self.ledger.apply(self.moment(), &commands, &mut Vec::new());
             assert!(!matches!(applied[0].outcome, Outcome::Rejected(_)), "{:?}", applied[0]);
@@ -125,7 +126,7 @@ impl SyntheticCountry {
                 let uuid = u128::from(self.millis) << 80 | 0x7 << 76 | 0b10 << 62 | self.request;
                 let author = Some(Author { principal: 17, role: Role::Desk });
                 let request = RequestId::Unique(uuid);
-                Command { request, author, ..Command::unkeyed(self.booking()) }
+                Command { request, author, ..Command::without_request_id(self.booking()) }
             })
             .collect()
     }

@@ -211,7 +211,7 @@ impl Register {
 fn command(operation: Operation) -> Command {
     Command {
         author: Some(Author { principal: 1, role: Role::Operator }),
-        ..Command::unkeyed(operation)
+        ..Command::without_request_id(operation)
     }
 }
 

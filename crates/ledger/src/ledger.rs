@@ -19,7 +19,7 @@ use alloc::vec::Vec;
 /// The minimum eviction budget of a log entry: the number of old request IDs that it may evict. An
 /// entry with many commands gets a larger budget; this minimum keeps eviction going under light
 /// load.
-const REQUESTS_EVICTED_MIN: usize = 64;
+const EVICTION_BUDGET_MIN: usize = 64;
 
 /// The replicated state. A clone is cheap and unaffected by later writes, so it serves readers as
 /// the view at its revision.
@@ -72,7 +72,7 @@ impl Ledger {
         );
         self.state.refresh_openings(moment);
         self.state.moment = moment;
-        self.state.requests.evict(moment, REQUESTS_EVICTED_MIN.max(2 * commands.len()));
+        self.state.requests.evict(moment, EVICTION_BUDGET_MIN.max(2 * commands.len()));
         self.state.prefetch(commands);
         let mut outcomes = Vec::with_capacity(commands.len());
         for (index, command) in commands.iter().enumerate() {
@@ -88,7 +88,7 @@ impl Ledger {
             };
             // Events record the version of the policy in force. If the ledger has no policy, they
             // record the version given in the command.
-            context.policy = context.state.legal_bases.version().or(command.policy);
+            context.policy = context.state.legal_bases.policy_version().or(command.policy);
             if index == 0 {
                 context.fire_timers(commands.len());
             }
@@ -168,7 +168,7 @@ impl Ledger {
     /// Returns the next deadline. The leader proposes an [`crate::Operation::Tick`] at that time.
     #[must_use]
     pub fn next_due(&self) -> Option<Moment> {
-        self.state.next_due()
+        self.state.next_timer_due()
     }
 
     /// Returns the digest of the state. Replicas at the same revision have the same digest.
@@ -186,13 +186,13 @@ impl Ledger {
     /// Checks all records and returns the first violated invariant. It is slow, and meant for
     /// tests, simulations and background scans.
     #[must_use]
-    pub fn violation(&self) -> Option<Violation> {
+    pub fn find_violation(&self) -> Option<Violation> {
         invariants::first_violation(&self.state)
     }
 
     /// Returns the facility with this current or former code.
     #[must_use]
-    pub fn resolve(&self, clues: &Clues) -> Option<FacilityId> {
+    pub fn resolve_clues(&self, clues: &Clues) -> Option<FacilityId> {
         self.state.directory.get(clues).copied()
     }
 
@@ -209,7 +209,7 @@ impl Ledger {
 
     /// Iterates over facilities in ID order, starting at `id`.
     pub fn facilities_from(&self, id: FacilityId) -> impl Iterator<Item = (FacilityId, &Facility)> {
-        numbered(self.state.facilities.iter_from(u64::from(id.0)), FacilityId)
+        with_typed_ids(self.state.facilities.iter_from(u64::from(id.0)), FacilityId)
     }
 
     /// Returns the service with this ID.
@@ -220,7 +220,7 @@ impl Ledger {
 
     /// Iterates over services in ID order, starting at `id`.
     pub fn services_from(&self, id: ServiceId) -> impl Iterator<Item = (ServiceId, &Service)> {
-        numbered(self.state.services.iter_from(u64::from(id.0)), ServiceId)
+        with_typed_ids(self.state.services.iter_from(u64::from(id.0)), ServiceId)
     }
 
     /// Returns the agenda with this ID.
@@ -231,7 +231,7 @@ impl Ledger {
 
     /// Iterates over agendas in ID order, starting at `id`.
     pub fn agendas_from(&self, id: AgendaId) -> impl Iterator<Item = (AgendaId, &Agenda)> {
-        numbered(self.state.agendas.iter_from(u64::from(id.0)), AgendaId)
+        with_typed_ids(self.state.agendas.iter_from(u64::from(id.0)), AgendaId)
     }
 
     /// Returns a live or recently ended commitment.
@@ -334,7 +334,7 @@ impl Ledger {
     /// Iterates over the cached outcomes of requests with a unique ID, starting at `uuid`, for a
     /// checkpoint.
     pub fn unique_requests_from(&self, uuid: u128) -> impl Iterator<Item = (u128, &CachedOutcome)> {
-        self.state.requests.unique_from(uuid)
+        self.state.requests.unique_outcomes_from(uuid)
     }
 
     /// All bulk streams, for a checkpoint.
@@ -351,14 +351,15 @@ impl Ledger {
 
     /// Iterates over the retained ended commitments in the order in which they ended, starting at
     /// position `number`.
-    pub fn ended_from(&self, number: u64) -> impl Iterator<Item = (u64, CommitmentId)> {
+    pub fn ended_commitments_from(&self, number: u64) -> impl Iterator<Item = (u64, CommitmentId)> {
         self.state.ended.iter_from(number).map(|(number, id)| (number, *id))
     }
 
     /// Returns the counters and other checkpoint data that belong to no record.
     #[must_use]
     pub fn meta(&self) -> Meta {
-        let (request_floor_millis, stream_floor_millis) = self.state.requests.floors();
+        let (request_floor_millis, stream_floor_millis) =
+            self.state.requests.creation_time_floors();
         Meta {
             moment: self.state.moment,
             revision: self.state.revision,
@@ -390,7 +391,7 @@ impl Ledger {
     }
 }
 
-fn numbered<'a, T: 'a, N>(
+fn with_typed_ids<'a, T: 'a, N>(
     records: impl Iterator<Item = (u64, &'a T)>,
     name: fn(u32) -> N,
 ) -> impl Iterator<Item = (N, &'a T)> {
@@ -402,8 +403,8 @@ impl ApplyContext<'_> {
     fn fire_timers(&mut self, commands: usize) {
         let (author, policy) = (self.author.take(), self.policy);
         let caller = core::mem::take(&mut self.caller);
-        self.policy = self.state.legal_bases.version();
-        self.expire(commands);
+        self.policy = self.state.legal_bases.policy_version();
+        self.fire_due_timers(commands);
         (self.author, self.caller, self.policy) = (author, caller, policy);
     }
 

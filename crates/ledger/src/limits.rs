@@ -35,7 +35,7 @@ pub const LIVE_PER_WARD_MAX: usize = 20_000;
 
 /// Maximum exceptions in a ward's report (commitments numbered up to its `accounted_through` that
 /// it does not include). A ward with more should report a lower `accounted_through`.
-pub const EXCEPTIONS_MAX: usize = 256;
+pub const REPORT_EXCEPTIONS_MAX: usize = 256;
 
 /// Maximum slots per agenda. For comparison, a month of 10-minute slots is 4,464 around the clock
 /// and 400 for mornings only.
@@ -72,7 +72,7 @@ pub const SLOTS_PER_SCHEDULE_MAX: u64 = 65_536;
 
 /// How many seconds before a session's first slot the facility's counter may start booking any of
 /// the session's slots, including the walk-in ones.
-pub const COUNTER_OPENS_SECONDS: u64 = 3_600;
+pub const COUNTER_LEAD_SECONDS: u64 = 3_600;
 
 /// Two slots belong to separate sessions if the gap between them is at least this many seconds.
 pub const SESSION_PAUSE_SECONDS: u32 = 3_600;
@@ -97,7 +97,7 @@ pub const ATTENDANCE_VISITS_MAX: u32 = 1_000;
 pub const CONTACT_BYTES_MAX: usize = 200;
 
 /// Maximum UTC offset changes within a booking horizon. A year has two.
-pub const OFFSETS_MAX: usize = 32;
+pub const UTC_OFFSETS_MAX: usize = 32;
 
 /// Maximum people on the waiting list of one service.
 pub const WAITING_ENTRIES_MAX: usize = 1_000;
@@ -131,7 +131,7 @@ pub const SAME_DAY_SECONDS: u64 = 12 * 3_600;
 pub const SERIES_VISITS_MAX: usize = u64::BITS as usize;
 
 /// Maximum places that one command can take atomically.
-pub const ITEMS_MAX: usize = 8;
+pub const HOLD_ITEMS_MAX: usize = 8;
 
 /// Maximum candidate places per item of a booking.
 pub const CANDIDATES_MAX: usize = 64;
@@ -165,16 +165,16 @@ pub const SILENT_AFTER_SECONDS: u64 = 2 * 3_600;
 
 /// Tolerated clock skew of a bed count's timestamp, in seconds. The ward's clock may have been set
 /// by hand and be a few minutes off.
-pub const COUNTED_SKEW_SECONDS: u64 = 300;
+pub const BED_COUNT_SKEW_SECONDS: u64 = 300;
 
 /// Half-life of a service's unreliability count, in seconds: a week.
 pub const UNRELIABILITY_HALF_LIFE_SECONDS: u64 = 7 * 86_400;
 
 /// Number of Mexican states (INEGI).
-pub const STATES: usize = 32;
+pub const STATE_COUNT: usize = 32;
 
 /// Maximum multiplier in the routing weights, in thousandths: a factor of ten.
-pub const PERMILLE_MAX: u16 = 10_000;
+pub const WEIGHT_PERMILLE_MAX: u16 = 10_000;
 
 /// Maximum assumed driving speed, in km/h.
 pub const SPEED_KMH_MAX: u16 = 200;
@@ -271,7 +271,7 @@ pub const REPRESENTATIVES_MAX: usize = 4;
 
 /// Maximum people that one person may represent: enough for a large family, but too few to make a
 /// business of reselling appointments.
-pub const REPRESENTED_MAX: usize = 16;
+pub const REPRESENTED_PEOPLE_MAX: usize = 16;
 
 /// Maximum duration of a representation without new documents, in days: 18 years.
 pub const REPRESENTATION_DAYS_MAX: u16 = 6_575;
@@ -291,7 +291,7 @@ pub const CONSENTS_MAX: u64 = 200_000_000;
 
 /// Maximum staff logins that a policy may allow to send affiliation feeds: a few for each
 /// institution and state.
-pub const FEEDERS_MAX: usize = 256;
+pub const FEED_SENDERS_MAX: usize = 256;
 
 /// Maximum live commitments that depend on one consent, judicial order or consent request. It
 /// bounds the work done when that legal basis is revoked. Commitments granted as a group, and
@@ -299,7 +299,7 @@ pub const FEEDERS_MAX: usize = 256;
 pub const COMMITMENTS_PER_BASIS_MAX: usize = 256;
 
 /// Maximum bytes of a court's name or of a case number.
-pub const REFERENCE_BYTES_MAX: usize = 120;
+pub const COURT_REFERENCE_BYTES_MAX: usize = 120;
 
 /// Maximum judicial orders retained, including ended ones, which auditors can always see.
 pub const ORDERS_MAX: u64 = 1_000_000;
@@ -428,7 +428,7 @@ const _: () = {
     assert!(STALE_AFTER_SECONDS < SILENT_AFTER_SECONDS);
     // A slot index is a u16, and a group's size is a u8.
     assert!(SLOTS_PER_AGENDA_MAX <= u16::MAX as u32);
-    assert!(ITEMS_MAX <= u8::MAX as usize);
+    assert!(HOLD_ITEMS_MAX <= u8::MAX as usize);
     assert!(CANDIDATES_MAX <= u8::MAX as usize);
     // The count of a slot filled over capacity must still fit in a u8.
     assert!(SLOT_CAPACITY_MAX < u8::MAX);

@@ -1,6 +1,6 @@
 //! Command outcomes. Their numeric codes are part of the public API and are never reused.
 
-use crate::limits::ITEMS_MAX;
+use crate::limits::HOLD_ITEMS_MAX;
 use crate::model::{
     AgendaId, CommitmentId, ConsentId, FacilityId, OrderId, PersonId, PolicyVersion, ReferralId,
     Revision, Stage,
@@ -108,7 +108,7 @@ pub struct Granted {
     /// The number of items.
     pub items: u8,
     /// For each item of the command, the zero-based index of the candidate place that was granted.
-    pub choices: [u8; ITEMS_MAX],
+    pub choices: [u8; HOLD_ITEMS_MAX],
 }
 
 impl Outcome {

@@ -24,15 +24,21 @@ impl State {
     pub fn prefetch(&self, commands: &[Command]) {
         if commands.len() > 1 {
             black_box(
-                commands.iter().filter_map(place).fold(0, |sum, at| sum ^ self.touch_place(at)),
+                commands
+                    .iter()
+                    .filter_map(likely_place)
+                    .fold(0, |sum, at| sum ^ self.prefetch_place(at)),
             );
             black_box(
-                commands.iter().filter_map(person).fold(0, |sum, id| sum ^ self.touch_person(id)),
+                commands
+                    .iter()
+                    .filter_map(person_of_command)
+                    .fold(0, |sum, id| sum ^ self.prefetch_person(id)),
             );
         }
     }
 
-    fn touch_place(&self, place: Place) -> u32 {
+    fn prefetch_place(&self, place: Place) -> u32 {
         let touched = match place {
             Place::Slot(slot) => {
                 let agenda = self.agendas.get(u64::from(slot.agenda.0));
@@ -43,9 +49,10 @@ impl State {
         touched.unwrap_or_default()
     }
 
-    fn touch_person(&self, person: PersonId) -> u32 {
+    fn prefetch_person(&self, person: PersonId) -> u32 {
         let status = self.people.record(person).map_or(0, |person| person.status as u32);
-        let Some(BasisRecord::Consent(id)) = self.legal_bases.by_person.of(person).next() else {
+        let Some(BasisRecord::Consent(id)) = self.legal_bases.by_person.records_of(person).next()
+        else {
             return status;
         };
         self.legal_bases.consents.get(id.0).map_or(status, |consent| consent.channel as u32)
@@ -53,7 +60,7 @@ impl State {
 }
 
 /// Returns the place that a command will most likely take.
-fn place(command: &Command) -> Option<Place> {
+fn likely_place(command: &Command) -> Option<Place> {
     match &command.operation {
         Operation::Hold(hold) => hold.items.first()?.candidates.first().copied(),
         Operation::RequestReferral(request) => {
@@ -63,7 +70,7 @@ fn place(command: &Command) -> Option<Place> {
     }
 }
 
-fn person(command: &Command) -> Option<PersonId> {
+fn person_of_command(command: &Command) -> Option<PersonId> {
     match &command.operation {
         Operation::Hold(hold) => hold.person,
         Operation::RequestReferral(request) => request.person,

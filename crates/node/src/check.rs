@@ -16,18 +16,18 @@ pub fn check(config: &Configuration) -> Result<(), StartError> {
     if !config.node.signing_key.as_os_str().is_empty() {
         signing_key::open(&config.node.data, &config.node.signing_key)?;
     }
-    if let Some(authenticator) = keys::authenticator(config)? {
+    if let Some(authenticator) = keys::load_authenticator(config)? {
         authenticator.check_issuers().map_err(|problem| keys::callers_error(config, problem))?;
     }
-    if let Some((files, node)) = node::tls(config) {
+    if let Some((files, node)) = node::tls_files_and_subject(config) {
         let member = config.cluster.members.iter().find(|member| member.node == config.node.node);
         let address = member.map_or(config.node.listen, |member| member.address).ip();
         Tls::check(&files, &node, Some(address).filter(|address| !address.is_unspecified()))?;
     }
-    if let Some((certificate, key)) = web_ui::public_files(config) {
+    if let Some((certificate, key)) = web_ui::public_certificate_paths(config) {
         PublicCertificate::check(certificate, key)?;
     }
-    web_ui::settings(config).map(drop)
+    web_ui::load_settings(config).map(drop)
 }
 
 /// Contacts the token issuers and the sign-in providers of the web UI.
@@ -35,10 +35,10 @@ pub fn check(config: &Configuration) -> Result<(), StartError> {
 /// # Errors
 /// Fails for the first issuer or provider that cannot be reached or used.
 pub fn check_providers(config: &Configuration) -> Result<(), StartError> {
-    if let Some(authenticator) = keys::authenticator(config)? {
+    if let Some(authenticator) = keys::load_authenticator(config)? {
         authenticator
             .check_remote_keys()
             .map_err(|problem| keys::callers_error(config, problem))?;
     }
-    Ok(web_ui::settings(config)?.check_providers(&config.node.pages)?)
+    Ok(web_ui::load_settings(config)?.check_providers(&config.node.pages)?)
 }

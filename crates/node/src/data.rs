@@ -35,13 +35,13 @@ impl DataDirectory {
     /// If it belongs to another node, is locked or corrupt, or an I/O operation fails.
     pub fn open(config: &Configuration) -> Result<Self, StartError> {
         let directory = &config.node.data;
-        std::fs::create_dir_all(directory).map_err(|error| StartError::Directory {
+        std::fs::create_dir_all(directory).map_err(|error| StartError::UnusableDirectory {
             directory: directory.display().to_string(),
             error,
         })?;
         let lock = DirectoryLock::acquire(directory)?;
         let disk: Arc<dyn Disk> = Arc::new(RealDisk::open(directory)?);
-        let identity = identity(config);
+        let identity = expected_identity(config);
         let Identity { incarnation: store_id, .. } =
             claim_identity(disk.as_ref(), IDENTITY_DIR, &identity)?;
         let signer = signing_key::open(directory, &config.node.signing_key)?;
@@ -51,7 +51,7 @@ impl DataDirectory {
 }
 
 /// Returns the identity that the data must have according to the configuration.
-pub(super) fn identity(config: &Configuration) -> Identity {
+pub(super) fn expected_identity(config: &Configuration) -> Identity {
     Identity {
         cluster: config.cluster.id(),
         node: config.node.node,
@@ -67,13 +67,13 @@ pub(super) fn identity(config: &Configuration) -> Identity {
 ///
 /// # Errors
 /// If the data belongs to another node, is locked or corrupt, or an I/O operation fails.
-pub fn adopt(config: &Configuration) -> Result<bool, StartError> {
+pub fn adopt_cluster_config(config: &Configuration) -> Result<bool, StartError> {
     let directory = &config.node.data;
     if !directory.join(IDENTITY_DIR).is_dir() {
         return Ok(false);
     }
     let _lock = DirectoryLock::acquire(directory)?;
-    let configured = identity(config);
+    let configured = expected_identity(config);
     let stored = adopt_fingerprint(&RealDisk::open(directory)?, IDENTITY_DIR, &configured)?;
     Ok(stored.is_some_and(|stored| stored.fingerprint != configured.fingerprint))
 }

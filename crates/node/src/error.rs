@@ -15,7 +15,7 @@ use store::identity::IdentityError;
 pub enum StartError {
     /// The listen address cannot be bound.
     #[error("cannot listen on {address}: {error}")]
-    Bind {
+    BindFailed {
         /// The listen address.
         address: String,
         /// The operating system error.
@@ -23,7 +23,7 @@ pub enum StartError {
     },
     /// The data directory cannot be used.
     #[error("cannot use {directory}: {error}")]
-    Directory {
+    UnusableDirectory {
         /// The directory's path.
         directory: String,
         /// The operating system error.
@@ -31,7 +31,7 @@ pub enum StartError {
     },
     /// The signing key cannot be loaded.
     #[error("cannot use the signing key in {file}: {reason}")]
-    SigningKey {
+    InvalidSigningKey {
         /// The key file's path.
         file: String,
         /// The cause.
@@ -39,7 +39,7 @@ pub enum StartError {
     },
     /// The data does not belong to this node.
     #[error(transparent)]
-    Identity(#[from] IdentityError),
+    IdentityMismatch(#[from] IdentityError),
     /// A disk operation failed, or stored data is corrupt.
     #[error(transparent)]
     Store(#[from] StoreError),
@@ -48,7 +48,7 @@ pub enum StartError {
     Replica(#[from] replica::StartError),
     /// The identity keys cannot be loaded.
     #[error("identity_keys {file}: {}", problem.en)]
-    IdentityKeys {
+    InvalidIdentityKeys {
         /// The key file's path.
         file: String,
         /// The cause, in Spanish and English.
@@ -56,7 +56,7 @@ pub enum StartError {
     },
     /// The identity keys are not those that the node's data were written with.
     #[error("{mismatch}")]
-    OtherIdentityKeys {
+    IdentityKeyMismatch {
         /// How they differ.
         mismatch: KeyMismatch,
         /// The file that records the previous keys' fingerprints.
@@ -64,7 +64,7 @@ pub enum StartError {
     },
     /// The configuration of trusted token issuers cannot be loaded.
     #[error("callers {file}: {}", problem.en)]
-    Callers {
+    InvalidCallersFile {
         /// The path of the `callers` file.
         file: String,
         /// The problem with that file, or with a file that it refers to.
@@ -72,7 +72,7 @@ pub enum StartError {
     },
     /// The measured travel times cannot be loaded.
     #[error("measured_ways {file}: {problem}")]
-    TravelTimes {
+    InvalidTravelTimes {
         /// The file's path.
         file: String,
         /// The problem and its position in the file.
@@ -81,49 +81,49 @@ pub enum StartError {
     },
     /// The web UI settings are invalid.
     #[error(transparent)]
-    WebUi(#[from] web::SettingsError),
+    InvalidWebUiSettings(#[from] web::SettingsError),
     /// The TLS files are invalid.
     #[error(transparent)]
-    Tls(#[from] FileError),
+    InvalidTlsFiles(#[from] FileError),
     /// Threads cannot be started.
     #[error("cannot start threads: {0}")]
-    Threads(io::Error),
+    ThreadSpawnFailed(io::Error),
 }
 
 impl Explain for StartError {
     fn explain(&self) -> Explanation {
         match self {
-            Self::Bind { address, error } => explain_bind(address, error),
-            Self::Directory { directory, error } => Explanation::new(
+            Self::BindFailed { address, error } => explain_bind(address, error),
+            Self::UnusableDirectory { directory, error } => Explanation::new(
                 Exit::Other,
                 "DATA_DIRECTORY",
                 t!("node-cannot-use", directory),
                 i18n::error_chain(error),
                 t!("node-check-permissions-use"),
             ),
-            Self::SigningKey { file, reason } => Explanation::new(
+            Self::InvalidSigningKey { file, reason } => Explanation::new(
                 Exit::Usage,
                 "SIGNING_KEY",
                 t!("node-cannot-use-signing-key", file),
                 Texts::untranslated(reason),
                 t!("node-set-signing-key-node"),
             ),
-            Self::Identity(error) => explain_identity(error),
+            Self::IdentityMismatch(error) => explain_identity(error),
             Self::Store(error) => explain_store(error),
             Self::Replica(error) => explain_consensus(error),
-            Self::IdentityKeys { file, problem } => Explanation::new(
+            Self::InvalidIdentityKeys { file, problem } => Explanation::new(
                 Exit::Usage,
                 "IDENTITY_KEYS",
                 t!("node-cannot-use-keys", file),
                 problem.clone(),
                 t!("node-fix-file-make-readable"),
             ),
-            Self::OtherIdentityKeys { mismatch, record } => mismatch.explain_at_start(record),
-            Self::Callers { file, problem } => explain_callers(file, problem),
-            Self::TravelTimes { file, problem } => explain_travel_times(file, problem),
-            Self::WebUi(error) => error.explain(),
-            Self::Tls(error) => explain_tls(error),
-            Self::Threads(error) => Explanation::new(
+            Self::IdentityKeyMismatch { mismatch, record } => mismatch.explain_at_start(record),
+            Self::InvalidCallersFile { file, problem } => explain_callers(file, problem),
+            Self::InvalidTravelTimes { file, problem } => explain_travel_times(file, problem),
+            Self::InvalidWebUiSettings(error) => error.explain(),
+            Self::InvalidTlsFiles(error) => explain_tls(error),
+            Self::ThreadSpawnFailed(error) => Explanation::new(
                 Exit::Other,
                 "THREADS",
                 t!("node-cannot-start-server"),
@@ -216,7 +216,7 @@ fn explain_identity(error: &IdentityError) -> Explanation {
 
 fn explain_store(error: &StoreError) -> Explanation {
     let (reason, summary, hint) = match error {
-        StoreError::Full { .. } => {
+        StoreError::DiskFull { .. } => {
             ("DISK_FULL", t!("node-disk-full"), t!("node-free-up-space-restart"))
         }
         StoreError::ReadOnly { .. } => {
@@ -229,8 +229,8 @@ fn explain_store(error: &StoreError) -> Explanation {
         StoreError::SyncFailed { .. } => {
             ("SYNC_FAILED", t!("node-syncing-data-disk-failed"), t!("node-check-disk"))
         }
-        StoreError::Missing { .. }
-        | StoreError::Removed { .. }
+        StoreError::FileNotFound { .. }
+        | StoreError::Pruned { .. }
         | StoreError::OutOfOrder { .. }
         | StoreError::TooLarge { .. }
         | StoreError::Io { .. } => {
@@ -254,7 +254,7 @@ fn explain_newer_data(detail: &dyn std::fmt::Display) -> Explanation {
 fn explain_consensus(error: &replica::StartError) -> Explanation {
     match error {
         replica::StartError::Store(error) => return explain_store(error),
-        replica::StartError::Newer { .. } => return explain_newer_data(error),
+        replica::StartError::NeedsNewerVersion { .. } => return explain_newer_data(error),
         _ => {}
     }
     Explanation::new(

@@ -11,7 +11,9 @@ use crate::key_mismatch::KeyMismatch;
 use i18n::{Texts, t};
 use identity::{Curp, Keys, Token};
 use replica::Replica;
-use replica::checkpoint::identity_keys::{Fingerprints, KeyCheck, compare, is_registered};
+use replica::checkpoint::identity_keys::{
+    Fingerprints, KeyCheck, compare_fingerprints, is_registered,
+};
 use replica::restore::Recovery;
 use std::path::Path;
 use std::sync::Arc;
@@ -20,7 +22,7 @@ use store::{StoreError, key_fingerprints};
 
 /// How a restore checks the identity keys.
 #[derive(Default)]
-pub struct KeyOptions {
+pub struct KeyCheckOptions {
     /// The CURP of a registered person. Looking it up with the configured keys must find that
     /// person.
     pub known_curp: Option<Curp>,
@@ -39,7 +41,7 @@ pub enum KeyWarning {
 
 /// Returns the identity key fingerprints recorded in a node's data directory. An unreadable file is
 /// treated as empty, so that it never prevents a start or a restore.
-pub(crate) fn recorded(disk: &dyn Disk) -> Fingerprints {
+pub(crate) fn read_fingerprints(disk: &dyn Disk) -> Fingerprints {
     key_fingerprints::read(disk, IDENTITY_DIR).unwrap_or_else(|error| {
         tracing::warn!(%error, "cannot read key fingerprints; identity keys are not verified");
         Fingerprints::new()
@@ -48,36 +50,42 @@ pub(crate) fn recorded(disk: &dyn Disk) -> Fingerprints {
 
 /// Records the fingerprints of the identity keys in a node's data directory. If `keys` is empty,
 /// the previous record is left unchanged.
-pub(crate) fn record(disk: &dyn Disk, keys: &Fingerprints) -> Result<(), StoreError> {
+pub(crate) fn save_fingerprints(disk: &dyn Disk, keys: &Fingerprints) -> Result<(), StoreError> {
     if keys.is_empty() { Ok(()) } else { key_fingerprints::write(disk, IDENTITY_DIR, keys) }
 }
 
 /// The identity key fingerprints of a starting node: those recorded with its data, and those of the
 /// configured keys.
-pub(crate) struct KeyRecord {
+pub(crate) struct KeyFingerprints {
     disk: Arc<dyn Disk>,
-    recorded: Fingerprints,
+    read_fingerprints: Fingerprints,
     configured: Fingerprints,
 }
 
-impl KeyRecord {
+impl KeyFingerprints {
     pub fn open(disk: Arc<dyn Disk>, configured: Fingerprints) -> Self {
-        Self { recorded: recorded(&*disk), disk, configured }
+        Self { read_fingerprints: read_fingerprints(&*disk), disk, configured }
     }
 
     /// Rejects a changed key if registered people's tokens were derived from it. A removed key is
     /// only logged, because removing the old key is the last step of a key rotation.
     pub fn check(&self, replica: &Replica, data: &Path) -> Result<(), StartError> {
-        let unchanged =
-            self.recorded.iter().all(|(version, key)| self.configured.get(version) == Some(key));
+        let unchanged = self
+            .read_fingerprints
+            .iter()
+            .all(|(version, key)| self.configured.get(version) == Some(key));
         if unchanged || self.configured.is_empty() {
             return Ok(());
         }
-        match mismatch(compare(&replica.view(), &self.recorded, &self.configured)) {
-            Some(mismatch @ KeyMismatch::Different { .. }) => {
+        match find_mismatch(compare_fingerprints(
+            &replica.view(),
+            &self.read_fingerprints,
+            &self.configured,
+        )) {
+            Some(mismatch @ KeyMismatch::DifferentSecret { .. }) => {
                 let record =
                     data.join(IDENTITY_DIR).join(key_fingerprints::NAME).display().to_string();
-                return Err(StartError::OtherIdentityKeys { mismatch, record });
+                return Err(StartError::IdentityKeyMismatch { mismatch, record });
             }
             Some(mismatch) => tracing::warn!(%mismatch, "an identity key in use was removed"),
             None => {}
@@ -87,38 +95,38 @@ impl KeyRecord {
 
     /// Records the configured keys if they have changed.
     pub fn save(&self) -> Result<(), StoreError> {
-        if self.recorded == self.configured {
+        if self.read_fingerprints == self.configured {
             Ok(())
         } else {
-            record(&*self.disk, &self.configured)
+            save_fingerprints(&*self.disk, &self.configured)
         }
     }
 }
 
-fn mismatch(fit: KeyCheck) -> Option<KeyMismatch> {
-    let missing = fit.missing.map(|(version, people)| KeyMismatch::Missing { version, people });
-    fit.mismatched_version.map(|version| KeyMismatch::Different { version }).or(missing)
+fn find_mismatch(fit: KeyCheck) -> Option<KeyMismatch> {
+    let missing = fit.missing.map(|(version, people)| KeyMismatch::MissingKey { version, people });
+    fit.mismatched_version.map(|version| KeyMismatch::DifferentSecret { version }).or(missing)
 }
 
 /// Checks that the identity keys of the node being restored to match the recovered data. Returns a
 /// warning if the restore may proceed despite a mismatch or without verification.
-pub(crate) fn restore(
+pub(crate) fn check_for_restore(
     recovery: &Recovery,
     recorded: &Fingerprints,
     keys: Option<&Keys>,
-    options: &KeyOptions,
+    options: &KeyCheckOptions,
 ) -> Result<Option<KeyWarning>, KeyMismatch> {
     let (view, configured) = (recovery.ledger(), keys.map(Keys::fingerprints).unwrap_or_default());
-    let fit = compare(view, recorded, &configured);
+    let fit = compare_fingerprints(view, recorded, &configured);
     let finds_curp = options.known_curp.clone().map(|curp| {
-        let tokens = keys.map(|keys| keys.all(&curp.into())).unwrap_or_default();
+        let tokens = keys.map(|keys| keys.all_tokens(&curp.into())).unwrap_or_default();
         tokens.into_iter().any(|Token { version, bytes }| is_registered(view, version, bytes))
     });
     // Without recorded fingerprints, a missing key may simply have been retired long ago. In that
     // case the configured keys are certainly wrong only if no person has a token made with any of
     // their versions.
-    let is_certain = !recorded.is_empty() || (keys.is_some() && !fit.any_present);
-    match mismatch(fit) {
+    let is_certain = !recorded.is_empty() || (keys.is_some() && !fit.any_key_in_use);
+    match find_mismatch(fit) {
         Some(mismatch) if is_certain && !options.accept_other_keys => Err(mismatch),
         _ if finds_curp == Some(false) => Err(KeyMismatch::UnknownCurp),
         Some(mismatch) => Ok(Some(KeyWarning::Mismatch(mismatch))),

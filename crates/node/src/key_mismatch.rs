@@ -9,12 +9,12 @@ use i18n::{Texts, t};
 #[error("{}", self.texts().en)]
 pub enum KeyMismatch {
     /// A configured key has a different secret than the data's key of the same version.
-    Different {
+    DifferentSecret {
         /// The key's version.
         version: u32,
     },
     /// A key is absent.
-    Missing {
+    MissingKey {
         /// The key's version.
         version: u32,
         /// The number of people who can be found only with keys that are missing.
@@ -28,8 +28,8 @@ impl KeyMismatch {
     /// The difference in Spanish and English.
     pub(crate) fn texts(self) -> Texts<String> {
         match self {
-            Self::Different { version } => t!("node-key-identity-keys-not", version),
-            Self::Missing { version, people } => {
+            Self::DifferentSecret { version } => t!("node-key-identity-keys-not", version),
+            Self::MissingKey { version, people } => {
                 t!("node-key-missing-identity-keys", version, people)
             }
             Self::UnknownCurp => t!("node-keys-curp-known-not").into(),

@@ -17,7 +17,7 @@ pub(super) fn read(file: &Path) -> Result<Option<Arc<Keys>>, StartError> {
         return Ok(None);
     }
     let name = file.display().to_string();
-    let key_error = |problem| StartError::IdentityKeys { file: name.clone(), problem };
+    let key_error = |problem| StartError::InvalidIdentityKeys { file: name.clone(), problem };
     let text = secret_text(file).map_err(|error| key_error(error.problem.texts()))?;
     let keys = Keys::parse(&text).map_err(|error| key_error(error.texts()))?;
     Ok(Some(Arc::new(keys)))
@@ -27,7 +27,7 @@ pub(super) fn read(file: &Path) -> Result<Option<Arc<Keys>>, StartError> {
 ///
 /// # Errors
 /// If that file, or a key file that it refers to, is unreadable or invalid.
-pub(super) fn authenticator(
+pub(super) fn load_authenticator(
     config: &Configuration,
 ) -> Result<Option<Arc<Authenticator>>, StartError> {
     let file = &config.node.callers;
@@ -40,5 +40,5 @@ pub(super) fn authenticator(
 
 /// A problem with the `callers` file.
 pub(super) fn callers_error(config: &Configuration, problem: Texts<String>) -> StartError {
-    StartError::Callers { file: config.node.callers.display().to_string(), problem }
+    StartError::InvalidCallersFile { file: config.node.callers.display().to_string(), problem }
 }

@@ -23,7 +23,7 @@ mod travel_times;
 mod web_ui;
 
 pub use check::{check, check_providers};
-pub use data::adopt;
+pub use data::adopt_cluster_config;
 pub use error::StartError;
 
 use configuration::Configuration;
@@ -41,7 +41,7 @@ pub fn run(config: &Configuration) -> Result<Exit, StartError> {
         .thread_name("cupo")
         .enable_all()
         .build()
-        .map_err(StartError::Threads)?;
+        .map_err(StartError::ThreadSpawnFailed)?;
     let exit = runtime.block_on(node::serve(config))?;
     // Do not wait for remaining tasks: the shutdown grace period is over.
     runtime.shutdown_background();

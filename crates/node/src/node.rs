@@ -3,7 +3,7 @@
 use super::data::DataDirectory;
 use super::descriptors;
 use super::error::StartError;
-use super::key_check::KeyRecord;
+use super::key_check::KeyFingerprints;
 use super::servers::Server;
 use super::shutdown::{self, ShutdownSignal};
 use super::{keys, rate_limits, travel_times, web_ui};
@@ -14,7 +14,7 @@ use audit::Signer;
 use auth::{Subject, Tls, TlsFiles};
 use configuration::Configuration;
 use errors::Exit;
-use gateway::{Attestation, Gateway};
+use gateway::{Gateway, SigningIdentity};
 use i18n::process;
 use identity::Keys;
 use replica::{ClusterIdentity, Dependencies, ElectionTiming, Fatal, NodeId, Replica, Residency};
@@ -30,13 +30,15 @@ use tokio_util::sync::CancellationToken;
 /// If the node cannot start.
 pub(super) async fn serve(config: &Configuration) -> Result<Exit, StartError> {
     let language = process::current();
-    let mut signal = ShutdownSignal::new().map_err(StartError::Threads)?;
-    auth::supervision::on_panic(|task| shutdown::fatal(&Fatal::panic_in(task)));
+    let mut signal = ShutdownSignal::new().map_err(StartError::ThreadSpawnFailed)?;
+    auth::supervision::on_panic(|task| shutdown::exit_with_fatal_error(&Fatal::panic_in(task)));
     let identity_keys = keys::read(&config.node.identity_keys)?;
     let (travel_times, authenticator) =
-        (travel_times::read(&config.node.measured_ways)?, keys::authenticator(config)?);
-    let (web_settings, public) = (web_ui::settings(config)?, web_ui::public_certificate(config)?);
-    let tls = tls(config).map(|(files, node)| Tls::open(files, node)).transpose()?;
+        (travel_times::read(&config.node.measured_ways)?, keys::load_authenticator(config)?);
+    let (web_settings, public) =
+        (web_ui::load_settings(config)?, web_ui::public_certificate(config)?);
+    let tls =
+        tls_files_and_subject(config).map(|(files, node)| Tls::open(files, node)).transpose()?;
     let DataDirectory { disk, index, store_id, signer, lock: _lock } = DataDirectory::open(config)?;
     let address = config.node.listen;
     let peers = SocketAddr::new(address.ip(), address.port() + config.cluster.peer_port_offset);
@@ -46,10 +48,15 @@ pub(super) async fn serve(config: &Configuration) -> Result<Exit, StartError> {
     let peer_identity = PeerIdentity::new(&config.cluster, node);
     let network = Arc::new(peer_client(config, peer_identity.clone()).with_tls(tls.clone()));
     let fingerprints = identity_keys.as_deref().map(Keys::fingerprints).unwrap_or_default();
-    let key_record = KeyRecord::open(disk.clone(), fingerprints.clone());
-    let dependencies =
-        Dependencies::new(disk, index, network, Arc::new(|reason| shutdown::fatal(&reason)));
-    let settings = replica::Settings { identity_keys: fingerprints, ..settings(config, store_id) };
+    let key_record = KeyFingerprints::open(disk.clone(), fingerprints.clone());
+    let dependencies = Dependencies::new(
+        disk,
+        index,
+        network,
+        Arc::new(|reason| shutdown::exit_with_fatal_error(&reason)),
+    );
+    let settings =
+        replica::Settings { identity_keys: fingerprints, ..replica_settings(config, store_id) };
     let replica = Replica::start(settings, dependencies).await?;
     key_record.check(&replica, &config.node.data)?;
 
@@ -57,17 +64,17 @@ pub(super) async fn serve(config: &Configuration) -> Result<Exit, StartError> {
     // A cluster on several machines never accepts plaintext peers. A cluster on one machine does,
     // because it may be in the middle of migrating to TLS.
     let on_one_machine = address.ip().is_loopback();
-    let peer_acceptor = tls.as_ref().map(|tls| tls.for_peers(on_one_machine));
+    let peer_acceptor = tls.as_ref().map(|tls| tls.peer_acceptor(on_one_machine));
     let peer_server = PeerServer::new(peer_identity, replica.clone(), stop_peers.clone());
     let peer_server = peer_server.with_acceptor(peer_acceptor);
-    let acceptor = tls.as_ref().map(|tls| tls.for_callers().with_public(public));
+    let acceptor = tls.as_ref().map(|tls| tls.caller_acceptor().with_public(public));
     let mut peer_server =
         Server::spawn("peer-server", peer_server.serve(peer_listener), stop_peers);
     if authenticator.as_ref().is_none_or(|authenticator| authenticator.trust_loopback()) {
         Notice::UnauthenticatedLoopback.print(language);
     }
     let gateway_settings = gateway::Settings {
-        credentials: web_settings.verifier(),
+        credential_verifier: web_settings.verifier(),
         identity_keys,
         travel_times,
         authenticator,
@@ -84,8 +91,8 @@ pub(super) async fn serve(config: &Configuration) -> Result<Exit, StartError> {
 
     tokio::select! {
         () = signal.wait() => {}
-        failure = gateway.failure() => shutdown::fatal(&failure),
-        failure = peer_server.failure() => shutdown::fatal(&failure),
+        failure = gateway.wait_for_failure() => shutdown::exit_with_fatal_error(&failure),
+        failure = peer_server.wait_for_failure() => shutdown::exit_with_fatal_error(&failure),
     }
     stop_with_timeout(config, &mut signal, stop(&replica, gateway, peer_server)).await;
     Ok(Exit::Success)
@@ -125,7 +132,7 @@ async fn stop(replica: &Replica, gateway: Server, peer_server: Server) {
 }
 
 /// Returns the node's TLS files and the identity that they must certify; `None` without TLS.
-pub(super) fn tls(config: &Configuration) -> Option<(TlsFiles, Subject)> {
+pub(super) fn tls_files_and_subject(config: &Configuration) -> Option<(TlsFiles, Subject)> {
     let configuration::Tls { certificate, key, authorities, revoked, .. } = config.node.tls.clone();
     let node = Subject::Node { cluster: config.cluster.name.clone(), node: config.node.node };
     config.node.has_tls().then_some((TlsFiles { certificate, key, authorities, revoked }, node))
@@ -139,16 +146,17 @@ fn peer_client(config: &Configuration, peer_identity: PeerIdentity) -> PeerClien
 }
 
 async fn listen(address: SocketAddr) -> Result<TcpListener, StartError> {
-    let bind = |error| StartError::Bind { address: address.to_string(), error };
+    let bind = |error| StartError::BindFailed { address: address.to_string(), error };
     TcpListener::bind(address).await.map_err(bind)
 }
 
-fn settings(config: &Configuration, store: u128) -> replica::Settings {
+fn replica_settings(config: &Configuration, store: u128) -> replica::Settings {
     let Configuration { cluster, node, .. } = config;
     let identity = ClusterIdentity { cluster: cluster.id(), fingerprint: cluster.fingerprint() };
     let mut settings =
         replica::Settings::new(NodeId(node.node), identity, cluster.incarnation, store);
-    settings.residency = Residency { local: node.residence(), allowed: cluster.allowed() };
+    settings.residency =
+        Residency { local: node.parsed_jurisdiction(), allowed: cluster.allowed_jurisdictions() };
     settings.election = ElectionTiming {
         heartbeat: Duration::from_millis(cluster.consensus.heartbeat_milliseconds),
         wait_min: Duration::from_millis(cluster.consensus.election_minimum_milliseconds),
@@ -166,12 +174,12 @@ fn gateway_settings(config: &Configuration, signer: Signer) -> gateway::Settings
         proxies: admission.proxies.clone(),
         connections_max: descriptors::connections_max(),
         calls_max: usize::try_from(admission.in_flight).unwrap_or(usize::MAX),
-        origins: config.node.allowed_origins().map(str::to_owned).collect(),
-        attestation: Some(Attestation {
+        allowed_origins: config.node.allowed_origins().map(str::to_owned).collect(),
+        attestation: Some(SigningIdentity {
             cluster: config.cluster.name.clone(),
             node: config.node.node,
-            jurisdiction: config.node.residence(),
-            allowed: config.cluster.allowed(),
+            jurisdiction: config.node.parsed_jurisdiction(),
+            allowed_jurisdictions: config.cluster.allowed_jurisdictions(),
             signer,
         }),
         ..rate_limits::settings(admission)
@@ -181,7 +189,7 @@ fn gateway_settings(config: &Configuration, signer: Signer) -> gateway::Settings
 /// Waits until the node knows a leader and has not diverged from its peers, which means that they
 /// accept its identity keys. Then records the fingerprints of those keys, and prints that the node
 /// is ready.
-async fn announce_when_ready(replica: Replica, node: u64, key_record: KeyRecord) {
+async fn announce_when_ready(replica: Replica, node: u64, key_record: KeyFingerprints) {
     let leader = loop {
         let status = replica.status();
         if let Some(leader) = status.leader.filter(|_| !status.diverged) {

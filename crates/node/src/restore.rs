@@ -3,7 +3,7 @@
 //! All surviving data is inspected first and never modified. The new data is moved into place
 //! atomically once complete, so an earlier failure leaves nothing behind.
 
-use super::data::{IDENTITY_DIR, identity};
+use super::data::{IDENTITY_DIR, expected_identity};
 use super::error::StartError;
 use super::{key_check, keys};
 use configuration::{Cluster, Configuration};
@@ -24,7 +24,7 @@ use store::disk::{Disk, RealDisk};
 use store::identity::{DirectoryLock, Identity, claim_identity, read_identity};
 
 pub use crate::key_mismatch::KeyMismatch;
-pub use key_check::{KeyOptions, KeyWarning};
+pub use key_check::{KeyCheckOptions, KeyWarning};
 
 /// The subdirectory that holds a backup. No node stores its own data there, so writing a backup
 /// into a node's directory by mistake overwrites nothing.
@@ -48,7 +48,7 @@ pub struct RestoreSummary {
 pub enum RestoreError {
     /// The node's directory already contains data.
     #[error("{directory} is not empty")]
-    NotEmpty {
+    DirectoryNotEmpty {
         /// The directory's path.
         directory: String,
     },
@@ -79,18 +79,18 @@ pub enum RestoreError {
     },
     /// The node's identity keys are not those of the lost cluster.
     #[error(transparent)]
-    OtherIdentityKeys(#[from] KeyMismatch),
+    IdentityKeyMismatch(#[from] KeyMismatch),
     /// No state can be recovered from the surviving data.
     #[error(transparent)]
-    Recovery(#[from] RecoveryError),
+    RecoveryFailed(#[from] RecoveryError),
     /// The directories cannot be used.
     #[error(transparent)]
-    Data(#[from] StartError),
+    UnusableDirectory(#[from] StartError),
 }
 
 /// A state recovered from a lost cluster but not yet written.
 pub struct RestorePlan {
-    recovery: Recovery,
+    explain_recovery: Recovery,
     incarnation: u64,
     /// The fingerprints of the node's identity keys.
     identity_keys: Fingerprints,
@@ -108,11 +108,11 @@ pub struct RestorePlan {
 pub fn plan(
     config: &Configuration,
     from: &[PathBuf],
-    options: &KeyOptions,
+    options: &KeyCheckOptions,
 ) -> Result<RestorePlan, RestoreError> {
     let target = &config.node.data;
     if fs::read_dir(target).is_ok_and(|mut entries| entries.next().is_some()) {
-        return Err(RestoreError::NotEmpty { directory: target.display().to_string() });
+        return Err(RestoreError::DirectoryNotEmpty { directory: target.display().to_string() });
     }
     let (mut sources, mut locks) = (Vec::new(), Vec::new());
     for directory in from {
@@ -122,29 +122,37 @@ pub fn plan(
         }
     }
     let node_keys = keys::read(&config.node.identity_keys)?;
-    let on_disks = sources.iter().flat_map(|candidate| key_check::recorded(&*candidate.disk));
+    let on_disks =
+        sources.iter().flat_map(|candidate| key_check::read_fingerprints(&*candidate.disk));
     let on_disks: Fingerprints = on_disks.collect();
     let incarnation_of = |incarnation| Cluster { incarnation, ..config.cluster.clone() }.id();
-    let recovery = recover(sources, &incarnation_of)?;
-    let (configured, found) = (config.cluster.incarnation, recovery.report().incarnation);
+    let explain_recovery = recover(sources, &incarnation_of)?;
+    let (configured, found) = (config.cluster.incarnation, explain_recovery.report().incarnation);
     if configured <= found {
         return Err(RestoreError::SameIncarnation { configured, found });
     }
-    let mut recorded = recovery.report().identity_keys.clone();
+    let mut recorded = explain_recovery.report().identity_keys.clone();
     recorded.extend(on_disks);
-    let key_warning = key_check::restore(&recovery, &recorded, node_keys.as_deref(), options)?;
+    let key_warning =
+        key_check::check_for_restore(&explain_recovery, &recorded, node_keys.as_deref(), options)?;
     let identity_keys = node_keys.as_deref().map(Keys::fingerprints).unwrap_or_default();
-    Ok(RestorePlan { recovery, incarnation: configured, identity_keys, key_warning, _locks: locks })
+    Ok(RestorePlan {
+        explain_recovery,
+        incarnation: configured,
+        identity_keys,
+        key_warning,
+        _locks: locks,
+    })
 }
 
 impl RestorePlan {
     /// Returns the result that the restore would have.
     #[must_use]
-    pub fn outcome(&self) -> RestoreSummary {
+    pub fn predicted_summary(&self) -> RestoreSummary {
         let first_number =
-            self.recovery.first_number(self.incarnation, SystemClock::default().now());
+            self.explain_recovery.first_number(self.incarnation, SystemClock::default().now());
         RestoreSummary {
-            recovered: self.recovery.report().clone(),
+            recovered: self.explain_recovery.report().clone(),
             first_number,
             key_warning: self.key_warning,
         }
@@ -159,14 +167,14 @@ impl RestorePlan {
         let staging = target.with_extension("restoring");
         let directory_error = |directory: &Path, error: io::Error| {
             let directory = directory.display().to_string();
-            RestoreError::Data(StartError::Directory { directory, error })
+            RestoreError::UnusableDirectory(StartError::UnusableDirectory { directory, error })
         };
         if staging.exists() {
             // An earlier attempt was interrupted.
             fs::remove_dir_all(&staging).map_err(|error| directory_error(&staging, error))?;
         }
-        let recovered = self.recovery.report().clone();
-        let written = write(self.recovery, &self.identity_keys, config, &staging);
+        let recovered = self.explain_recovery.report().clone();
+        let written = write(self.explain_recovery, &self.identity_keys, config, &staging);
         let result = written.and_then(|first_number| {
             if target.exists() {
                 fs::remove_dir(target).map_err(|error| directory_error(target, error))?;
@@ -193,13 +201,14 @@ fn write(
     to: &Path,
 ) -> Result<u64, RestoreError> {
     let disk: Arc<dyn Disk> = Arc::new(RealDisk::open(to).map_err(StartError::from)?);
-    let Identity { incarnation: store, .. } =
-        claim_identity(disk.as_ref(), IDENTITY_DIR, &identity(config)).map_err(StartError::from)?;
-    key_check::record(&*disk, identity_keys).map_err(StartError::from)?;
+    let Identity { incarnation: store_id, .. } =
+        claim_identity(disk.as_ref(), IDENTITY_DIR, &expected_identity(config))
+            .map_err(StartError::from)?;
+    key_check::save_fingerprints(&*disk, identity_keys).map_err(StartError::from)?;
     let bootstrap = Bootstrap {
         node: NodeId(config.node.node),
         address: config.node.listen.to_string(),
-        store,
+        store_id,
         incarnation: config.cluster.incarnation,
         now: SystemClock::default().now(),
     };
@@ -270,7 +279,7 @@ impl Explain for RestoreError {
             Explanation::new(exit, reason, summary, Texts::untranslated(&detail), hint)
         };
         match self {
-            Self::NotEmpty { directory } => explanation(
+            Self::DirectoryNotEmpty { directory } => explanation(
                 Exit::Conflict,
                 "DATA_NOT_EMPTY",
                 t!("node-already-data"),
@@ -282,21 +291,21 @@ impl Explain for RestoreError {
                 t!("node-nothing-restore-directory"),
                 t!("node-specify-directory-backup").into(),
             ),
-            Self::OtherCluster { .. } => other_cluster(&detail),
+            Self::OtherCluster { .. } => explain_other_cluster(&detail),
             Self::SameIncarnation { found, .. } => explanation(
                 Exit::Conflict,
                 "SAME_INCARNATION",
                 t!("node-restored-cluster-needs-new"),
                 t!("node-set-incarnation-cluster", found = found + 1),
             ),
-            Self::OtherIdentityKeys(mismatch) => mismatch.explain_at_restore(),
-            Self::Recovery(error) => recovery(error),
-            Self::Data(error) => error.explain(),
+            Self::IdentityKeyMismatch(mismatch) => mismatch.explain_at_restore(),
+            Self::RecoveryFailed(error) => explain_recovery(error),
+            Self::UnusableDirectory(error) => error.explain(),
         }
     }
 }
 
-fn other_cluster(detail: &str) -> Explanation {
+fn explain_other_cluster(detail: &str) -> Explanation {
     Explanation::new(
         Exit::Conflict,
         "OTHER_CLUSTER",
@@ -306,13 +315,13 @@ fn other_cluster(detail: &str) -> Explanation {
     )
 }
 
-fn recovery(error: &RecoveryError) -> Explanation {
+fn explain_recovery(error: &RecoveryError) -> Explanation {
     let (reason, summary, hint) = match error {
-        RecoveryError::OtherCluster { .. } => return other_cluster(&error.to_string()),
+        RecoveryError::OtherCluster { .. } => return explain_other_cluster(&error.to_string()),
         RecoveryError::Corrupt { .. } => {
             ("COPY_DAMAGED", t!("node-backup-corrupt"), t!("node-use-another-backup-leave"))
         }
-        RecoveryError::Newer { .. } => (
+        RecoveryError::NeedsNewerVersion { .. } => (
             "NEWER_PROGRAM",
             t!("node-data-written-newer-version-program"),
             t!("node-use-version-later"),

@@ -26,9 +26,9 @@ impl Server {
 
     /// Waits until the server ends without having been asked to stop, and returns the fatal error.
     /// Cancel safe.
-    pub async fn failure(&mut self) -> Fatal {
+    pub async fn wait_for_failure(&mut self) -> Fatal {
         let reason = String::from("it ended unexpectedly");
-        self.join().await.err().unwrap_or(Fatal::Task { task: self.name, reason })
+        self.join().await.err().unwrap_or(Fatal::TaskFailed { task: self.name, reason })
     }
 
     /// Stops the server and waits for it. A failure is logged, and the shutdown continues.
@@ -44,7 +44,7 @@ impl Server {
         let result = task.await;
         self.task = None;
         let result = result.map_err(|_| Fatal::panic_in(self.name))?;
-        result.map_err(|reason| Fatal::Task { task: self.name, reason })
+        result.map_err(|reason| Fatal::TaskFailed { task: self.name, reason })
     }
 }
 
@@ -56,7 +56,10 @@ mod tests {
     async fn failure(
         serve: impl Future<Output = Result<(), &'static str>> + Send + 'static,
     ) -> String {
-        Server::spawn("gateway", serve, CancellationToken::new()).failure().await.to_string()
+        Server::spawn("gateway", serve, CancellationToken::new())
+            .wait_for_failure()
+            .await
+            .to_string()
     }
 
     #[tokio::test]
@@ -74,7 +77,7 @@ mod tests {
         let serve = cancel.clone().cancelled_owned().map(Ok::<(), String>);
         let mut server = Server::spawn("gateway", serve, cancel.clone());
         tokio::task::yield_now().await;
-        assert_eq!(server.failure().now_or_never(), None);
+        assert_eq!(server.wait_for_failure().now_or_never(), None);
         server.stop().await;
         assert!(cancel.is_cancelled());
     }

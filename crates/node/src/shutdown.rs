@@ -37,7 +37,7 @@ impl ShutdownSignal {
 
 /// Prints the fatal error and exits the process immediately, because a node that keeps running
 /// without taking part in consensus is useless. The process supervisor restarts the node.
-pub(super) fn fatal(reason: &Fatal) {
+pub(super) fn exit_with_fatal_error(reason: &Fatal) {
     // If stderr is closed, there is nowhere to report the error.
     let _ = explain(reason).print(io::stderr(), process::current());
     std::process::exit(Exit::Other.number().into());
@@ -47,10 +47,10 @@ pub(super) fn fatal(reason: &Fatal) {
 const EXAMINE_AND_REPLACE: Message = t!("node-keep-data-examination");
 
 /// The hint for a node that lost its disk.
-const REPLACE: Message = t!("node-replace-node-new-id");
+const REPLACE_NODE_HINT: Message = t!("node-replace-node-new-id");
 
 /// The hint for a node whose identity keys differ from the majority's.
-const COPY_KEYS: Message = t!("node-copy-identity-keys-file");
+const COPY_KEYS_HINT: Message = t!("node-copy-identity-keys-file");
 
 /// The hint for a bug in the program.
 const RESTART_AND_REPORT: Message = t!("node-restart-node-report");
@@ -63,23 +63,23 @@ fn explain(reason: &Fatal) -> Explanation {
 /// Returns the error code, summary and hint of a fatal error; the texts are in Spanish and English.
 const fn fatal_texts(reason: &Fatal) -> (&'static str, Message, Message) {
     match reason {
-        Fatal::Disk { .. } => {
+        Fatal::DiskFailed { .. } => {
             ("FATAL_DISK", t!("node-node-stopped"), t!("node-check-disk-free-space"))
         }
         Fatal::Corrupt { .. } => ("FATAL_DAMAGED", t!("node-stopped-data"), EXAMINE_AND_REPLACE),
         Fatal::Diverged { .. } => ("FATAL_DIVERGED", t!("node-stopped-state"), EXAMINE_AND_REPLACE),
-        Fatal::DiskLost { .. } => ("FATAL_LOST_DISK", t!("node-stopped-lost"), REPLACE),
+        Fatal::DiskLost { .. } => ("FATAL_LOST_DISK", t!("node-stopped-lost"), REPLACE_NODE_HINT),
         Fatal::DiskRolledBack { .. } => {
             ("FATAL_OLD_DISK", t!("node-stopped-disk"), EXAMINE_AND_REPLACE)
         }
         Fatal::OtherIdentityKeys { .. } => {
-            ("FATAL_IDENTITY_KEYS", t!("node-stopped-identity"), COPY_KEYS)
+            ("FATAL_IDENTITY_KEYS", t!("node-stopped-identity"), COPY_KEYS_HINT)
         }
-        Fatal::Apply { .. } => {
+        Fatal::ApplyFailed { .. } => {
             ("FATAL_APPLY", t!("node-stopped-could"), t!("node-keep-data-notify-cluster"))
         }
-        Fatal::Task { .. } => ("FATAL_TASK", t!("node-stopped-critical"), RESTART_AND_REPORT),
-        Fatal::Raft { .. } => {
+        Fatal::TaskFailed { .. } => ("FATAL_TASK", t!("node-stopped-critical"), RESTART_AND_REPORT),
+        Fatal::RaftStopped { .. } => {
             ("FATAL_AGREEMENT", t!("node-stopped-consensus"), t!("node-restart-node"))
         }
     }
@@ -92,7 +92,7 @@ mod tests {
     #[test]
     fn every_fatal_error_has_a_translated_explanation() {
         let errors = [
-            Fatal::Disk { reason: "injected failure".into() },
+            Fatal::DiskFailed { reason: "injected failure".into() },
             Fatal::Corrupt { reason: "injected failure".into() },
             Fatal::Diverged { revision: 7 },
             Fatal::DiskLost { node: replica::NodeId(7) },
@@ -102,8 +102,8 @@ mod tests {
                 actual_last_entry: 8,
             },
             Fatal::OtherIdentityKeys { version: 1, other: replica::NodeId(7) },
-            Fatal::Apply { index: 7, reason: "injected failure".into() },
-            Fatal::Raft { reason: "injected failure".into() },
+            Fatal::ApplyFailed { index: 7, reason: "injected failure".into() },
+            Fatal::RaftStopped { reason: "injected failure".into() },
             Fatal::panic_in("proposer"),
         ];
         for error in errors {

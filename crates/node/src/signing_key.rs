@@ -8,7 +8,7 @@ use std::os::unix::fs::OpenOptionsExt;
 use std::path::Path;
 
 /// The name of the generated key file in the data directory.
-const FILE: &str = "signing-key";
+const KEY_FILE_NAME: &str = "signing-key";
 /// The maximum bytes read from a key file: enough for the key's 64 hexadecimal digits plus trailing
 /// whitespace.
 const FILE_BYTES_MAX: u64 = 80;
@@ -20,9 +20,9 @@ const FILE_BYTES_MAX: u64 = 80;
 /// If the file cannot be read or created, or contains no key.
 pub(super) fn open(directory: &Path, configured: &Path) -> Result<Signer, StartError> {
     let is_default = configured.as_os_str().is_empty();
-    let file = if is_default { directory.join(FILE) } else { configured.to_path_buf() };
+    let file = if is_default { directory.join(KEY_FILE_NAME) } else { configured.to_path_buf() };
     let key_error =
-        |reason: String| StartError::SigningKey { file: file.display().to_string(), reason };
+        |reason: String| StartError::InvalidSigningKey { file: file.display().to_string(), reason };
     let seed = match read(&file) {
         Err(error) if is_default && error.kind() == io::ErrorKind::NotFound => {
             generate(directory, &file).map(Some)
@@ -66,20 +66,21 @@ mod tests {
         let unset = Path::new("");
         let generated = open(folder.path(), unset).expect("generate the key");
         let reloaded = open(folder.path(), unset).expect("reload the key");
-        assert_eq!(generated.key(), reloaded.key());
-        let file = folder.path().join(FILE);
+        assert_eq!(generated.public_key(), reloaded.public_key());
+        let file = folder.path().join(KEY_FILE_NAME);
         let mode = std::fs::metadata(&file).expect("the key file exists").permissions().mode();
         assert_eq!(mode & 0o777, 0o600);
         let supplied =
             open(&folder.path().join("elsewhere"), &file).expect("load the configured key");
-        assert_eq!(supplied.key(), generated.key());
+        assert_eq!(supplied.public_key(), generated.public_key());
     }
 
     #[test]
     fn missing_or_malformed_key_file_is_rejected() {
         let folder = tempfile::tempdir().expect("create a temporary directory");
         let file = folder.path().join("key");
-        let key_error = |file: &Path| open(folder.path(), file).map(|key| key.key()).is_err();
+        let key_error =
+            |file: &Path| open(folder.path(), file).map(|key| key.public_key()).is_err();
         assert!(key_error(&file), "a configured key file is never generated");
         for text in ["", "0011", &"zz".repeat(32), &"00".repeat(33)] {
             std::fs::write(&file, text).expect("write the key file");

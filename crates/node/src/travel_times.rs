@@ -47,7 +47,7 @@ pub(super) fn read(file: &Path) -> Result<Arc<MeasuredTravelTimes>, StartError> 
     let travel_times = File::open(file).map_err(TableError::from).and_then(table::load);
     let file = file.display().to_string();
     let travel_times = travel_times.and_then(|bytes| parse(&bytes));
-    travel_times.map(Arc::new).map_err(|problem| StartError::TravelTimes { file, problem })
+    travel_times.map(Arc::new).map_err(|problem| StartError::InvalidTravelTimes { file, problem })
 }
 
 fn parse(bytes: &[u8]) -> Result<MeasuredTravelTimes, TableError> {
@@ -76,7 +76,8 @@ fn parse(bytes: &[u8]) -> Result<MeasuredTravelTimes, TableError> {
 fn parse_row(row: &Row<'_, Column>) -> Result<((u16, u16), u32), Texts<String>> {
     let number = |column: Column, range: RangeInclusive<u32>| {
         let text = row.get(column);
-        let number = input::values::units::count(text).filter(|number| range.contains(number));
+        let number =
+            input::values::units::parse_count(text).filter(|number| range.contains(number));
         number.ok_or_else(|| {
             let (heading, min, max) = (column.heading(), range.start(), range.end());
             t!("node-not-number", heading, text, least = min, most = max)

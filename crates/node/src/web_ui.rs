@@ -15,13 +15,13 @@ use tonic::service::Routes;
 use web::{Settings, WebUi};
 
 /// Loads the web UI settings that the node's configuration refers to.
-pub(super) fn settings(config: &Configuration) -> Result<Settings, StartError> {
+pub(super) fn load_settings(config: &Configuration) -> Result<Settings, StartError> {
     let file = &config.node.pages;
     Ok(if file.as_os_str().is_empty() { Settings::default() } else { Settings::read(file)? })
 }
 
 /// The files of the public certificate and of its key, if they are configured.
-pub(super) fn public_files(config: &Configuration) -> Option<(&Path, &Path)> {
+pub(super) fn public_certificate_paths(config: &Configuration) -> Option<(&Path, &Path)> {
     let configuration::Tls { public_certificate, public_key, .. } = &config.node.tls;
     (!public_certificate.as_os_str().is_empty()).then_some((public_certificate, public_key))
 }
@@ -31,7 +31,7 @@ pub(super) fn public_certificate(
     config: &Configuration,
 ) -> Result<Option<PublicCertificate>, StartError> {
     let open = |(certificate, key)| PublicCertificate::open(certificate, key);
-    Ok(public_files(config).map(open).transpose()?)
+    Ok(public_certificate_paths(config).map(open).transpose()?)
 }
 
 /// Creates the node's web UI.

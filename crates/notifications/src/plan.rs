@@ -4,7 +4,7 @@
 use crate::outbox::Outbox;
 use crate::outbox::appointment::{Appointment, Attempt, State, VisitDetails};
 use crate::text::{MessageInputs, Reminder, Template};
-use crate::timing::{QuietHours, zone};
+use crate::timing::{QuietHours, parse_zone_or_default};
 use crate::visit::{FetchedBooking, Visit};
 use ledger::model::Moment;
 use wire::v1::CommitmentStatus;
@@ -37,7 +37,7 @@ pub struct Message {
     pub facts: VisitDetails,
     /// The lead time, in hours before the start, of the reminder that this message delivers or
     /// makes unnecessary.
-    hours: Option<u16>,
+    lead_hours: Option<u16>,
     /// The version number in the message ID, or 0 if the ID has none.
     version: u64,
 }
@@ -65,7 +65,7 @@ impl Outbox {
                 // message is needed.
                 visit.ids().into_iter().for_each(|id| drop(self.remove(id)));
             } else {
-                messages.extend(self.message(&visit, options, now));
+                messages.extend(self.plan_message(&visit, options, now));
             }
         }
         // After a cancellation notice, also confirm the patient's remaining visits in this group,
@@ -75,7 +75,7 @@ impl Outbox {
             if confirms && visit.facts.state == State::Booked {
                 self.update(&visit.ids(), |entry| (entry.unsure, entry.dirty) = (true, true));
             }
-            messages.extend(self.message(&visit, options, now));
+            messages.extend(self.plan_message(&visit, options, now));
         }
         messages
     }
@@ -103,22 +103,31 @@ impl Outbox {
         visit
     }
 
-    fn message(&mut self, visit: &Visit, options: Options<'_>, now: Moment) -> Option<Message> {
-        let (ids, facts, facility) = (visit.ids(), &visit.facts, &visit.first().facility);
+    fn plan_message(
+        &mut self,
+        visit: &Visit,
+        options: Options<'_>,
+        now: Moment,
+    ) -> Option<Message> {
+        let (ids, facts, facility) = (visit.ids(), &visit.facts, &visit.first_booking().facility);
         let known = self.sync_with_visit(visit);
         let all: Vec<_> = ids.iter().map(|id| &self.stored.appointments[id]).collect();
         let sent = all.iter().filter_map(|entry| entry.sent).min();
-        let hours =
-            options.quiet.due(options.hours_before, zone(&facility.time_zone), visit.start, now);
-        let hours = hours.filter(|hours| {
+        let hours = options.quiet.due_lead_hours(
+            options.hours_before,
+            parse_zone_or_default(&facility.time_zone),
+            visit.start,
+            now,
+        );
+        let lead_hours = hours.filter(|hours| {
             matches!(facts.state, State::Booked | State::Closed)
                 && sent.is_none_or(|item| *hours < item)
         });
         let is_unsure = all.iter().any(|entry| entry.unsure);
         self.update(&ids, |entry| entry.sent = sent);
-        let is_released = visit.first().booking.status() == CommitmentStatus::Released;
+        let is_released = visit.first_booking().booking.status() == CommitmentStatus::Released;
         let (number, mut version) = (facts.number, 0);
-        let (text, id) = match (&known, hours) {
+        let (text, id) = match (&known, lead_hours) {
             (Some(known), _)
                 if let Some(text) = Template::for_change(known, facts, is_released) =>
             {
@@ -128,7 +137,7 @@ impl Outbox {
                 if is_first_offer {
                     (text, id)
                 } else {
-                    version = self.version(&id, visit);
+                    version = self.next_notice_version(&id, visit);
                     (text, format!("{id}-{version}"))
                 }
             }
@@ -153,13 +162,13 @@ impl Outbox {
             known: known.as_ref().unwrap_or(facts),
             no_show_cost: options.no_show_cost,
         };
-        let reminder = wording.reminder(text, id)?;
+        let reminder = wording.compose_reminder(text, id)?;
         Some(Message {
             reminder,
             ids,
             zone: facility.time_zone.clone(),
             facts: facts.clone(),
-            hours,
+            lead_hours,
             version,
         })
     }
@@ -196,14 +205,14 @@ impl Outbox {
     /// Returns the version number to put in the ID of a change notice, so that the ID differs from
     /// those of all other messages about this visit. A retry gets the same version, and usually so
     /// does the same notice sent from another outbox.
-    fn version(&mut self, id: &str, visit: &Visit) -> u64 {
+    fn next_notice_version(&mut self, id: &str, visit: &Visit) -> u64 {
         let ids = visit.ids();
         let all = || ids.iter().map(|id| &self.stored.appointments[id]);
         let mut version = all().map(|entry| entry.version).max().unwrap_or_default();
         let announced = all().map(|entry| entry.announced).max().unwrap_or_default();
         let same = Attempt { id: format!("{id}-{version}"), facts: visit.facts.clone() };
         if version <= announced && !all().any(|entry| entry.attempt.as_ref() == Some(&same)) {
-            version = visit.first().revision.max(announced + 1);
+            version = visit.first_booking().revision.max(announced + 1);
         }
         self.update(&ids, |entry| entry.version = version);
         version
@@ -233,7 +242,7 @@ impl Outbox {
     pub fn record_delivered(&mut self, message: &Message) {
         self.update(&message.ids, |entry| {
             record_known(entry, &message.facts);
-            (entry.notified, entry.sent) = (true, message.hours.or(entry.sent));
+            (entry.notified, entry.sent) = (true, message.lead_hours.or(entry.sent));
         });
     }
 
@@ -241,7 +250,8 @@ impl Outbox {
     /// change notice or reminder is still sent and includes this change.
     pub fn record_rejected(&mut self, message: &Message) {
         self.update(&message.ids, |entry| {
-            (entry.dirty, entry.rejected, entry.sent) = (false, true, message.hours.or(entry.sent));
+            (entry.dirty, entry.rejected, entry.sent) =
+                (false, true, message.lead_hours.or(entry.sent));
         });
     }
 }

@@ -6,16 +6,16 @@
 use crate::Error;
 use crate::channels::DeliveryError;
 use crate::limits::{DEFERRALS_IN_A_ROW_MAX, REMINDERS_UNSAVED_MAX};
-use crate::outbox::{Due, Outbox};
+use crate::outbox::{DuePatient, Outbox};
 use crate::plan::{Message, Options};
 use crate::text::Reminder;
-use crate::timing::zone;
+use crate::timing::parse_zone_or_default;
 use crate::visit::{FetchedBooking, facility_of};
 use errors::LocalError;
 use i18n::Texts;
 use i18n::t;
 use ledger::model::{Clues, Moment};
-use wire::names::code;
+use wire::names::last_segment;
 
 use wire::v1::{ErrorReason, Facility, GetBookingResponse, TailEventsResponse};
 
@@ -28,7 +28,7 @@ pub trait Environment {
 
     /// Reads the journal of `facility` (empty for all facilities) from revision `first` to the end,
     /// and passes each batch of events to `apply`.
-    async fn journal(
+    async fn read_journal(
         &self,
         facility: String,
         first: u64,
@@ -36,10 +36,10 @@ pub trait Environment {
     ) -> Result<(), Error>;
 
     /// The current state of a booking, live or ended.
-    async fn booking(&self, id: u64) -> Result<GetBookingResponse, Error>;
+    async fn fetch_booking(&self, id: u64) -> Result<GetBookingResponse, Error>;
 
     /// A facility's record.
-    async fn facility(&self, clues: Clues) -> Result<Facility, Error>;
+    async fn fetch_facility(&self, clues: Clues) -> Result<Facility, Error>;
 
     /// Delivers a message. The inner error is a failed delivery; the outer error is fatal and ends
     /// the round.
@@ -51,7 +51,7 @@ pub trait Environment {
 
 /// The counters of one round.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Counts {
+pub struct DeliveryCounts {
     /// Messages that were delivered.
     pub sent: usize,
     /// Messages that failed or have to wait.
@@ -62,7 +62,7 @@ struct Round<'a, E> {
     environment: &'a E,
     options: Options<'a>,
     outbox: &'a mut Outbox,
-    counts: Counts,
+    counts: DeliveryCounts,
     /// The number of messages deferred for the first time since the last successful delivery.
     deferrals: usize,
     /// Whether the channel has failed, so that nothing more is sent.
@@ -74,17 +74,17 @@ pub async fn run(
     environment: &impl Environment,
     options: Options<'_>,
     outbox: &mut Outbox,
-) -> Result<Counts, Error> {
+) -> Result<DeliveryCounts, Error> {
     catch_up(environment, outbox).await?;
     let now = environment.now();
     outbox.remove_past(now);
-    let due = outbox.due(options.hours_before, options.quiet, now);
+    let due = outbox.due_patients(options.hours_before, options.quiet, now);
     let paused = outbox.stored.backoff.until(now);
     if let Some(until) = paused.filter(|_| !due.is_empty()) {
         let until = calendar::rfc3339::format(until);
         environment.warn(t!("cli-delivery-paused-until", until));
     }
-    let (counts, stopped) = (Counts::default(), paused.is_some());
+    let (counts, stopped) = (DeliveryCounts::default(), paused.is_some());
     let mut round = Round { environment, options, outbox, counts, deferrals: 0, stopped };
     let (mut batch, mut size) = (Vec::new(), 0);
     for patient in due {
@@ -116,11 +116,11 @@ async fn catch_up(environment: &impl Environment, outbox: &mut Outbox) -> Result
             outbox.identify_patients(batch);
             Ok(())
         };
-        environment.journal(facility.clone(), 0, identify).await?;
+        environment.read_journal(facility.clone(), 0, identify).await?;
         outbox.stored.lacks_patients = false;
     }
     let apply = |batch: &_| outbox.apply(batch, environment.now());
-    match environment.journal(facility.clone(), next, apply).await {
+    match environment.read_journal(facility.clone(), next, apply).await {
         // The revision `next` is no longer in the journal, for example after a restore from a
         // backup.
         Err(Error::Client(error)) if error.reason() == Some(ErrorReason::RevisionCompacted) => {
@@ -128,7 +128,7 @@ async fn catch_up(environment: &impl Environment, outbox: &mut Outbox) -> Result
             // to be fetched again.
             outbox.stored.appointments.values_mut().for_each(|entry| entry.mark_changed(next));
             environment
-                .journal(facility, 0, |batch| outbox.apply(batch, environment.now()))
+                .read_journal(facility, 0, |batch| outbox.apply(batch, environment.now()))
                 .await?;
         }
         result => result?,
@@ -140,12 +140,12 @@ async fn catch_up(environment: &impl Environment, outbox: &mut Outbox) -> Result
 impl<E: Environment> Round<'_, E> {
     /// Plans a patient's messages. Cancellations come first, so that the last message states what
     /// is still booked.
-    async fn plan(&mut self, patient: Due) -> Result<Vec<Message>, Error> {
+    async fn plan(&mut self, patient: DuePatient) -> Result<Vec<Message>, Error> {
         let mut messages = Vec::new();
         for group in patient.groups {
             let mut readings = Vec::new();
             for id in group {
-                match self.read(id).await? {
+                match self.read_booking(id).await? {
                     Some(reading) => readings.push(reading),
                     None => drop(self.outbox.remove(id)),
                 }
@@ -157,18 +157,18 @@ impl<E: Environment> Round<'_, E> {
     }
 
     /// Reads a booking; `None` if the cluster has no record of it.
-    async fn read(&self, id: u64) -> Result<Option<FetchedBooking>, Error> {
-        let response = self.environment.booking(id).await?;
+    async fn read_booking(&self, id: u64) -> Result<Option<FetchedBooking>, Error> {
+        let response = self.environment.fetch_booking(id).await?;
         let stored = self.outbox.stored.appointments.get(&id);
         let facility = stored.and_then(|stored| facility_of(&response, stored));
-        let Some(Ok(clues)) = facility.map(|name| Clues::parse(code(&name))) else {
+        let Some(Ok(clues)) = facility.map(|name| Clues::parse(last_segment(&name))) else {
             return Ok(None);
         };
         Ok(Some(FetchedBooking {
             id,
             booking: response.commitment.unwrap_or_default(),
             teleconsultation: response.teleconsultation.unwrap_or_default(),
-            facility: self.environment.facility(clues).await?,
+            facility: self.environment.fetch_facility(clues).await?,
             revision: response.revision,
         }))
     }
@@ -180,8 +180,9 @@ impl<E: Environment> Round<'_, E> {
         self.outbox.save()?;
         for messages in batch {
             let now = self.environment.now();
-            let is_quiet =
-                messages.iter().any(|item| self.options.quiet.covers(zone(&item.zone), now));
+            let is_quiet = messages
+                .iter()
+                .any(|item| self.options.quiet.covers(parse_zone_or_default(&item.zone), now));
             let mut waits = is_quiet;
             for (message, previous) in messages.iter().zip(&mut previous) {
                 if waits || self.stopped {
@@ -196,12 +197,12 @@ impl<E: Environment> Round<'_, E> {
                         (self.counts.sent, self.deferrals) = (self.counts.sent + 1, 0);
                     }
                     Err(DeliveryError::Rejected { detail }) => {
-                        self.report(message, &detail, false);
+                        self.report_failure(message, &detail, false);
                         self.outbox.abandon_send(message, previous);
                         self.outbox.record_rejected(message);
                     }
                     Err(failure) => {
-                        self.report(message, failure.detail(), true);
+                        self.report_failure(message, failure.detail(), true);
                         self.back_off(message, &failure);
                         waits = true;
                     }
@@ -213,8 +214,8 @@ impl<E: Environment> Round<'_, E> {
 
     fn back_off(&mut self, message: &Message, failure: &DeliveryError) {
         let now = self.environment.now();
-        if let DeliveryError::Unavailable { misconfigured, retry_after, .. } = *failure {
-            self.outbox.stored.backoff.fail(now, misconfigured, retry_after);
+        if let DeliveryError::Unavailable { misconfigured, parse_retry_after, .. } = *failure {
+            self.outbox.stored.backoff.record_failure(now, misconfigured, parse_retry_after);
             // Count a failure against this message, in case it was the cause, so that a different
             // message is tried first next time.
             self.outbox.update(&message.ids, |entry| entry.backoff.failures += 1);
@@ -225,16 +226,16 @@ impl<E: Environment> Round<'_, E> {
         let mut is_new = false;
         self.outbox.update(&message.ids, |entry| {
             is_new |= entry.backoff.failures == 0;
-            entry.backoff.fail(now, misconfigured, None);
+            entry.backoff.record_failure(now, misconfigured, None);
         });
         self.deferrals += usize::from(is_new);
         if self.deferrals >= DEFERRALS_IN_A_ROW_MAX {
-            self.outbox.stored.backoff.fail(now, false, None);
+            self.outbox.stored.backoff.record_failure(now, false, None);
             self.stopped = true;
         }
     }
 
-    fn report(&mut self, message: &Message, detail: &str, is_retried: bool) {
+    fn report_failure(&mut self, message: &Message, detail: &str, is_retried: bool) {
         let Reminder { id, person, .. } = &message.reminder;
         // Mask the person's ID, because a mail server's reply often repeats the recipient address.
         let detail = detail.replace(person, "{person}");

@@ -2,7 +2,7 @@
 //! service nor the facility, whose name may reveal an illness.
 
 use crate::outbox::appointment::{Mode, State, VisitDetails};
-use crate::timing::zone;
+use crate::timing::parse_zone_or_default;
 use crate::visit::Visit;
 use calendar::rfc3339;
 use i18n::Language;
@@ -140,8 +140,8 @@ pub struct MessageInputs<'a> {
 
 impl MessageInputs<'_> {
     /// Writes a message; `None` if the booking has no valid person or time.
-    pub(crate) fn reminder(&self, text: Template, id: String) -> Option<Reminder> {
-        let (facts, booking) = (&self.visit.facts, &self.visit.first().booking);
+    pub(crate) fn compose_reminder(&self, text: Template, id: String) -> Option<Reminder> {
+        let (facts, booking) = (&self.visit.facts, &self.visit.first_booking().booking);
         let modality = match facts.mode {
             Mode::Video | Mode::VideoAtUnit => "video",
             Mode::Telephone => "telephone",
@@ -154,16 +154,16 @@ impl MessageInputs<'_> {
             facility: facts.facility.clone(),
             start_time: facts.start.clone(),
             stranded: matches!(facts.state, State::Closed | State::Lapsed),
-            text_es: self.text(text, Language::Es)?,
-            text_en: self.text(text, Language::En)?,
+            text_es: self.render_text(text, Language::Es)?,
+            text_en: self.render_text(text, Language::En)?,
             kind: text.kind(),
             modality: (!facts.state.is_ended()).then_some(modality),
             from_home: facts.mode.is_from_home(),
         })
     }
 
-    fn text(&self, text: Template, language: Language) -> Option<String> {
-        let (facts, first) = (&self.visit.facts, self.visit.first());
+    fn render_text(&self, text: Template, language: Language) -> Option<String> {
+        let (facts, first) = (&self.visit.facts, self.visit.first_booking());
         let part = |part: Message| part.into_language(language);
         let how = match facts.mode {
             Mode::Video => t!(language, "reminder-video-call"),
@@ -189,8 +189,9 @@ impl MessageInputs<'_> {
             .no_show_cost
             .map(|pesos| t!(language, "reminder-costs-health-service-pesos", pesos));
         let until = first.booking.deadline_time.and_then(|time| wire::time::moment("", &time).ok());
-        let until =
-            until.map(|until| rfc3339::format_local(until, zone(&first.facility.time_zone)));
+        let until = until.map(|until| {
+            rfc3339::format_local(until, parse_zone_or_default(&first.facility.time_zone))
+        });
         let when = self.format_time_and_number(facts, language)?;
         let was = self.format_time_and_number(self.known, language);
         let arguments: &Arguments<'_> = &[
@@ -215,7 +216,7 @@ impl MessageInputs<'_> {
         };
         // Name the time zone for remote visits, because a patient who connects from home may live
         // in another zone.
-        let facility = &self.visit.first().facility;
+        let facility = &self.visit.first_booking().facility;
         let clocks = match facts.mode.is_unread() || facts.mode == Mode::Clinic {
             false if facts.facility == facility.name => {
                 format!(", {}", tables::zone_label(&facility.time_zone).into_language(language))

@@ -13,7 +13,7 @@ const DAY: u32 = 24 * HOUR;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct QuietHours {
     from_second: u32,
-    seconds: u32,
+    duration_seconds: u32,
 }
 
 impl QuietHours {
@@ -26,32 +26,41 @@ impl QuietHours {
         let (from, until) = text.split_once('-').ok_or(INVALID)?;
         let second = |text: &str| time::time_of_day(text.trim()).map(|time| time.second_of_day());
         let from_second = second(from)?;
-        let seconds = (DAY + second(until)? - from_second) % DAY;
-        (60..=DAY - HOUR).contains(&seconds).then_some(Self { from_second, seconds }).ok_or(INVALID)
+        let duration_seconds = (DAY + second(until)? - from_second) % DAY;
+        (60..=DAY - HOUR)
+            .contains(&duration_seconds)
+            .then_some(Self { from_second, duration_seconds })
+            .ok_or(INVALID)
     }
 
     /// Returns whether this time falls in the quiet hours of the zone.
     pub fn covers(self, zone: Zone, moment: Moment) -> bool {
-        self.since(zone, moment).is_some()
+        self.seconds_since_start(zone, moment).is_some()
     }
 
     /// Returns the seconds since the quiet hours began, or `None` outside them.
-    fn since(self, zone: Zone, moment: Moment) -> Option<u32> {
-        let since = (DAY + zone.local(moment).time.second_of_day() - self.from_second) % DAY;
-        (since < self.seconds).then_some(since)
+    fn seconds_since_start(self, zone: Zone, moment: Moment) -> Option<u32> {
+        let since = (DAY + zone.to_local(moment).time.second_of_day() - self.from_second) % DAY;
+        (since < self.duration_seconds).then_some(since)
     }
 
     /// Returns the lead time of the latest reminder that is due. `before` lists the reminders' lead
     /// times, in hours before `start`. A reminder that would fall in the quiet hours is due an hour
     /// before they begin, since after they end it may be too late for the patient to travel.
-    pub fn due(self, before: &[u16], zone: Zone, start: Moment, now: Moment) -> Option<u16> {
+    pub fn due_lead_hours(
+        self,
+        before: &[u16],
+        zone: Zone,
+        start: Moment,
+        now: Moment,
+    ) -> Option<u16> {
         let is_due = |hours: &u16| {
             let mut at = start.seconds().saturating_sub(u64::from(*hours) * u64::from(HOUR));
             // Move a time in the quiet hours back to an hour before they begin. Do it twice,
             // because one step may not be enough on the night when daylight saving ends, which is
             // an hour longer.
             for _ in 0..2 {
-                let since = self.since(zone, Moment::from_seconds(at));
+                let since = self.seconds_since_start(zone, Moment::from_seconds(at));
                 at = at.saturating_sub(since.map_or(0, |since| since + HOUR).into());
             }
             at <= now.seconds()
@@ -66,8 +75,8 @@ impl QuietHours {
 }
 
 /// Parses a facility's time zone, defaulting to Mexico City.
-pub fn zone(name: &str) -> Zone {
-    Zone::parse(name).unwrap_or(Zone::CAPITAL)
+pub fn parse_zone_or_default(name: &str) -> Zone {
+    Zone::parse(name).unwrap_or(Zone::MEXICO_CITY)
 }
 
 #[cfg(test)]
@@ -95,7 +104,12 @@ mod tests {
             ("Tijuana", "14T11:00:00-07", "14T07:59:59-07", None),
             ("Tijuana", "14T11:00:00-07", "14T08:00:00-07", Some(3)),
         ] {
-            let due = quiet.due(&[3, 48], zone(&format!("America/{city}")), at(start), at(now));
+            let due = quiet.due_lead_hours(
+                &[3, 48],
+                parse_zone_or_default(&format!("America/{city}")),
+                at(start),
+                at(now),
+            );
             assert_eq!(due, expected, "{city}, {start} at {now}");
         }
     }
@@ -105,7 +119,10 @@ mod tests {
         let quiet = QuietHours::parse("21:00-8:00").expect("valid quiet hours");
         let [start, now] = ["2027-11-07T08:00:00-08:00", "2027-11-06T20:00:00-07:00"]
             .map(|text| calendar::rfc3339::parse(text).expect("a time"));
-        assert_eq!(quiet.due(&[3], zone("America/Tijuana"), start, now), Some(3));
+        assert_eq!(
+            quiet.due_lead_hours(&[3], parse_zone_or_default("America/Tijuana"), start, now),
+            Some(3)
+        );
     }
 
     #[test]

@@ -2,11 +2,11 @@
 //! one visit, and so are adjacent slots of one service.
 
 use crate::outbox::appointment::{Appointment, Mode, State, VisitDetails};
-use crate::timing::zone;
+use crate::timing::parse_zone_or_default;
 use calendar::rfc3339;
 use ledger::model::Moment;
 use output::tables::schedules;
-use wire::names::code;
+use wire::names::last_segment;
 use wire::v1::{
     Commitment, CommitmentStatus as Status, Facility, GetBookingResponse, Modality,
     Teleconsultation,
@@ -48,7 +48,7 @@ impl FetchedBooking {
         self.teleconsultation
             .sides
             .iter()
-            .any(|participant| participant.name.split('/').nth(1) == Some(code(facility)))
+            .any(|participant| participant.name.split('/').nth(1) == Some(last_segment(facility)))
     }
 
     /// Returns whether one of the teleconsultation's participants is at a facility other than
@@ -57,7 +57,7 @@ impl FetchedBooking {
         self.teleconsultation
             .sides
             .iter()
-            .any(|participant| participant.name.split('/').nth(1) != Some(code(facility)))
+            .any(|participant| participant.name.split('/').nth(1) != Some(last_segment(facility)))
     }
 
     fn state(&self, stored: &Appointment, now: Moment) -> Option<State> {
@@ -103,7 +103,7 @@ impl FetchedBooking {
         }
         // The history of an ended booking has no end time, so compare the slot indexes instead.
         let slot = |booking: &Commitment| {
-            let (agenda, index) = code(&booking.place).split_once('-')?;
+            let (agenda, index) = last_segment(&booking.place).split_once('-')?;
             Some((agenda.parse::<u32>().ok()?, index.parse::<u32>().ok()?))
         };
         slot(this).is_some_and(|(agenda, index)| slot(next) == Some((agenda, index + 1)))
@@ -121,7 +121,7 @@ pub struct Visit {
     pub facts: VisitDetails,
     /// The visit number (the booking ID shown in messages) that each booking had before the
     /// bookings were merged into this visit.
-    numbers: Vec<u64>,
+    previous_numbers: Vec<u64>,
 }
 
 impl Visit {
@@ -147,11 +147,11 @@ impl Visit {
         let facts = VisitDetails {
             state,
             number,
-            start: rfc3339::format_local(start, zone(&fetched.facility.time_zone)),
+            start: rfc3339::format_local(start, parse_zone_or_default(&fetched.facility.time_zone)),
             facility: fetched.facility.name.clone(),
             mode: if state.is_ended() { stored.known.mode } else { fetched.mode() },
         };
-        Some(Self { bookings: vec![fetched], start, facts, numbers: vec![number] })
+        Some(Self { bookings: vec![fetched], start, facts, previous_numbers: vec![number] })
     }
 
     /// Merges the single-booking visits in `parts` that are one visit for the patient. The result
@@ -168,7 +168,7 @@ impl Visit {
                 visit.facts.state = State::Closed;
             }
             visit.bookings.extend(part.bookings);
-            visit.numbers.extend(part.numbers);
+            visit.previous_numbers.extend(part.previous_numbers);
         }
         visits
     }
@@ -179,7 +179,7 @@ impl Visit {
         let is_adjacent = (state.is_ended() || self.facts.mode == part.facts.mode)
             && self.bookings.iter().any(|entry| entry.is_followed_by(next));
         state == kind(part.facts.state)
-            && (self.numbers.contains(&part.facts.number) || is_adjacent)
+            && (self.previous_numbers.contains(&part.facts.number) || is_adjacent)
     }
 
     /// Returns the IDs of the visit's bookings.
@@ -188,7 +188,7 @@ impl Visit {
     }
 
     /// Returns the visit's earliest booking.
-    pub fn first(&self) -> &FetchedBooking {
+    pub fn first_booking(&self) -> &FetchedBooking {
         &self.bookings[0]
     }
 }

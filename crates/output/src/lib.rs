@@ -14,7 +14,7 @@ pub mod tables;
 
 pub use formats::{
     Cell, Column, Format, Printer, Row, Rows, TableSchema, concat_columns, escape_formula,
-    progress, unescape_formula, width,
+    progress, terminal_width, unescape_formula,
 };
 
 use std::fmt::Display;

@@ -18,7 +18,7 @@ mod fixture;
 const GROUP: usize = 64;
 
 fn booking(country: &mut fixture::SyntheticCountry) -> Command {
-    let mut command = country.booking();
+    let mut command = country.booking_command();
     command.request = RequestId::Unique(0x0198_f00d_cafe_7abc_8123_4567_89ab_cdef);
     command.not_after = Moment::from_seconds(country.seconds + 5);
     assert!(matches!(command.operation, Operation::Hold(_)));
@@ -61,7 +61,7 @@ fn bench(criterion: &mut Criterion) {
 }
 
 fn booking_batch(country: &mut fixture::SyntheticCountry) -> Vec<Command> {
-    (0..GROUP).map(|_| country.booking()).collect()
+    (0..GROUP).map(|_| country.booking_command()).collect()
 }
 
 criterion_group!(benches, bench);

@@ -48,7 +48,7 @@ fn main() {
     loop {
         let step = follower.step(&journal.reader()).expect("the journal is intact");
         events += step.events;
-        if step.behind == 0 {
+        if step.revisions_behind == 0 {
             break;
         }
     }
@@ -69,7 +69,7 @@ fn main() {
     };
     for (name, subject) in [("a person", HistorySubject::Person(person)), ("a facility", facility)]
     {
-        let query = HistoryQuery { subject, merged: Vec::new(), after: None, limit: 20 };
+        let query = HistoryQuery { subject, merged_person_ids: Vec::new(), after: None, limit: 20 };
         let entry_count = history.query(&query).expect("the index is intact").entries.len();
         criterion.bench_function(
             &format!("a page of {entry_count} entries for {name}"),

@@ -282,7 +282,7 @@ fn command(operation: Operation) -> Command {
     let millis = u128::from(now().micros() / 1_000);
     let uuid = millis << 80 | 0x7 << 76 | 0b10 << 62 | u128::from(number);
     let author = Some(Author { principal: 1, role: Role::Operator });
-    Command { request: RequestId::Unique(uuid), author, ..Command::unkeyed(operation) }
+    Command { request: RequestId::Unique(uuid), author, ..Command::without_request_id(operation) }
 }
 
 fn now() -> Moment {

@@ -80,5 +80,5 @@ fn command() -> Command {
         code,
         institution: Institution::with_name(name),
     });
-    Command { request: RequestId::Unique(uuid), ..Command::unkeyed(operation) }
+    Command { request: RequestId::Unique(uuid), ..Command::without_request_id(operation) }
 }

@@ -29,7 +29,8 @@ impl CheckpointBackup {
     pub(crate) fn newest(reader: &CheckpointReader) -> Result<Option<Self>, String> {
         let Some(checkpoint) = reader.latest() else { return Ok(None) };
         let metadata = CheckpointMetaMessage::of(&checkpoint)?;
-        let ledger_meta = checkpoint::meta(&metadata.ledger).map_err(|error| error.to_string())?;
+        let ledger_meta = checkpoint::read_checkpoint_meta(&metadata.ledger)
+            .map_err(|error| error.to_string())?;
         let (revision, digest) = (ledger_meta.revision, ledger_meta.digest);
         let (reader, meta) = (reader.clone(), checkpoint.meta.to_vec());
         Ok(Some(Self { reader, checkpoint, revision, digest, meta }))

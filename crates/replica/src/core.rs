@@ -25,9 +25,9 @@ pub(crate) struct Core {
     /// The cluster ID and configuration fingerprint, which all peers must share.
     pub cluster_identity: ClusterIdentity,
     /// The ID of this node's store. It changes if the data is lost.
-    pub store: u128,
+    pub store_id: u128,
     /// The highest feature level that this binary supports.
-    pub level: FeatureLevel,
+    pub supported_level: FeatureLevel,
     /// This node's legal jurisdiction, and the jurisdictions in which cluster members may be
     /// located.
     pub residency: Residency,
@@ -48,7 +48,7 @@ pub(crate) struct Core {
     /// The supervisor of this node's background tasks.
     pub tasks: Supervisor,
     /// The callback that stops this node on a fatal error.
-    pub fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
+    pub on_fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
 }
 
 impl Core {
@@ -68,7 +68,7 @@ pub(crate) struct ClusterClock {
 impl Clock for ClusterClock {
     fn now(&self) -> Moment {
         let voters = members::voters(&self.metrics.borrow());
-        self.clocks.quorum_time(&voters).unwrap_or_else(|| self.clocks.local())
+        self.clocks.quorum_time(&voters).unwrap_or_else(|| self.clocks.local_time())
     }
 
     fn monotonic(&self) -> Duration {

@@ -14,7 +14,7 @@ pub enum StartError {
     Store(#[from] store::StoreError),
     /// The ledger cannot be restored from the newest checkpoint.
     #[error("checkpoint {number} cannot be restored: {reason}")]
-    Checkpoint {
+    UnusableCheckpoint {
         /// The checkpoint's local number.
         number: u64,
         /// The reason why it cannot be restored.
@@ -22,7 +22,7 @@ pub enum StartError {
     },
     /// The data on disk needs a newer version. Nothing was modified.
     #[error("{place} was written by a newer version of cupo; start that version instead: {reason}")]
-    Newer {
+    NeedsNewerVersion {
         /// The file or record that the newer version wrote.
         place: String,
         /// The format or feature that this version does not support.
@@ -30,7 +30,7 @@ pub enum StartError {
     },
     /// The settings are inconsistent.
     #[error("the settings are inconsistent: {reason}")]
-    Settings {
+    InvalidSettings {
         /// A description of the inconsistency.
         reason: String,
     },
@@ -51,7 +51,7 @@ pub enum RaiseError {
          them, or remove those that are gone",
         describe_behind(behind)
     )]
-    Behind {
+    MembersBehind {
         /// The highest level that any member supports.
         level: FeatureLevel,
         /// The members that do not support that level or did not respond.
@@ -82,7 +82,7 @@ pub enum ProposeError {
     OutcomeUnknown,
     /// The cluster's feature level is too low for one of the commands. Nothing was applied.
     #[error("this needs feature level {level}: upgrade every node, then `cupo cluster upgrade`")]
-    Level {
+    FeatureLevelTooLow {
         /// The required feature level.
         level: FeatureLevel,
     },
@@ -94,13 +94,13 @@ pub enum ProposeError {
     },
     /// The disk of the leader or of this node is nearly full. Nothing was applied.
     #[error("the disk of the leader or of this node is nearly full: free space on it")]
-    Full,
+    DiskFull,
     /// The call has no commands, or exceeds the limits.
     #[error(
         "{count} commands of {bytes} bytes in one call; the limits are 1 to {count_max} commands \
          and {bytes_bound} bytes: split the call"
     )]
-    Size {
+    InvalidCallSize {
         /// The number of commands in the call.
         count: usize,
         /// The maximum number of commands.
@@ -141,7 +141,7 @@ pub enum ReadError {
         "revision {requested} was lost when the cluster was restored; it continues at revision \
          {first}"
     )]
-    Lost {
+    RevisionLost {
         /// The requested revision.
         requested: Revision,
         /// The first revision of the current incarnation.
@@ -149,7 +149,7 @@ pub enum ReadError {
     },
     /// This node's view may be staler than allowed.
     #[error("this node's data may be {age:?} old, more than the allowed {age_max:?}")]
-    TooOld {
+    TooStale {
         /// How old the view may be. `Duration::MAX` if this node has never been in contact with a
         /// leader.
         age: Duration,
@@ -171,19 +171,19 @@ pub enum WatchError {
     },
     /// This node has not reached the requested revision.
     #[error("this node is only at revision {newest}: wait, or use another node")]
-    Ahead {
+    RevisionNotReached {
         /// This node's latest revision.
         newest: Revision,
     },
     /// The consumer was too slow. It can resume the watch.
     #[error("the reader was too slow: resume after revision {resume}")]
-    Slow {
+    ConsumerTooSlow {
         /// The revision after which to resume.
         resume: Revision,
     },
     /// This node has reached its limit of watchers.
     #[error("this node has too many watchers: use another node")]
-    TooMany,
+    TooManyWatchers,
     /// This node is stopping.
     #[error("this node is stopping: resume on another node")]
     Stopping,
@@ -194,7 +194,7 @@ pub enum WatchError {
 pub enum MembershipError {
     /// The cluster is already initialised.
     #[error("this cluster is already initialized: join the node to it instead")]
-    Initialized,
+    AlreadyInitialized,
     /// No leader with a quorum could be reached.
     #[error("there is no quorum; try again in {retry_after:?}")]
     NoQuorum {
@@ -203,13 +203,13 @@ pub enum MembershipError {
     },
     /// Another node has this id or this address.
     #[error("node {} at {} is already a member", existing.id, existing.address)]
-    Duplicate {
+    DuplicateMember {
         /// The existing member.
         existing: Member,
     },
     /// The node is not a member.
     #[error("node {id} is not a member")]
-    Unknown {
+    NotAMember {
         /// The requested node ID.
         id: NodeId,
     },
@@ -223,7 +223,7 @@ pub enum MembershipError {
     },
     /// The node at this address has a different ID.
     #[error("the node at this address is {found}, not {expected}")]
-    OtherNode {
+    NodeIdMismatch {
         /// The requested node ID.
         expected: NodeId,
         /// The ID that the node reported.
@@ -237,7 +237,7 @@ pub enum MembershipError {
     },
     /// The node has a different cluster configuration.
     #[error("node {id} has a different cluster configuration: use identical files on all nodes")]
-    OtherFingerprint {
+    ConfigMismatch {
         /// The rejected node.
         id: NodeId,
     },
@@ -259,7 +259,7 @@ pub enum MembershipError {
         "node {id} supports feature level {known}, but the cluster is at {in_force}: upgrade \
          that node"
     )]
-    TooOld {
+    VersionTooOld {
         /// The rejected node.
         id: NodeId,
         /// The highest level that the node supports.
@@ -280,7 +280,7 @@ pub enum MembershipError {
     },
     /// The list of members is invalid: empty, too long, or without this node.
     #[error("cannot initialize a cluster with these members: {reason}")]
-    Members {
+    InvalidMembers {
         /// The problem with the list.
         reason: String,
     },
@@ -303,17 +303,17 @@ pub enum PeerError {
     OtherCluster,
     /// The caller has a different cluster configuration.
     #[error("the caller has a different cluster configuration")]
-    OtherFingerprint,
+    ConfigMismatch,
     /// The call is addressed to a store ID other than this node's, for example because the node
     /// lost its data.
     #[error("this node's store is not the one recorded in the cluster's membership")]
-    OtherStore,
+    StoreIdMismatch,
     /// The caller's binary does not support the cluster's feature level.
     #[error(
         "the caller supports feature level {known}, but the cluster is at {in_force}: \
          upgrade that node"
     )]
-    TooOld {
+    VersionTooOld {
         /// The highest level that the caller supports.
         known: FeatureLevel,
         /// The cluster's feature level.

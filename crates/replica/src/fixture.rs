@@ -13,11 +13,11 @@ use ledger::{Applied, Command, Event, Ledger, Operation};
 use std::num::NonZeroU128;
 
 /// The number of commands per entry.
-const GROUP: usize = 512;
+const COMMANDS_PER_ENTRY: usize = 512;
 /// The author of all commands.
-const DESK: Author = Author { principal: 17, role: Role::Desk };
+const DESK_AUTHOR: Author = Author { principal: 17, role: Role::Desk };
 /// The number of slots in each agenda.
-pub const SLOTS: u16 = 360;
+pub const SLOTS_PER_AGENDA: u16 = 360;
 
 /// A ledger, and the events that it has emitted since they were last taken.
 pub struct SyntheticCountry {
@@ -26,12 +26,12 @@ pub struct SyntheticCountry {
     pub seconds: u64,
     facilities: u32,
     random: u64,
-    requests: u128,
+    request_count: u128,
 }
 
 impl SyntheticCountry {
     /// Creates a ledger with `facilities` facilities. Each has a ward of 100 free beds and an
-    /// agenda of [`SLOTS`] slots, with room for two patients per slot.
+    /// agenda of [`SLOTS_PER_AGENDA`] slots, with room for two patients per slot.
     pub fn new(facilities: u32) -> Self {
         let mut country = Self {
             ledger: Ledger::new(1),
@@ -39,15 +39,17 @@ impl SyntheticCountry {
             seconds: 1_800_000_000,
             facilities,
             random: 0x9e37_79b9_7f4a_7c15,
-            requests: 0,
+            request_count: 0,
         };
         let code = InstitutionCode::parse("IMB").expect("valid institution code");
         let institution = Institution::with_name(text("IMSS-Bienestar"));
         country.apply_operations([Operation::PutInstitution(PutInstitution { code, institution })]);
-        country.apply_operations((0..facilities).map(facility));
-        country.apply_operations((0..facilities).map(|number| report(2 * number)));
+        country.apply_operations((0..facilities).map(facility_operation));
+        country.apply_operations((0..facilities).map(|number| ward_report_operation(2 * number)));
         let start = Moment::from_seconds(country.seconds + 86_400);
-        country.apply_operations((0..facilities).map(|number| publish(2 * number + 1, start)));
+        country.apply_operations(
+            (0..facilities).map(|number| publish_slots_operation(2 * number + 1, start)),
+        );
         country
     }
 
@@ -56,7 +58,10 @@ impl SyntheticCountry {
         &mut self,
         operations: impl IntoIterator<Item = Operation>,
     ) -> Vec<Applied> {
-        let to_command = |operation| Command { author: Some(DESK), ..Command::unkeyed(operation) };
+        let to_command = |operation| Command {
+            author: Some(DESK_AUTHOR),
+            ..Command::without_request_id(operation)
+        };
         let commands: Vec<_> = operations.into_iter().map(to_command).collect();
         self.apply(&commands)
     }
@@ -64,7 +69,7 @@ impl SyntheticCountry {
     /// Applies commands in groups, then advances the time by one second.
     pub fn apply(&mut self, commands: &[Command]) -> Vec<Applied> {
         let mut applied = Vec::new();
-        for group in commands.chunks(GROUP) {
+        for group in commands.chunks(COMMANDS_PER_ENTRY) {
             let moment = Moment::from_seconds(self.seconds);
             applied.extend(self.ledger.apply(moment, group, &mut self.events));
         }
@@ -74,7 +79,7 @@ impl SyntheticCountry {
 
     /// Makes `count` bookings, a third of them for beds, cycling through every kind of request ID.
     pub fn book(&mut self, count: usize) -> Vec<Applied> {
-        let commands: Vec<_> = (0..count).map(|_| self.booking()).collect();
+        let commands: Vec<_> = (0..count).map(|_| self.booking_command()).collect();
         self.apply(&commands)
     }
 
@@ -85,19 +90,19 @@ impl SyntheticCountry {
     }
 
     /// Returns a command that books one place for a person.
-    pub fn booking(&mut self) -> Command {
+    pub fn booking_command(&mut self) -> Command {
         let facility = self.random(u64::from(self.facilities)) as u32;
         let place = if self.random(3) == 0 {
             Place::Bed(ServiceId(2 * facility))
         } else {
-            let index = self.random(u64::from(SLOTS)) as u16;
+            let index = self.random(u64::from(SLOTS_PER_AGENDA)) as u16;
             Place::Slot(SlotId { agenda: AgendaId(facility), index })
         };
         let person = u128::from(self.random(1_000) + 1) << 64;
         Command {
-            request: self.request(),
-            author: Some(DESK),
-            ..Command::unkeyed(Operation::Hold(Hold {
+            request: self.next_request_id(),
+            author: Some(DESK_AUTHOR),
+            ..Command::without_request_id(Operation::Hold(Hold {
                 items: vec![HoldItem { candidates: vec![place] }],
                 terms: Terms::Book,
                 arrival_seconds: 0,
@@ -110,15 +115,15 @@ impl SyntheticCountry {
         }
     }
 
-    fn request(&mut self) -> RequestId {
-        self.requests += 1;
-        match self.requests % 4 {
+    fn next_request_id(&mut self) -> RequestId {
+        self.request_count += 1;
+        match self.request_count % 4 {
             0 => RequestId::Natural,
             1 => RequestId::Stream {
-                stream: uuid(1_800_000_000_000, self.requests % 5),
-                sequence: self.requests as u64,
+                stream: uuid(1_800_000_000_000, self.request_count % 5),
+                sequence: self.request_count as u64,
             },
-            _ => RequestId::Unique(uuid(u128::from(self.seconds) * 1_000, self.requests)),
+            _ => RequestId::Unique(uuid(u128::from(self.seconds) * 1_000, self.request_count)),
         }
     }
 
@@ -141,14 +146,14 @@ fn text<const MAX: usize>(text: &str) -> Text<MAX> {
     Text::new(text).expect("within the length limit")
 }
 
-fn facility(number: u32) -> Operation {
+fn facility_operation(number: u32) -> Operation {
     let beds = ServiceKind::Bed(BedType::standard(BedArea::General));
     let ward = PutService::new("bed-general", beds).with_beds(100);
     let agenda = PutService::new("family-medicine", ServiceKind::Outpatient(Specialty(1)));
     Operation::PutFacility(PutFacility::example(&format!("OCIMB{number:06}"), vec![ward, agenda]))
 }
 
-fn report(service: u32) -> Operation {
+fn ward_report_operation(service: u32) -> Operation {
     Operation::Report(Report {
         service: ServiceId(service),
         sequence: 1,
@@ -161,14 +166,14 @@ fn report(service: u32) -> Operation {
     })
 }
 
-fn publish(service: u32, start: Moment) -> Operation {
+fn publish_slots_operation(service: u32, start: Moment) -> Operation {
     let shape = AgendaShape {
         start,
         step_seconds: 1_200,
         length_seconds: 1_200,
         columns: 18,
         row_seconds: 86_400,
-        rows: SLOTS / 18,
+        rows: SLOTS_PER_AGENDA / 18,
         capacity: 2,
     };
     Operation::PublishAgenda(PublishAgenda { service: ServiceId(service), shape })

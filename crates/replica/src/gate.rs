@@ -8,7 +8,7 @@ pub(crate) struct Gate {
     stopping: AtomicBool,
     transferring_leadership: AtomicBool,
     diverged: AtomicBool,
-    full: AtomicBool,
+    disk_full: AtomicBool,
     out_of_space: AtomicBool,
     clock_skewed: AtomicBool,
     startup_checked: AtomicBool,
@@ -21,7 +21,7 @@ impl Gate {
             stopping: AtomicBool::new(false),
             transferring_leadership: AtomicBool::new(false),
             diverged: AtomicBool::new(false),
-            full: AtomicBool::new(false),
+            disk_full: AtomicBool::new(false),
             out_of_space: AtomicBool::new(false),
             clock_skewed: AtomicBool::new(false),
             startup_checked: AtomicBool::new(false),
@@ -62,8 +62,8 @@ impl Gate {
     /// Records the free disk space. Below `free_bytes_min`, callers' commands are rejected. Below a
     /// quarter of that, entries replicated from the leader are rejected too, which leaves space for
     /// checkpoints.
-    pub fn set_space(&self, free_bytes: u64, free_bytes_min: u64) {
-        self.full.store(free_bytes < free_bytes_min, Ordering::Release);
+    pub fn set_free_space(&self, free_bytes: u64, free_bytes_min: u64) {
+        self.disk_full.store(free_bytes < free_bytes_min, Ordering::Release);
         self.out_of_space.store(free_bytes < free_bytes_min / 4, Ordering::Release);
     }
 
@@ -73,8 +73,8 @@ impl Gate {
     }
 
     /// Returns whether the free disk space is below the minimum.
-    pub fn is_full(&self) -> bool {
-        self.full.load(Ordering::Acquire)
+    pub fn is_disk_full(&self) -> bool {
+        self.disk_full.load(Ordering::Acquire)
     }
 
     /// Records whether this node's clock is too skewed for it to lead.

@@ -54,7 +54,7 @@ pub use member::MemberLevel;
 pub use member::{ClusterIdentity, Member, NodeId, Residency};
 pub use read::Consistency;
 pub use runtime::background::{
-    Background, Completions, Job, TaskFailure, TaskFailures, Tasks, Threads,
+    BackgroundExecutor, Completions, Job, TaskExecutor, TaskFailure, TaskFailures, ThreadExecutor,
 };
 pub use runtime::clock::{Clock, SystemClock};
 pub use runtime::dependencies::{Dependencies, Network, PeerCall, Unreachable};

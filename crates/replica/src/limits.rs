@@ -167,7 +167,7 @@ pub const RESTORED_NUMBERS_EPOCH_SECONDS: u64 = 1_767_225_600;
 pub const RESTORED_CLOCK_MARGIN_SECONDS: u64 = 600;
 
 /// How long a failed background task is listed in the status after its last failure.
-pub const TASK_FAILURE_SHOWN: Duration = Duration::from_secs(15 * 60);
+pub const TASK_FAILURE_RETENTION: Duration = Duration::from_secs(15 * 60);
 
 /// The maximum number of task failures accepted from one peer's report. It exceeds the number of
 /// background tasks that a node has.

@@ -47,14 +47,14 @@ pub(crate) struct ReadIndexMessage {
 #[derive(Clone)]
 pub(crate) struct Reader {
     core: Core,
-    rounds: mpsc::UnboundedSender<oneshot::Sender<u64>>,
+    read_index_requests: mpsc::UnboundedSender<oneshot::Sender<u64>>,
 }
 
 impl Reader {
     /// Creates a reader, and the task that confirms leadership for it.
     pub fn new(core: Core, heartbeat: Duration) -> (Self, ReadIndexTask) {
-        let (rounds, waiting) = mpsc::unbounded_channel();
-        let reader = Self { core: core.clone(), rounds };
+        let (read_index_requests, waiting) = mpsc::unbounded_channel();
+        let reader = Self { core: core.clone(), read_index_requests };
         (reader, ReadIndexTask { core, heartbeat, waiting })
     }
 
@@ -68,30 +68,31 @@ impl Reader {
         deadline: Instant,
     ) -> Result<Arc<View>, ReadError> {
         match consistency {
-            Consistency::Linearizable => self.linearizable(deadline).await,
-            Consistency::AtLeast(revision) => self.at_least(revision, deadline).await,
+            Consistency::Linearizable => self.read_linearizable(deadline).await,
+            Consistency::AtLeast(revision) => self.read_at_least(revision, deadline).await,
             Consistency::Stale { age_max } => {
-                if self.age() <= age_max {
+                if self.staleness() <= age_max {
                     return Ok(self.core.published.view());
                 }
                 // The local view is too old, but a leader may just have been elected, so briefly
                 // try a linearizable read before failing.
-                match self.linearizable(deadline.min(Instant::now() + CONFIRM_INTERVAL)).await {
+                match self.read_linearizable(deadline.min(Instant::now() + CONFIRM_INTERVAL)).await
+                {
                     Ok(view) => Ok(view),
-                    Err(_) => Err(ReadError::TooOld { age: self.age(), age_max }),
+                    Err(_) => Err(ReadError::TooStale { age: self.staleness(), age_max }),
                 }
             }
         }
     }
 
-    fn age(&self) -> Duration {
-        self.core.published.age(Instant::now()).unwrap_or(Duration::MAX)
+    fn staleness(&self) -> Duration {
+        self.core.published.staleness(Instant::now()).unwrap_or(Duration::MAX)
     }
 
-    async fn linearizable(&self, deadline: Instant) -> Result<Arc<View>, ReadError> {
+    async fn read_linearizable(&self, deadline: Instant) -> Result<Arc<View>, ReadError> {
         let (confirmed, response) = oneshot::channel();
         let no_quorum = ReadError::NoQuorum { retry_after: NO_QUORUM_RETRY };
-        if self.rounds.send(confirmed).is_err() {
+        if self.read_index_requests.send(confirmed).is_err() {
             return Err(no_quorum);
         }
         let Ok(Ok(index)) = tokio::time::timeout_at(deadline, response).await else {
@@ -106,7 +107,7 @@ impl Reader {
         if applied { Ok(self.core.published.view()) } else { Err(no_quorum) }
     }
 
-    async fn at_least(
+    async fn read_at_least(
         &self,
         requested: Revision,
         deadline: Instant,
@@ -117,7 +118,8 @@ impl Reader {
             let view = self.core.published.view();
             // Fail if the revision that the caller saw was lost in a restore.
             let lost = view.restoration_that_lost(requested).map(|lost| Revision(lost.first));
-            return lost.map_or(Ok(view), |first| Err(ReadError::Lost { requested, first }));
+            return lost
+                .map_or(Ok(view), |first| Err(ReadError::RevisionLost { requested, first }));
         }
         Err(ReadError::RevisionNotReached {
             requested,
@@ -151,7 +153,7 @@ impl ReadIndexTask {
                 Ok(Some(first)) => self.serve(first).await,
                 Ok(None) => return,
                 Err(_) => {
-                    let fresh = self.round().await.is_some();
+                    let fresh = self.run_confirmation_round().await.is_some();
                     delay = if fresh { CONFIRM_INTERVAL } else { self.heartbeat / 4 };
                 }
             }
@@ -168,7 +170,7 @@ impl ReadIndexTask {
             if readers.is_empty() {
                 return;
             }
-            if let Some(index) = self.round().await {
+            if let Some(index) = self.run_confirmation_round().await {
                 for waiter in readers.drain(..) {
                     // The reader may have given up meanwhile.
                     let _ = waiter.send(index);
@@ -182,7 +184,7 @@ impl ReadIndexTask {
 
     /// Asks the leader to confirm its leadership once. Returns the read index: the log index that
     /// this node must have applied to see everything committed before this call.
-    async fn round(&self) -> Option<u64> {
+    async fn run_confirmation_round(&self) -> Option<u64> {
         let began = Instant::now();
         let index = self.fetch_read_index().await?;
         self.core.published.record_confirmation(began, index);
@@ -196,7 +198,7 @@ impl ReadIndexTask {
             (leader != self.core.node.0).then(|| members::member(&metrics, leader)).flatten()
         };
         match leader {
-            None => confirm(&self.core).await,
+            None => confirm_leadership(&self.core).await,
             Some(leader) => {
                 let request = ReadIndexRequestMessage {};
                 let timeout = self.heartbeat * 4;
@@ -215,7 +217,7 @@ impl ReadIndexTask {
 /// Returns the read index (the log index that a linearizable read must wait for), if this node
 /// leads and a quorum confirms that. Returns `None` during a leadership transfer, because
 /// confirming sends heartbeats, which would prevent an election for as long as there are reads.
-pub(crate) async fn confirm(core: &Core) -> Option<u64> {
+pub(crate) async fn confirm_leadership(core: &Core) -> Option<u64> {
     if core.gate.is_transferring_leadership() {
         return None;
     }

@@ -13,7 +13,7 @@ pub struct Settings {
     /// The store ID: a random non-zero number that is saved with the node's data, so it changes if
     /// the data is lost. Members use it to detect that a peer no longer has the data it joined
     /// with.
-    pub store: u128,
+    pub store_id: u128,
     /// The cluster ID and configuration fingerprint, equal on all nodes.
     pub cluster_identity: ClusterIdentity,
     /// The jurisdiction that this node runs in, and those in which cluster members may run.
@@ -22,7 +22,7 @@ pub struct Settings {
     pub incarnation: u64,
     /// The highest feature level that this node supports: the binary's, or a lower one to emulate
     /// an older version.
-    pub level: FeatureLevel,
+    pub supported_level: FeatureLevel,
     /// The fingerprints of the keys that turn people's identifiers into tokens, by key version. If
     /// members had different keys for one version, they would register the same person as two
     /// people. Empty if there are no keys.
@@ -32,7 +32,7 @@ pub struct Settings {
     /// The conditions that trigger a checkpoint.
     pub checkpoint: CheckpointPolicy,
     /// The size of the in-memory buffer of recent events for watchers.
-    pub ring: RingLimits,
+    pub event_buffer: RingLimits,
     /// The interval at which nodes gossip their time, digests and revisions.
     pub gossip_interval: Duration,
     /// The size at which the log or the journal rolls to a new segment, in bytes.
@@ -89,19 +89,19 @@ impl Settings {
         node: NodeId,
         cluster_identity: ClusterIdentity,
         incarnation: u64,
-        store: u128,
+        store_id: u128,
     ) -> Self {
         Self {
             node,
-            store,
+            store_id,
             cluster_identity,
             residency: Residency::default(),
             incarnation,
-            level: FeatureLevel::NEWEST,
+            supported_level: FeatureLevel::NEWEST,
             identity_keys: BTreeMap::new(),
             election: ElectionTiming::default(),
             checkpoint: CheckpointPolicy::default(),
-            ring: RingLimits::default(),
+            event_buffer: RingLimits::default(),
             gossip_interval: Duration::from_millis(500),
             segment_bytes: 64 << 20,
             free_bytes_min: crate::limits::FREE_BYTES_MIN,

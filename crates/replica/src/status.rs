@@ -34,9 +34,9 @@ pub struct Status {
     pub indexed_revision: Option<Revision>,
     /// The time since this node's state was last known to include everything committed, as
     /// confirmed by a leader with a quorum. `None` if that has never been confirmed.
-    pub age: Option<Duration>,
+    pub staleness: Option<Duration>,
     /// The number of commands queued on this node.
-    pub queued: usize,
+    pub queued_commands: usize,
     /// Whether the disk has too little free space to accept commands.
     pub disk_full: bool,
     /// Whether this node's clock differs so much from the other nodes' clocks that it must not

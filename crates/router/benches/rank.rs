@@ -265,7 +265,7 @@ impl SyntheticCountry {
         let author = Some(Author { principal: 1, role: Role::Operator });
         let commands: Vec<_> = operations
             .into_iter()
-            .map(|operation| Command { author, ..Command::unkeyed(operation) })
+            .map(|operation| Command { author, ..Command::without_request_id(operation) })
             .collect();
         let moment = Moment::from_micros(self.micros);
         let applied = self.ledger.apply(moment, &commands, &mut Vec::new());

@@ -2,7 +2,7 @@
 //!
 //! Start at [`rank()`]. The [`ServiceIndex`] that it searches is rebuilt when the catalogue
 //! changes. Places are ranked by [`Cost`]; `geo/travel_time.rs` estimates travel times,
-//! `ranking/evaluate.rs` determines why a service is excluded, and [`remedies`] suggests changes to
+//! `ranking/evaluate.rs` determines why a service is excluded, and [`find_alternatives`] suggests changes to
 //! the query that would find a better place. In `referrals/`, [`plan()`] decides what to propose,
 //! `search_radius/` how far to search, `overcapacity/` when to use a full ward, `plan_nearer_bed`
 //! whether a patient who got worse should go somewhere nearer, and [`DispatchQueue`] and
@@ -25,8 +25,8 @@ pub use ranking::candidate::Candidate;
 pub use ranking::cost::{Cost, CostInputs};
 pub use ranking::exclusion::{Exclusion, ExclusionCounts};
 pub use ranking::query::{Query, TimePreference};
-pub use ranking::remedy::{Remedies, remedies};
+pub use ranking::remedy::{Alternatives, find_alternatives};
 pub use ranking::{Ranking, rank};
 pub use referrals::dispatch_queue::{DispatchQueue, PlannedOffers};
 pub use referrals::nearer::plan_nearer_bed;
-pub use referrals::plan::{RecomputedRow, is_ordered, plan, plan_initial_offers, recompute};
+pub use referrals::plan::{RecomputedCandidate, is_ordered, plan, plan_initial_offers, recompute};

@@ -8,14 +8,14 @@ pub const CANDIDATES_MAX: usize = ledger::limits::CANDIDATES_MAX;
 pub const INSTITUTIONS_MAX: usize = 32;
 
 /// Maximum additional same-day visits per search.
-pub const SAME_DAY_MAX: usize = 3;
+pub const SAME_DAY_VISITS_MAX: usize = 3;
 
 /// The minimum gap between two same-day visits, in seconds, so that the patient can get from one
 /// room to the next.
 pub const SAME_DAY_APART_SECONDS: u64 = 15 * 60;
 
 /// Maximum free places counted per service. Beyond it the exact number does not matter.
-pub const FREE_COUNTED_MAX: u32 = 1_000;
+pub const FREE_PLACES_COUNTED_MAX: u32 = 1_000;
 
 /// Maximum slots scanned per service when looking for a free one. A service with ten rooms has
 /// fewer slots than this in a month. If all the scanned slots are full, the service is treated as
@@ -41,12 +41,12 @@ pub const REFERRALS_SCANNED_MAX: usize = 16_384;
 
 /// Maximum referrals for which one planning pass searches for a place. At tens of microseconds per
 /// search, a pass then takes no longer than committing the offers that the previous pass proposed.
-pub const PLANNED_MAX: usize = 256;
+pub const REFERRALS_PLANNED_MAX: usize = 256;
 
 /// Maximum referrals whose last planning attempt is remembered. It leaves room for all the
 /// referrals that one pass scans, and as many again that have recently stopped searching. Evicting
 /// an entry is harmless: that referral is just planned once more.
 pub const SCANNED_REFERRALS_CACHED_MAX: usize = 2 * REFERRALS_SCANNED_MAX;
 
-const _: () = assert!(PLANNED_MAX <= REFERRALS_SCANNED_MAX);
-const _: () = assert!(FREE_COUNTED_MAX <= SLOTS_SCANNED_MAX);
+const _: () = assert!(REFERRALS_PLANNED_MAX <= REFERRALS_SCANNED_MAX);
+const _: () = assert!(FREE_PLACES_COUNTED_MAX <= SLOTS_SCANNED_MAX);

@@ -8,7 +8,7 @@ pub enum StoreError {
     /// The disk is full. The failed operation has no effect, and the log, journal or checkpoint
     /// store stays usable.
     #[error("no space left for {file}: free space on its disk, then try again")]
-    Full {
+    DiskFull {
         /// The file that could not grow.
         file: String,
     },
@@ -52,13 +52,13 @@ pub enum StoreError {
     },
     /// A requested file does not exist.
     #[error("{file} does not exist")]
-    Missing {
+    FileNotFound {
         /// The missing file.
         file: String,
     },
     /// The requested revisions have been pruned from the journal.
     #[error("the journal starts at revision {first}; earlier revisions have been removed")]
-    Removed {
+    Pruned {
         /// The first retained revision.
         first: u64,
     },
@@ -99,9 +99,9 @@ impl StoreError {
     pub(crate) fn from_io(file: &str, operation: &'static str, source: io::Error) -> Self {
         let file = file.to_owned();
         match source.kind() {
-            io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded => Self::Full { file },
+            io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded => Self::DiskFull { file },
             io::ErrorKind::ReadOnlyFilesystem => Self::ReadOnly { file },
-            io::ErrorKind::NotFound => Self::Missing { file },
+            io::ErrorKind::NotFound => Self::FileNotFound { file },
             _ => Self::Io { file, operation, source },
         }
     }
@@ -144,7 +144,7 @@ pub enum InstallError {
     },
     /// The data is not what the install is waiting for.
     #[error("{what} was not expected: list the missing chunks and send those")]
-    NotExpected {
+    UnexpectedData {
         /// A description of the received data.
         what: String,
     },

@@ -15,7 +15,7 @@ use crate::segments::{HEADER_BYTES, segment_format};
 /// [`StoreError::NewerFormat`] for the first such file, or a disk error.
 pub fn reject_newer_format(disk: &dyn Disk, directory: &str) -> Result<(), StoreError> {
     let names = match disk.list(directory) {
-        Err(StoreError::Missing { .. }) => return Ok(()),
+        Err(StoreError::FileNotFound { .. }) => return Ok(()),
         names => names?,
     };
     for name in names {
@@ -59,7 +59,12 @@ mod tests {
         let disk = MemoryDisk::new(1);
         let shared: Arc<dyn Disk> = Arc::new(disk.clone());
         drop(Log::open(shared.clone(), "log", &LogOptions::default()).unwrap());
-        Checkpoints::open(shared, "checkpoints").unwrap().write().unwrap().finish(b"x").unwrap();
+        Checkpoints::open(shared, "checkpoints")
+            .unwrap()
+            .begin_checkpoint()
+            .unwrap()
+            .finish(b"x")
+            .unwrap();
         let check = |directory| match reject_newer_format(&disk, directory) {
             Ok(()) => String::new(),
             Err(error) => error.to_string(),

@@ -13,7 +13,7 @@ pub const NAME: &str = "key-fingerprints";
 pub fn read(disk: &dyn Disk, directory: &str) -> Result<BTreeMap<u32, u64>, StoreError> {
     let file = join(directory, NAME);
     let bytes = match read_whole(disk, &file, IDENTITY_BYTES_MAX) {
-        Err(StoreError::Missing { .. }) => return Ok(BTreeMap::new()),
+        Err(StoreError::FileNotFound { .. }) => return Ok(BTreeMap::new()),
         bytes => bytes?,
     };
     let parse = |line: &str| {

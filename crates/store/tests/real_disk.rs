@@ -77,14 +77,14 @@ fn journal_and_checkpoints_reopen() {
     let open = || Checkpoints::open(disk(directory.path()), "checkpoint").expect("sound");
     let mut checkpoints = open();
     for round in 0..5_u64 {
-        let mut writer = checkpoints.write().expect("usable");
+        let mut writer = checkpoints.begin_checkpoint().expect("usable");
         for part in 0..20 {
             writer
                 .add(&part.to_string(), &payload(part * (round + 1)))
                 .expect("the write succeeds");
         }
         writer.finish(&[round as u8]).expect("the disk operation succeeds");
-        checkpoints.collect().expect("the disk operation succeeds");
+        checkpoints.collect_garbage().expect("the disk operation succeeds");
     }
     let checkpoints = open();
     let reader = checkpoints.reader();

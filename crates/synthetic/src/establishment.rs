@@ -3,7 +3,7 @@
 use super::names::{self, FacilityKind};
 use super::rng::SeededRng;
 use super::services;
-use super::site::{Site, site, town_count};
+use super::site::{Site, choose_site, town_count};
 use calendar::{WeeklyPattern, Zone, zone_of_municipality};
 use ledger::model::{
     AddedField, Alias, Clues, FacilityProfile, InstitutionCode, Level, Moment, ServiceCode, Text,
@@ -61,14 +61,14 @@ impl SyntheticCountry {
     #[must_use]
     pub fn establishment(self, index: u32) -> Establishment {
         let mut rng = SeededRng::new(self.seed, u64::from(index));
-        let site = site(index, &mut rng);
+        let site = choose_site(index, &mut rng);
         let kind = names::facility_kind(index, town_count(), &mut rng);
-        let institution = names::institution(&site, kind, &mut rng);
+        let institution = names::choose_institution(&site, kind, &mut rng);
         let offered = services::service_set(kind, site.urban, &mut rng);
-        let clues = code(&site, institution, index + 1);
-        let aliases = former_code(&site, institution, index + 1, &mut rng);
+        let clues = build_clues(&site, institution, index + 1);
+        let aliases = former_clues(&site, institution, index + 1, &mut rng);
         let zone = zone_of_municipality(site.municipality).expect("states 1 to 32 have time zones");
-        let name = names::name(&site, kind, institution, index + 1);
+        let name = names::facility_name(&site, kind, institution, index + 1);
         let profile = FacilityProfile {
             institution: InstitutionCode::parse(institution).expect("three letters"),
             name: Text::new(&name).expect("town names are short"),
@@ -90,17 +90,17 @@ impl SyntheticCountry {
 /// Returns the former CLUES (facility code) of a facility that was transferred from the state
 /// health services to IMSS-Bienestar, as an alias. 99 % of these facilities get an alias, as 10,503
 /// of the 10,573 real ones have.
-fn former_code(site: &Site, institution: &str, serial: u32, rng: &mut SeededRng) -> Vec<Alias> {
+fn former_clues(site: &Site, institution: &str, serial: u32, rng: &mut SeededRng) -> Vec<Alias> {
     let day = u64::from(rng.below(HANDOVER_DAYS));
-    if institution != "IMB" || !rng.percent(99) {
+    if institution != "IMB" || !rng.percent_chance(99) {
         return Vec::new();
     }
     let since = Moment::from_seconds(HANDOVER_BEGAN + day * 86_400);
-    vec![Alias { clues: code(site, "SSA", serial), since }]
+    vec![Alias { clues: build_clues(site, "SSA", serial), since }]
 }
 
 /// Builds a CLUES with its check digit.
-fn code(site: &Site, institution: &str, serial: u32) -> Clues {
+fn build_clues(site: &Site, institution: &str, serial: u32) -> Clues {
     let with_digit = |digit: u8| {
         let text = format!("{}{institution}{serial:05}{digit}", site.state.clues_prefix);
         Clues::parse(&text).expect("two letters, three letters, five digits, one digit")

@@ -20,7 +20,7 @@ pub enum FacilityKind {
 
 /// Weights of the facility kinds, per thousand. Hospitals are slightly over-represented, so that a
 /// small country has enough beds.
-const KINDS: [(FacilityKind, u32); 5] = [
+const KIND_WEIGHTS: [(FacilityKind, u32); 5] = [
     (FacilityKind::FirstLevel, 860),
     (FacilityKind::Clinic, 25),
     (FacilityKind::CommunityHospital, 45),
@@ -30,7 +30,7 @@ const KINDS: [(FacilityKind, u32); 5] = [
 
 /// Weights of the institutions, per thousand. The empty code stands for whichever institution runs
 /// the state's own health services (`IMB` or `SSA`).
-const INSTITUTIONS: [(&str, u32); 9] = [
+const INSTITUTION_WEIGHTS: [(&str, u32); 9] = [
     ("", 560),
     ("IMO", 120),
     ("IMS", 165),
@@ -47,13 +47,19 @@ pub fn facility_kind(index: u32, towns: usize, rng: &mut SeededRng) -> FacilityK
     if (index as usize) < towns {
         return FacilityKind::GeneralHospital;
     }
-    KINDS[rng.weighted(KINDS.iter().map(|(_, weight)| *weight))].0
+    KIND_WEIGHTS[rng.weighted_index(KIND_WEIGHTS.iter().map(|(_, weight)| *weight))].0
 }
 
 /// Chooses the three-letter code of the institution that runs the facility.
-pub fn institution(site: &Site, facility_kind: FacilityKind, rng: &mut SeededRng) -> &'static str {
-    let state_operator = if site.state.handed_over { "IMB" } else { "SSA" };
-    let chosen = INSTITUTIONS[rng.weighted(INSTITUTIONS.iter().map(|(_, weight)| *weight))].0;
+pub fn choose_institution(
+    site: &Site,
+    facility_kind: FacilityKind,
+    rng: &mut SeededRng,
+) -> &'static str {
+    let state_operator = if site.state.joined_imss_bienestar { "IMB" } else { "SSA" };
+    let chosen = INSTITUTION_WEIGHTS
+        [rng.weighted_index(INSTITUTION_WEIGHTS.iter().map(|(_, weight)| *weight))]
+    .0;
     match (chosen, facility_kind) {
         // `IMO`, the rural programme, has no urban units and no high-specialty hospitals.
         ("IMO", FacilityKind::FirstLevel | FacilityKind::CommunityHospital) if !site.urban => "IMO",
@@ -65,7 +71,12 @@ pub fn institution(site: &Site, facility_kind: FacilityKind, rng: &mut SeededRng
 }
 
 /// Builds the facility's name.
-pub fn name(site: &Site, facility_kind: FacilityKind, institution: &str, number: u32) -> String {
+pub fn facility_name(
+    site: &Site,
+    facility_kind: FacilityKind,
+    institution: &str,
+    number: u32,
+) -> String {
     let title = match (facility_kind, institution) {
         (FacilityKind::FirstLevel, "IMS") => format!("Unidad de Medicina Familiar No. {number}"),
         (FacilityKind::FirstLevel, "IMO") => format!("Unidad Médica Rural {number}"),

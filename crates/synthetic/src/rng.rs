@@ -33,13 +33,13 @@ impl SeededRng {
     }
 
     /// Returns a number within `max_offset` of zero, with a triangular distribution.
-    pub fn around(&mut self, max_offset: u32) -> i32 {
+    pub fn around_zero(&mut self, max_offset: u32) -> i32 {
         let (first, other) = (self.below(max_offset + 1), self.below(max_offset + 1));
         i32::try_from(first).unwrap_or(0) - i32::try_from(other).unwrap_or(0)
     }
 
     /// Returns true with a probability of `percent` %.
-    pub fn percent(&mut self, percent: u32) -> bool {
+    pub fn percent_chance(&mut self, percent: u32) -> bool {
         self.below(100) < percent
     }
 
@@ -51,7 +51,7 @@ impl SeededRng {
 
     /// Picks an index with probability proportional to its weight. Returns 0 if all weights are
     /// zero.
-    pub fn weighted(&mut self, weights: impl Iterator<Item = u32> + Clone) -> usize {
+    pub fn weighted_index(&mut self, weights: impl Iterator<Item = u32> + Clone) -> usize {
         let mut remaining = self.below(weights.clone().sum());
         for (index, weight) in weights.enumerate() {
             if remaining < weight {
@@ -63,7 +63,7 @@ impl SeededRng {
     }
 
     /// Returns 128 random bits, never all zero.
-    pub fn bits(&mut self) -> u128 {
+    pub fn nonzero_u128(&mut self) -> u128 {
         (u128::from(self.0.next_u64()) << 64 | u128::from(self.0.next_u64())).max(1)
     }
 }
@@ -90,14 +90,14 @@ mod tests {
         let mut seen = [false; 3];
         for _ in 0..1_000 {
             assert!((5..=7).contains(&rng.between(5, 7)));
-            assert!(rng.around(10).abs() <= 10);
-            assert_eq!(rng.weighted([0, 5, 0].into_iter()), 1);
+            assert!(rng.around_zero(10).abs() <= 10);
+            assert_eq!(rng.weighted_index([0, 5, 0].into_iter()), 1);
             seen[*rng.pick(&[0, 1, 2])] = true;
-            assert_ne!(rng.bits(), 0);
+            assert_ne!(rng.nonzero_u128(), 0);
         }
         assert_eq!(seen, [true; 3]);
         assert_eq!(rng.below(0), 0);
-        assert_eq!(rng.weighted([0, 0].into_iter()), 0);
-        assert!(!rng.percent(0) && rng.percent(100));
+        assert_eq!(rng.weighted_index([0, 0].into_iter()), 0);
+        assert!(!rng.percent_chance(0) && rng.percent_chance(100));
     }
 }

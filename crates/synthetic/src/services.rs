@@ -20,12 +20,12 @@ const fn bed(area: BedArea, age: AgeGroup) -> BedType {
     BedType { age, ..BedType::standard(area) }
 }
 
-const fn non_censable(area: BedArea, age: AgeGroup) -> BedType {
+const fn non_census_bed(area: BedArea, age: AgeGroup) -> BedType {
     BedType { censable: false, ..bed(area, age) }
 }
 
-const fn ventilated(area: BedArea, age: AgeGroup) -> BedType {
-    BedType { ventilator: true, ..non_censable(area, age) }
+const fn ventilator_bed(area: BedArea, age: AgeGroup) -> BedType {
+    BedType { ventilator: true, ..non_census_bed(area, age) }
 }
 
 /// A ward's code, its bed type, its share of the hospital's beds per thousand, and the minimum
@@ -36,11 +36,11 @@ type WardShare = (&'static str, BedType, u32, u32);
 const WARDS: [WardShare; 11] = [
     ("bed-general-adult", bed(BedArea::General, AgeGroup::Adult), 560, 0),
     ("bed-general-paediatric", bed(BedArea::General, AgeGroup::Paediatric), 120, 15),
-    ("bed-emergency", non_censable(BedArea::Emergency, AgeGroup::Any), 110, 0),
-    ("bed-labour", non_censable(BedArea::Labour, AgeGroup::Adult), 60, 12),
-    ("bed-newborn", non_censable(BedArea::Newborn, AgeGroup::Paediatric), 40, 25),
-    ("bed-intensive-adult", ventilated(BedArea::Intensive, AgeGroup::Adult), 60, 30),
-    ("bed-intermediate", non_censable(BedArea::Intermediate, AgeGroup::Adult), 30, 90),
+    ("bed-emergency", non_census_bed(BedArea::Emergency, AgeGroup::Any), 110, 0),
+    ("bed-labour", non_census_bed(BedArea::Labour, AgeGroup::Adult), 60, 12),
+    ("bed-newborn", non_census_bed(BedArea::Newborn, AgeGroup::Paediatric), 40, 25),
+    ("bed-intensive-adult", ventilator_bed(BedArea::Intensive, AgeGroup::Adult), 60, 30),
+    ("bed-intermediate", non_census_bed(BedArea::Intermediate, AgeGroup::Adult), 30, 90),
     (
         "bed-isolation",
         BedType { isolation: true, ..bed(BedArea::General, AgeGroup::Adult) },
@@ -49,7 +49,7 @@ const WARDS: [WardShare; 11] = [
     ),
     (
         "bed-neonatal-intensive",
-        ventilated(BedArea::NeonatalIntensive, AgeGroup::Paediatric),
+        ventilator_bed(BedArea::NeonatalIntensive, AgeGroup::Paediatric),
         35,
         80,
     ),
@@ -107,14 +107,14 @@ fn add_first_level(service_set: &mut ServiceSet, urban: bool, rng: &mut SeededRn
     let rooms = if urban { rng.between(1, 6) } else { 1 };
     let kind = ServiceKind::Outpatient(Specialty(number));
     add_scheduled_service(service_set, code, kind, Weekdays::WORKING, SHIFTS[0], 20, rooms);
-    if urban && rng.percent(60) {
+    if urban && rng.percent_chance(60) {
         add_schedule(service_set, code, Weekdays::WORKING, SHIFTS[1], 20, rooms);
     }
-    if rng.percent(25) {
+    if rng.percent_chance(25) {
         let kind = ServiceKind::Outpatient(Specialty(36));
         add_scheduled_service(service_set, "dentistry", kind, Weekdays::WORKING, SHIFTS[0], 30, 1);
     }
-    if rng.percent(30) {
+    if rng.percent_chance(30) {
         let kind = ServiceKind::Teleconsultation(Specialty(number));
         let days = Weekdays::NONE.with(Weekday::Tuesday).with(Weekday::Thursday);
         add_scheduled_service(service_set, &format!("tele-{code}"), kind, days, SHIFTS[2], 20, 1);
@@ -125,7 +125,7 @@ fn add_specialists(service_set: &mut ServiceSet, count: u32, rng: &mut SeededRng
     let first = rng.below(14);
     for nth in 0..count {
         let (code, number) = SPECIALTIES[((first + nth) % 14) as usize];
-        let shift = SHIFTS[rng.weighted([6, 3, 1].into_iter())];
+        let shift = SHIFTS[rng.weighted_index([6, 3, 1].into_iter())];
         let kind = ServiceKind::Outpatient(Specialty(number));
         add_scheduled_service(
             service_set,
@@ -136,7 +136,7 @@ fn add_specialists(service_set: &mut ServiceSet, count: u32, rng: &mut SeededRng
             30,
             rng.between(1, 3),
         );
-        if rng.percent(20) {
+        if rng.percent_chance(20) {
             let kind = ServiceKind::Teleconsultation(Specialty(number));
             let days = Weekdays::NONE.with(Weekday::Monday).with(Weekday::Friday);
             add_scheduled_service(

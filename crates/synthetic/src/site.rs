@@ -21,7 +21,7 @@ pub struct Site {
 }
 
 /// One hundredth of a degree, in micro-degrees.
-const HUNDREDTH: i32 = 10_000;
+const HUNDREDTH_DEGREE: i32 = 10_000;
 
 /// A town's radius, in micro-degrees: about 5 km.
 const TOWN_RADIUS: u32 = 45_000;
@@ -39,18 +39,18 @@ pub fn town_count() -> usize {
 /// Chooses a site. The first sites are the towns in table order, so that every town and every time
 /// zone has a facility. The rest are weighted by population.
 #[must_use]
-pub fn site(index: u32, rng: &mut SeededRng) -> Site {
+pub fn choose_site(index: u32, rng: &mut SeededRng) -> Site {
     let (state, town) = match nth_town(index as usize) {
         Some(found) => found,
         None => {
-            let state = rng.weighted(STATES.iter().map(|state| state.population_thousands));
+            let state = rng.weighted_index(STATES.iter().map(|state| state.population_thousands));
             let towns = STATES[state].towns.iter();
             // Add 60,000 people to each town's weight, because small towns also serve the
             // surrounding countryside.
-            (state, rng.weighted(towns.map(|town| town.population_thousands + 60)))
+            (state, rng.weighted_index(towns.map(|town| town.population_thousands + 60)))
         }
     };
-    let urban = (index as usize) < town_count() || rng.percent(48);
+    let urban = (index as usize) < town_count() || rng.percent_chance(48);
     locate(state, town, urban, rng)
 }
 
@@ -63,19 +63,25 @@ fn locate(state: usize, town: usize, urban: bool, rng: &mut SeededRng) -> Site {
     let state_data = &STATES[state];
     let own_town = &state_data.towns[town];
     let radius = if urban { TOWN_RADIUS } else { VILLAGE_RADIUS };
-    let (mut north, mut west) = (own_town.north_e2 * HUNDREDTH, own_town.west_e2 * HUNDREDTH);
+    let (mut north, mut west) = (
+        own_town.north_centidegrees * HUNDREDTH_DEGREE,
+        own_town.west_centidegrees * HUNDREDTH_DEGREE,
+    );
     if !urban {
         let other = if town + 1 < state_data.towns.len() { town + 1 } else { town - 1 };
         let neighbour = &state_data.towns[other];
         // Place the village 8 to 50 % of the way to the neighbouring town, so that its own town
         // remains the nearer one.
         let hundredths = i32::try_from(rng.between(8, 50)).unwrap_or(0);
-        north += (neighbour.north_e2 - own_town.north_e2) * HUNDREDTH / 100 * hundredths;
-        west += (neighbour.west_e2 - own_town.west_e2) * HUNDREDTH / 100 * hundredths;
+        north += (neighbour.north_centidegrees - own_town.north_centidegrees) * HUNDREDTH_DEGREE
+            / 100
+            * hundredths;
+        west += (neighbour.west_centidegrees - own_town.west_centidegrees) * HUNDREDTH_DEGREE / 100
+            * hundredths;
     }
     let position = Position {
-        latitude_e6: north + rng.around(radius),
-        longitude_e6: -west + rng.around(radius),
+        latitude_e6: north + rng.around_zero(radius),
+        longitude_e6: -west + rng.around_zero(radius),
     };
     let number = u16::try_from(state + 1).unwrap_or(0);
     Site {
@@ -102,8 +108,8 @@ mod tests {
                 STATES[..index].iter().any(|other| other.clues_prefix == state.clues_prefix);
             assert!(!repeated, "{}", state.clues_prefix);
             for town in state.towns {
-                assert!((1_450..3_272).contains(&town.north_e2), "{}", town.name);
-                assert!((8_671..11_713).contains(&town.west_e2), "{}", town.name);
+                assert!((1_450..3_272).contains(&town.north_centidegrees), "{}", town.name);
+                assert!((8_671..11_713).contains(&town.west_centidegrees), "{}", town.name);
                 assert!((1..=570).contains(&town.municipality), "{}", town.name);
             }
         }
@@ -113,10 +119,10 @@ mod tests {
     fn sites_are_near_their_town() {
         let mut rng = SeededRng::new(3, 3);
         for index in 0..5_000 {
-            let site = site(index, &mut rng);
+            let site = choose_site(index, &mut rng);
             let distance_squared = |town: &Town| {
-                let north = site.position.latitude_e6 - town.north_e2 * HUNDREDTH;
-                let east = site.position.longitude_e6 + town.west_e2 * HUNDREDTH;
+                let north = site.position.latitude_e6 - town.north_centidegrees * HUNDREDTH_DEGREE;
+                let east = site.position.longitude_e6 + town.west_centidegrees * HUNDREDTH_DEGREE;
                 i64::from(north).pow(2) + i64::from(east).pow(2)
             };
             assert!(site.position.is_valid());

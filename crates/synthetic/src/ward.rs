@@ -7,7 +7,7 @@
 //! that the report does not account for.
 
 use super::rng::SeededRng;
-use ledger::limits::EXCEPTIONS_MAX;
+use ledger::limits::REPORT_EXCEPTIONS_MAX;
 use ledger::model::BedCount;
 use std::collections::BTreeMap;
 #[cfg(test)]
@@ -23,7 +23,7 @@ pub struct SimulatedWard {
     /// bed, or 0 if a walk-in patient had it.
     dirty: Vec<u64>,
     /// Commitments for which a bed is set aside, by number.
-    counted: BTreeMap<u64, Bed>,
+    set_aside_beds: BTreeMap<u64, Bed>,
     /// Received commitments for which no bed is set aside yet, by number.
     pending: BTreeMap<u64, ReceivedCommitment>,
     /// The highest commitment number received.
@@ -70,7 +70,7 @@ enum Stage {
 }
 
 impl Stage {
-    const fn is_inside(self) -> bool {
+    const fn is_occupied(self) -> bool {
         matches!(self, Self::Arrived | Self::Leaving)
     }
 }
@@ -111,13 +111,13 @@ pub struct WardRates {
     /// Probability that a bed is set aside for a received commitment.
     pub set_bed_aside_rate: u32,
     /// Probability that an expected patient arrives.
-    pub arrive: u32,
+    pub arrival_rate: u32,
     /// Probability that a patient is discharged.
-    pub leave: u32,
+    pub discharge_rate: u32,
     /// Probability that a dirty bed is cleaned.
-    pub clean: u32,
+    pub cleaning_rate: u32,
     /// Probability that a walk-in, unknown to cupo, arrives or leaves.
-    pub walk_in: u32,
+    pub walk_in_rate: u32,
 }
 
 impl SimulatedWard {
@@ -129,7 +129,7 @@ impl SimulatedWard {
             beds,
             walk_ins,
             dirty: Vec::new(),
-            counted: BTreeMap::new(),
+            set_aside_beds: BTreeMap::new(),
             pending: BTreeMap::new(),
             received_through: 0,
             last_report: Census::default(),
@@ -146,11 +146,12 @@ impl SimulatedWard {
     /// Handles a new commitment, or a change of its state.
     pub fn on_commitment(&mut self, number: u64, commitment: ReceivedCommitment) {
         self.received_through = self.received_through.max(number);
-        match (self.counted.get_mut(&number), commitment.state) {
+        match (self.set_aside_beds.get_mut(&number), commitment.state) {
             (None, CommitmentState::Arrived) => {
                 // A patient who has arrived already occupies a bed.
                 self.pending.remove(&number);
-                self.counted.insert(number, Bed { id: commitment.id, stage: Stage::Arrived });
+                self.set_aside_beds
+                    .insert(number, Bed { id: commitment.id, stage: Stage::Arrived });
             }
             (None, _) => {
                 self.pending.insert(number, commitment);
@@ -169,7 +170,7 @@ impl SimulatedWard {
     pub fn on_ended(&mut self, number: u64) {
         self.received_through = self.received_through.max(number);
         self.pending.remove(&number);
-        if self.counted.remove(&number).is_some() {
+        if self.set_aside_beds.remove(&number).is_some() {
             // Treat the bed as dirty even if the patient never came, because staff check a bed
             // before it becomes available again.
             self.dirty.push(number);
@@ -179,36 +180,36 @@ impl SimulatedWard {
     /// Resynchronises with the full set of live commitments, by number, after events may have been
     /// missed.
     pub fn resync(&mut self, live: &BTreeMap<u64, ReceivedCommitment>) {
-        let known = self.counted.keys().chain(self.pending.keys());
+        let known = self.set_aside_beds.keys().chain(self.pending.keys());
         let gone: Vec<u64> = known.filter(|number| !live.contains_key(number)).copied().collect();
         gone.into_iter().for_each(|number| self.on_ended(number));
         live.iter().for_each(|(number, commitment)| self.on_commitment(*number, *commitment));
     }
 
     /// Simulates one round, and returns its events in the order in which to send them.
-    pub fn round(&mut self, rates: WardRates, rng: &mut SeededRng) -> Vec<WardEvent> {
+    pub fn simulate_round(&mut self, rates: WardRates, rng: &mut SeededRng) -> Vec<WardEvent> {
         let mut events = Vec::new();
         let pending: Vec<u64> = self.pending.keys().copied().collect();
         let noticed: Vec<u64> =
-            pending.into_iter().filter(|_| rng.percent(rates.set_bed_aside_rate)).collect();
+            pending.into_iter().filter(|_| rng.percent_chance(rates.set_bed_aside_rate)).collect();
         let mut count_changed = !noticed.is_empty();
         noticed.into_iter().for_each(|number| self.set_bed_aside(number));
         self.clean_beds(rates, rng, &mut events, &mut count_changed);
-        for bed in self.counted.values_mut() {
+        for bed in self.set_aside_beds.values_mut() {
             match bed.stage {
-                Stage::Expected if rng.percent(rates.arrive) => {
+                Stage::Expected if rng.percent_chance(rates.arrival_rate) => {
                     bed.stage = Stage::Arrived;
                     events.push(WardEvent::Arrived(bed.id));
                     count_changed = true;
                 }
-                Stage::Arrived if rng.percent(rates.leave) => {
+                Stage::Arrived if rng.percent_chance(rates.discharge_rate) => {
                     bed.stage = Stage::Leaving;
                     events.push(WardEvent::Discharged(bed.id));
                 }
                 _ => {}
             }
         }
-        count_changed |= rng.percent(rates.walk_in) && self.simulate_walk_in(rng);
+        count_changed |= rng.percent_chance(rates.walk_in_rate) && self.simulate_walk_in(rng);
         if count_changed {
             events.push(WardEvent::Counted);
         }
@@ -216,8 +217,8 @@ impl SimulatedWard {
     }
 
     /// Counts the beds and returns a new report.
-    pub fn count(&mut self) -> Census {
-        while self.pending.len() > EXCEPTIONS_MAX {
+    pub fn take_census(&mut self) -> Census {
+        while self.pending.len() > REPORT_EXCEPTIONS_MAX {
             let oldest = self.pending.keys().next().copied();
             oldest.into_iter().for_each(|number| self.set_bed_aside(number));
         }
@@ -245,13 +246,13 @@ impl SimulatedWard {
     #[must_use]
     pub fn available(&self) -> u32 {
         let dirty = u32::try_from(self.dirty.len()).unwrap_or(u32::MAX);
-        let set_aside = self.counted.values().filter(|bed| !bed.stage.is_inside()).count();
+        let set_aside = self.set_aside_beds.values().filter(|bed| !bed.stage.is_occupied()).count();
         let set_aside = u32::try_from(set_aside).unwrap_or(u32::MAX);
         self.beds.saturating_sub(self.occupied()).saturating_sub(dirty).saturating_sub(set_aside)
     }
 
     fn occupied(&self) -> u32 {
-        let inside = self.counted.values().filter(|bed| bed.stage.is_inside()).count();
+        let inside = self.set_aside_beds.values().filter(|bed| bed.stage.is_occupied()).count();
         self.walk_ins + u32::try_from(inside).unwrap_or(u32::MAX)
     }
 
@@ -262,7 +263,7 @@ impl SimulatedWard {
                 CommitmentState::Booked => Stage::Expected,
                 CommitmentState::Arrived => Stage::Arrived,
             };
-            self.counted.insert(number, Bed { id: commitment.id, stage });
+            self.set_aside_beds.insert(number, Bed { id: commitment.id, stage });
         }
     }
 
@@ -278,7 +279,7 @@ impl SimulatedWard {
     ) {
         let census = &self.last_report;
         self.dirty.retain(|number| {
-            let clean = rng.percent(rates.clean);
+            let clean = rng.percent_chance(rates.cleaning_rate);
             if clean {
                 let accounted_for = (1..=census.accounted_through).contains(number)
                     && !census.exceptions.contains(number)
@@ -294,7 +295,7 @@ impl SimulatedWard {
 
     /// Simulates a walk-in arriving or leaving. Returns whether the count changed.
     fn simulate_walk_in(&mut self, rng: &mut SeededRng) -> bool {
-        if rng.percent(50) && self.available() > 0 {
+        if rng.percent_chance(50) && self.available() > 0 {
             self.walk_ins += 1;
         } else if self.walk_ins > 0 {
             self.walk_ins -= 1;
@@ -311,8 +312,13 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
-    const BUSY: WardRates =
-        WardRates { set_bed_aside_rate: 40, arrive: 30, leave: 20, clean: 50, walk_in: 0 };
+    const BUSY: WardRates = WardRates {
+        set_bed_aside_rate: 40,
+        arrival_rate: 30,
+        discharge_rate: 20,
+        cleaning_rate: 50,
+        walk_in_rate: 0,
+    };
 
     /// An independent model of the ledger's arithmetic for ward reports.
     #[derive(Default)]
@@ -391,7 +397,7 @@ mod tests {
                             notifications.push(Notification::Ended(number));
                         }
                     }
-                    3 => model.report(ward.count()),
+                    3 => model.report(ward.take_census()),
                     4 if !notifications.is_empty() => deliver(&mut ward, notifications.remove(0)),
                     _ => run_round(&mut ward, &mut model, &mut notifications, BUSY, &mut rng),
                 }
@@ -402,9 +408,9 @@ mod tests {
                 notifications.push(Notification::Ended(number));
             }
             notifications.into_iter().for_each(|notifications| deliver(&mut ward, notifications));
-            let spotless = WardRates { clean: 100, arrive: 0, leave: 0, ..BUSY };
+            let spotless = WardRates { cleaning_rate: 100, arrival_rate: 0, discharge_rate: 0, ..BUSY };
             run_round(&mut ward, &mut model, &mut Vec::new(), spotless, &mut rng);
-            model.report(ward.count());
+            model.report(ward.take_census());
             prop_assert_eq!(model.available(), capacity);
         }
 
@@ -415,16 +421,16 @@ mod tests {
             let mut ward = SimulatedWard::new(beds, &mut rng);
             let mut model = LedgerModel::default();
             for number in 1..200 {
-                if rng.percent(30) {
+                if rng.percent_chance(30) {
                     model.last = number;
                     ward.on_commitment(number, booked(number));
                 }
-                if rng.percent(20) {
+                if rng.percent_chance(20) {
                     ward.on_ended(number.saturating_sub(u64::from(rng.below(9))));
                     model.last = model.last.max(number);
                 }
-                ward.round(WardRates { walk_in: 60, ..BUSY }, &mut rng);
-                model.report(ward.count());
+                ward.simulate_round(WardRates { walk_in_rate: 60, ..BUSY }, &mut rng);
+                model.report(ward.take_census());
                 prop_assert_eq!(model.last_report.beds.physical_total(), u64::from(beds));
             }
         }
@@ -444,7 +450,7 @@ mod tests {
         rates: WardRates,
         rng: &mut SeededRng,
     ) {
-        for event in ward.round(rates, rng) {
+        for event in ward.simulate_round(rates, rng) {
             match event {
                 WardEvent::Discharged(id) => {
                     model.end(id);
@@ -464,24 +470,32 @@ mod tests {
         ward.on_commitment(5, booked(105));
         ward.on_commitment(5, ReceivedCommitment { id: 105, state: CommitmentState::Arrived });
         ward.resync(&BTreeMap::from([(5, booked(105)), (6, booked(106))]));
-        let census = ward.count();
+        let census = ward.take_census();
         assert_eq!((census.sequence, census.accounted_through), (8, 6));
         assert_eq!(census.exceptions, [6]);
     }
 
     #[test]
     fn patient_does_not_arrive_on_a_hold() {
-        let eager =
-            WardRates { set_bed_aside_rate: 100, arrive: 100, leave: 0, clean: 0, walk_in: 0 };
+        let eager = WardRates {
+            set_bed_aside_rate: 100,
+            arrival_rate: 100,
+            discharge_rate: 0,
+            cleaning_rate: 0,
+            walk_in_rate: 0,
+        };
         let mut rng = SeededRng::new(1, 1);
         let mut ward = SimulatedWard::new(10, &mut rng);
         let free = ward.available();
         ward.on_commitment(1, ReceivedCommitment { id: 101, state: CommitmentState::Held });
-        assert_eq!(ward.round(eager, &mut rng), [WardEvent::Counted]);
+        assert_eq!(ward.simulate_round(eager, &mut rng), [WardEvent::Counted]);
         assert_eq!(ward.available(), free - 1);
-        assert_eq!(ward.round(eager, &mut rng), []);
+        assert_eq!(ward.simulate_round(eager, &mut rng), []);
         ward.on_commitment(1, booked(101));
-        assert_eq!(ward.round(eager, &mut rng), [WardEvent::Arrived(101), WardEvent::Counted]);
+        assert_eq!(
+            ward.simulate_round(eager, &mut rng),
+            [WardEvent::Arrived(101), WardEvent::Counted]
+        );
         assert_eq!(ward.available(), free - 1);
     }
 

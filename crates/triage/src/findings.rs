@@ -200,7 +200,7 @@ pub struct Findings {
 impl Findings {
     /// Returns the value of a measure, if it was recorded.
     #[must_use]
-    pub const fn measured(&self, measure: Measure) -> Option<i16> {
+    pub const fn value_of(&self, measure: Measure) -> Option<i16> {
         match measure {
             Measure::AgeMonths => self.age_months,
             Measure::RespiratoryRate => self.respiratory_rate,

@@ -57,7 +57,7 @@ async fn first_page(context: &RequestContext<'_>, error: Option<&str>) -> PageRe
                 (forms::button(HOME, with("what", person), t!(context, "web-demo-patient")))
             }
         }
-        (forms::choices(lists.map(|(label, to)| (label, to.to_owned()))))
+        (forms::link_list(lists.map(|(label, to)| (label, to.to_owned()))))
     };
     context.page(t!(context, "web-auditor-search-journal"), body)
 }
@@ -71,7 +71,7 @@ async fn search(context: &RequestContext<'_>) -> PageResult {
 
 async fn resolve_query(context: &RequestContext<'_>, query: &str) -> Result<String, PageError> {
     let normalized = query.trim().to_lowercase();
-    if let Ok(id) = values::commitment(normalized.trim_start_matches("folio ")) {
+    if let Ok(id) = values::parse_commitment_id(normalized.trim_start_matches("folio ")) {
         return Ok(crate::components::booking::url(id));
     } else if let Ok(clues) = values::clues(query.trim()) {
         return Ok(with("facility", clues).to_url("journal"));
@@ -142,7 +142,11 @@ async fn journal(context: &RequestContext<'_>) -> PageResult {
         (clues, _) => {
             let response = context.facility(&format!("facilities/{clues}")).await?;
             (
-                format!("{} · {}", response.display_name, wire::names::code(&response.name)),
+                format!(
+                    "{} · {}",
+                    response.display_name,
+                    wire::names::last_segment(&response.name)
+                ),
                 Of::Facility(response.name),
             )
         }
@@ -181,8 +185,8 @@ async fn last_revision(context: &RequestContext<'_>) -> Result<Option<u64>, Page
     if !context.fields.has("until") {
         return Ok(context.fields.parsed("last"));
     }
-    let until = values::time::time(&context.fields.text("until").replace('T', " "));
-    let until = until.and_then(|time| time.resolve_in(Zone::CAPITAL));
+    let until = values::time::parse_time(&context.fields.text("until").replace('T', " "));
+    let until = until.and_then(|time| time.resolve_in(Zone::MEXICO_CITY));
     let until = until.map_err(|error| context.invalid_input(&error))?;
     let (mut low, mut high) = (0, rpc!(context, Audit.get_head(GetHeadRequest {}))?.revision);
     while low < high {
@@ -228,8 +232,9 @@ async fn disputes(context: &RequestContext<'_>) -> PageResult {
     let page_token = context.fields.text("from").to_owned();
     let page =
         rpc!(context, Consents.list_consent_disputes(ListConsentDisputesRequest { page_token }))?;
-    let directory =
-        context.directory(page.consents.iter().map(|item| &item.recorded_at).collect()).await?;
+    let directory = context
+        .fetch_directory(page.consents.iter().map(|item| &item.recorded_at).collect())
+        .await?;
     let body = html! {
         @if page.consents.is_empty() { p { (t!(context, "web-auditor-no-results")) } }
         @for item in &page.consents { div.card {
@@ -278,7 +283,7 @@ fn author_link(context: &RequestContext<'_>, author: Option<v1::Author>) -> Mark
     let staff =
         author.filter(|item| item.role() != v1::Role::Citizen).map(|item| author_text(&item));
     html! {
-        (events::role(context, author))
+        (events::role_label(context, author))
         @if let Some(staff) = staff {
             " " a href=(with("author", &staff).to_url("journal")) { (staff) }
         }
@@ -290,7 +295,7 @@ async fn table(
     entries: &[v1::Event],
     older: Option<Fields>,
 ) -> Result<Markup, PageError> {
-    let directory = events::directory(context, entries).await?;
+    let directory = events::fetch_facilities(context, entries).await?;
     let headings = [
         t!("web-auditor-when"),
         t!("web-auditor-who"),
@@ -316,7 +321,7 @@ async fn table(
 
 fn row(context: &RequestContext<'_>, item: &v1::Event, directory: &FacilityDirectory) -> Markup {
     let place = |name: &str| {
-        let to = with("facility", wire::names::code(name)).to_url("journal");
+        let to = with("facility", wire::names::last_segment(name)).to_url("journal");
         html! { @if !name.is_empty() { br; a href=(to) { (directory.get(name).display_name) } } }
     };
     let (booking, person) = match &item.happening {

@@ -28,7 +28,7 @@ pub const PAGES_MAX: usize = 200;
 pub const PLACES_SHOWN: i32 = 6;
 
 /// How far ahead appointments are searched, in days.
-pub const AHEAD_DAYS: u64 = 180;
+pub const SEARCH_AHEAD_DAYS: u64 = 180;
 
 /// The number of events per page.
 pub const EVENTS_SHOWN: usize = 50;

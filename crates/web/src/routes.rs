@@ -64,7 +64,7 @@ impl WebUi {
 
     async fn route(&self, context: &mut RequestContext<'_>) -> PageResult {
         let Some(portal) = context.portal else {
-            let logo = self.settings.logo.as_deref().unwrap_or(ICON);
+            let logo = self.settings.read_logo.as_deref().unwrap_or(ICON);
             return match context.page.as_str() {
                 "" => login::front_page(context).await,
                 "calendar.ics" => Box::pin(crate::components::subscription::feed(context)).await,
@@ -87,7 +87,7 @@ impl WebUi {
             _ => return Err(PageError::NotFound),
         };
         if !is_allowed {
-            let own_url = context.home() + &context.fields.to_url(&context.page);
+            let own_url = context.home_path() + &context.fields.to_url(&context.page);
             return if context.is_post() {
                 Err(PageError::NotFound)
             } else {
@@ -114,8 +114,8 @@ impl WebUi {
         kind: &'static str,
         text: &str,
     ) -> Response<Body> {
-        let mut response = layout::content(kind, text.to_owned());
-        if context.fields.text("v") == self.version {
+        let mut response = layout::content_response(kind, text.to_owned());
+        if context.fields.text("v") == self.assets_hash {
             let cache_control = HeaderValue::from_static("max-age=31536000, immutable");
             response.headers_mut().insert(header::CACHE_CONTROL, cache_control);
         }

@@ -14,7 +14,7 @@ use std::sync::Arc;
 #[derive(Debug, Default)]
 pub struct Settings {
     pub(crate) config: SettingsFile,
-    pub(crate) logo: Option<String>,
+    pub(crate) read_logo: Option<String>,
     pub(crate) verifier: Option<Arc<Verifier>>,
     pub(crate) signer: Option<Issuer>,
     pub(crate) translations: Vec<Translation>,
@@ -83,12 +83,12 @@ impl Explain for SettingsError {
     }
 }
 
-fn invalid(file: &Path, problem: impl Into<Texts<String>>) -> SettingsError {
+fn settings_error(file: &Path, problem: impl Into<Texts<String>>) -> SettingsError {
     SettingsError { file: file.to_owned(), problem: problem.into() }
 }
 
 fn read_text(file: &Path) -> Result<String, SettingsError> {
-    std::fs::read_to_string(file).map_err(|error| invalid(file, i18n::io_error(&error)))
+    std::fs::read_to_string(file).map_err(|error| settings_error(file, i18n::io_error(&error)))
 }
 
 impl Settings {
@@ -97,11 +97,11 @@ impl Settings {
     /// # Errors
     /// Fails if a file is unreadable or invalid, or the colour is too light for white text.
     pub fn read(file: &Path) -> Result<Self, SettingsError> {
-        let mut config: SettingsFile =
-            i18n::from_toml(&read_text(file)?, &[]).map_err(|problem| invalid(file, problem))?;
-        if contrast(&config.colour).is_none_or(|contrast| contrast < 5.0) {
+        let mut config: SettingsFile = i18n::from_toml(&read_text(file)?, &[])
+            .map_err(|problem| settings_error(file, problem))?;
+        if contrast_with_white(&config.colour).is_none_or(|contrast| contrast < 5.0) {
             let texts = t!("config-colour-must-dark-like");
-            return Err(invalid(file, texts));
+            return Err(settings_error(file, texts));
         }
         let resolve =
             |relative: &Option<PathBuf>| relative.as_ref().map(|entry| file.with_file_name(entry));
@@ -109,24 +109,25 @@ impl Settings {
         let verifier = resolve(&config.credential_keys).map(|file| {
             PublishedKeys::parse(&read_text(&file)?)
                 .map(|keys| Arc::new(Verifier::new(keys)))
-                .map_err(|e| invalid(&file, e.texts()))
+                .map_err(|e| settings_error(&file, e.texts()))
         });
         let signer = resolve(&config.credential_signing_key).map(|file| {
-            let secret = auth::secret_text(&file).map_err(|e| invalid(&file, e.problem.texts()))?;
-            Issuer::parse(&secret).map_err(|e| invalid(&file, e.texts()))
+            let secret =
+                auth::secret_text(&file).map_err(|e| settings_error(&file, e.problem.texts()))?;
+            Issuer::parse(&secret).map_err(|e| settings_error(&file, e.texts()))
         });
-        let logo = resolve(&config.logo).map(|file| logo(&file)).transpose()?;
+        let read_logo = resolve(&config.logo).map(|file| read_logo(&file)).transpose()?;
         let translations = config.translations.iter().map(|entry| file.with_file_name(entry));
         let translations = translations
             .map(|file| {
                 let is_fluent = file.extension().is_some_and(|extension| extension == "ftl");
                 let parse = if is_fluent { Translation::parse_fluent } else { Translation::parse };
-                parse(&read_text(&file)?).map_err(|problem| invalid(&file, problem))
+                parse(&read_text(&file)?).map_err(|problem| settings_error(&file, problem))
             })
             .collect::<Result<_, _>>()?;
         Ok(Self {
             translations,
-            logo,
+            read_logo,
             verifier: verifier.transpose()?,
             signer: signer.transpose()?,
             config,
@@ -143,7 +144,7 @@ impl Settings {
         self.config.provider.iter().try_for_each(|entry| {
             let provider_result = auth::Provider::discover(&entry.issuer, &entry.client);
             let page = provider_result.and_then(|provider| provider.sign_in_url().map(drop));
-            page.map_err(|error| invalid(file, error.texts()))
+            page.map_err(|error| settings_error(file, error.texts()))
         })
     }
 
@@ -154,16 +155,17 @@ impl Settings {
     }
 }
 
-fn logo(file: &Path) -> Result<String, SettingsError> {
-    let bytes = file.metadata().map_err(|error| invalid(file, i18n::io_error(&error)))?.len();
+fn read_logo(file: &Path) -> Result<String, SettingsError> {
+    let bytes =
+        file.metadata().map_err(|error| settings_error(file, i18n::io_error(&error)))?.len();
     let read = (bytes <= LOGO_BYTES_MAX).then(|| read_text(file).ok()).flatten();
     read.filter(|text| text.contains("<svg")).ok_or_else(|| {
-        invalid(file, t!("config-logo-must-svg-most", logo_bytes_max = LOGO_BYTES_MAX))
+        settings_error(file, t!("config-logo-must-svg-most", logo_bytes_max = LOGO_BYTES_MAX))
     })
 }
 
 /// Returns the contrast ratio of `#rrggbb` with white, as WCAG 2.2 defines it.
-fn contrast(colour: &str) -> Option<f64> {
+fn contrast_with_white(colour: &str) -> Option<f64> {
     let is_colour =
         |all: &&str| all.len() == 6 && all.bytes().all(|entry| entry.is_ascii_hexdigit());
     let [_, red, green, blue] =
@@ -196,7 +198,10 @@ mod tests {
             std::fs::write(&file, contents).unwrap();
             Settings::read(&file)
         };
-        assert_eq!(read("colour = '#611232'\nlogo = 'small.svg'").unwrap().logo.unwrap(), "<svg/>");
+        assert_eq!(
+            read("colour = '#611232'\nlogo = 'small.svg'").unwrap().read_logo.unwrap(),
+            "<svg/>"
+        );
         let translated = &read("translations = ['good']").unwrap().translations[0];
         assert_eq!([translated.get("Folio {}"), translated.get("Salir")], [Some("N {}"), None]);
         for (contents, expected) in [

@@ -19,11 +19,12 @@ const NSS_GROUPS: [usize; 5] = [2, 2, 2, 4, 1];
 /// # Errors
 /// Fails if it is too long, or contains control characters, a CURP or an NSS.
 pub fn read<const MAX: usize>(field: &str, input: &str) -> Result<Text<MAX>, FieldError> {
-    let text = Text::new(input).map_err(|error| FieldError::new(field, Problem::Text(error)))?;
+    let text =
+        Text::new(input).map_err(|error| FieldError::new(field, Problem::InvalidText(error)))?;
     if contains_identifier(input) {
         return Err(FieldError::new(
             field,
-            Problem::Identifier(t!("field-appears-contain-curp-nss").into()),
+            Problem::InvalidIdentifier(t!("field-appears-contain-curp-nss").into()),
         ));
     }
     Ok(text)

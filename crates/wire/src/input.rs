@@ -12,7 +12,7 @@ pub enum InputError {
     /// A field is invalid regardless of the ledger's state.
     Field(FieldError),
     /// A field is well formed but names a resource that does not exist.
-    Unknown {
+    UnknownResource {
         /// The field's path.
         field: String,
         /// The requested name, truncated.
@@ -38,22 +38,22 @@ pub enum Problem {
     /// A required field is missing.
     Missing,
     /// A malformed resource name.
-    Name {
+    MalformedName {
         /// The expected pattern.
         pattern: &'static str,
     },
     /// An invalid CLUES.
-    Clues(CluesError),
+    InvalidClues(CluesError),
     /// An invalid three-letter institution code.
-    Institution,
+    InvalidInstitution,
     /// An invalid service code.
-    ServiceCode,
+    InvalidServiceCode,
     /// An invalid UUID.
-    Uuid,
+    InvalidUuid,
     /// Text that is too long or contains control characters.
-    Text(TextError),
+    InvalidText(TextError),
     /// A number that is out of range.
-    Range {
+    OutOfRange {
         /// The value received.
         actual: i64,
         /// The minimum allowed.
@@ -62,7 +62,7 @@ pub enum Problem {
         max: i64,
     },
     /// A list with too many items.
-    Count {
+    TooManyItems {
         /// The number of items received.
         actual: usize,
         /// The maximum allowed.
@@ -74,31 +74,31 @@ pub enum Problem {
         actual: i32,
     },
     /// A person ID that is not 16 bytes long, or is all zeros.
-    Person {
+    InvalidPersonId {
         /// The length received, in bytes.
         bytes: usize,
     },
     /// A time before 1970, after 9999, or with invalid nanoseconds.
-    Time,
+    InvalidTime,
     /// A duration that is negative, exceeds the protobuf maximum, or has invalid nanoseconds.
-    Duration,
+    InvalidDuration,
     /// Not a valid date from 2000 to 2179.
-    Date,
+    InvalidDate,
     /// Biometric data, which cupo does not use.
-    Biometric,
+    BiometricUnsupported,
     /// An invalid personal identifier. The messages do not contain the identifier.
-    Identifier(Texts<String>),
+    InvalidIdentifier(Texts<String>),
     /// A malformed value in a JSON body, URL path or query string.
-    Json(Texts<String>),
+    MalformedValue(Texts<String>),
     /// A value that is inconsistent with another field or with stored state.
     Inconsistent(Texts<String>),
     /// A policy rule that allows disclosing a patient's records on an emergency basis, which is
     /// never permitted.
-    Emergency,
+    EmergencyDisclosure,
     /// A latitude or longitude that is out of range.
-    Position,
+    InvalidPosition,
     /// An invalid IANA time zone.
-    Zone,
+    InvalidTimeZone,
     /// The field names a resource of a different facility than the one that the stream was opened
     /// for.
     OtherFacility,
@@ -120,39 +120,43 @@ impl Problem {
     pub fn texts(&self) -> Texts<String> {
         match self {
             Self::Missing => t!("field-required").into(),
-            Self::Name { pattern } => t!("field-must-form", pattern),
-            Self::Clues(CluesError::Length { bytes }) => t!("field-characters-but-clues-11", bytes),
-            Self::Clues(CluesError::Character { position }) => {
+            Self::MalformedName { pattern } => t!("field-must-form", pattern),
+            Self::InvalidClues(CluesError::Length { bytes }) => {
+                t!("field-characters-but-clues-11", bytes)
+            }
+            Self::InvalidClues(CluesError::Character { position }) => {
                 let kind = if *position < 5 { t!("field-letter-z") } else { t!("field-digit") };
                 t!("field-must-character-valid-clues", kind, position = position + 1)
             }
-            Self::Institution => t!("field-must-three-letter").into(),
-            Self::ServiceCode => t!("field-must-1-48-lower").into(),
-            Self::Uuid => t!("field-must-uuidv7-36-character").into(),
-            Self::Text(TextError::TooLong { bytes, bytes_max }) => {
+            Self::InvalidInstitution => t!("field-must-three-letter").into(),
+            Self::InvalidServiceCode => t!("field-must-1-48-lower").into(),
+            Self::InvalidUuid => t!("field-must-uuidv7-36-character").into(),
+            Self::InvalidText(TextError::TooLong { bytes, bytes_max }) => {
                 t!("field-bytes-most-allowed", bytes, bytes_max)
             }
-            Self::Text(TextError::ControlCharacter) => {
+            Self::InvalidText(TextError::ControlCharacter) => {
                 t!("field-contains-control-character").into()
             }
-            Self::Range { actual, min, max } => {
+            Self::OutOfRange { actual, min, max } => {
                 t!("field-given-must-min", given = actual, min, max)
             }
-            Self::Count { actual, max } => t!("field-items-most-allowed", given = actual, max),
+            Self::TooManyItems { actual, max } => {
+                t!("field-items-most-allowed", given = actual, max)
+            }
             Self::UndefinedEnumValue { actual } => {
                 t!("field-not-defined-value-field", given = actual)
             }
-            Self::Person { bytes } => t!("field-must-16-bytes-not", bytes),
-            Self::Time => t!("field-must-time-1970-9999").into(),
-            Self::Duration => t!("field-must-duration-0-10").into(),
-            Self::Date => t!("field-must-date-yyyy-mm").into(),
-            Self::Biometric => t!("field-contains-biometric-data").into(),
-            Self::Identifier(texts) | Self::Json(texts) | Self::Inconsistent(texts) => {
-                texts.clone()
-            }
-            Self::Emergency => t!("field-includes-disclose-but").into(),
-            Self::Position => t!("field-must-valid-coordinates").into(),
-            Self::Zone => t!("field-must-iana-name-time").into(),
+            Self::InvalidPersonId { bytes } => t!("field-must-16-bytes-not", bytes),
+            Self::InvalidTime => t!("field-must-time-1970-9999").into(),
+            Self::InvalidDuration => t!("field-must-duration-0-10").into(),
+            Self::InvalidDate => t!("field-must-date-yyyy-mm").into(),
+            Self::BiometricUnsupported => t!("field-contains-biometric-data").into(),
+            Self::InvalidIdentifier(texts)
+            | Self::MalformedValue(texts)
+            | Self::Inconsistent(texts) => texts.clone(),
+            Self::EmergencyDisclosure => t!("field-includes-disclose-but").into(),
+            Self::InvalidPosition => t!("field-must-valid-coordinates").into(),
+            Self::InvalidTimeZone => t!("field-must-iana-name-time").into(),
             Self::OtherFacility => t!("field-belongs-facility-other").into(),
             Self::MutuallyExclusive { other } => t!("field-cannot-set-together", other),
             Self::NotIncreasing { previous } => {
@@ -177,7 +181,7 @@ impl FieldError {
 
     /// Prefixes the field's path with the enclosing list and the item's index.
     #[must_use]
-    pub fn item(self, outer: &str, index: usize) -> Self {
+    pub fn within_item(self, outer: &str, index: usize) -> Self {
         Self { field: format!("{outer}[{index}].{}", self.field), ..self }
     }
 }
@@ -186,17 +190,19 @@ impl InputError {
     /// Creates an error for a name that matches no resource.
     #[must_use]
     pub fn unknown(field: &str, name: &str, rejection: Rejection) -> Self {
-        Self::Unknown { field: field.into(), name: sanitize(name), rejection }
+        Self::UnknownResource { field: field.into(), name: sanitize(name), rejection }
     }
 
     /// Prefixes the field's path with the enclosing list and the item's index.
     #[must_use]
-    pub fn item(self, outer: &str, index: usize) -> Self {
+    pub fn within_item(self, outer: &str, index: usize) -> Self {
         match self {
-            Self::Field(error) => Self::Field(error.item(outer, index)),
-            Self::Unknown { field, name, rejection } => {
-                Self::Unknown { field: format!("{outer}[{index}].{field}"), name, rejection }
-            }
+            Self::Field(error) => Self::Field(error.within_item(outer, index)),
+            Self::UnknownResource { field, name, rejection } => Self::UnknownResource {
+                field: format!("{outer}[{index}].{field}"),
+                name,
+                rejection,
+            },
         }
     }
 }
@@ -226,7 +232,9 @@ impl fmt::Display for InputError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Field(error) => error.fmt(f),
-            Self::Unknown { field, name, .. } => write!(f, "{field}: {name} does not exist"),
+            Self::UnknownResource { field, name, .. } => {
+                write!(f, "{field}: {name} does not exist")
+            }
         }
     }
 }

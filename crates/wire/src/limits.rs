@@ -7,7 +7,7 @@ pub const DEADLINE_MAX: Duration = Duration::from_secs(120);
 
 /// The largest accepted timestamp, in seconds since the Unix epoch (year 9999). It keeps
 /// microsecond arithmetic from overflowing.
-pub const SECONDS_MAX: i64 = 253_402_300_799;
+pub const TIMESTAMP_SECONDS_MAX: i64 = 253_402_300_799;
 
 /// The longest duration in seconds, as limited by `google.protobuf.Duration`: 10,000 years.
 pub const DURATION_SECONDS_MAX: i64 = 315_576_000_000;
@@ -19,4 +19,4 @@ pub const ECHO_BYTES_MAX: usize = 80;
 /// Bytes of a person ID.
 pub const PERSON_BYTES: usize = 16;
 
-const _: () = assert!(SECONDS_MAX as u64 <= u64::MAX / 1_000_000);
+const _: () = assert!(TIMESTAMP_SECONDS_MAX as u64 <= u64::MAX / 1_000_000);

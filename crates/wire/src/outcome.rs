@@ -23,7 +23,7 @@ pub fn message(sequence: u64, applied: &Applied) -> v1::Outcome {
                 Done::Granted(granted) => {
                     outcome.commitment = Some(granted.first.0);
                     outcome.fencing = granted.fencing.0;
-                    outcome.choices = choices(granted);
+                    outcome.choices = chosen_indices(granted);
                 }
                 Done::Stale { sequence } => outcome.newest_sequence = Some(*sequence),
                 Done::Proposed { beds } => outcome.proposed_beds = Some(*beds),
@@ -75,7 +75,7 @@ pub fn invalid_input(sequence: u64, error: &InputError) -> v1::Outcome {
         InputError::Field(error) => {
             (ErrorReason::InvalidArgument, error.field.clone(), error.problem.texts().en)
         }
-        InputError::Unknown { field, name, rejection } => {
+        InputError::UnknownResource { field, name, rejection } => {
             (reason::from_rejection(rejection), field.clone(), format!("{name} does not exist"))
         }
     };
@@ -86,7 +86,7 @@ pub fn invalid_input(sequence: u64, error: &InputError) -> v1::Outcome {
 
 /// Returns the index of the chosen candidate for each item, or an empty list if the first was
 /// always chosen.
-fn choices(granted: &Granted) -> Vec<u32> {
+fn chosen_indices(granted: &Granted) -> Vec<u32> {
     let chosen = &granted.choices[..usize::from(granted.items).min(granted.choices.len())];
     if chosen.iter().all(|choice| *choice == 0) {
         return Vec::new();

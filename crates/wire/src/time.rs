@@ -1,7 +1,7 @@
 //! Conversions for timestamps, dates and durations.
 
 use crate::input::{FieldError, Problem};
-use crate::limits::{DURATION_SECONDS_MAX, SECONDS_MAX};
+use crate::limits::{DURATION_SECONDS_MAX, TIMESTAMP_SECONDS_MAX};
 use ledger::model::{Day, Moment};
 use prost_types::Timestamp;
 use std::time::Duration;
@@ -47,8 +47,8 @@ const DATE_CHARACTERS: usize = 10;
 ///
 /// # Errors
 /// Fails if the date is malformed, before 2000-01-01 or after 2179-06-05.
-pub fn day(field: &str, given: &str) -> Result<Day, FieldError> {
-    let invalid = || FieldError::new(field, Problem::Date);
+pub fn parse_day(field: &str, given: &str) -> Result<Day, FieldError> {
+    let invalid = || FieldError::new(field, Problem::InvalidDate);
     if given.is_empty() {
         return Ok(Day::MAX);
     }
@@ -65,8 +65,10 @@ pub fn day(field: &str, given: &str) -> Result<Day, FieldError> {
 /// # Errors
 /// Fails if it is before 1970 or after 9999, or has invalid nanoseconds.
 pub fn moment(field: &str, input: &Timestamp) -> Result<Moment, FieldError> {
-    let invalid = || FieldError::new(field, Problem::Time);
-    if !(0..=SECONDS_MAX).contains(&input.seconds) || !(0..1_000_000_000).contains(&input.nanos) {
+    let invalid = || FieldError::new(field, Problem::InvalidTime);
+    if !(0..=TIMESTAMP_SECONDS_MAX).contains(&input.seconds)
+        || !(0..1_000_000_000).contains(&input.nanos)
+    {
         return Err(invalid());
     }
     let seconds = u64::try_from(input.seconds).map_err(|_| invalid())?;
@@ -80,7 +82,7 @@ pub fn moment(field: &str, input: &Timestamp) -> Result<Moment, FieldError> {
 /// # Errors
 /// Fails if it is negative, exceeds 10,000 years, or has invalid nanoseconds.
 pub fn duration(field: &str, input: &prost_types::Duration) -> Result<Duration, FieldError> {
-    let invalid = || FieldError::new(field, Problem::Duration);
+    let invalid = || FieldError::new(field, Problem::InvalidDuration);
     if !(0..=DURATION_SECONDS_MAX).contains(&input.seconds)
         || !(0..1_000_000_000).contains(&input.nanos)
     {
@@ -98,14 +100,18 @@ mod tests {
     #[test]
     fn dates_round_trip_and_invalid_ones_are_rejected() {
         for text in ["2000-01-01", "2026-04-13", "2024-02-29", "2179-06-05"] {
-            assert_eq!(day("from", text).map(day_text), Ok(text.to_owned()));
+            assert_eq!(parse_day("from", text).map(day_text), Ok(text.to_owned()));
         }
-        assert_eq!(day("from", ""), Ok(Day::MAX));
+        assert_eq!(parse_day("from", ""), Ok(Day::MAX));
         assert_eq!(day_text(Day::MAX), "");
         let invalid =
             ["1999-12-31", "2026-02-30", "26-04-13", "2026-4-13x", "2179-06-06", "ñ-04-13"];
         for text in invalid {
-            assert_eq!(day("from", text), Err(FieldError::new("from", Problem::Date)), "{text}");
+            assert_eq!(
+                parse_day("from", text),
+                Err(FieldError::new("from", Problem::InvalidDate)),
+                "{text}"
+            );
         }
     }
 
@@ -114,7 +120,7 @@ mod tests {
         #[track_caller]
         fn check(seconds: i64, nanos: i32, expected: Option<Duration>) {
             let given = prost_types::Duration { seconds, nanos };
-            let expected = expected.ok_or(FieldError::new("length", Problem::Duration));
+            let expected = expected.ok_or(FieldError::new("length", Problem::InvalidDuration));
             assert_eq!(duration("length", &given), expected, "{given:?}");
         }
         check(0, 0, Some(Duration::ZERO));

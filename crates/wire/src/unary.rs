@@ -10,9 +10,9 @@ use tonic::server::UnaryService;
 use tonic::{Request, Response, Status};
 
 /// A codec that passes message bytes through unchanged.
-pub(crate) struct Raw;
+pub(crate) struct RawCodec;
 
-impl Codec for Raw {
+impl Codec for RawCodec {
     type Encode = Bytes;
     type Decode = Bytes;
     type Encoder = Self;
@@ -27,7 +27,7 @@ impl Codec for Raw {
     }
 }
 
-impl Encoder for Raw {
+impl Encoder for RawCodec {
     type Item = Bytes;
     type Error = Status;
 
@@ -37,7 +37,7 @@ impl Encoder for Raw {
     }
 }
 
-impl Decoder for Raw {
+impl Decoder for RawCodec {
     type Item = Bytes;
     type Error = Status;
 
@@ -68,22 +68,23 @@ pub(crate) fn method<Q: Message + Default, A: Message + 'static>(
 ) -> Method {
     Method(Box::new(move |request| {
         let (metadata, extensions, bytes) = request.into_parts();
-        let response = typed.call(Request::from_parts(metadata, extensions, decoded(bytes)?));
-        Ok(Box::pin(async { Ok(response.await?.map(encoded)) }))
+        let response =
+            typed.call(Request::from_parts(metadata, extensions, decode_message(bytes)?));
+        Ok(Box::pin(async { Ok(response.await?.map(encode_message)) }))
     }))
 }
 
 /// Decodes the response that a client received.
 pub(crate) fn answer<A: Message + Default>(raw: Response<Bytes>) -> Result<Response<A>, Status> {
     let (metadata, bytes, extensions) = raw.into_parts();
-    Ok(Response::from_parts(metadata, decoded(bytes)?, extensions))
+    Ok(Response::from_parts(metadata, decode_message(bytes)?, extensions))
 }
 
-pub(crate) fn encoded(message: impl Message) -> Bytes {
+pub(crate) fn encode_message(message: impl Message) -> Bytes {
     message.encode_to_vec().into()
 }
 
 /// Decodes a message. gRPC specifies INTERNAL for messages that cannot be parsed.
-fn decoded<M: Message + Default>(bytes: Bytes) -> Result<M, Status> {
+fn decode_message<M: Message + Default>(bytes: Bytes) -> Result<M, Status> {
     M::decode(bytes).map_err(|error| Status::internal(error.to_string()))
 }

@@ -19,11 +19,11 @@ use wire::names;
 const LEAD_TIME_FACTOR: u64 = 2;
 
 /// The review worker's definition.
-pub(crate) const REVIEW: ScanWorker<CommitmentId> = ScanWorker {
+pub(crate) const REVIEW_WORKER: ScanWorker<CommitmentId> = ScanWorker {
     initial_cursor: CommitmentId(0),
     scan_fn: scan,
-    idle: REVIEW_INTERVAL,
-    busy: REVIEW_INTERVAL,
+    idle_delay: REVIEW_INTERVAL,
+    busy_delay: REVIEW_INTERVAL,
 };
 
 /// Scans a batch of commitments starting at `from`. Returns a review operation for each one that

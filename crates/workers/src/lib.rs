@@ -29,7 +29,7 @@ pub async fn run(node: Node) {
     let failures = || node.replica.failures().clone();
     tokio::join!(
         restart_on_panic(failures(), referrals::TASK, || referrals::run(&node)),
-        restart_on_panic(failures(), "clinics", || schedules::CLINICS.run("clinics", &node)),
-        restart_on_panic(failures(), "review", || coverage::REVIEW.run("review", &node)),
+        restart_on_panic(failures(), "clinics", || schedules::CLINIC_WORKER.run("clinics", &node)),
+        restart_on_panic(failures(), "review", || coverage::REVIEW_WORKER.run("review", &node)),
     );
 }

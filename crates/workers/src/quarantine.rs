@@ -14,23 +14,23 @@ pub(crate) struct Quarantine {
     task: &'static str,
     failures: TaskFailures,
     /// When each item may be tried again.
-    until: BTreeMap<u64, Instant>,
+    retry_at: BTreeMap<u64, Instant>,
     /// For each item whose error was recently recorded, the time from which its next error may be
     /// recorded. This keeps a repeating error from flooding the failure list.
-    reported: BTreeMap<u64, Instant>,
+    next_report_at: BTreeMap<u64, Instant>,
 }
 
 impl Quarantine {
     pub const fn new(task: &'static str, failures: TaskFailures) -> Self {
-        Self { task, failures, until: BTreeMap::new(), reported: BTreeMap::new() }
+        Self { task, failures, retry_at: BTreeMap::new(), next_report_at: BTreeMap::new() }
     }
 
     /// Records an error on an item that the worker can still process in other ways. The item is
     /// not skipped, and its error is recorded at most once in [`RETRY_AFTER`].
     pub fn report(&mut self, item: u64, name: &str, error: &dyn Display) {
         let now = Instant::now();
-        self.reported.retain(|_, until| now < *until);
-        if let Entry::Vacant(entry) = self.reported.entry(item) {
+        self.next_report_at.retain(|_, until| now < *until);
+        if let Entry::Vacant(entry) = self.next_report_at.entry(item) {
             entry.insert(now + RETRY_AFTER);
             self.failures.record(self.task, name, error);
         }
@@ -44,13 +44,13 @@ impl Quarantine {
         name: impl FnOnce() -> String,
         work: impl FnOnce() -> Option<T>,
     ) -> Option<T> {
-        if self.until.get(&item).is_some_and(|until| Instant::now() < *until) {
+        if self.retry_at.get(&item).is_some_and(|until| Instant::now() < *until) {
             return None;
         }
-        let Some(result) = self.failures.catch(self.task, name, work) else {
+        let Some(result) = self.failures.catch_panic(self.task, name, work) else {
             let now = Instant::now();
-            self.until.retain(|_, until| now < *until);
-            self.until.insert(item, now + RETRY_AFTER);
+            self.retry_at.retain(|_, until| now < *until);
+            self.retry_at.insert(item, now + RETRY_AFTER);
             return None;
         };
         result
@@ -60,7 +60,7 @@ impl Quarantine {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::schedules::CLINICS;
+    use crate::schedules::CLINIC_WORKER;
     use crate::supervisor::fake_failures;
     use ledger::model::{
         AgendaShape, Author, FeatureLevel, Institution, Moment, PersonId, PlannedSlot, Role,
@@ -129,9 +129,11 @@ mod tests {
             }),
             Operation::PutFacility(clinic),
         ];
-        let shape =
-            AgendaShape::from_openings([PlannedSlot { start: at(80), end: at(81), capacity: 1 }])
-                [0];
+        let shape = AgendaShape::from_planned_slots([PlannedSlot {
+            start: at(80),
+            end: at(81),
+            capacity: 1,
+        }])[0];
         for number in 0..2 {
             let (service, person) = (ServiceId(number), patient(number));
             let (earliest, latest) = (at(0), at(99));
@@ -145,7 +147,8 @@ mod tests {
         }
         let (mut view, author) = (View::new(1), Author { principal: 1, role: Role::Operator });
         for operation in operations {
-            let command = Command { author: Some(author), ..Command::unkeyed(operation) };
+            let command =
+                Command { author: Some(author), ..Command::without_request_id(operation) };
             let applied = view.apply(at(18), &[command], &mut Vec::new());
             assert!(matches!(applied[0].outcome, Outcome::Done(_)), "{applied:?}");
         }
@@ -155,10 +158,12 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn later_clinics_are_served_after_a_panic_in_an_earlier_one() {
         let (view, mut quarantine) = (two_clinics(), Quarantine::fake());
-        let (all, _) = (CLINICS.scan_fn)(&view, CLINICS.initial_cursor, at(18), &mut quarantine);
+        let (all, _) =
+            (CLINIC_WORKER.scan_fn)(&view, CLINIC_WORKER.initial_cursor, at(18), &mut quarantine);
         assert_eq!(all.len(), 2);
         panic_on(&mut quarantine, 0);
-        let (rest, _) = (CLINICS.scan_fn)(&view, CLINICS.initial_cursor, at(18), &mut quarantine);
+        let (rest, _) =
+            (CLINIC_WORKER.scan_fn)(&view, CLINIC_WORKER.initial_cursor, at(18), &mut quarantine);
         assert_eq!(rest, all[1..]);
     }
 }

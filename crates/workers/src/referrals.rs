@@ -77,7 +77,7 @@ async fn plan(
     started: Instant,
 ) -> (PlanningPass, Quarantine) {
     let view = node.replica.view();
-    if view.referrals_at(Stage::Searching).next().is_none() {
+    if view.referrals_at_stage(Stage::Searching).next().is_none() {
         // No referral is searching, so discard the queue and avoid building the service index.
         return (PlanningPass::empty(), quarantine);
     }
@@ -106,8 +106,9 @@ async fn propose(node: &Node, proposals: Vec<MakeOffers>) -> Vec<ReferralId> {
         return Vec::new();
     }
     let proposed: Vec<ReferralId> = proposals.iter().map(|offers| offers.referral).collect();
-    let commands =
-        proposals.into_iter().map(|offers| Command::unkeyed(Operation::MakeOffers(offers)));
+    let commands = proposals
+        .into_iter()
+        .map(|offers| Command::without_request_id(Operation::MakeOffers(offers)));
     match node.propose(TASK, commands.collect()).await {
         Some(applied) => {
             let outcomes = proposed.iter().zip(&applied);

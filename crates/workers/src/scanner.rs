@@ -19,23 +19,23 @@ pub(crate) struct ScanWorker<N> {
     /// Finds the due work and the next cursor.
     pub scan_fn: ScanFn<N>,
     /// The delay after a scan that changed nothing.
-    pub idle: Duration,
+    pub idle_delay: Duration,
     /// The delay after a scan that changed something.
-    pub busy: Duration,
+    pub busy_delay: Duration,
 }
 
 impl<N: Copy + Send + 'static> ScanWorker<N> {
     /// Runs the worker until the node stops.
     pub async fn run(self, task: &'static str, node: &Node) {
-        let Self { initial_cursor: mut next, scan_fn, idle, busy } = self;
-        let (mut closing, mut pause) = (node.closing.clone(), idle);
+        let Self { initial_cursor: mut next, scan_fn, idle_delay, busy_delay } = self;
+        let (mut closing, mut pause) = (node.closing.clone(), idle_delay);
         let mut quarantine = Quarantine::new(task, node.replica.failures().clone());
         loop {
             tokio::select! {
                 () = tokio::time::sleep(pause) => {}
                 _ = closing.wait_for(|closing| *closing) => return,
             }
-            pause = idle;
+            pause = idle_delay;
             if !node.is_leader() {
                 continue;
             }
@@ -47,10 +47,10 @@ impl<N: Copy + Send + 'static> ScanWorker<N> {
             if operations.is_empty() {
                 continue;
             }
-            let commands = operations.into_iter().map(Command::unkeyed).collect();
+            let commands = operations.into_iter().map(Command::without_request_id).collect();
             let applied = node.propose(task, commands).await.unwrap_or_default();
             if applied.iter().any(|result| matches!(result.outcome, Outcome::Done(_))) {
-                pause = busy;
+                pause = busy_delay;
             }
         }
     }

@@ -11,7 +11,7 @@ use crate::limits::{
 use crate::quarantine::Quarantine;
 use crate::scanner::ScanWorker;
 use calendar::Zone;
-use calendar::schedule::{Calendar, Layout};
+use calendar::schedule::{Calendar, SlotLayout};
 use ledger::model::{
     AddedField, Booker, Feature, Moment, Place, Service, ServiceId, SlotId, WaitingEntry,
 };
@@ -22,11 +22,11 @@ use std::time::Duration;
 use wire::names;
 
 /// The clinic worker's definition.
-pub(crate) const CLINICS: ScanWorker<ServiceId> = ScanWorker {
+pub(crate) const CLINIC_WORKER: ScanWorker<ServiceId> = ScanWorker {
     initial_cursor: ServiceId(0),
     scan_fn: scan,
-    idle: CLINICS_INTERVAL,
-    busy: Duration::ZERO,
+    idle_delay: CLINICS_INTERVAL,
+    busy_delay: Duration::ZERO,
 };
 
 /// Scans a batch of services starting at `from`. Returns the operations that are due, and the
@@ -75,7 +75,13 @@ fn roll_schedule(
     let zone = zone_of(view, service).ok_or("the facility's time zone is unknown")?;
     let calendar = Calendar { zone, holidays: view.holidays_at(service.facility) };
     let is_staffed = view.level().supports(Feature::PractitionerResources);
-    let layout = Layout::after(&timetable.schedule, calendar, now, &timetable.horizon, is_staffed)?;
+    let layout = SlotLayout::beyond_horizon(
+        &timetable.schedule,
+        calendar,
+        now,
+        &timetable.horizon,
+        is_staffed,
+    )?;
     let sessions =
         layout.sessions(&timetable.schedule, calendar, timetable.horizon.until.max(now))?;
     Ok(Some(Operation::RollSchedule(RollSchedule {
@@ -125,7 +131,7 @@ fn zone_of(view: &View, service: &Service) -> Option<Zone> {
 }
 
 fn is_night(view: &View, service: &Service, now: Moment) -> bool {
-    let hour = zone_of(view, service).map(|zone| zone.local(now).time.second_of_day() / 3_600);
+    let hour = zone_of(view, service).map(|zone| zone.to_local(now).time.second_of_day() / 3_600);
     hour.is_some_and(|hour| !WAKING_HOURS.contains(&hour))
 }
 
@@ -138,7 +144,9 @@ fn candidate_slots(
     free_slots: &[(Moment, Place)],
     now: Moment,
 ) -> Vec<Place> {
-    let own = view.owned_by(entry.person).filter_map(|id| Some(view.commitment(id)?.place));
+    let own = view
+        .live_commitments_of_person(entry.person)
+        .filter_map(|id| Some(view.commitment(id)?.place));
     let taken: Vec<Moment> =
         own.chain(entry.offered.iter().copied()).map(|place| view.start_of(place)).collect();
     let is_apart = |start: &Moment| {
@@ -186,7 +194,7 @@ mod tests {
     fn apply(view: &mut View, hour: u64, operations: Vec<Operation>) {
         let author = Some(Author { principal: 1, role: Role::Operator });
         for operation in operations {
-            let command = Command { author, ..Command::unkeyed(operation) };
+            let command = Command { author, ..Command::without_request_id(operation) };
             let applied = view.apply(at(hour), &[command], &mut Vec::new());
             assert!(matches!(applied[0].outcome, Outcome::Done(_)), "{applied:?}");
         }
@@ -210,7 +218,7 @@ mod tests {
             Operation::PutFacility(clinic),
             Operation::PublishAgenda(PublishAgenda {
                 service,
-                shape: AgendaShape::from_openings(slots)[0],
+                shape: AgendaShape::from_planned_slots(slots)[0],
             }),
             Operation::JoinWaiting(JoinWaiting {
                 service,

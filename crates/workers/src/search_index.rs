@@ -14,8 +14,8 @@ use tokio::sync::Mutex;
 pub struct SearchIndex {
     /// The measured travel times, if any.
     travel_times: Arc<MeasuredTravelTimes>,
-    built: RwLock<Option<(Instant, Arc<ServiceIndex>)>>,
-    building: Mutex<()>,
+    cached_index: RwLock<Option<(Instant, Arc<ServiceIndex>)>>,
+    build_lock: Mutex<()>,
     failures: TaskFailures,
     executor: Executor,
 }
@@ -29,8 +29,8 @@ impl SearchIndex {
     ) -> Self {
         Self {
             travel_times,
-            built: RwLock::default(),
-            building: Mutex::default(),
+            cached_index: RwLock::default(),
+            build_lock: Mutex::default(),
             failures,
             executor,
         }
@@ -44,17 +44,17 @@ impl SearchIndex {
     /// Panics if the first build of the index panics, because falling back to an empty index would
     /// report that no place is free. If a later build fails, the previous index stays in use.
     pub async fn get(&self, view: &Arc<View>) -> Arc<ServiceIndex> {
-        if let Some(index) = self.fresh(view) {
+        if let Some(index) = self.cached_if_fresh(view) {
             return index;
         }
-        let _one_at_a_time = self.building.lock().await;
-        if let Some(index) = self.fresh(view) {
+        let _one_at_a_time = self.build_lock.lock().await;
+        if let Some(index) = self.cached_if_fresh(view) {
             return index;
         }
         let (snapshot, travel_times) = (Arc::clone(view), Arc::clone(&self.travel_times));
         let build = move || ServiceIndex::build(&snapshot).with_measured(travel_times);
-        let built = self.failures.catch_future("search-index", self.executor.run(build)).await;
-        let mut slot = self.built.write().unwrap_or_else(PoisonError::into_inner);
+        let built = self.failures.catch_panic_async("search-index", self.executor.run(build)).await;
+        let mut slot = self.cached_index.write().unwrap_or_else(PoisonError::into_inner);
         let previous = || slot.as_ref().map(|(_, index)| Arc::clone(index));
         let Some(index) = built.map(Arc::new).or_else(previous) else {
             resume_unwind(Box::new("the search index could not be built"))
@@ -63,8 +63,8 @@ impl SearchIndex {
         index
     }
 
-    fn fresh(&self, view: &View) -> Option<Arc<ServiceIndex>> {
-        let built = self.built.read().unwrap_or_else(PoisonError::into_inner);
+    fn cached_if_fresh(&self, view: &View) -> Option<Arc<ServiceIndex>> {
+        let built = self.cached_index.read().unwrap_or_else(PoisonError::into_inner);
         let (built_at, index) = built.as_ref()?;
         let current = index.revision() == view.catalogue_revision();
         (current || built_at.elapsed() < SERVICE_INDEX_AGE_MAX).then(|| Arc::clone(index))

@@ -24,7 +24,7 @@ pub async fn restart_on_panic<F: Future<Output = ()>>(
 ) {
     let mut panics = 0;
     loop {
-        let mut run = pin!(failures.catch_future(task, worker()));
+        let mut run = pin!(failures.catch_panic_async(task, worker()));
         let returned = match tokio::time::timeout(RECOVERED_AFTER, &mut run).await {
             Ok(returned) => returned,
             Err(_) => {
@@ -46,7 +46,10 @@ pub async fn restart_on_panic<F: Future<Output = ()>>(
 /// is recorded as a worker failure. Other causes, such as an election, are transient or already
 /// shown in the node's status, so they are only logged.
 pub fn report_proposal(replica: &Replica, task: &'static str, error: &ProposeError) {
-    if matches!(error, ProposeError::Size { .. } | ProposeError::Level { .. }) {
+    if matches!(
+        error,
+        ProposeError::InvalidCallSize { .. } | ProposeError::FeatureLevelTooLow { .. }
+    ) {
         replica.failures().record(task, "", error);
     } else {
         tracing::debug!(task, %error, "proposal failed; will retry");
@@ -93,7 +96,7 @@ mod tests {
         assert_eq!((failures.total(), failures.is_stalled()), (5, true));
         sleep(RECOVERED_AFTER).await;
         assert_eq!((failures.recent().len(), failures.is_stalled()), (1, false));
-        sleep(replica::limits::TASK_FAILURE_SHOWN).await;
+        sleep(replica::limits::TASK_FAILURE_RETENTION).await;
         assert_eq!((failures.recent(), failures.total()), (Vec::new(), 5));
     }
 
@@ -101,7 +104,7 @@ mod tests {
     async fn panic_on_the_blocking_pool_reaches_the_supervisor() {
         let failures = fake_failures();
         let work = crate::Executor::BlockingPool.run::<()>(|| panic!("injected"));
-        let result = failures.catch_future("scan", work).await;
+        let result = failures.catch_panic_async("scan", work).await;
         assert_eq!((result, failures.total()), (None, 1));
     }
 }

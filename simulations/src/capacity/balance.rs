@@ -34,7 +34,11 @@ impl Balance {
 
     /// Returns the publishable tables for each of these states and for their total.
     #[must_use]
-    pub fn published(&self, institutions: &[InstitutionCode], states: &[u8]) -> PublishedTables {
+    pub fn publishable_tables(
+        &self,
+        institutions: &[InstitutionCode],
+        states: &[u8],
+    ) -> PublishedTables {
         let size = [states.len(), institutions.len(), institutions.len()];
         let counts = CountCube::of(size, |[state, home, treated_by]| {
             self.count(institutions[home], institutions[treated_by], states[state])
@@ -171,7 +175,7 @@ impl PublishedTables {
     }
 
     /// Returns the lowest and highest value that a reader could deduce for each cell. Applies
-    /// `narrow` to all lines until no range changes.
+    /// `tighten_bounds` to all lines until no range changes.
     fn bounds(&self, lines: &[Vec<CellIndex>]) -> BTreeMap<CellIndex, (u64, u64)> {
         const MOST: u64 = u32::MAX as u64;
         let first = self.cells.iter().map(|(at, cell)| match cell {
@@ -181,7 +185,7 @@ impl PublishedTables {
         let mut bounds: BTreeMap<CellIndex, (u64, u64)> = first.collect();
         loop {
             let before = bounds.clone();
-            lines.iter().for_each(|line| narrow(&mut bounds, line));
+            lines.iter().for_each(|line| tighten_bounds(&mut bounds, line));
             if before == bounds {
                 return bounds;
             }
@@ -200,7 +204,7 @@ impl PublishedTables {
 
 /// Tightens the minimum and maximum in `bounds` of each cell in `line`, using the fact that the
 /// line's last cell is the sum of the others.
-fn narrow(bounds: &mut BTreeMap<CellIndex, (u64, u64)>, line: &[CellIndex]) {
+fn tighten_bounds(bounds: &mut BTreeMap<CellIndex, (u64, u64)>, line: &[CellIndex]) {
     let Some((sum, parts)) = line.split_last() else { return };
     let low: u64 = parts.iter().map(|at| bounds[at].0).sum();
     let high: u64 = parts.iter().map(|at| bounds[at].1).sum();
@@ -235,7 +239,7 @@ mod tests {
             (0..times).for_each(|_| balance.add(all[home], all[treated_by], state));
         }
         assert_eq!(balance.total(), 89);
-        let published = balance.published(&all, &[1, 9]);
+        let published = balance.publishable_tables(&all, &[1, 9]);
         let counts = |rows: [[u64; 3]; 3]| rows.map(|row| row.map(Cell::Count).to_vec()).to_vec();
         assert_eq!(published.table(2), counts([[40, 12, 52], [30, 7, 37], [70, 19, 89]]));
         assert_eq!(published.table(0), counts([[0, 0, 0], [0, 7, 7], [0, 7, 7]]));

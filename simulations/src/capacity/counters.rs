@@ -39,13 +39,13 @@ pub struct Counts {
     /// Patients who got a place only after the target time for their triage level.
     pub late: u64,
     /// Patients who got no place.
-    pub none: u64,
+    pub unplaced: u64,
     /// Patients who got a place at another institution.
     pub crossed: u64,
     /// Minutes until a place was booked.
-    pub minutes: Histogram,
+    pub minutes_to_booking: Histogram,
     /// Hours until arrival, or until the visit started.
-    pub hours: Histogram,
+    pub hours_to_arrival: Histogram,
     /// Straight-line distance to the place, in kilometres.
     pub kilometres: Histogram,
 }
@@ -53,15 +53,25 @@ pub struct Counts {
 impl Counts {
     /// Adds the counts of another group.
     pub fn merge(&mut self, other: &Self) {
-        let Self { requests, near, far, late, none, crossed, minutes, hours, kilometres } = other;
+        let Self {
+            requests,
+            near,
+            far,
+            late,
+            unplaced,
+            crossed,
+            minutes_to_booking,
+            hours_to_arrival,
+            kilometres,
+        } = other;
         self.requests += requests;
         self.near += near;
         self.far += far;
         self.late += late;
-        self.none += none;
+        self.unplaced += unplaced;
         self.crossed += crossed;
-        self.minutes.merge(minutes);
-        self.hours.merge(hours);
+        self.minutes_to_booking.merge(minutes_to_booking);
+        self.hours_to_arrival.merge(hours_to_arrival);
         self.kilometres.merge(kilometres);
     }
 
@@ -78,7 +88,7 @@ pub struct Counters {
     start: Moment,
     counted_from: Moment,
     days: u32,
-    homes: BTreeMap<PersonId, InstitutionCode>,
+    home_institutions: BTreeMap<PersonId, InstitutionCode>,
     open: BTreeMap<ReferralId, Case>,
     booked: BTreeMap<CommitmentId, ReferralId>,
     groups: BTreeMap<Group, Counts>,
@@ -126,7 +136,7 @@ impl Counters {
     pub fn on_event(&mut self, event: &Event, view: &View) {
         match &event.kind {
             EventKind::AffiliationChanged { person, affiliation } => {
-                self.homes.insert(*person, affiliation.institution);
+                self.home_institutions.insert(*person, affiliation.institution);
             }
             EventKind::Referral { referral, person, event: referral_event } => {
                 self.on_referral_event(event.moment, *referral, *person, referral_event, view);
@@ -146,7 +156,7 @@ impl Counters {
         view: &View,
     ) {
         if let ReferralEvent::Requested { origin, need } = referral_event {
-            let home = person.and_then(|person| self.homes.remove(&person));
+            let home = person.and_then(|person| self.home_institutions.remove(&person));
             let from = origin.and_then(|origin| view.facility(origin));
             let state = from.and_then(|from| state_of(from.profile.municipality));
             let (kind, triage, decision, place) = (need.kind, None, None, None);
@@ -208,11 +218,11 @@ impl Counters {
 
     /// Counts all referrals that are still open, in their current state.
     #[must_use]
-    pub fn finished(mut self) -> Self {
+    pub fn count_open_referrals(mut self) -> Self {
         for case in std::mem::take(&mut self.open).into_values() {
             self.count(&case);
         }
-        self.homes.clear();
+        self.home_institutions.clear();
         self.booked.clear();
         self
     }
@@ -236,7 +246,7 @@ impl Counters {
     /// Returns two counts for a category on one day: all requests, and the requests that got no
     /// timely, nearby place.
     #[must_use]
-    pub fn day(&self, category: Category, day: u32) -> [u64; 2] {
+    pub fn daily_counts(&self, category: Category, day: u32) -> [u64; 2] {
         self.daily.get(&(category, day)).copied().unwrap_or_default()
     }
 
@@ -266,7 +276,7 @@ impl Case {
     /// Adds the case's outcome to `counts`. Returns whether the place was timely and nearby.
     fn classify(&self, triage: Triage, counts: &mut Counts) -> bool {
         let Some(placement) = self.place else {
-            counts.none += 1;
+            counts.unplaced += 1;
             return false;
         };
         let seconds = placement.at.seconds_since(self.requested_at);
@@ -279,8 +289,8 @@ impl Case {
         counts.crossed += u64::from(placement.crossing);
         let until_arrival =
             seconds + u64::from(placement.travel_seconds.max(placement.wait_seconds));
-        counts.minutes.add(saturating_u32(seconds / 60));
-        counts.hours.add(saturating_u32(until_arrival / 3_600));
+        counts.minutes_to_booking.add(saturating_u32(seconds / 60));
+        counts.hours_to_arrival.add(saturating_u32(until_arrival / 3_600));
         counts.kilometres.add(placement.metres / 1_000);
         in_time && near
     }
@@ -296,7 +306,7 @@ impl Placement {
 /// are not urgent, so their target is `VISIT_LATEST_SECONDS`.
 fn target_seconds(kind: NeedKind, triage: Triage) -> u64 {
     match kind {
-        NeedKind::Bed { .. } => ReferralTimes::standard().within.of(triage).max(60),
+        NeedKind::Bed { .. } => ReferralTimes::standard().within.seconds_for(triage).max(60),
         NeedKind::Slot { .. } => VISIT_LATEST_SECONDS,
     }
 }

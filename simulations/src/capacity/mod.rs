@@ -56,7 +56,7 @@ pub fn compare(scenario: &Scenario, on_result: impl Fn(&ModeResult) + Sync) -> V
         let mut counters = Counters::new(scenario);
         let final_state =
             simulate(scenario, exchange, &mut |event, view| counters.on_event(event, view));
-        let run = ModeResult { exchange, counters: counters.finished(), final_state };
+        let run = ModeResult { exchange, counters: counters.count_open_referrals(), final_state };
         on_result(&run);
         run
     };

@@ -35,7 +35,7 @@ pub struct Scenario {
 impl Scenario {
     /// Returns the institutions' codes.
     #[must_use]
-    pub fn codes(&self) -> Vec<InstitutionCode> {
+    pub fn institution_codes(&self) -> Vec<InstitutionCode> {
         self.institutions.iter().map(|(code, _)| *code).collect()
     }
 
@@ -52,7 +52,7 @@ impl Scenario {
 /// A deterministic source of patients.
 pub trait Demand {
     /// Returns the patients of a day, in order of request time.
-    fn day(&self, day: u32) -> Vec<Patient>;
+    fn patients_of_day(&self, day: u32) -> Vec<Patient>;
 }
 
 /// A patient who is in a bed when the simulation starts.
@@ -63,7 +63,7 @@ pub struct InitialPatient {
     /// Index of the service within the facility.
     pub service: usize,
     /// Remaining stay, in seconds.
-    pub seconds: u32,
+    pub remaining_seconds: u32,
 }
 
 /// The closure of a facility.

@@ -11,7 +11,7 @@ use workers::{Executor, Node, Observer, SearchIndex};
 pub async fn run_workers(replica: Replica, trace: Trace, counters: Counters) {
     let id = replica.status().node.0;
     let observer: Observer = Box::new(move |commands, result| {
-        trace.line(format_args!("worker of node {id} proposed {}: {result:?}", commands.len()));
+        trace.add_line(format_args!("worker of node {id} proposed {}: {result:?}", commands.len()));
         for (index, command) in commands.iter().enumerate() {
             let outcome = result.as_ref().map(|applied| &applied[index].outcome);
             counters.count_write(

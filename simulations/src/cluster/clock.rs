@@ -29,7 +29,7 @@ pub struct NodeClock {
 struct ClockError {
     jump_micros: i64,
     /// Drift in parts per million. It applies to all the time since the start of the run.
-    drift: i64,
+    drift_ppm: i64,
 }
 
 impl NodeClock {
@@ -39,7 +39,7 @@ impl NodeClock {
     }
 
     /// Sets the offset from the true time, in microseconds. Returns whether it changed.
-    pub fn jump(&self, micros: i64) -> bool {
+    pub fn set_offset(&self, micros: i64) -> bool {
         let mut error = self.error.lock().unwrap_or_else(PoisonError::into_inner);
         std::mem::replace(&mut error.jump_micros, micros) != micros
     }
@@ -51,9 +51,9 @@ impl NodeClock {
     }
 
     /// Sets the drift in parts per million. Returns whether it changed.
-    pub fn drift(&self, parts_per_million: i64) -> bool {
+    pub fn set_drift(&self, parts_per_million: i64) -> bool {
         let mut error = self.error.lock().unwrap_or_else(PoisonError::into_inner);
-        std::mem::replace(&mut error.drift, parts_per_million) != parts_per_million
+        std::mem::replace(&mut error.drift_ppm, parts_per_million) != parts_per_million
     }
 }
 
@@ -61,7 +61,7 @@ impl Clock for NodeClock {
     fn now(&self) -> Moment {
         let elapsed = u64::try_from(self.start.elapsed().as_micros()).unwrap_or(u64::MAX);
         let error = *self.error.lock().unwrap_or_else(PoisonError::into_inner);
-        let drift = i64::try_from(elapsed).unwrap_or(i64::MAX) / 1_000 * error.drift / 1_000;
+        let drift = i64::try_from(elapsed).unwrap_or(i64::MAX) / 1_000 * error.drift_ppm / 1_000;
         let true_micros = true_time(elapsed).micros();
         Moment::from_micros(true_micros.saturating_add_signed(error.jump_micros + drift))
     }

@@ -273,7 +273,7 @@ impl Activity {
     /// Returns the activities that must each occur at least once in a hundred runs. The list omits
     /// rejected `ConfirmCapacity` writes, which no simulated client causes, and lost or duplicated
     /// messages for the rare peer calls (membership changes and checkpoint transfers).
-    pub fn expected() -> Vec<Self> {
+    pub fn all_expected() -> Vec<Self> {
         let mut expected = vec![
             Self::Cut,
             Self::SentTwice,

@@ -19,7 +19,7 @@ pub const SLOTS: u16 = 4;
 pub const SLOT_CAPACITY: u8 = 2;
 
 /// The last facility's teleconsultation service, whose slots come from its schedule.
-pub const REMOTE: ServiceId = ServiceId(2 * FACILITIES);
+pub const REMOTE_SERVICE: ServiceId = ServiceId(2 * FACILITIES);
 
 /// Returns the commands that create the initial data.
 pub fn bootstrap_commands() -> Vec<Command> {
@@ -28,10 +28,10 @@ pub fn bootstrap_commands() -> Vec<Command> {
         let (code, institution) = (institution(number), Institution::with_name(text(name)));
         operations.push(Operation::PutInstitution(PutInstitution { code, institution }));
     }
-    operations.extend((0..FACILITIES).map(|number| facility(number, institution(number))));
-    operations.extend((0..FACILITIES).map(agenda));
+    operations.extend((0..FACILITIES).map(|number| put_facility(number, institution(number))));
+    operations.extend((0..FACILITIES).map(publish_agenda));
     let by_operator =
-        |operation| Command { author: Some(operator()), ..Command::unkeyed(operation) };
+        |operation| Command { author: Some(operator()), ..Command::without_request_id(operation) };
     operations.into_iter().map(by_operator).chain(people::bootstrap_commands()).collect()
 }
 
@@ -55,7 +55,7 @@ pub const fn ward(facility: u32) -> ServiceId {
 }
 
 /// Returns a facility's index, which is also the ID of its agenda.
-pub const fn facility_of(facility: FacilityId) -> u32 {
+pub const fn facility_index(facility: FacilityId) -> u32 {
     facility.0
 }
 
@@ -67,7 +67,7 @@ pub fn institution_of(place: Place) -> InstitutionCode {
     })
 }
 
-fn facility(number: u32, institution: InstitutionCode) -> Operation {
+fn put_facility(number: u32, institution: InstitutionCode) -> Operation {
     let beds = ServiceKind::Bed(BedType::standard(BedArea::General));
     let ward = PutService::new("general-adult", beds).with_beds(BEDS);
     let agenda = PutService::new("family-medicine", ServiceKind::Outpatient(Specialty(1)));
@@ -84,7 +84,7 @@ pub fn clues(facility: u32) -> Clues {
     Clues::parse(&format!("OCIMB{facility:06}")).expect("five letters, six digits")
 }
 
-fn agenda(facility: u32) -> Operation {
+fn publish_agenda(facility: u32) -> Operation {
     let shape = AgendaShape {
         start: Moment::from_seconds(START_SECONDS + 36_000),
         step_seconds: 1_200,

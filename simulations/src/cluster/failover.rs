@@ -25,9 +25,9 @@ pub struct FailoverConfig {
     /// The election timeouts.
     pub election: ElectionTiming,
     /// How many of every thousand disk syncs stall, on each machine.
-    pub stalls: u32,
+    pub stall_permille: u32,
     /// Duration of a stall.
-    pub stall: Duration,
+    pub stall_duration: Duration,
 }
 
 /// Results of a failover run.
@@ -39,7 +39,7 @@ pub struct FailoverResult {
     /// Number of elections before the power cut, while all nodes were up.
     pub spurious_elections: u64,
     /// Duration of the run before the power cut.
-    pub quiet: Duration,
+    pub time_before_cut: Duration,
 }
 
 /// Number of desks that book and cancel.
@@ -51,31 +51,31 @@ const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Tracks the first acknowledged booking that was sent after a given time.
 #[derive(Clone, Default)]
-struct GapTracker(Arc<Mutex<Option<Window>>>);
+struct GapTracker(Arc<Mutex<Option<GapWindow>>>);
 
 #[derive(Clone, Copy)]
-struct Window {
+struct GapWindow {
     begin: Instant,
-    first: Option<Instant>,
+    first_booked_at: Option<Instant>,
 }
 
 impl GapTracker {
     /// Starts tracking now.
     fn begin(&self) {
-        let since = Window { begin: Instant::now(), first: None };
+        let since = GapWindow { begin: Instant::now(), first_booked_at: None };
         *self.0.lock().unwrap_or_else(PoisonError::into_inner) = Some(since);
     }
 
-    fn booked(&self, sent_at: Instant) {
+    fn record_booking(&self, sent_at: Instant) {
         let mut tracker = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(since) = tracker.as_mut().filter(|since| sent_at >= since.begin) {
-            since.first.get_or_insert_with(Instant::now);
+            since.first_booked_at.get_or_insert_with(Instant::now);
         }
     }
 
     fn gap(&self) -> Option<Duration> {
         let tracker = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        tracker.and_then(|since| Some(since.first? - since.begin))
+        tracker.and_then(|since| Some(since.first_booked_at? - since.begin))
     }
 }
 
@@ -89,7 +89,7 @@ pub fn run_failover(config: FailoverConfig) -> FailoverResult {
     let runtime = Builder::new_current_thread()
         .enable_time()
         .start_paused(true)
-        .rng_seed(RngSeed::from_bytes(&seed.number("runtime").to_be_bytes()))
+        .rng_seed(RngSeed::from_bytes(&seed.stream_seed("runtime").to_be_bytes()))
         .build()
         .expect("a runtime without I/O can always be built");
     runtime.block_on(simulate(config, seed))
@@ -102,16 +102,19 @@ async fn simulate(config: FailoverConfig, seed: Seed) -> FailoverResult {
     }
     world.bootstrap().await;
     load_country(&world).await;
-    let micros = u64::try_from(config.stall.as_micros()).unwrap_or(u64::MAX);
-    world.machines.values().for_each(|machine| machine.latency().set_stalls(config.stalls, micros));
+    let micros = u64::try_from(config.stall_duration.as_micros()).unwrap_or(u64::MAX);
+    world
+        .machines
+        .values()
+        .for_each(|machine| machine.latency().set_stalls(config.stall_permille, micros));
     let tracker = GapTracker::default();
     for number in 0..DESKS {
         let (mesh, tracker) = (world.mesh.clone(), tracker.clone());
         tokio::spawn(run_desk(number, mesh, tracker, seed.stream(&format!("desk {number}"))));
     }
     let term = newest_term(&world);
-    let quiet = Duration::from_millis(seed.stream("loss").random_range(4_000..=6_000));
-    tokio::time::sleep(quiet).await;
+    let time_before_cut = Duration::from_millis(seed.stream("loss").random_range(4_000..=6_000));
+    tokio::time::sleep(time_before_cut).await;
     while world.leader().is_none() {
         tokio::time::sleep(Duration::from_millis(10)).await;
     }
@@ -124,7 +127,7 @@ async fn simulate(config: FailoverConfig, seed: Seed) -> FailoverResult {
         tokio::time::sleep(Duration::from_millis(20)).await;
     }
     world.shut_down();
-    FailoverResult { gap: tracker.gap(), spurious_elections, quiet }
+    FailoverResult { gap: tracker.gap(), spurious_elections, time_before_cut }
 }
 
 async fn load_country(world: &World) {
@@ -170,7 +173,7 @@ async fn run_desk(number: u32, mesh: Arc<Mesh>, tracker: GapTracker, mut rng: Ch
         let unique = u128::from(number) << 32 | request_count;
         let request = RequestId::Unique(millis << 80 | 0x7 << 76 | 0b10 << 62 | unique);
         let author = Some(Author { principal: u64::from(number) + 1, role: Role::Desk });
-        let command = Command { request, author, ..Command::unkeyed(operation) };
+        let command = Command { request, author, ..Command::without_request_id(operation) };
         let pause = rng.random_range(1..=40);
         tokio::time::sleep(Duration::from_millis(pause)).await;
         let since = Instant::now();
@@ -181,7 +184,7 @@ async fn run_desk(number: u32, mesh: Arc<Mesh>, tracker: GapTracker, mut rng: Ch
                     applied.first().map(|a| &a.outcome)
                 {
                     granted = Some(grant.first);
-                    tracker.booked(since);
+                    tracker.record_booking(since);
                 }
             }
             Err(_) => tokio::time::sleep(Duration::from_millis(20)).await,

@@ -24,12 +24,12 @@ pub fn link(number: u32) -> Link {
     static LINKS: OnceLock<Vec<Link>> = OnceLock::new();
     let links = LINKS.get_or_init(|| {
         let keys = Keys::parse(KEYS).expect("the key file is valid");
-        (0..PEOPLE).map(|number| token(&keys, number)).collect()
+        (0..PEOPLE).map(|number| curp_link(&keys, number)).collect()
     });
     links[number as usize]
 }
 
-fn token(keys: &Keys, number: u32) -> Link {
+fn curp_link(keys: &Keys, number: u32) -> Link {
     let curp = Curp::parse(&curp(number)).expect("one check digit is valid");
     let token = keys.current(&Identifier::Curp(curp));
     let version = NonZeroU8::new(token.version).expect("key versions start at 1");
@@ -48,7 +48,7 @@ fn curp(number: u32) -> String {
 /// Returns an envelope with a patient's identifying data, sealed for the first facility, and the
 /// envelope's hash. All bookings reuse this envelope, which is harmless because nodes cannot open
 /// it.
-pub fn envelope() -> (Sealed, [u8; 32]) {
+pub fn sealed_envelope() -> (Sealed, [u8; 32]) {
     static SEALED: OnceLock<(Sealed, [u8; 32])> = OnceLock::new();
     let make = || {
         let facility = clues(0);
@@ -84,7 +84,7 @@ pub fn find_canary(bytes: &[u8]) -> Option<&'static str> {
 
 #[cfg(test)]
 mod tests {
-    use super::{CURP_CANARY, NAME_CANARY, curp, envelope, find_canary, link};
+    use super::{CURP_CANARY, NAME_CANARY, curp, find_canary, link, sealed_envelope};
     use crate::cluster::clients::people::PEOPLE;
     use identity::Curp;
     use std::collections::BTreeSet;
@@ -112,6 +112,6 @@ mod tests {
         assert!(curps.iter().all(|curp| Curp::parse(curp).is_ok()));
         assert!(curps.iter().all(|curp| find_canary(curp.as_bytes()).is_some()));
         assert!(tokens.iter().all(|token| find_canary(token).is_none()));
-        assert_eq!(find_canary(envelope().0.bytes()), None);
+        assert_eq!(find_canary(sealed_envelope().0.bytes()), None);
     }
 }

@@ -91,7 +91,9 @@ async fn check_transfer(replicas: &[Replica], context: &ClientContext) -> Option
     let started = Instant::now();
     let transferred = leader.step_down().await;
     let took = started.elapsed();
-    context.trace.line(format_args!("node {node} transfers leadership: {transferred} {took:?}"));
+    context
+        .trace
+        .add_line(format_args!("node {node} transfers leadership: {transferred} {took:?}"));
     context.mesh.counters.count(Activity::LeadershipTransfer(if transferred {
         CallResult::Done
     } else {

@@ -11,8 +11,8 @@ use rand::{Rng, SeedableRng};
 use rand_chacha::ChaCha8Rng;
 use replica::history::MemoryStorage;
 use replica::{
-    Background, CheckpointPolicy, ClusterIdentity, Dependencies, ElectionTiming, Fatal, Job,
-    NodeId, Replica, RingLimits, Settings, StartError, TaskGroup,
+    BackgroundExecutor, CheckpointPolicy, ClusterIdentity, Dependencies, ElectionTiming, Fatal,
+    Job, NodeId, Replica, RingLimits, Settings, StartError, TaskGroup,
 };
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -35,7 +35,7 @@ pub struct Machine {
     /// The node's checkpoint policy.
     pub checkpoint: CheckpointPolicy,
     segment_bytes: u64,
-    ring: RingLimits,
+    ring_limits: RingLimits,
     /// Whether a checkpoint was requested and the observer has not yet seen it.
     pub checkpoint_requested: bool,
     /// Whether its disk is nearly full or read-only.
@@ -53,9 +53,9 @@ pub struct Machine {
 /// The simulated disk's latency model. Each disk operation adds its latency to `owed`, in
 /// microseconds, and a background worker then sleeps for that total after its job.
 pub struct DiskLatency {
-    owed: AtomicU64,
+    owed_micros: AtomicU64,
     /// Minimum and maximum sync duration.
-    sync: Mutex<(u64, u64)>,
+    sync_micros: Mutex<(u64, u64)>,
     /// Number of syncs per thousand that stall, and the duration of a stall.
     stalls: Mutex<(u32, u64)>,
     rng: Mutex<ChaCha8Rng>,
@@ -88,8 +88,8 @@ impl DiskLatency {
         Duration::from_millis(if rng.random_ratio(1, 8) { rng.random_range(1..=5) } else { 0 })
     }
 
-    fn operate(&self, operation: Operation) {
-        let (shortest, longest) = *self.sync.lock().unwrap_or_else(PoisonError::into_inner);
+    fn add_latency(&self, operation: Operation) {
+        let (shortest, longest) = *self.sync_micros.lock().unwrap_or_else(PoisonError::into_inner);
         let micros = match operation {
             // Appending takes one microsecond per 200 bytes, which is 200 MB per second.
             Operation::Append(bytes) => bytes / 200,
@@ -101,7 +101,7 @@ impl DiskLatency {
                 rng.random_range(shortest..=longest) + stall
             }
         };
-        self.owed.fetch_add(micros, Ordering::Relaxed);
+        self.owed_micros.fetch_add(micros, Ordering::Relaxed);
     }
 
     /// Makes `permille` syncs per thousand take `micros` microseconds longer.
@@ -111,19 +111,19 @@ impl DiskLatency {
 
     /// Sets the range of sync durations. Returns whether it changed.
     pub fn set_sync(&self, micros: (u64, u64)) -> bool {
-        let mut sync = self.sync.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut sync = self.sync_micros.lock().unwrap_or_else(PoisonError::into_inner);
         std::mem::replace(&mut *sync, micros) != micros
     }
 }
 
-impl Background for Workers {
+impl BackgroundExecutor for Workers {
     fn start(&self, _name: &'static str, mut job: Box<dyn Job>) {
         let (latency, disk) = (self.latency.clone(), self.disk.clone());
         self.task_group.spawn(async move {
             while job.ready().await {
                 tokio::time::sleep(latency.scheduling_delay()).await;
                 let announcements = job.work();
-                let owed = latency.owed.swap(0, Ordering::Relaxed);
+                let owed = latency.owed_micros.swap(0, Ordering::Relaxed);
                 if owed > 0 {
                     tokio::time::sleep(Duration::from_micros(owed)).await;
                 }
@@ -140,7 +140,7 @@ impl Background for Workers {
 fn empty_disk(seed: u64, latency: &Arc<DiskLatency>) -> MemoryDisk {
     let disk = MemoryDisk::new(seed);
     let hook = latency.clone();
-    disk.set_hook(Some(Arc::new(move |operation, _: &str| hook.operate(operation))));
+    disk.set_hook(Some(Arc::new(move |operation, _: &str| hook.add_latency(operation))));
     disk.set_defer_syncs(true);
     disk
 }
@@ -149,12 +149,12 @@ impl Machine {
     /// Creates a powered-off machine with an empty disk.
     pub fn new(id: u64, seed: Seed, clock: NodeClock) -> Self {
         let latency = Arc::new(DiskLatency {
-            owed: AtomicU64::new(0),
-            sync: Mutex::new(HEALTHY_SYNC),
+            owed_micros: AtomicU64::new(0),
+            sync_micros: Mutex::new(HEALTHY_SYNC),
             stalls: Mutex::new((0, 0)),
             rng: Mutex::new(seed.stream(&format!("pace {id}"))),
         });
-        let disk = empty_disk(seed.number(&format!("disk {id}")), &latency);
+        let disk = empty_disk(seed.stream_seed(&format!("disk {id}")), &latency);
         let clock = Arc::new(clock);
         Self {
             id,
@@ -164,7 +164,7 @@ impl Machine {
             election: ElectionTiming::default(),
             checkpoint: CHECKPOINTS,
             segment_bytes: 32 << 10,
-            ring: RingLimits::default(),
+            ring_limits: RingLimits::default(),
             checkpoint_requested: false,
             disk_restricted: false,
             failures_at_start: FaultCounters::default(),
@@ -193,7 +193,7 @@ impl Machine {
     }
 
     /// Returns whether a checkpoint was requested since the last call.
-    pub fn take_request(&mut self) -> bool {
+    pub fn take_checkpoint_request(&mut self) -> bool {
         std::mem::take(&mut self.checkpoint_requested)
     }
 
@@ -217,7 +217,7 @@ impl Machine {
             wait_max: millis(rng.random_range(400..=450)),
         };
         self.segment_bytes = rng.random_range(16..=64) << 10;
-        self.ring = RingLimits { events: rng.random_range(64..=4_096), ..self.ring };
+        self.ring_limits = RingLimits { events: rng.random_range(64..=4_096), ..self.ring_limits };
     }
 
     /// Returns the disk's latency model.
@@ -240,7 +240,8 @@ impl Machine {
         let (id, start_number) = (self.id, self.start_count);
         *self.fatal.lock().unwrap_or_else(PoisonError::into_inner) = None;
         let settings = self.settings()?;
-        let task_group = TaskGroup::new(self.seed.number(&format!("raft {id} {start_number}")));
+        let task_group =
+            TaskGroup::new(self.seed.stream_seed(&format!("raft {id} {start_number}")));
         let fatal = self.fatal.clone();
         let fatal_trace = trace.clone();
         let dependencies = Dependencies {
@@ -253,8 +254,8 @@ impl Machine {
                 latency: self.latency.clone(),
                 disk: self.disk.clone(),
             }),
-            fatal: Arc::new(move |reason| {
-                fatal_trace.line(format_args!("node {id} fatal {reason}"));
+            on_fatal: Arc::new(move |reason| {
+                fatal_trace.add_line(format_args!("node {id} fatal {reason}"));
                 let mut fatal = fatal.lock().unwrap_or_else(PoisonError::into_inner);
                 fatal.get_or_insert(reason);
             }),
@@ -286,20 +287,20 @@ impl Machine {
         let identity = Identity {
             cluster: CLUSTER_IDENTITY.cluster,
             node: self.id,
-            incarnation: u128::from(self.seed.number(&format!("store {}", self.id))),
+            incarnation: u128::from(self.seed.stream_seed(&format!("store {}", self.id))),
             fingerprint: CLUSTER_IDENTITY.fingerprint,
         };
         let claimed = claim_identity(&self.disk, "node", &identity);
         let claimed = claimed.map_err(|error| match error {
             IdentityError::Store(error) => StartError::Store(error),
-            error => StartError::Settings { reason: error.to_string() },
+            error => StartError::InvalidSettings { reason: error.to_string() },
         })?;
         let mut settings = Settings::new(NodeId(self.id), CLUSTER_IDENTITY, 1, claimed.incarnation);
-        settings.level = self.level;
+        settings.supported_level = self.level;
         settings.checkpoint = self.checkpoint;
         settings.election = self.election;
         settings.segment_bytes = self.segment_bytes;
-        settings.ring = self.ring;
+        settings.event_buffer = self.ring_limits;
         settings.free_bytes_min = 16 << 10;
         Ok(settings)
     }
@@ -365,7 +366,7 @@ impl Machine {
     /// Silently replaces the disk with an empty one, keeping the node's identity.
     pub fn lose_disk(&mut self, mesh: &Mesh) -> bool {
         let was_running = self.abort(mesh);
-        let number = self.seed.number(&format!("disk {} {}", self.id, self.start_count));
+        let number = self.seed.stream_seed(&format!("disk {} {}", self.id, self.start_count));
         self.disk = empty_disk(number, &self.latency);
         was_running
     }

@@ -20,16 +20,16 @@ use store::disk::MemoryDisk;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NetworkConditions {
     /// Minimum and maximum message latency, in microseconds.
-    pub micros: (u64, u64),
+    pub latency_micros: (u64, u64),
     /// Messages lost, per thousand.
-    pub lost: u32,
+    pub lost_permille: u32,
     /// Messages duplicated, per thousand.
-    pub duplicated: u32,
+    pub duplicated_permille: u32,
 }
 
 /// Healthy conditions: a network within one city.
 pub const HEALTHY_NETWORK: NetworkConditions =
-    NetworkConditions { micros: (200, 900), lost: 0, duplicated: 0 };
+    NetworkConditions { latency_micros: (200, 900), lost_permille: 0, duplicated_permille: 0 };
 
 /// All nodes and the links between them.
 pub struct Mesh {
@@ -47,24 +47,24 @@ struct State {
     nodes: BTreeMap<u64, Node>,
     /// The blocked directions as (from, to) node IDs, each mapped to the ID of the cut that blocks
     /// it.
-    cut: BTreeMap<(u64, u64), u64>,
+    blocked_links: BTreeMap<(u64, u64), u64>,
     /// The number of link cuts and `InstallTrap`s created so far. Both take their IDs from this
     /// counter.
     next_cut_id: u64,
     /// The IDs of the link cuts that have blocked a message, and of the `InstallTrap`s that have
     /// cut a node's power.
-    triggered: BTreeSet<u64>,
+    triggered_ids: BTreeSet<u64>,
     trap: Option<InstallTrap>,
     /// Nodes whose power was cut by an `InstallTrap`, and that the supervisor has not handled yet.
-    trapped: Vec<u64>,
+    trapped_nodes: Vec<u64>,
     /// For each node, the number of `PeerCall::Install` calls that it has received since a peer
     /// last offered it a checkpoint.
-    installs: BTreeMap<u64, u32>,
+    install_calls: BTreeMap<u64, u32>,
     /// Descriptions of the files and messages in which a canary (a planted personal identifier) was
     /// found.
     leaks: Vec<String>,
     /// Number of checkpoints that each node has installed.
-    installed: BTreeMap<u64, u64>,
+    install_counts: BTreeMap<u64, u64>,
 }
 
 /// A running node.
@@ -97,14 +97,14 @@ impl Mesh {
             rng,
             conditions: HEALTHY_NETWORK,
             nodes: BTreeMap::new(),
-            cut: BTreeMap::new(),
+            blocked_links: BTreeMap::new(),
             next_cut_id: 0,
-            triggered: BTreeSet::new(),
+            triggered_ids: BTreeSet::new(),
             trap: None,
-            trapped: Vec::new(),
-            installs: BTreeMap::new(),
+            trapped_nodes: Vec::new(),
+            install_calls: BTreeMap::new(),
             leaks: Vec::new(),
-            installed: BTreeMap::new(),
+            install_counts: BTreeMap::new(),
         };
         Self { state: Mutex::new(state), trace, counters: Counters::default(), mutant }
     }
@@ -130,19 +130,19 @@ impl Mesh {
         let mut state = self.state();
         state.next_cut_id += 1;
         let number = state.next_cut_id;
-        state.cut.extend(directions.into_iter().map(|direction| (direction, number)));
+        state.blocked_links.extend(directions.into_iter().map(|direction| (direction, number)));
         number
     }
 
     /// Returns whether the link cut with this ID has blocked a message, or the `InstallTrap` with
     /// this ID has cut a node's power.
     pub fn was_triggered(&self, cut: u64) -> bool {
-        self.state().triggered.contains(&cut)
+        self.state().triggered_ids.contains(&cut)
     }
 
     /// Heals all links. Returns whether any was cut.
     pub fn heal(&self) -> bool {
-        !std::mem::take(&mut self.state().cut).is_empty()
+        !std::mem::take(&mut self.state().blocked_links).is_empty()
     }
 
     /// Sets a trap that cuts the power of the next node to install a checkpoint, `delay` after it
@@ -164,12 +164,12 @@ impl Mesh {
     /// Returns the nodes that lost power while installing a checkpoint, through an `InstallTrap`,
     /// since the last call.
     pub fn take_trapped(&self) -> Vec<u64> {
-        std::mem::take(&mut self.state().trapped)
+        std::mem::take(&mut self.state().trapped_nodes)
     }
 
     /// Returns the number of checkpoints that a node has installed from peers.
-    pub fn installed(&self, id: u64) -> u64 {
-        self.state().installed.get(&id).copied().unwrap_or(0)
+    pub fn install_count(&self, id: u64) -> u64 {
+        self.state().install_counts.get(&id).copied().unwrap_or(0)
     }
 
     /// Scans `bytes` for canaries (fixed parts of the simulated names and CURPs). If one is found,
@@ -194,10 +194,11 @@ impl Mesh {
     fn latency(&self, from: u64, to: u64) -> Option<Duration> {
         let mut state = self.state();
         let conditions = state.conditions;
-        let micros = state.rng.random_range(conditions.micros.0..=conditions.micros.1);
-        let lost = state.rng.random_ratio(conditions.lost, 1_000);
-        if let Some(cut) = state.cut.get(&(from, to)).copied() {
-            state.triggered.insert(cut);
+        let micros =
+            state.rng.random_range(conditions.latency_micros.0..=conditions.latency_micros.1);
+        let lost = state.rng.random_ratio(conditions.lost_permille, 1_000);
+        if let Some(cut) = state.blocked_links.get(&(from, to)).copied() {
+            state.triggered_ids.insert(cut);
             self.counters.count(Activity::Cut);
             return None;
         }
@@ -206,7 +207,7 @@ impl Mesh {
 
     fn should_duplicate(&self, call: PeerCall, body: &[u8]) -> bool {
         let mut state = self.state();
-        let duplicated = state.conditions.duplicated;
+        let duplicated = state.conditions.duplicated_permille;
         let duplicate = state.rng.random_ratio(duplicated, 1_000)
             && (call != PeerCall::Forward || may_be_duplicated(body));
         if duplicate {
@@ -223,10 +224,10 @@ impl Mesh {
         let mut state = self.state();
         let times = match call {
             PeerCall::Offer => 0,
-            PeerCall::Install => state.installs.get(&to).copied().unwrap_or(0) + 1,
+            PeerCall::Install => state.install_calls.get(&to).copied().unwrap_or(0) + 1,
             _ => return,
         };
-        state.installs.insert(to, times);
+        state.install_calls.insert(to, times);
         let should_fire = |trap: &mut InstallTrap| times > 1 && trap.disks.contains_key(&to);
         let Some(mut trap) = state.trap.take_if(should_fire) else { return };
         let (Some(disk), Some(node)) = (trap.disks.remove(&to), state.nodes.get(&to).cloned())
@@ -239,8 +240,8 @@ impl Mesh {
             node.task_group.abort_all();
             disk.power_cut();
             let mut state = mesh.state();
-            state.triggered.insert(trap.number);
-            state.trapped.push(to);
+            state.triggered_ids.insert(trap.number);
+            state.trapped_nodes.push(to);
         });
     }
 
@@ -257,8 +258,8 @@ impl Mesh {
     }
 
     /// Returns the response that the active injected bug (`Mutant`) forges for this call, if any.
-    fn forged(&self, call: PeerCall) -> Option<Bytes> {
-        self.mutant?.forged(call, self.trace.micros())
+    fn forged_response(&self, call: PeerCall) -> Option<Bytes> {
+        self.mutant?.forged_response(call, self.trace.elapsed_micros())
     }
 
     /// Delivers a call to the target node, if it is still running, and returns its response.
@@ -270,7 +271,7 @@ impl Mesh {
     ) -> Option<Result<Bytes, PeerError>> {
         let Node { task_group, replica } = self.node(to)?;
         self.track_install(to, call);
-        if let Some(forged) = self.forged(call) {
+        if let Some(forged) = self.forged_response(call) {
             return Some(Ok(forged));
         }
         // Run the handler in the target's task group, so that its work ends with the target and not
@@ -287,7 +288,7 @@ impl Mesh {
         // installed the checkpoint.
         if call == PeerCall::Install && response.as_ref().is_ok_and(|response| !response.is_empty())
         {
-            *self.state().installed.entry(to).or_default() += 1;
+            *self.state().install_counts.entry(to).or_default() += 1;
         }
         Some(response)
     }
@@ -337,7 +338,9 @@ impl Network for Link {
         let exchange = self.mesh.exchange((self.from, to.id.0), call, body);
         let response = match tokio::time::timeout_at(until, exchange).await {
             Ok(response) => response,
-            Err(_) => Err(Unreachable::Unknown { reason: String::from("the deadline passed") }),
+            Err(_) => {
+                Err(Unreachable::OutcomeUnknown { reason: String::from("the deadline passed") })
+            }
         };
         let response_bytes = response.as_ref().map_or(0, Bytes::len);
         self.mesh.counters.count(Activity::Call(
@@ -345,12 +348,12 @@ impl Network for Link {
             match &response {
                 Ok(_) => CallResult::Done,
                 Err(Unreachable::NotSent { .. }) => CallResult::Rejected,
-                Err(Unreachable::Unknown { .. }) => CallResult::Unknown,
+                Err(Unreachable::OutcomeUnknown { .. }) => CallResult::Unknown,
             },
         ));
         self.mesh
             .trace
-            .line(format_args!("net {}>{} {call:?} {response_bytes}", self.from, to.id.0));
+            .add_line(format_args!("net {}>{} {call:?} {response_bytes}", self.from, to.id.0));
         response
     }
 }

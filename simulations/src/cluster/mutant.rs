@@ -72,7 +72,7 @@ impl Mutant {
 
     /// Returns the response that this mutant sends instead of the node, if any, at `micros`
     /// microseconds into the run.
-    pub fn forged(self, call: PeerCall, micros: u64) -> Option<Bytes> {
+    pub fn forged_response(self, call: PeerCall, micros: u64) -> Option<Bytes> {
         match (self, call) {
             // An `AppendResponseMessage` with kind 1 (all entries accepted) and a roughly correct
             // clock.

@@ -212,7 +212,7 @@ impl Nemesis {
         let ids = world.ids();
         let any = *ids.choose(&mut self.rng).expect("there are nodes");
         let leader = world.leader().unwrap_or(any);
-        world.trace.line(format_args!("nemesis {fault:?} {any} leader {leader}"));
+        world.trace.add_line(format_args!("nemesis {fault:?} {any} leader {leader}"));
         match fault {
             Fault::PowerCut | Fault::LeaderPowerCut => {
                 let id = if fault == Fault::PowerCut { any } else { leader };
@@ -224,7 +224,7 @@ impl Nemesis {
                 (was_running > 0).into()
             }
             Fault::InstallPowerCut => self.set_install_trap(world),
-            Fault::MachineLoss => world.lose(any).into(),
+            Fault::MachineLoss => world.lose_machine(any).into(),
             Fault::DiskRollback => self.roll_back_disk(world, any).await.into(),
             Fault::BitFlip => {
                 let seed = self.rng.random();
@@ -255,7 +255,7 @@ impl Nemesis {
                 Effect::Cut(world.mesh.cut(directions))
             }
             Fault::CutRandomLinks => {
-                let mut links = pairs(&ids);
+                let mut links = directed_pairs(&ids);
                 links.retain(|_| self.rng.random_ratio(1, 3));
                 Effect::Cut(world.mesh.cut(links))
             }
@@ -279,11 +279,11 @@ impl Nemesis {
                     .choose(&mut self.rng)
                     .copied();
                 let seconds = far.unwrap_or(0) * if self.rng.random_ratio(1, 2) { 1 } else { -1 };
-                machine.clock.jump(seconds * 1_000_000).into()
+                machine.clock.set_offset(seconds * 1_000_000).into()
             }
             Fault::ClockDrift => {
                 let max_drift = DRIFT_MAX_PARTS_PER_MILLION.cast_signed();
-                machine.clock.drift(self.rng.random_range(-max_drift..=max_drift)).into()
+                machine.clock.set_drift(self.rng.random_range(-max_drift..=max_drift)).into()
             }
             Fault::SlowDisk => machine.latency().set_sync((1_000, 400_000)).into(),
             Fault::FastDisk => machine.latency().set_sync(HEALTHY_SYNC).into(),
@@ -366,12 +366,12 @@ impl Nemesis {
             return false;
         }
         let until = Instant::now() + DETECTION_TIMEOUT;
-        while world.rolled_back == Some(id) && Instant::now() < until {
+        while world.rolled_back_machine == Some(id) && Instant::now() < until {
             wait(world, Duration::from_millis(100)).await;
         }
         // Return `false` if the rollback is still undetected. That happens if the node cannot start
         // yet, and the rollback is then detected later.
-        world.rolled_back != Some(id)
+        world.rolled_back_machine != Some(id)
     }
 
     /// Asks the leader to transfer leadership. Returns whether it was running and still the leader.
@@ -426,7 +426,7 @@ impl Nemesis {
         }
         let result = match raising.await {
             Ok(Ok(Ok(_))) => CallResult::Done,
-            Ok(Ok(Err(RaiseError::Behind { .. }))) => {
+            Ok(Ok(Err(RaiseError::MembersBehind { .. }))) => {
                 world.level_raised = before;
                 CallResult::Rejected
             }
@@ -443,11 +443,11 @@ impl Nemesis {
 
     fn unreliable_conditions(&mut self) -> NetworkConditions {
         let longest = self.rng.random_range(5_000..=120_000);
-        let lost = self.rng.random_range(0..=150);
+        let lost_permille = self.rng.random_range(0..=150);
         NetworkConditions {
-            micros: (200, longest),
-            lost,
-            duplicated: self.rng.random_range(0..=100),
+            latency_micros: (200, longest),
+            lost_permille,
+            duplicated_permille: self.rng.random_range(0..=100),
         }
     }
 }
@@ -480,7 +480,7 @@ async fn request_checkpoint(world: &mut World, id: u64) -> bool {
     true
 }
 
-fn pairs(ids: &[u64]) -> Vec<(u64, u64)> {
+fn directed_pairs(ids: &[u64]) -> Vec<(u64, u64)> {
     let all = ids.iter().flat_map(|from| ids.iter().map(move |to| (*from, *to)));
     all.filter(|(from, to)| from != to).collect()
 }

@@ -19,10 +19,10 @@ pub struct Observer {
 /// A node's state at the last poll.
 #[derive(Clone, Copy, Default)]
 struct NodeSnapshot {
-    starts: u64,
-    covered: u64,
-    purged: u64,
-    installed: u64,
+    start_count: u64,
+    checkpoint_index: u64,
+    purged_index: u64,
+    install_count: u64,
 }
 
 impl Observer {
@@ -31,8 +31,8 @@ impl Observer {
         Self { counters, terms: BTreeSet::new(), voters: (0, Vec::new()), nodes: BTreeMap::new() }
     }
 
-    /// Polls a node. `installed` is the number of checkpoints that it has installed from peers.
-    pub fn poll(&mut self, machine: &mut Machine, installed: u64) {
+    /// Polls a node. `install_count` is the number of checkpoints that it has installed from peers.
+    pub fn poll(&mut self, machine: &mut Machine, install_count: u64) {
         let Some(replica) = machine.replica() else { return };
         let status = replica.status();
         if status.role == Role::Leader {
@@ -43,20 +43,20 @@ impl Observer {
             let voters: Vec<u64> = voters.map(|voter| voter.member.id.0).collect();
             self.update_voters(status.term, voters);
         }
-        let (starts, covered, purged) =
+        let (start_count, checkpoint_index, purged_index) =
             (machine.start_count(), status.log.checkpointed, status.log.purged);
-        let now = NodeSnapshot { starts, covered, purged, installed };
+        let now = NodeSnapshot { start_count, checkpoint_index, purged_index, install_count };
         let before = self.nodes.insert(machine.id, now).unwrap_or_default();
-        if before.starts != starts {
+        if before.start_count != start_count {
             return;
         }
-        if before.purged < purged {
+        if before.purged_index < purged_index {
             self.counters.count(Activity::LogPurged);
         }
-        if before.installed < installed {
+        if before.install_count < install_count {
             self.counters.count(Activity::CheckpointInstalled);
-        } else if before.covered < covered {
-            let requested = machine.take_request();
+        } else if before.checkpoint_index < checkpoint_index {
+            let requested = machine.take_checkpoint_request();
             let activity =
                 if requested { Activity::CheckpointRequested } else { Activity::CheckpointTaken };
             self.counters.count(activity);

@@ -12,7 +12,7 @@ thread_local! {
 static HOOK: Once = Once::new();
 
 /// Installs the panic hook and resets the count.
-pub fn begin() {
+pub fn start_counting() {
     HOOK.call_once(|| {
         let former = panic::take_hook();
         panic::set_hook(Box::new(move |panic| {

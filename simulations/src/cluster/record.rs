@@ -48,7 +48,7 @@ pub struct ClientHistory {
     /// Reads, in the order they returned.
     pub reads: Vec<RecordedRead>,
     /// Requests that got two different responses.
-    pub contradicted: Vec<String>,
+    pub contradictions: Vec<String>,
 }
 
 impl Recorder {

@@ -85,7 +85,7 @@ const OFFER_TIMEOUT: Duration = Duration::from_secs(7);
 const PURGE_TIMEOUT: Duration = Duration::from_secs(1);
 /// How late a ledger timer may fire, in microseconds. It allows for a follower learning of the
 /// timer's effect after the leader does.
-const LATE_MICROS: u64 = 2_000_000;
+const TIMER_SLACK_MICROS: u64 = 2_000_000;
 
 /// Runs one simulation.
 ///
@@ -94,11 +94,11 @@ const LATE_MICROS: u64 = 2_000_000;
 #[must_use]
 pub fn run(config: RunConfig) -> RunResult {
     let seed = Seed(config.seed);
-    panics::begin();
+    panics::start_counting();
     let runtime = Builder::new_current_thread()
         .enable_time()
         .start_paused(true)
-        .rng_seed(RngSeed::from_bytes(&seed.number("runtime").to_be_bytes()))
+        .rng_seed(RngSeed::from_bytes(&seed.stream_seed("runtime").to_be_bytes()))
         .build()
         .expect("a runtime without I/O can always be built");
     let mut result = runtime.block_on(simulate(config, seed));
@@ -123,7 +123,7 @@ async fn simulate(config: RunConfig, seed: Seed) -> RunResult {
     }
     let record = Recorder::default();
     let (mesh, mutant) = (world.mesh.clone(), config.mutant);
-    let context = ClientContext { mesh, record: record.clone(), trace: trace.clone(), mutant };
+    let context = ClientContext { mesh, recorder: record.clone(), trace: trace.clone(), mutant };
     let until = Instant::now() + Duration::from_secs(config.seconds);
     let (desks, wards) = spawn_clients(&context, seed, until);
     let watch_logs: Vec<_> = (0..WATCHERS).map(|_| WatchLog::default()).collect();
@@ -134,7 +134,7 @@ async fn simulate(config: RunConfig, seed: Seed) -> RunResult {
     let mut nemesis = Nemesis::new(seed.stream("nemesis"));
     nemesis.run(&mut world, until).await;
 
-    trace.line(format_args!("healing"));
+    trace.add_line(format_args!("healing"));
     world.heal();
     let mut recovery_error = wait_for_recovery(&mut world, &desks).await;
     if recovery_error.is_none() {
@@ -153,7 +153,7 @@ async fn simulate(config: RunConfig, seed: Seed) -> RunResult {
         // recovery again.
         recovery_error = wait_for_recovery(&mut world, &desks).await;
     }
-    let histories = histories(&world).await;
+    let histories = read_histories(&world).await;
     world.machines.values().for_each(|machine| machine.scan_for_leaks(&world.mesh));
     let evidence = Evidence {
         histories,
@@ -170,7 +170,7 @@ async fn simulate(config: RunConfig, seed: Seed) -> RunResult {
     result.hash = trace.hash();
     result.requests = record.history().requests.len();
     result.revisions = evidence.histories.first().map_or(0, |history| history.revision);
-    result.seconds = trace.micros() / 1_000_000;
+    result.seconds = trace.elapsed_micros() / 1_000_000;
     result.faults = nemesis.counts;
     if let Some(history) = evidence.histories.first() {
         context.mesh.counters.count_events(&history.events);
@@ -258,7 +258,7 @@ async fn run_idle_phase(world: &mut World, trace: &Trace) -> Option<String> {
         world.supervise().await;
         if waited.is_none() && until - Instant::now() < OFFER_TIMEOUT {
             let wait = starved_referrals(world);
-            trace.line(format_args!("{wait:?} are waiting for a place"));
+            trace.add_line(format_args!("{wait:?} are waiting for a place"));
             waited = Some(wait);
         }
     }
@@ -269,7 +269,7 @@ async fn run_idle_phase(world: &mut World, trace: &Trace) -> Option<String> {
             format!("{wait:?} got no offer within {OFFER_TIMEOUT:?} although a place is free");
         world.violations.push(Checker::Referral.violation(message));
     }
-    let late = true_time(trace.micros()).micros().saturating_sub(LATE_MICROS);
+    let late = true_time(trace.elapsed_micros()).micros().saturating_sub(TIMER_SLACK_MICROS);
     for replica in world.replicas() {
         let view = replica.view();
         if let Some(due) = view.next_due().filter(|due| due.micros() < late) {
@@ -290,7 +290,8 @@ fn starved_referrals(world: &World) -> BTreeSet<(ReferralId, u32)> {
         router::plan(&atlas, &view, id, now)
             .filter(|proposal| !proposal.offering.candidates.is_empty())
     };
-    let waiting = view.referrals_at(Stage::Searching).filter(|(id, _)| proposal_for(*id).is_some());
+    let waiting =
+        view.referrals_at_stage(Stage::Searching).filter(|(id, _)| proposal_for(*id).is_some());
     waiting.map(|(id, referral)| (id, referral.round)).collect()
 }
 
@@ -359,7 +360,7 @@ pub struct History {
 }
 
 /// Reads every running node's journal up to its current revision.
-async fn histories(world: &World) -> Vec<History> {
+async fn read_histories(world: &World) -> Vec<History> {
     let mut histories = Vec::new();
     for machine in world.machines.values() {
         let Some(replica) = machine.replica() else { continue };
@@ -378,7 +379,7 @@ async fn histories(world: &World) -> Vec<History> {
             log: status.log,
             checkpoint: machine.checkpoint,
             checkpoints: machine.checkpoint_count(),
-            violation: view.violation().map(|violation| format!("{violation:?}")),
+            violation: view.find_violation().map(|violation| format!("{violation:?}")),
             corruption: corruption.then_some(integrity),
         };
         if let Ok(mut watch) = replica.watch(Revision(0)) {
@@ -386,7 +387,7 @@ async fn histories(world: &World) -> Vec<History> {
                 match tokio::time::timeout(Duration::from_secs(2), watch.next()).await {
                     Ok(Ok(batch)) => {
                         history.events.extend_from_slice(&batch.events);
-                        history.revision = batch.through.0;
+                        history.revision = batch.last_revision.0;
                     }
                     _ => break,
                 }

@@ -11,7 +11,7 @@ pub struct Seed(pub u64);
 impl Seed {
     /// Derives the seed of a named random stream. Streams are independent, so drawing more values
     /// from one (such as the network's) does not change another (such as a desk's).
-    pub fn number(self, stream: &str) -> u64 {
+    pub fn stream_seed(self, stream: &str) -> u64 {
         let hash = Sha256::new().chain_update(self.0.to_be_bytes()).chain_update(stream).finalize();
         let mut first = [0; 8];
         first.copy_from_slice(&hash[..8]);
@@ -20,6 +20,6 @@ impl Seed {
 
     /// Returns the RNG of a named stream.
     pub fn stream(self, stream: &str) -> ChaCha8Rng {
-        ChaCha8Rng::seed_from_u64(self.number(stream))
+        ChaCha8Rng::seed_from_u64(self.stream_seed(stream))
     }
 }

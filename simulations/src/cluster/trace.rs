@@ -10,35 +10,35 @@ use std::sync::{Arc, Mutex, PoisonError};
 pub struct Trace {
     start: Instant,
     show: bool,
-    written: Arc<Mutex<(Sha256, u64)>>,
+    hash_state: Arc<Mutex<(Sha256, u64)>>,
 }
 
 impl Trace {
     /// Creates an empty trace that starts now. If `show` is set, lines are printed to stderr.
     pub fn new(show: bool) -> Self {
-        Self { start: Instant::now(), show, written: Arc::default() }
+        Self { start: Instant::now(), show, hash_state: Arc::default() }
     }
 
     /// Adds a line.
-    pub fn line(&self, text: fmt::Arguments<'_>) {
+    pub fn add_line(&self, text: fmt::Arguments<'_>) {
         let at = self.start.elapsed();
         let line = format!("{:>10.6} {text}\n", at.as_secs_f64());
         if self.show {
             eprint!("{line}");
         }
-        let mut written = self.written.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut written = self.hash_state.lock().unwrap_or_else(PoisonError::into_inner);
         written.0.update(line.as_bytes());
         written.1 += 1;
     }
 
     /// Returns the microseconds since the start of the run.
-    pub fn micros(&self) -> u64 {
+    pub fn elapsed_micros(&self) -> u64 {
         u64::try_from(self.start.elapsed().as_micros()).unwrap_or(u64::MAX)
     }
 
     /// Returns the hash of all lines so far.
     pub fn hash(&self) -> String {
-        let written = self.written.lock().unwrap_or_else(PoisonError::into_inner);
+        let written = self.hash_state.lock().unwrap_or_else(PoisonError::into_inner);
         let hash = written.0.clone().finalize();
         hash[..8].iter().map(|byte| format!("{byte:02x}")).collect()
     }

@@ -38,14 +38,14 @@ pub struct World {
     /// The highest machine ID used so far.
     highest_id: u64,
     /// The machine whose disk was corrupted, if any.
-    corrupted: Option<u64>,
+    corrupted_machine: Option<u64>,
     /// The machine whose disk was rolled back, if any.
-    pub rolled_back: Option<u64>,
+    pub rolled_back_machine: Option<u64>,
     observer: Observer,
     /// The scheduled start time of each stopped machine.
-    pub starts: BTreeMap<u64, Instant>,
+    pub scheduled_starts: BTreeMap<u64, Instant>,
     /// When each machine's clock was last far ahead.
-    ahead: BTreeMap<u64, Instant>,
+    clock_ahead_at: BTreeMap<u64, Instant>,
     /// Whether so many clocks were far ahead at once that the log's time may have followed them.
     pub clocks_skewed: bool,
     /// Violations found while starting and supervising nodes.
@@ -67,11 +67,11 @@ impl World {
             seed,
             start: Instant::now(),
             highest_id: nodes,
-            corrupted: None,
-            rolled_back: None,
+            corrupted_machine: None,
+            rolled_back_machine: None,
             observer,
-            starts: BTreeMap::new(),
-            ahead: BTreeMap::new(),
+            scheduled_starts: BTreeMap::new(),
+            clock_ahead_at: BTreeMap::new(),
             clocks_skewed: false,
             violations: Vec::new(),
         };
@@ -100,16 +100,18 @@ impl World {
     /// Destroys a machine and schedules its replacement. Does nothing during another replacement or
     /// while another disk is corrupt, because losing a majority is unrecoverable. Returns whether
     /// the machine was destroyed.
-    pub fn lose(&mut self, id: u64) -> bool {
-        if self.operator.is_busy() || self.corrupted.is_some_and(|corrupted| corrupted != id) {
+    pub fn lose_machine(&mut self, id: u64) -> bool {
+        if self.operator.is_busy()
+            || self.corrupted_machine.is_some_and(|corrupted| corrupted != id)
+        {
             return false;
         }
         let mesh = self.mesh.clone();
         self.machine(id).abort(&mesh);
         self.machines.remove(&id);
-        self.starts.remove(&id);
-        self.corrupted.take_if(|corrupted| *corrupted == id);
-        self.rolled_back.take_if(|rolled_back| *rolled_back == id);
+        self.scheduled_starts.remove(&id);
+        self.corrupted_machine.take_if(|corrupted| *corrupted == id);
+        self.rolled_back_machine.take_if(|rolled_back| *rolled_back == id);
         let new = self.highest_id + 1;
         self.highest_id = new;
         self.add_machine(new);
@@ -125,14 +127,14 @@ impl World {
     /// unless all nodes are up, because a peer forgets that position when it restarts. It also does
     /// nothing for the leader, because peers know only the position that the leader last announced.
     pub fn roll_back_disk(&mut self, id: u64, copy: MemoryDisk) -> bool {
-        let healthy = self.corrupted.is_none()
+        let healthy = self.corrupted_machine.is_none()
             && !self.operator.is_busy()
             && self.machines.values().all(|machine| machine.replica().is_some())
             && self.leader().is_some_and(|leader| leader != id);
         let Some(machine) = self.machines.get_mut(&id).filter(|_| healthy) else { return false };
         machine.abort(&self.mesh);
         machine.disk = copy;
-        self.rolled_back = Some(id);
+        self.rolled_back_machine = Some(id);
         self.schedule_start(id, Duration::from_millis(300));
         true
     }
@@ -141,22 +143,23 @@ impl World {
     /// Only one machine is corrupted at a time, because corruption on a majority is unrecoverable.
     /// The tail of a log is skipped, because corruption there looks like a torn write.
     pub fn corrupt(&mut self, id: u64, seed: u64) -> bool {
-        let flipped =
-            self.corrupted.is_none() && !self.operator.is_busy() && self.machine(id).corrupt(seed);
+        let flipped = self.corrupted_machine.is_none()
+            && !self.operator.is_busy()
+            && self.machine(id).corrupt(seed);
         if flipped {
-            self.corrupted = Some(id);
+            self.corrupted_machine = Some(id);
         }
         flipped
     }
 
     /// Returns whether any disk is corrupt. Its node may exit at any time.
     pub const fn has_corruption(&self) -> bool {
-        self.corrupted.is_some()
+        self.corrupted_machine.is_some()
     }
 
     /// Returns whether this machine's disk is corrupt.
     pub fn is_corrupted(&self, id: u64) -> bool {
-        self.corrupted == Some(id)
+        self.corrupted_machine == Some(id)
     }
 
     /// Starts all machines and bootstraps the cluster.
@@ -199,12 +202,12 @@ impl World {
     /// Starts a machine. Records a violation if the node cannot start from what a fault left on
     /// disk.
     pub async fn start(&mut self, id: u64) {
-        self.starts.remove(&id);
+        self.scheduled_starts.remove(&id);
         let (mesh, trace) = (self.mesh.clone(), self.trace.clone());
         let started = self.machine(id).start(&mesh, &trace).await;
-        self.trace.line(format_args!("node {id} start {}", started.is_ok()));
+        self.trace.add_line(format_args!("node {id} start {}", started.is_ok()));
         let Err(error) = started else { return };
-        self.trace.line(format_args!("node {id} {error}"));
+        self.trace.add_line(format_args!("node {id} {error}"));
         let disk_error = matches!(&error, StartError::Store(error) if is_disk_fault(error));
         if disk_error && !self.machine(id).hit_disk_fault() {
             let message =
@@ -223,16 +226,17 @@ impl World {
             {
                 self.machine(id).power_cut(&mesh);
             }
-            StartError::Store(StoreError::Full { .. } | StoreError::ReadOnly { .. }) => {
+            StartError::Store(StoreError::DiskFull { .. } | StoreError::ReadOnly { .. }) => {
                 self.machine(id).kill(&mesh);
             }
             // The node correctly reports the corruption that was injected, so have the simulated
             // operator replace it.
-            StartError::Store(StoreError::Corrupt { .. }) | StartError::Checkpoint { .. }
-                if self.corrupted == Some(id) =>
+            StartError::Store(StoreError::Corrupt { .. })
+            | StartError::UnusableCheckpoint { .. }
+                if self.corrupted_machine == Some(id) =>
             {
-                self.starts.insert(id, Instant::now() + Duration::from_secs(1));
-                let _ = self.lose(id);
+                self.scheduled_starts.insert(id, Instant::now() + Duration::from_secs(1));
+                let _ = self.lose_machine(id);
                 return;
             }
             error => {
@@ -253,7 +257,7 @@ impl World {
             }
         }
         for id in self.ids() {
-            let installed = self.mesh.installed(id);
+            let installed = self.mesh.install_count(id);
             let machine = self.machines.get_mut(&id).expect("the machine exists");
             self.observer.poll(machine, installed);
             if self.machine(id).replica().is_some()
@@ -263,7 +267,8 @@ impl World {
             }
         }
         self.operator.poll(&mesh).await;
-        let due: Vec<_> = self.starts.iter().filter(|(_, at)| **at <= Instant::now()).collect();
+        let due: Vec<_> =
+            self.scheduled_starts.iter().filter(|(_, at)| **at <= Instant::now()).collect();
         for id in due.into_iter().map(|(id, _)| *id).collect::<Vec<_>>() {
             self.start(id).await;
         }
@@ -274,54 +279,54 @@ impl World {
     fn track_clock_skew(&mut self) {
         let far = self.machines.values().filter(|machine| machine.clock.is_far_ahead());
         let now = Instant::now();
-        self.ahead.extend(far.map(|machine| (machine.id, now)));
-        self.ahead.retain(|_, at| at.elapsed() < CLOCK_READING_LIFETIME);
-        self.clocks_skewed |= 2 * self.ahead.len() >= self.machines.len();
+        self.clock_ahead_at.extend(far.map(|machine| (machine.id, now)));
+        self.clock_ahead_at.retain(|_, at| at.elapsed() < CLOCK_READING_LIFETIME);
+        self.clocks_skewed |= 2 * self.clock_ahead_at.len() >= self.machines.len();
     }
 
     /// Stops a node that reported a fatal error, and records a violation if the error had no
     /// injected cause.
     fn handle_fatal(&mut self, id: u64, fatal: &Fatal) {
         if matches!(fatal, Fatal::DiskRolledBack { .. })
-            && self.rolled_back == Some(id)
-            && self.lose(id)
+            && self.rolled_back_machine == Some(id)
+            && self.lose_machine(id)
         {
             return;
         }
         let is_bug = match fatal {
-            Fatal::DiskRolledBack { .. } => self.rolled_back != Some(id),
+            Fatal::DiskRolledBack { .. } => self.rolled_back_machine != Some(id),
             Fatal::Diverged { .. }
-            | Fatal::Apply { .. }
+            | Fatal::ApplyFailed { .. }
             | Fatal::DiskLost { .. }
-            | Fatal::Task { .. }
+            | Fatal::TaskFailed { .. }
             | Fatal::OtherIdentityKeys { .. } => true,
             // An assertion in the consensus library failed, which ends its task without further
             // detail.
-            Fatal::Raft { reason } => reason.contains("the raft task has ended"),
-            Fatal::Disk { .. } | Fatal::Corrupt { .. } => false,
+            Fatal::RaftStopped { reason } => reason.contains("the raft task has ended"),
+            Fatal::DiskFailed { .. } | Fatal::Corrupt { .. } => false,
         };
         if is_bug {
             self.violations.push(Checker::Soundness.violation(format!("node {id}: {fatal}")));
         }
         let healthy = match fatal {
-            Fatal::Disk { .. } => !self.machine(id).hit_disk_fault(),
-            Fatal::Corrupt { .. } => self.corrupted != Some(id),
+            Fatal::DiskFailed { .. } => !self.machine(id).hit_disk_fault(),
+            Fatal::Corrupt { .. } => self.corrupted_machine != Some(id),
             _ => false,
         };
         if healthy {
             let message = format!("node {id} failed although its disk is healthy: {fatal}");
             self.violations.push(Checker::Endings.violation(message));
         }
-        let replaceable = self.corrupted == Some(id) && !self.operator.is_busy();
+        let replaceable = self.corrupted_machine == Some(id) && !self.operator.is_busy();
         if matches!(fatal, Fatal::Corrupt { .. }) && replaceable {
-            let _ = self.lose(id);
+            let _ = self.lose_machine(id);
             return;
         }
         let mesh = self.mesh.clone();
         // After a disk error, cut the power instead of only killing the process, so that the data
         // of a failed sync is really lost.
         match fatal {
-            Fatal::Disk { .. } => self.machine(id).power_cut(&mesh),
+            Fatal::DiskFailed { .. } => self.machine(id).power_cut(&mesh),
             _ => self.machine(id).kill(&mesh),
         };
         self.schedule_start(id, Duration::from_millis(300));
@@ -329,7 +334,7 @@ impl World {
 
     /// Schedules a machine to start after `pause`.
     pub fn schedule_start(&mut self, id: u64, pause: Duration) {
-        self.starts.insert(id, Instant::now() + pause);
+        self.scheduled_starts.insert(id, Instant::now() + pause);
     }
 
     /// Stops all nodes. Replicas and the mesh reference each other, so they would otherwise leak.
@@ -346,8 +351,8 @@ impl World {
         self.mesh.set_conditions(HEALTHY_NETWORK);
         self.mesh.clear_install_trap();
         for machine in self.machines.values() {
-            machine.clock.jump(0);
-            machine.clock.drift(0);
+            machine.clock.set_offset(0);
+            machine.clock.set_drift(0);
             machine.disk.set_capacity(None);
             machine.disk.set_read_only(false);
             // Cancel any pending sync failure.
@@ -366,6 +371,6 @@ impl World {
 const fn is_disk_fault(error: &StoreError) -> bool {
     matches!(
         error,
-        StoreError::SyncFailed { .. } | StoreError::Full { .. } | StoreError::ReadOnly { .. }
+        StoreError::SyncFailed { .. } | StoreError::DiskFull { .. } | StoreError::ReadOnly { .. }
     )
 }

@@ -14,7 +14,7 @@ pub struct Arguments {
     #[arg(long, default_value_t = 7, value_parser = clap::value_parser!(u32).range(1..=366))]
     days: u32,
     /// Facilities in the country
-    #[arg(long, default_value_t = 1_000, value_parser = facilities)]
+    #[arg(long, default_value_t = 1_000, value_parser = parse_facility_count)]
     facilities: u32,
     /// Patient volume relative to normal: 1000 is normal, 2000 is double.
     #[arg(long, default_value_t = 1_000, value_parser = clap::value_parser!(u32).range(1..=10_000))]
@@ -24,10 +24,10 @@ pub struct Arguments {
     seed: u64,
     /// A surge of patients in a state: STATE:TIMES:FIRST-LAST, e.g. OC:2.5:3-5 for days 3 to 5 in
     /// Oaxaca
-    #[arg(long, value_parser = surge)]
+    #[arg(long, value_parser = parse_surge)]
     surge: Vec<Surge>,
     /// A facility that closes on a day: CLUES:DAY
-    #[arg(long, value_parser = closure)]
+    #[arg(long, value_parser = parse_closure)]
     close: Vec<(String, u32)>,
     /// Directory for the report
     #[arg(long)]
@@ -50,21 +50,21 @@ pub fn run(arguments: &Arguments) -> ExitCode {
 
 /// Parses the number of facilities. The minimum ensures that every town gets a facility. The
 /// maximum is the largest serial number that fits in a CLUES (facility code).
-fn facilities(text: &str) -> Result<u32, String> {
+fn parse_facility_count(text: &str) -> Result<u32, String> {
     let valid =
         text.parse().ok().filter(|facilities| (200..=ESTABLISHMENTS_MAX).contains(facilities));
     valid.ok_or_else(|| format!("expected a number from 200 to {ESTABLISHMENTS_MAX}"))
 }
 
 /// Parses a surge.
-fn surge(text: &str) -> Result<Surge, String> {
+fn parse_surge(text: &str) -> Result<Surge, String> {
     let usage = "expected STATE:TIMES:FIRST-LAST, with the state's two letters, a factor of at \
          most 20, and days from 1, e.g. OC:2.5:3-5";
     let parts: Vec<&str> = text.split(':').collect();
     let [letters, times, days] = parts[..] else { return Err(usage.into()) };
     let state =
         state_of_letters(letters).ok_or_else(|| format!("unknown state {letters}: {usage}"))?;
-    let permille = permille(times).filter(|permille| *permille <= 20_000);
+    let permille = parse_permille(times).filter(|permille| *permille <= 20_000);
     let (first, last) = days.split_once('-').unwrap_or((days, days));
     let day = |text: &str| text.parse::<u32>().ok().and_then(|day| day.checked_sub(1));
     match (permille, day(first), day(last)) {
@@ -76,7 +76,7 @@ fn surge(text: &str) -> Result<Surge, String> {
 }
 
 /// Parses a number with at most three decimals into thousandths.
-fn permille(text: &str) -> Option<u32> {
+fn parse_permille(text: &str) -> Option<u32> {
     let (whole, part) = text.split_once('.').unwrap_or((text, ""));
     let fits = part.len() <= 3 && part.bytes().all(|byte| byte.is_ascii_digit());
     let part = fits.then(|| format!("{part:0<3}"))?;
@@ -84,7 +84,7 @@ fn permille(text: &str) -> Option<u32> {
 }
 
 /// Parses a closure.
-fn closure(text: &str) -> Result<(String, u32), String> {
+fn parse_closure(text: &str) -> Result<(String, u32), String> {
     let usage = "expected CLUES:DAY, with days from 1, e.g. MCIMB000123:3";
     let (clues, day) = text.split_once(':').ok_or(usage)?;
     let day = day.parse::<u32>().ok().and_then(|day| day.checked_sub(1)).ok_or(usage)?;
@@ -97,15 +97,15 @@ mod tests {
 
     #[test]
     fn surges_and_closures_are_parsed() {
-        let read = surge("OC:2.5:3-5").expect("sound");
+        let read = parse_surge("OC:2.5:3-5").expect("sound");
         assert_eq!(read, Surge { state: 20, permille: 2_500, first: 2, last: 4 });
-        assert_eq!(surge("AS:2:1").expect("sound").permille, 2_000);
+        assert_eq!(parse_surge("AS:2:1").expect("sound").permille, 2_000);
         for wrong in
             ["", "OC", "XX:2:1-2", "OC:-1:1-2", "OC:2:0-2", "OC:2:3-2", "OC:99:1-2", "OC:2.5555:1"]
         {
-            assert!(surge(wrong).is_err(), "{wrong}");
+            assert!(parse_surge(wrong).is_err(), "{wrong}");
         }
-        assert_eq!(closure("mcimb000123:3"), Ok((String::from("MCIMB000123"), 2)));
-        assert!(closure("MCIMB000123").is_err() && closure("MCIMB000123:0").is_err());
+        assert_eq!(parse_closure("mcimb000123:3"), Ok((String::from("MCIMB000123"), 2)));
+        assert!(parse_closure("MCIMB000123").is_err() && parse_closure("MCIMB000123:0").is_err());
     }
 }

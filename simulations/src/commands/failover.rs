@@ -68,21 +68,27 @@ pub fn run(arguments: &Arguments) -> ExitCode {
         };
         for stalls in [0, arguments.stalls] {
             let heading = format!("{heartbeat:6} ms {shortest:5}..{longest:<5} {stalls:6} ‰ |");
-            recovered &= row(&heading, arguments, election, stalls);
+            recovered &= measure_and_print_row(&heading, arguments, election, stalls);
         }
     }
     exit_code(recovered)
 }
 
-fn row(heading: &str, arguments: &Arguments, election: ElectionTiming, stalls: u32) -> bool {
-    let stall = Duration::from_millis(arguments.stall);
+fn measure_and_print_row(
+    heading: &str,
+    arguments: &Arguments,
+    election: ElectionTiming,
+    stall_permille: u32,
+) -> bool {
+    let stall_duration = Duration::from_millis(arguments.stall);
     let mut gaps = Vec::new();
     let (mut spurious, mut quiet) = (0, Duration::ZERO);
     for seed in arguments.from..arguments.from + arguments.losses {
-        let result = run_failover(FailoverConfig { seed, election, stalls, stall });
+        let result =
+            run_failover(FailoverConfig { seed, election, stall_permille, stall_duration });
         gaps.push(result.gap);
         spurious += result.spurious_elections;
-        quiet += result.quiet;
+        quiet += result.time_before_cut;
     }
     let unrecovered = gaps.iter().filter(|gap| gap.is_none()).count();
     let mut gaps: Vec<_> = gaps.into_iter().flatten().map(|gap| gap.as_millis()).collect();

@@ -40,7 +40,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
         eprintln!("unknown source mutant {name}; the mutants are:\n  {}", names.join("\n  "));
         return exit_code(false);
     };
-    let mut seeds = mutant.from..mutant.from + mutant.within;
+    let mut seeds = mutant.first_seed..mutant.first_seed + mutant.seed_limit;
     let violation = match &mutant.tier {
         Tier::Model => seeds.find_map(|seed| Some((seed, run_model_seed(seed - 1)?))),
         Tier::Cluster(checkers) => {
@@ -49,7 +49,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     };
     match &violation {
         Some((seed, violation)) => {
-            outln!("{} {}", seed - mutant.from + 1, violation.replace('\n', " "));
+            outln!("{} {}", seed - mutant.first_seed + 1, violation.replace('\n', " "));
         }
         None => outln!("nothing"),
     }

@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 #[derive(Clone, Copy, Debug, Default, clap::Args)]
 pub struct Limits {
     /// Start no more work after this time, such as 90s or 5m
-    #[arg(long = "for", value_name = "TIME", value_parser = duration)]
+    #[arg(long = "for", value_name = "TIME", value_parser = parse_duration)]
     lasting: Option<Duration>,
     /// Fail if fewer than this many seeds or mutants finished within the --for time
     #[arg(long, requires = "lasting", default_value_t = 1)]
@@ -48,7 +48,7 @@ impl Limits {
 impl Seeds {
     /// Calls `run_seed` for each seed starting at `from`, on all processors, until it returns false
     /// or a limit is reached. Returns the number of seeds run and whether that is enough.
-    pub fn each(&self, from: u64, run_seed: impl Fn(u64) -> bool + Sync) -> (u64, bool) {
+    pub fn run_each(&self, from: u64, run_seed: impl Fn(u64) -> bool + Sync) -> (u64, bool) {
         let Self { seeds, bounds } = self;
         let (started, next, stopped) = (Instant::now(), AtomicU64::new(0), AtomicBool::new(false));
         let count = if bounds.lasting.is_some() { u64::MAX } else { *seeds };
@@ -66,7 +66,7 @@ impl Seeds {
             }
         };
         thread::scope(|scope| {
-            for _ in 0..processors() {
+            for _ in 0..processor_count() {
                 scope.spawn(work);
             }
         });
@@ -76,12 +76,12 @@ impl Seeds {
 }
 
 /// Returns the number of available processors.
-pub fn processors() -> usize {
+pub fn processor_count() -> usize {
     thread::available_parallelism().map_or(1, usize::from)
 }
 
 /// Parses `90s`, `5m` or `1h`, from one second to one day.
-fn duration(text: &str) -> Result<Duration, String> {
+fn parse_duration(text: &str) -> Result<Duration, String> {
     let (number, unit) = text.split_at(text.trim_end_matches(char::is_alphabetic).len());
     let factor = match unit {
         "s" => 1,
@@ -97,18 +97,18 @@ fn duration(text: &str) -> Result<Duration, String> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Limits, Seeds, duration};
+    use super::{Limits, Seeds, parse_duration};
     use std::collections::BTreeSet;
     use std::sync::Mutex;
     use std::time::Duration;
 
     #[test]
     fn duration_needs_a_number_and_a_unit() {
-        let seconds = |text| duration(text).ok().map(|time| time.as_secs());
+        let seconds = |text| parse_duration(text).ok().map(|time| time.as_secs());
         let read = ["90s", "5m", "1h", "24h"].map(seconds);
         assert_eq!(read, [Some(90), Some(300), Some(3_600), Some(86_400)]);
         for wrong in ["", "5", "s", "0s", "-1s", "25h", "1d", "1 s", "99999999999999999999s"] {
-            assert!(duration(wrong).is_err(), "{wrong}");
+            assert!(parse_duration(wrong).is_err(), "{wrong}");
         }
     }
 
@@ -117,9 +117,9 @@ mod tests {
         let seen = Mutex::new(BTreeSet::new());
         let note = |seed| seen.lock().unwrap().insert(seed);
         let some = Seeds { seeds: 50, bounds: Limits::default() };
-        assert_eq!(some.each(7, note), (50, true));
+        assert_eq!(some.run_each(7, note), (50, true));
         assert_eq!(*seen.lock().unwrap(), (7..57).collect());
-        let (done, enough) = some.each(7, |seed| seed != 7);
+        let (done, enough) = some.run_each(7, |seed| seed != 7);
         assert!(done < 50 && enough, "{done}");
     }
 
@@ -127,7 +127,7 @@ mod tests {
     fn too_few_seeds_within_the_time_limit_fail() {
         let within = |least| {
             let bounds = Limits { lasting: Some(Duration::from_millis(20)), least };
-            Seeds { seeds: 1, bounds }.each(0, |_| true)
+            Seeds { seeds: 1, bounds }.run_each(0, |_| true)
         };
         let ((done, enough), (_, impossible)) = (within(2), within(u64::MAX));
         assert!(done > 1 && enough && !impossible, "{done}");

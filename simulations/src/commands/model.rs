@@ -34,7 +34,7 @@ pub struct Arguments {
 pub fn run(arguments: &Arguments) -> ExitCode {
     let started = Instant::now();
     let totals = Mutex::new((0, Coverage::default(), None));
-    let (seeds, enough) = arguments.seeds.each(arguments.from, |seed| {
+    let (seeds, enough) = arguments.seeds.run_each(arguments.from, |seed| {
         let report = model_test::run(seed, arguments.commands, None);
         let mut totals = totals.lock().unwrap_or_else(PoisonError::into_inner);
         let (commands, coverage, failure) = &mut *totals;
@@ -98,7 +98,7 @@ fn show(title: &str, scenario: &[crate::generate::Entry]) {
     let commands: Vec<_> = scenario
         .iter()
         .flat_map(|entry| entry.commands.iter().map(|command| (entry.moment, command)))
-        .filter(|(_, command)| **command != Command::unkeyed(Operation::Tick))
+        .filter(|(_, command)| **command != Command::without_request_id(Operation::Tick))
         .collect();
     for (moment, command) in commands.iter().skip(commands.len().saturating_sub(SHOWN_MAX)) {
         let line: String = format!("{command:?}").chars().take(COLUMNS_MAX).collect();

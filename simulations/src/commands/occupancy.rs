@@ -15,10 +15,10 @@ pub struct Arguments {
     #[arg(long)]
     data: PathBuf,
     /// The first day
-    #[arg(long, default_value = "2020-04-01", value_parser = date)]
+    #[arg(long, default_value = "2020-04-01", value_parser = parse_date)]
     from: LocalDate,
     /// The last day
-    #[arg(long, default_value = "2021-02-05", value_parser = date)]
+    #[arg(long, default_value = "2021-02-05", value_parser = parse_date)]
     until: LocalDate,
     /// The kind of beds
     #[arg(long, value_enum, default_value = "ventilator")]
@@ -48,6 +48,6 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     compare_and_report(scenario(&options), to)
 }
 
-fn date(text: &str) -> Result<LocalDate, String> {
+fn parse_date(text: &str) -> Result<LocalDate, String> {
     LocalDate::parse(text).map_err(|error| error.to_string())
 }

@@ -1,6 +1,6 @@
 //! `simulations replay`: reruns one seed.
 
-use super::run::{node_count, nodes};
+use super::run::{node_count, parse_node_count};
 use super::{exit_code, outln};
 use crate::cluster::{Mutant, RunConfig, run as live};
 use std::process::ExitCode;
@@ -12,7 +12,7 @@ pub struct Arguments {
     #[arg(long)]
     seed: u64,
     /// Number of nodes; 0 uses three, or five if the seed is a multiple of four, as `run` does
-    #[arg(long, default_value_t = 0, value_parser = nodes)]
+    #[arg(long, default_value_t = 0, value_parser = parse_node_count)]
     nodes: u64,
     /// Duration of fault injection, in simulated seconds
     #[arg(long, default_value_t = 20, value_parser = clap::value_parser!(u64).range(1..=3_600))]

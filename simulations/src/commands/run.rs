@@ -23,7 +23,7 @@ pub struct Arguments {
     #[arg(long, default_value_t = 1, value_parser = parse_seed)]
     from: u64,
     /// Number of nodes; 0 uses three, and five for every fourth seed
-    #[arg(long, default_value_t = 0, value_parser = nodes)]
+    #[arg(long, default_value_t = 0, value_parser = parse_node_count)]
     nodes: u64,
     /// Duration of fault injection, in simulated seconds
     #[arg(long, default_value_t = 20, value_parser = clap::value_parser!(u64).range(1..=3_600))]
@@ -42,7 +42,7 @@ struct Totals {
 }
 
 /// Parses `--nodes`. A cluster needs at least three to survive the loss of a machine.
-pub fn nodes(text: &str) -> Result<u64, String> {
+pub fn parse_node_count(text: &str) -> Result<u64, String> {
     match text.parse() {
         Ok(nodes @ (0 | 3..=7)) => Ok(nodes),
         _ => Err(String::from("expected 3 to 7, or 0 for the default")),
@@ -63,7 +63,7 @@ pub const fn node_count(seed: u64, requested: u64) -> u64 {
 pub fn run(arguments: &Arguments) -> ExitCode {
     let started = Instant::now();
     let totals = Mutex::new(Totals::default());
-    let (done, enough) = arguments.seeds.each(arguments.from, |seed| {
+    let (done, enough) = arguments.seeds.run_each(arguments.from, |seed| {
         let nodes = node_count(seed, arguments.nodes);
         let config =
             RunConfig { seed, nodes, seconds: arguments.seconds, mutant: None, show_trace: false };
@@ -131,7 +131,7 @@ impl Totals {
 
     /// Returns the expected activities and faults that never occurred.
     fn missing(&self) -> Vec<String> {
-        let activities = Activity::expected()
+        let activities = Activity::all_expected()
             .into_iter()
             .filter(|activity| !self.activities.contains_key(activity));
         let effective =

@@ -12,14 +12,14 @@ use ledger::operations::{BlockSlots, PublishAgenda, WithdrawAgenda};
 impl Agenda {
     /// Returns the start time of the last slot.
     pub(super) fn last_start(&self) -> Moment {
-        self.slot_start(u16::try_from(self.slots() - 1).unwrap_or(u16::MAX))
+        self.slot_start(u16::try_from(self.slot_count() - 1).unwrap_or(u16::MAX))
     }
 }
 
 impl Draft<'_> {
     pub fn publish_agenda(&mut self) -> Operation {
-        let service = self.service(|service| !service.profile.kind.is_bed());
-        let mut shape = self.shape();
+        let service = self.pick_service(|service| !service.profile.kind.is_bed());
+        let mut shape = self.random_shape();
         match self.rng.below(10) {
             0 | 1 => self.invalidate_shape(&mut shape),
             2 => self.start_in_past(&mut shape),
@@ -32,7 +32,7 @@ impl Draft<'_> {
     }
 
     /// Generates a few slots within the next hours.
-    pub fn shape(&mut self) -> AgendaShape {
+    pub fn random_shape(&mut self) -> AgendaShape {
         let step_seconds = self.rng.one_of([60, 300, 1_200]);
         let length_seconds = self.rng.one_of([step_seconds, step_seconds / 2, 5]);
         let columns = self.rng.between(1, 4) as u16;
@@ -78,7 +78,7 @@ impl Draft<'_> {
         }
     }
 
-    fn agenda(&mut self) -> AgendaId {
+    fn pick_agenda(&mut self) -> AgendaId {
         let existing: Vec<_> = self.model.agendas.keys().copied().collect();
         let use_unknown = self.rng.once_in(12);
         let next = AgendaId(self.model.next_agenda);
@@ -86,8 +86,8 @@ impl Draft<'_> {
     }
 
     pub fn block_slots(&mut self) -> Operation {
-        let agenda = self.agenda();
-        let slots = self.model.agendas.get(&agenda).map_or(1, |agenda| agenda.slots() as u32);
+        let agenda = self.pick_agenda();
+        let slots = self.model.agendas.get(&agenda).map_or(1, |agenda| agenda.slot_count() as u32);
         let first = self.rng.below(slots) as u16;
         let remaining = slots - u32::from(first);
         let count = match self.rng.below(8) {
@@ -101,6 +101,6 @@ impl Draft<'_> {
     }
 
     pub fn withdraw_agenda(&mut self) -> Operation {
-        Operation::WithdrawAgenda(WithdrawAgenda { agenda: self.agenda() })
+        Operation::WithdrawAgenda(WithdrawAgenda { agenda: self.pick_agenda() })
     }
 }

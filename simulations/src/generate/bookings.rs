@@ -4,7 +4,7 @@ use super::draft::{Draft, has_arrived, is_booked, is_held};
 use crate::model::Commitment;
 use ledger::Operation;
 use ledger::limits::{
-    ARRIVAL_SECONDS_MAX, CANDIDATES_MAX, HOLD_SECONDS_MAX, HOLD_SECONDS_MIN, ITEMS_MAX,
+    ARRIVAL_SECONDS_MAX, CANDIDATES_MAX, HOLD_ITEMS_MAX, HOLD_SECONDS_MAX, HOLD_SECONDS_MIN,
 };
 use ledger::model::{
     AddedField, CommitmentId, Ending, Feature, PersonId, Place, Revision, Status, Triage,
@@ -18,7 +18,7 @@ impl Draft<'_> {
     pub fn hold(&mut self) -> Operation {
         let items = match self.rng.below(50) {
             0 => 0,
-            1 => ITEMS_MAX + 1,
+            1 => HOLD_ITEMS_MAX + 1,
             2..8 => 2,
             8 => 3,
             _ => 1,
@@ -33,7 +33,7 @@ impl Draft<'_> {
             items,
             terms: self.terms(),
             arrival_seconds: self.arrival_seconds(),
-            person: self.person(),
+            person: self.optional_person(),
             overcapacity: over_capacity.then(|| self.reason()),
             triage: self.triage(),
             request_consent: self.rng.once_in(4),
@@ -54,12 +54,12 @@ impl Draft<'_> {
     fn candidates(&mut self) -> Vec<Place> {
         let count = match self.rng.below(60) {
             0 => 0,
-            1 => return vec![self.place(); CANDIDATES_MAX + 1],
+            1 => return vec![self.pick_place(); CANDIDATES_MAX + 1],
             2..20 => 2,
             20..24 => 4,
             _ => 1,
         };
-        (0..count).map(|_| self.place()).collect()
+        (0..count).map(|_| self.pick_place()).collect()
     }
 
     fn terms(&mut self) -> Terms {
@@ -85,58 +85,58 @@ impl Draft<'_> {
             + u32::from(self.rng.once_in(30)) * (ARRIVAL_SECONDS_MAX + 1)
     }
 
-    pub fn person(&mut self) -> Option<PersonId> {
+    pub fn optional_person(&mut self) -> Option<PersonId> {
         (!self.rng.once_in(5)).then(|| self.random_person())
     }
 
     /// Returns a commitment's fencing token, or occasionally a wrong one.
-    fn fencing(&mut self, commitment: CommitmentId) -> Revision {
+    fn fencing_token(&mut self, commitment: CommitmentId) -> Revision {
         let current = self.model.commitments.get(&commitment).map_or(0, |c| c.fencing.0);
         Revision(if self.rng.once_in(10) { current + 1 } else { current })
     }
 
     pub fn confirm(&mut self) -> Operation {
-        let commitment = self.commitment(is_held);
-        Operation::Confirm(Confirm { commitment, fencing: self.fencing(commitment) })
+        let commitment = self.pick_commitment(is_held);
+        Operation::Confirm(Confirm { commitment, fencing: self.fencing_token(commitment) })
     }
 
     pub fn release(&mut self) -> Operation {
-        let commitment = self.commitment(is_held);
-        Operation::Release(Release { commitment, fencing: self.fencing(commitment) })
+        let commitment = self.pick_commitment(is_held);
+        Operation::Release(Release { commitment, fencing: self.fencing_token(commitment) })
     }
 
     pub fn extend(&mut self) -> Operation {
-        let commitment = self.commitment(is_held);
-        let (fencing, seconds) = (self.fencing(commitment), self.hold_seconds());
+        let commitment = self.pick_commitment(is_held);
+        let (fencing, seconds) = (self.fencing_token(commitment), self.hold_seconds());
         Operation::Extend(Extend { commitment, fencing, seconds })
     }
 
     pub fn cancel(&mut self) -> Operation {
-        Operation::Cancel(Cancel { commitment: self.commitment(is_booked) })
+        Operation::Cancel(Cancel { commitment: self.pick_commitment(is_booked) })
     }
 
     pub fn arrive(&mut self) -> Operation {
-        Operation::Arrive(Arrive { commitment: self.commitment(is_booked) })
+        Operation::Arrive(Arrive { commitment: self.pick_commitment(is_booked) })
     }
 
     pub fn discharge(&mut self) -> Operation {
         let in_bed = |place| matches!(place, Place::Bed(_));
-        let commitment = self.commitment(|c| has_arrived(c) && in_bed(c.place));
+        let commitment = self.pick_commitment(|c| has_arrived(c) && in_bed(c.place));
         Operation::Discharge(Discharge { commitment })
     }
 
     pub fn fulfil(&mut self) -> Operation {
         let in_slot = |place| matches!(place, Place::Slot(_));
-        let commitment = self.commitment(|c| has_arrived(c) && in_slot(c.place));
+        let commitment = self.pick_commitment(|c| has_arrived(c) && in_slot(c.place));
         Operation::Fulfil(Fulfil { commitment })
     }
 
     pub fn no_show(&mut self) -> Operation {
-        Operation::NoShow(NoShow { commitment: self.commitment(is_booked) })
+        Operation::NoShow(NoShow { commitment: self.pick_commitment(is_booked) })
     }
 
     pub fn transfer(&mut self) -> Operation {
-        let commitment = self.commitment(|c| is_booked(c) || has_arrived(c));
+        let commitment = self.pick_commitment(|c| is_booked(c) || has_arrived(c));
         let mut candidates = self.candidates();
         let from = self.model.commitments.get(&commitment).map(|c| c.place);
         if let (Some(from), true) = (from, self.rng.once_in(4)) {
@@ -158,7 +158,7 @@ impl Draft<'_> {
         let undoes = self.rng.once_in(if can_undo { 3 } else { 40 });
         let ended = if undoes { Some(Ending::Cancelled) } else { self.rng.one_of(endings) };
         let status = ended.map_or(Status::Arrived, Status::Ended);
-        let commitment = self.commitment(|c| c.status == status);
+        let commitment = self.pick_commitment(|c| c.status == status);
         Operation::Correct(Correct { commitment, ended, reason: self.reason() })
     }
 
@@ -166,8 +166,8 @@ impl Draft<'_> {
     pub fn exchange(&mut self) -> Operation {
         let is_in_bed = |c: &Commitment| has_arrived(c) && matches!(c.place, Place::Bed(_));
         Operation::Exchange(Exchange {
-            one: self.commitment(is_in_bed),
-            other: self.commitment(is_in_bed),
+            one: self.pick_commitment(is_in_bed),
+            other: self.pick_commitment(is_in_bed),
         })
     }
 
@@ -183,7 +183,7 @@ impl Draft<'_> {
     }
 
     pub fn dispute(&mut self) -> Operation {
-        let commitment = self.commitment(|c| is_booked(c) || has_arrived(c));
+        let commitment = self.pick_commitment(|c| is_booked(c) || has_arrived(c));
         Operation::Dispute(Dispute { commitment, reason: self.reason() })
     }
 }

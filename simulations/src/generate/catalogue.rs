@@ -34,7 +34,7 @@ impl Draft<'_> {
         if first {
             let mut operations: Vec<Operation> = ["IMB", "IMS"].map(put_institution).into();
             operations.extend((0..4).map(|number| Operation::PutFacility(self.hospital(number))));
-            return operations.into_iter().map(Command::unkeyed).collect();
+            return operations.into_iter().map(Command::without_request_id).collect();
         }
         let services: Vec<_> =
             self.model.services.iter().map(|(id, s)| (*id, s.profile.kind)).collect();
@@ -42,11 +42,11 @@ impl Draft<'_> {
             if kind.is_bed() {
                 Operation::Report(Report { service, ..self.truthful_report(service) })
             } else {
-                let shape = self.shape();
+                let shape = self.random_shape();
                 Operation::PublishAgenda(PublishAgenda { service, shape })
             }
         });
-        operations.map(Command::unkeyed).collect()
+        operations.map(Command::without_request_id).collect()
     }
 
     fn hospital(&mut self, number: u32) -> PutFacility {
@@ -67,7 +67,7 @@ impl Draft<'_> {
 
     pub fn put_facility(&mut self) -> Operation {
         let mut operation = PutFacility::example(self.clues().as_str(), self.services());
-        operation.profile.institution = self.owner(operation.clues);
+        operation.profile.institution = self.owning_institution(operation.clues);
         match self.rng.below(16) {
             0..3 => operation.aliases.push(self.alias()),
             3 | 4 => {
@@ -92,8 +92,8 @@ impl Draft<'_> {
     }
 
     /// Returns a facility's current institution, or occasionally a different one.
-    fn owner(&mut self, clues: Clues) -> InstitutionCode {
-        let existing = self.model.directory.get(&clues);
+    fn owning_institution(&mut self, clues: Clues) -> InstitutionCode {
+        let existing = self.model.facility_by_clues.get(&clues);
         let existing = existing.map(|id| self.model.facilities[id].profile.institution);
         let another = self.rng.one_of(["IMB", "IMS"]);
         let changes = self.rng.once_in(8);
@@ -119,7 +119,7 @@ impl Draft<'_> {
 
     /// Generates a CLUES that may or may not be registered.
     fn clues(&mut self) -> Clues {
-        let existing = self.model.directory.len() as u32;
+        let existing = self.model.facility_by_clues.len() as u32;
         clues(self.rng.below(existing + existing / 2 + 3))
     }
 
@@ -131,27 +131,27 @@ impl Draft<'_> {
     }
 
     pub fn close_facility(&mut self) -> Operation {
-        Operation::CloseFacility(CloseFacility { facility: self.facility() })
+        Operation::CloseFacility(CloseFacility { facility: self.pick_facility() })
     }
 
     pub fn merge_facility(&mut self) -> Operation {
-        let (duplicate, into) = (self.facility(), self.facility());
+        let (duplicate, into) = (self.pick_facility(), self.pick_facility());
         Operation::MergeFacility(MergeFacility { duplicate, into })
     }
 
     pub fn close_service(&mut self) -> Operation {
-        Operation::CloseService(CloseService { service: self.service(|_| true) })
+        Operation::CloseService(CloseService { service: self.pick_service(|_| true) })
     }
 
     pub fn reopen_facility(&mut self) -> Operation {
-        Operation::ReopenFacility(ReopenFacility { facility: self.facility() })
+        Operation::ReopenFacility(ReopenFacility { facility: self.pick_facility() })
     }
 
     /// Generates a reopening, usually of a closed service.
     pub fn reopen_service(&mut self) -> Operation {
         let services = self.model.services.iter().filter(|(_, service)| !service.open);
         let closed: Vec<_> = services.map(|(id, _)| *id).collect();
-        let any = self.service(|_| true);
+        let any = self.pick_service(|_| true);
         let service = self.rng.pick(&closed).filter(|_| !self.rng.once_in(3)).unwrap_or(any);
         Operation::ReopenService(ReopenService { service })
     }
@@ -162,7 +162,7 @@ impl Draft<'_> {
             1 => BEDS_PER_SERVICE_MAX + 1,
             _ => self.rng.between(1, 6),
         };
-        let service = self.service(|service| service.profile.kind.is_bed());
+        let service = self.pick_service(|service| service.profile.kind.is_bed());
         Operation::ConfirmCapacity(ConfirmCapacity { service, beds })
     }
 }

@@ -33,11 +33,11 @@ impl Draft<'_> {
             1 => self.now.plus_seconds(1),
             _ => self.now,
         };
-        Scope { purposes, institutions, from, until: self.until() }
+        Scope { purposes, institutions, from, until: self.consent_expiry() }
     }
 
     /// Generates a consent's expiry: soon, at the start of a visit, or much later.
-    fn until(&mut self) -> Moment {
+    fn consent_expiry(&mut self) -> Moment {
         let ahead = self.model.agendas.values().map(|agenda| agenda.shape.start);
         let ahead: Vec<_> = ahead.filter(|start| *start > self.now).collect();
         match self.rng.below(16) {
@@ -66,7 +66,7 @@ impl Draft<'_> {
 
     /// Picks a consent: usually one that matches `filter`, sometimes any consent, and an unused ID
     /// if there is none to pick.
-    fn consent(&mut self, filter: fn(&Consent) -> bool) -> ConsentId {
+    fn pick_consent(&mut self, filter: fn(&Consent) -> bool) -> ConsentId {
         let any = self.rng.once_in(4);
         let all = self.model.consents.iter().filter(|(_, consent)| any || filter(consent));
         let all: Vec<_> = all.map(|(id, _)| *id).collect();
@@ -74,18 +74,18 @@ impl Draft<'_> {
     }
 
     pub fn countersign_consent(&mut self) -> Operation {
-        let consent = self.consent(Consent::is_lone_statement);
+        let consent = self.pick_consent(Consent::is_lone_staff_statement);
         Operation::CountersignConsent(CountersignConsent { consent })
     }
 
     pub fn dispute_consent(&mut self) -> Operation {
-        let consent = self.consent(Consent::is_lone_statement);
+        let consent = self.pick_consent(Consent::is_lone_staff_statement);
         let bookings = self.rng.one_of([None, Some(Disposition::Keep), Some(Disposition::Release)]);
         Operation::DisputeConsent(DisputeConsent { consent, bookings })
     }
 
     pub fn close_consent_dispute(&mut self) -> Operation {
-        let consent = self.consent(Consent::has_open_dispute);
+        let consent = self.pick_consent(Consent::has_open_dispute);
         Operation::CloseConsentDispute(CloseConsentDispute { consent })
     }
 
@@ -103,7 +103,7 @@ impl Draft<'_> {
 
     /// Picks the ID of a legal basis: one that a commitment depends on, any from `existing`, or an
     /// unused one.
-    fn reference(&mut self, kind: BasisKind, existing: &[u64], next: u64) -> u64 {
+    fn pick_basis_id(&mut self, kind: BasisKind, existing: &[u64], next: u64) -> u64 {
         let live = self.model.commitments.values().filter(|c| c.status.is_live());
         let bases = live.filter_map(|c| c.extras.basis.filter(|basis| basis.kind == kind));
         let in_use: Vec<_> = bases.map(|basis| basis.reference).collect();
@@ -120,7 +120,7 @@ impl Draft<'_> {
         let pick_any = self.rng.once_in(8);
         let active = consents.filter(|(_, c)| pick_any || c.revoked == Moment::ZERO);
         let active: Vec<_> = active.map(|(id, _)| id.0).collect();
-        let consent = self.reference(BasisKind::Consent, &active, self.model.next_consent);
+        let consent = self.pick_basis_id(BasisKind::Consent, &active, self.model.next_consent);
         let (channel, witness) = self.channel();
         let consent = ConsentId(consent);
         let bookings =
@@ -131,7 +131,8 @@ impl Draft<'_> {
     pub fn answer_request(&mut self) -> Operation {
         let pending: Vec<_> = self.model.consent_requests.keys().map(|id| id.0).collect();
         let next = self.model.next_consent_request;
-        let request = ConsentRequestId(self.reference(BasisKind::ConsentRequest, &pending, next));
+        let request =
+            ConsentRequestId(self.pick_basis_id(BasisKind::ConsentRequest, &pending, next));
         let through =
             self.model.consent_requests.get(&request).map_or(self.now, |pending| pending.through);
         let answer = match self.rng.below(8) {
@@ -151,14 +152,14 @@ impl Draft<'_> {
     }
 
     pub fn decide_booking(&mut self) -> Operation {
-        let commitment = self.commitment(|booking| booking.extras.decision_deadline.is_some());
+        let commitment = self.pick_commitment(|booking| booking.extras.decision_deadline.is_some());
         let disposition = self.rng.one_of([Disposition::Keep, Disposition::Release]);
         let (channel, witness) = self.channel();
         Operation::DecideBooking(DecideBooking { commitment, disposition, channel, witness })
     }
 
     pub fn review_booking(&mut self) -> Operation {
-        Operation::ReviewBooking(ReviewBooking { commitment: self.commitment(is_booked) })
+        Operation::ReviewBooking(ReviewBooking { commitment: self.pick_commitment(is_booked) })
     }
 
     pub fn enter_order(&mut self) -> Operation {
@@ -171,7 +172,7 @@ impl Draft<'_> {
         Operation::EnterOrder(EnterOrder { person, scope, issuer, case })
     }
 
-    fn order(&mut self, filter: impl Fn(&ledger::model::Order) -> bool) -> OrderId {
+    fn pick_order(&mut self, filter: impl Fn(&ledger::model::Order) -> bool) -> OrderId {
         let all = self.model.orders.iter();
         let pick_any = self.rng.once_in(4);
         let now = self.now;
@@ -187,12 +188,12 @@ impl Draft<'_> {
     }
 
     pub fn countersign_order(&mut self) -> Operation {
-        let order = self.order(|order| order.countersigned_by.is_none());
+        let order = self.pick_order(|order| order.countersigned_by.is_none());
         Operation::CountersignOrder(CountersignOrder { order })
     }
 
     pub fn end_order(&mut self) -> Operation {
-        Operation::EndOrder(EndOrder { order: self.order(|_| true) })
+        Operation::EndOrder(EndOrder { order: self.pick_order(|_| true) })
     }
 
     pub fn justify(&mut self) -> Operation {

@@ -22,14 +22,14 @@ impl Draft<'_> {
     }
 
     /// Picks a facility, occasionally one that does not exist.
-    pub fn facility(&mut self) -> FacilityId {
+    pub fn pick_facility(&mut self) -> FacilityId {
         let existing = self.model.facilities.len() as u32;
         FacilityId(if self.rng.once_in(20) { existing } else { self.rng.below(existing) })
     }
 
     /// Picks a service: usually an open one that matches `filter`, occasionally any service or an
     /// ID that does not exist.
-    pub fn service(&mut self, filter: impl Fn(&crate::model::Service) -> bool) -> ServiceId {
+    pub fn pick_service(&mut self, filter: impl Fn(&crate::model::Service) -> bool) -> ServiceId {
         let existing = self.model.services.len() as u32;
         if self.rng.once_in(40) {
             return ServiceId(existing);
@@ -44,14 +44,14 @@ impl Draft<'_> {
     }
 
     /// Picks a bed or a slot, usually one that may be free.
-    pub fn place(&mut self) -> Place {
+    pub fn pick_place(&mut self) -> Place {
         if self.rng.below(100) < 55 {
-            return Place::Bed(self.service(|service| service.profile.kind.is_bed()));
+            return Place::Bed(self.pick_service(|service| service.profile.kind.is_bed()));
         }
-        Place::Slot(self.slot())
+        Place::Slot(self.pick_slot())
     }
 
-    fn slot(&mut self) -> SlotId {
+    fn pick_slot(&mut self) -> SlotId {
         // Often pick a slot that starts exactly now, if there is one, to test that boundary.
         let starting = self.model.agendas.iter().find(|(_, agenda)| agenda.shape.start == self.now);
         if let Some((&agenda, _)) = starting.filter(|_| self.rng.once_in(2)) {
@@ -67,14 +67,14 @@ impl Draft<'_> {
             let agenda = ledger::model::AgendaId(self.model.next_agenda);
             return SlotId { agenda, index: 0 };
         };
-        let slots = self.model.agendas[&agenda].slots() as u32;
+        let slots = self.model.agendas[&agenda].slot_count() as u32;
         let out_of_range = u32::from(self.rng.once_in(12));
         SlotId { agenda, index: self.rng.below(slots + out_of_range) as u16 }
     }
 
     /// Picks a commitment: usually one that matches `filter`, occasionally another commitment, one
     /// that the ledger has evicted, or an ID that does not exist.
-    pub fn commitment(&mut self, filter: impl Fn(&Commitment) -> bool) -> CommitmentId {
+    pub fn pick_commitment(&mut self, filter: impl Fn(&Commitment) -> bool) -> CommitmentId {
         let matching = |filter: &dyn Fn(&Commitment) -> bool| -> Vec<CommitmentId> {
             let existing = self.model.commitments.iter();
             existing.filter(|(_, c)| filter(c)).map(|(id, _)| *id).collect()
@@ -143,7 +143,7 @@ impl Draft<'_> {
             1..6 => patient,
             _ => None,
         };
-        let facility = self.rng.once_in(12).then(|| self.facility());
+        let facility = self.rng.once_in(12).then(|| self.pick_facility());
         let facility =
             self.requested_facility(operation).filter(|_| self.rng.once_in(2)).or(facility);
         let existing = facility.filter(|id| self.model.facilities.contains_key(id));
@@ -155,7 +155,7 @@ impl Draft<'_> {
     }
 
     /// Generates a command deadline: usually none, otherwise just before, at or just after now.
-    pub fn not_after(&mut self) -> Moment {
+    pub fn command_deadline(&mut self) -> Moment {
         let now = self.now.micros();
         match self.rng.below(40) {
             0 => Moment::from_micros(now - 1),

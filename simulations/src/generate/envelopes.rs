@@ -12,10 +12,11 @@ impl Draft<'_> {
     pub fn attach_envelope(&mut self) -> Operation {
         let allow_anonymous = self.rng.once_in(6);
         let commitment =
-            self.commitment(|c| is_booked(c) && (allow_anonymous || c.person.is_some()));
+            self.pick_commitment(|c| is_booked(c) && (allow_anonymous || c.person.is_some()));
         let bytes = vec![self.rng.below(256) as u8; self.rng.between(1, 40) as usize];
         let sealed = Sealed::new(&bytes).expect("the envelope's size is within limits");
-        let sealed_to = AddedField((!self.rng.once_in(4)).then(|| self.key_at(commitment)));
+        let sealed_to =
+            AddedField((!self.rng.once_in(4)).then(|| self.pick_facility_key(commitment)));
         Operation::AttachEnvelope(AttachEnvelope {
             commitment,
             hash: [bytes[0]; 32],
@@ -26,7 +27,7 @@ impl Draft<'_> {
 
     /// Picks the fingerprint of an envelope encryption key, usually of a key that the facility of
     /// booking `id` has published.
-    fn key_at(&mut self, id: CommitmentId) -> Fingerprint {
+    fn pick_facility_key(&mut self, id: CommitmentId) -> Fingerprint {
         let place = self.model.commitments.get(&id).map(|booking| booking.place);
         let service = place.and_then(|place| self.model.service_of(place));
         let service = service.and_then(|id| self.model.services.get(&id));
@@ -44,7 +45,7 @@ impl Draft<'_> {
     }
 
     pub fn publish_envelope_key(&mut self) -> Operation {
-        let (facility, fingerprint) = (self.facility(), self.fingerprint());
+        let (facility, fingerprint) = (self.pick_facility(), self.fingerprint());
         let (clues, public) = (clues(facility.0), [fingerprint.0[0]; 32]);
         Operation::PublishEnvelopeKey(PublishEnvelopeKey { facility, clues, public, fingerprint })
     }
@@ -58,7 +59,7 @@ impl Draft<'_> {
             self.model.envelopes.keys().filter(|id| live(id)).copied().collect();
         let any = self.rng.once_in(2);
         let enveloped = self.rng.pick(&enveloped).filter(|_| !any);
-        enveloped.unwrap_or_else(|| self.commitment(is_booked))
+        enveloped.unwrap_or_else(|| self.pick_commitment(is_booked))
     }
 
     pub fn release_envelope(&mut self) -> Operation {

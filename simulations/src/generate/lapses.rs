@@ -4,8 +4,8 @@
 
 use super::catalogue::{facility_profile, put_institution};
 use super::people::person_number;
-use super::policies::rule;
-use super::stress::{OWN_INSTITUTION, PATIENT, TELE, facility, hold_of, one_slot};
+use super::policies::permissive_rule;
+use super::stress::{OWN_INSTITUTION, PATIENT, TELECONSULTATION, facility, hold_of, one_slot};
 use super::{Entry, draft::Draft};
 use ledger::model::{
     AgendaId, Author, BasisKind, Channel, CommitmentId, Coverage, Day, Disposition,
@@ -32,7 +32,7 @@ impl Draft<'_> {
         let person = person_number(PATIENT);
         let put = PutFacility {
             profile: facility_profile(OWN_INSTITUTION),
-            ..facility(vec![PutService::new("tele", TELE)])
+            ..facility(vec![PutService::new("tele", TELECONSULTATION)])
         };
         let tele = self.next_service();
         let mut operations = vec![
@@ -43,7 +43,7 @@ impl Draft<'_> {
                 status: PersonStatus::Registered,
                 link: None,
             }),
-            feed(1, Day(Day::of(self.now).0 + 1)),
+            affiliation_feed(1, Day(Day::of(self.now).0 + 1)),
             self.consent_only_policy(),
         ];
         let first = CommitmentId(model.next_commitment);
@@ -69,10 +69,13 @@ impl Draft<'_> {
         };
         operations.push(Operation::DecideBooking(decide));
         if renewed {
-            operations.push(feed(2, Day::MAX));
+            operations.push(affiliation_feed(2, Day::MAX));
         }
         let due = self.now.plus_seconds(DECIDE_SECONDS.into());
-        let after = vec![Command::unkeyed(Operation::Tick), Command::unkeyed(review(1))];
+        let after = vec![
+            Command::without_request_id(Operation::Tick),
+            Command::without_request_id(review(1)),
+        ];
         vec![
             self.single_entry(operations.into_iter().map(with_author).collect()),
             Entry { moment: due, commands: after },
@@ -83,7 +86,7 @@ impl Draft<'_> {
     fn consent_only_policy(&mut self) -> Operation {
         let version = u32::try_from(self.model.policies.len()).unwrap_or(u32::MAX);
         let policy = Policy {
-            rules: vec![rule(BasisKind::Consent)],
+            rules: vec![permissive_rule(BasisKind::Consent)],
             unaffiliated: None,
             person_required: Moment::MAX,
             decide_seconds: DECIDE_SECONDS,
@@ -94,7 +97,7 @@ impl Draft<'_> {
     }
 }
 
-fn feed(sequence: u64, until: Day) -> Operation {
+fn affiliation_feed(sequence: u64, until: Day) -> Operation {
     let (person, link, coverage) = (person_number(PATIENT), None, Coverage::Active);
     let line = AffiliationLine { person, link, coverage, from: Day(0), until };
     let institution = InstitutionCode::parse(OWN_INSTITUTION).expect("the code has three letters");
@@ -108,5 +111,8 @@ fn with_author(operation: Operation) -> Command {
         Operation::DecideBooking(_) => Role::Citizen,
         _ => Role::Desk,
     };
-    Command { author: Some(Author { principal: 1, role }), ..Command::unkeyed(operation) }
+    Command {
+        author: Some(Author { principal: 1, role }),
+        ..Command::without_request_id(operation)
+    }
 }

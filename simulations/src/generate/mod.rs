@@ -1,7 +1,7 @@
 //! Generates commands from a seed. The country is small, so that requests compete for the same
 //! places, and the random weights are chosen to reach every outcome of every operation.
 //!
-//! Start at [`Generator::entry`]. The generator reads the model to know what exists. The caller
+//! Start at [`Generator::next_entry`]. The generator reads the model to know what exists. The caller
 //! records the entries, so that a scenario can be replayed without the generator.
 
 mod agendas;
@@ -43,10 +43,10 @@ pub const INCARNATION: u64 = 7;
 /// commands would rarely produce.
 const SCENE_EVERY: u32 = 16;
 /// Mean number of entries between two commands that advance a referral by a valid step.
-const STEP_EVERY: u32 = 4;
+const REFERRAL_STEP_EVERY: u32 = 4;
 
 /// Mean number of entries between two commands at a clinic with practitioners (see
-/// `Draft::practice`).
+/// `Draft::practitioner_entry`).
 const PRACTICE_EVERY: u32 = 5;
 
 /// One entry of the log.
@@ -91,20 +91,20 @@ const OPERATIONS: [(u32, GenerateFn); 82] = [
     (45, |draft| draft.publish_agenda()),
     (24, |draft| draft.block_slots()),
     (12, |draft| draft.withdraw_agenda()),
-    (30, |draft| draft.scheduling(Draft::put_schedule)),
-    (16, |draft| draft.scheduling(Draft::roll_schedule)),
-    (24, |draft| draft.scheduling(Draft::attend)),
-    (30, |draft| draft.scheduling(Draft::join_waiting)),
-    (12, |draft| draft.scheduling(Draft::leave_waiting)),
-    (24, |draft| draft.scheduling(Draft::offer_place)),
-    (24, |draft| draft.scheduling(Draft::book_series)),
-    (16, |draft| draft.scheduling(Draft::set_modality)),
-    (16, |draft| draft.scheduling(Draft::exchange_appointments)),
-    (24, |draft| draft.scheduling(Draft::book_in_session)),
-    (24, |draft| draft.scheduling(Draft::book_teleconsultation)),
-    (24, |draft| draft.scheduling(Draft::transfer_group)),
-    (10, |draft| draft.scheduling(Draft::cancel_series)),
-    (16, |draft| draft.scheduling(Draft::transfer_series)),
+    (30, |draft| draft.scheduling_operation(Draft::put_schedule)),
+    (16, |draft| draft.scheduling_operation(Draft::roll_schedule)),
+    (24, |draft| draft.scheduling_operation(Draft::attend)),
+    (30, |draft| draft.scheduling_operation(Draft::join_waiting)),
+    (12, |draft| draft.scheduling_operation(Draft::leave_waiting)),
+    (24, |draft| draft.scheduling_operation(Draft::offer_place)),
+    (24, |draft| draft.scheduling_operation(Draft::book_series)),
+    (16, |draft| draft.scheduling_operation(Draft::set_modality)),
+    (16, |draft| draft.scheduling_operation(Draft::exchange_appointments)),
+    (24, |draft| draft.scheduling_operation(Draft::book_in_session)),
+    (24, |draft| draft.scheduling_operation(Draft::book_teleconsultation)),
+    (24, |draft| draft.scheduling_operation(Draft::transfer_group)),
+    (10, |draft| draft.scheduling_operation(Draft::cancel_series)),
+    (16, |draft| draft.scheduling_operation(Draft::transfer_series)),
     (240, |draft| draft.hold()),
     (90, |draft| draft.confirm()),
     (60, |draft| draft.release()),
@@ -182,7 +182,7 @@ impl Generator {
     }
 
     /// Generates the next entry from the model's current state.
-    pub fn entry(&mut self, model: &Model) -> Entry {
+    pub fn next_entry(&mut self, model: &Model) -> Entry {
         self.entries += 1;
         if let Some(entry) = self.queue.pop_front() {
             return entry;
@@ -214,28 +214,28 @@ impl Generator {
         let mut draft = Draft { rng: &mut self.rng, model, now: moment };
         if model.level.supports(Feature::PractitionerResources) && draft.rng.once_in(PRACTICE_EVERY)
         {
-            return draft.practice();
+            return draft.practitioner_entry();
         }
-        if draft.rng.once_in(STEP_EVERY) {
+        if draft.rng.once_in(REFERRAL_STEP_EVERY) {
             return draft.referral_step();
         }
         let batch_size = if self.rng.once_in(8) { self.rng.between(2, 6) } else { 1 };
-        let commands = (0..batch_size).map(|_| self.command(model, moment)).collect();
+        let commands = (0..batch_size).map(|_| self.next_command(model, moment)).collect();
         Entry { moment, commands }
     }
 
-    fn command(&mut self, model: &Model, now: Moment) -> Command {
+    fn next_command(&mut self, model: &Model, now: Moment) -> Command {
         let mut draft = Draft { rng: &mut self.rng, model, now };
         if let Some(retry) = self.sender.retry(&mut draft) {
             return retry;
         }
         let (_, operation) =
-            OPERATIONS[draft.rng.weighted(OPERATIONS.iter().map(|(weight, _)| *weight))];
+            OPERATIONS[draft.rng.weighted_index(OPERATIONS.iter().map(|(weight, _)| *weight))];
         let operation = operation(&mut draft);
         let author = draft.author(&operation);
-        let not_after = draft.not_after();
+        let not_after = draft.command_deadline();
         let policy = None;
-        let request = self.sender.request(&mut draft);
+        let request = self.sender.next_request_id(&mut draft);
         let caller = draft.caller_context(&operation);
         let command = Command { request, not_after, author, caller, policy, operation };
         self.sender.remember(&command);

@@ -14,7 +14,7 @@ use ledger::model::{
 use ledger::operations::{EndLogins, PutCalendar, PutPolicy, RaiseLevel};
 
 /// A search radius that widens every minute.
-const REACH: SearchRadius = SearchRadius {
+const WIDENING_RADIUS: SearchRadius = SearchRadius {
     radius: ByTriage([0, 0, 3_600, 600, 600]),
     widen_after: ByTriage([60; 5]),
     growth: 4,
@@ -27,13 +27,17 @@ impl Draft<'_> {
         let replaces = (replaces > 0).then_some(PolicyVersion(replaces));
         let mut policy = self.policy();
         match self.rng.below(60) {
-            0 => policy.rules = vec![rule(BasisKind::Consent); RULES_MAX + 1],
-            1 => policy.rules.push(rule(BasisKind::Kept)),
-            2 => policy.rules.push(Rule { actions: Actions(0), ..rule(BasisKind::Consent) }),
-            3 => policy.rules.push(Rule { actions: Actions(16), ..rule(BasisKind::Consent) }),
-            4 => {
-                policy.rules.push(Rule { actions: Actions::ALL, ..rule(BasisKind::ConsentRequest) })
-            }
+            0 => policy.rules = vec![permissive_rule(BasisKind::Consent); RULES_MAX + 1],
+            1 => policy.rules.push(permissive_rule(BasisKind::Kept)),
+            2 => policy
+                .rules
+                .push(Rule { actions: Actions(0), ..permissive_rule(BasisKind::Consent) }),
+            3 => policy
+                .rules
+                .push(Rule { actions: Actions(16), ..permissive_rule(BasisKind::Consent) }),
+            4 => policy
+                .rules
+                .push(Rule { actions: Actions::ALL, ..permissive_rule(BasisKind::ConsentRequest) }),
             5 => policy.rules.push(Rule {
                 until: self.now,
                 from: self.now,
@@ -71,7 +75,7 @@ impl Draft<'_> {
 
     pub fn put_calendar(&mut self) -> Operation {
         let owner = match self.rng.once_in(2) {
-            true => CalendarOwner::AtService { service: self.service(|_| true) },
+            true => CalendarOwner::AtService { service: self.pick_service(|_| true) },
             false => CalendarOwner::OfPerson { person: self.random_person() },
         };
         let hash = self.rng.one_of([None, Some([1; 32]), Some([2; 32])]);
@@ -86,7 +90,7 @@ impl Draft<'_> {
             BasisKind::Emergency,
             BasisKind::ConsentRequest,
         ];
-        let mut rules: Vec<_> = kinds.map(|kind| self.rule(kind)).into();
+        let mut rules: Vec<_> = kinds.map(|kind| self.permissive_rule(kind)).into();
         if self.rng.once_in(3) {
             rules.reverse();
         }
@@ -137,7 +141,7 @@ impl Draft<'_> {
             triage_seconds: self.rng.one_of([60, 300]),
             return_seconds: self.rng.one_of([60, 900]),
             expire_seconds: self.rng.one_of([60, 120, 600]),
-            search_radius: AddedField(self.rng.once_in(2).then_some(REACH)),
+            search_radius: AddedField(self.rng.once_in(2).then_some(WIDENING_RADIUS)),
             overcapacity: AddedField(
                 self.rng.once_in(2).then(|| overcapacity_rule(RADIUS_SECONDS_MAX, "lleno")),
             ),
@@ -157,13 +161,13 @@ impl Draft<'_> {
             4 => ReferralTimes { expire_seconds: POLICY_SECONDS_MIN - 1, ..usual },
             5 => ReferralTimes { return_seconds: POLICY_SECONDS_MAX + 1, ..usual },
             6 => ReferralTimes {
-                search_radius: AddedField(Some(SearchRadius { growth: 1, ..REACH })),
+                search_radius: AddedField(Some(SearchRadius { growth: 1, ..WIDENING_RADIUS })),
                 ..usual
             },
             7 => {
                 let radius = ByTriage([RADIUS_SECONDS_MAX + 1; 5]);
                 ReferralTimes {
-                    search_radius: AddedField(Some(SearchRadius { radius, ..REACH })),
+                    search_radius: AddedField(Some(SearchRadius { radius, ..WIDENING_RADIUS })),
                     ..usual
                 }
             }
@@ -183,9 +187,12 @@ impl Draft<'_> {
     }
 
     /// Generates a rule that is usually in force, but may start soon, end soon, or omit an action.
-    fn rule(&mut self, kind: BasisKind) -> Rule {
-        let mut rule =
-            if kind == BasisKind::ConsentRequest { consent_request_rule() } else { rule(kind) };
+    fn permissive_rule(&mut self, kind: BasisKind) -> Rule {
+        let mut rule = if kind == BasisKind::ConsentRequest {
+            consent_request_rule()
+        } else {
+            permissive_rule(kind)
+        };
         let soon = self.now.plus_seconds(self.rng.one_of([1, 60, 600]));
         match self.rng.below(10) {
             0 | 1 => rule.from = soon,
@@ -201,7 +208,7 @@ impl Draft<'_> {
 }
 
 /// Returns a rule that accepts a legal basis for every action and purpose.
-pub(super) const fn rule(basis: BasisKind) -> Rule {
+pub(super) const fn permissive_rule(basis: BasisKind) -> Rule {
     Rule {
         basis,
         actions: Actions::ALL,
@@ -213,7 +220,7 @@ pub(super) const fn rule(basis: BasisKind) -> Rule {
 
 /// Returns the rule that allows a hold while the patient is asked for consent.
 pub(super) const fn consent_request_rule() -> Rule {
-    Rule { actions: Actions(Action::Hold as u8), ..rule(BasisKind::ConsentRequest) }
+    Rule { actions: Actions(Action::Hold as u8), ..permissive_rule(BasisKind::ConsentRequest) }
 }
 
 const fn cohort(born_from: u16, born_through: u16, opens: Moment) -> Cohort {

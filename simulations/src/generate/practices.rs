@@ -19,28 +19,28 @@ use std::sync::Arc;
 impl Draft<'_> {
     /// Generates a log entry with one random scheduling command, sent by an operator, usually for a
     /// service whose slots have practitioners.
-    pub fn practice(&mut self) -> Entry {
+    pub fn practitioner_entry(&mut self) -> Entry {
         let staffed = self.staffed_services();
         let service = self.rng.pick(&staffed).filter(|_| !self.rng.once_in(4));
-        let service = service.unwrap_or_else(|| self.clinic());
+        let service = service.unwrap_or_else(|| self.pick_clinic_service());
         let operation = match self.rng.below(24) {
             _ if staffed.len() < 2 && self.rng.once_in(3) => self.staffed_schedule(),
             0 | 1 => self.staffed_schedule(),
-            2..6 => self.visit(service, 1),
+            2..6 => self.book_visit(service, 1),
             19..23 => self.same_day_visit(),
-            6 => self.visit(service, 2),
+            6 => self.book_visit(service, 2),
             7 => self.regular_series(service),
             8 => self.cancel_series(),
             9 => self.transfer_series(),
             10 => self.transfer_group(),
             11 => {
-                let commitment = self.appointment(Status::Booked);
+                let commitment = self.pick_appointment(Status::Booked);
                 let candidates = self.upcoming_slots(service, 1);
                 Operation::Transfer(Transfer { commitment, candidates, arrival_seconds: 0 })
             }
-            12 => Operation::Cancel(Cancel { commitment: self.appointment(Status::Booked) }),
+            12 => Operation::Cancel(Cancel { commitment: self.pick_appointment(Status::Booked) }),
             13 => {
-                let commitment = self.appointment(Status::Ended(Ending::Cancelled));
+                let commitment = self.pick_appointment(Status::Ended(Ending::Cancelled));
                 let (ended, reason) = (Some(Ending::Cancelled), self.reason());
                 Operation::Correct(Correct { commitment, ended, reason })
             }
@@ -51,7 +51,7 @@ impl Draft<'_> {
             }
             16..19 => self.offer_place(),
             _ => {
-                let commitment = self.appointment(Status::Held);
+                let commitment = self.pick_appointment(Status::Held);
                 let existing = self.model.commitments.get(&commitment);
                 let fencing = existing.map_or(Revision::ZERO, |hold| hold.fencing);
                 Operation::Confirm(Confirm { commitment, fencing })
@@ -60,7 +60,7 @@ impl Draft<'_> {
         let author = Some(Author { principal: 0, role: Role::Operator });
         Entry {
             moment: self.now,
-            commands: vec![Command { author, ..Command::unkeyed(operation) }],
+            commands: vec![Command { author, ..Command::without_request_id(operation) }],
         }
     }
 
@@ -72,7 +72,7 @@ impl Draft<'_> {
         let commitment = self.series_visit();
         let own = self.model.commitments.get(&commitment).map(|visit| visit.place);
         let service = own.and_then(|place| self.model.service_of(place));
-        let service = service.unwrap_or_else(|| self.clinic());
+        let service = service.unwrap_or_else(|| self.pick_clinic_service());
         let place = self.upcoming_slots(service, 1)[0];
         Operation::TransferSeries(TransferSeries { commitment, place })
     }
@@ -110,8 +110,9 @@ impl Draft<'_> {
         let staffed = self.staffed_services();
         let facility = self.rng.pick(&staffed).map(|id| self.model.services[&id].facility);
         let facility = facility.filter(|_| !self.rng.once_in(3));
-        let service = self
-            .service(|item| item.ward.is_none() && facility.is_none_or(|id| id == item.facility));
+        let service = self.pick_service(|item| {
+            item.ward.is_none() && facility.is_none_or(|id| id == item.facility)
+        });
         let existing = self.model.services.get(&service).and_then(|item| item.timetable.as_ref());
         let version = existing.map_or(Revision::ZERO, |existing| existing.version);
         let day = |ahead: u64| Moment::from_seconds((self.now.seconds() / 86_400 + ahead) * 86_400);
@@ -151,11 +152,13 @@ impl Draft<'_> {
         });
         let places: Vec<_> = slots.iter().map(|(slot, _)| Place::Slot(*slot)).collect();
         let mut runs: Vec<_> = places.windows(count).collect();
-        let is_busy = |run: &&[Place]| self.model.is_busy(run[0], &[]);
+        let is_busy = |run: &&[Place]| self.model.is_practitioner_busy(run[0], &[]);
         if self.rng.once_in(3) && runs.iter().any(is_busy) {
             runs.retain(is_busy);
         }
-        self.rng.pick(&runs).map_or_else(|| (0..count).map(|_| self.place()).collect(), Vec::from)
+        self.rng
+            .pick(&runs)
+            .map_or_else(|| (0..count).map(|_| self.pick_place()).collect(), Vec::from)
     }
 
     /// Picks a patient, usually one who is already booked or waiting at the service.
@@ -171,7 +174,7 @@ impl Draft<'_> {
         item.unwrap_or_else(|| self.random_person())
     }
 
-    fn visit(&mut self, service: ServiceId, slots: usize) -> Operation {
+    fn book_visit(&mut self, service: ServiceId, slots: usize) -> Operation {
         let legs = self
             .upcoming_slots(service, slots)
             .into_iter()
@@ -179,7 +182,7 @@ impl Draft<'_> {
         let person = (!self.rng.once_in(4)).then(|| self.regular_patient(service));
         Operation::Hold(Hold {
             items: legs.collect(),
-            ..Hold::plain(Vec::new(), Terms::Book, person)
+            ..Hold::with_defaults(Vec::new(), Terms::Book, person)
         })
     }
 
@@ -194,7 +197,7 @@ impl Draft<'_> {
         let Some((slot, person)) = self.rng.pick(newest) else { return self.book_in_session() };
         let near = slot.index.saturating_sub(2)..slot.index + 3;
         let candidates = near.map(|index| Place::Slot(SlotId { index, ..slot })).collect();
-        Operation::Hold(Hold::plain(candidates, Terms::Book, Some(person)))
+        Operation::Hold(Hold::with_defaults(candidates, Terms::Book, Some(person)))
     }
 
     /// Returns the services that have upcoming slots with a practitioner.
@@ -218,11 +221,11 @@ impl Draft<'_> {
         })
     }
 
-    fn appointment(&mut self, status: Status) -> CommitmentId {
-        self.commitment(|item| item.status == status && matches!(item.place, Place::Slot(_)))
+    fn pick_appointment(&mut self, status: Status) -> CommitmentId {
+        self.pick_commitment(|item| item.status == status && matches!(item.place, Place::Slot(_)))
     }
 
     fn series_visit(&mut self) -> CommitmentId {
-        self.commitment(|item| item.status == Status::Booked && item.extras.series.0.is_some())
+        self.pick_commitment(|item| item.status == Status::Booked && item.extras.series.0.is_some())
     }
 }

@@ -23,7 +23,7 @@ use std::sync::Arc;
 impl Draft<'_> {
     pub fn set_intake(&mut self) -> Operation {
         let beds = BEDS_PER_SERVICE_MAX as u16;
-        let service = self.service(|service| service.profile.kind.is_bed());
+        let service = self.pick_service(|service| service.profile.kind.is_bed());
         let intake = Intake {
             sex: self.rng.one_of([Sex::Any, Sex::Any, Sex::Any, Sex::Female]),
             reserved: self.rng.one_of([0, 0, 0, 1, 2, beds, beds + 1]),
@@ -34,7 +34,7 @@ impl Draft<'_> {
 
     /// Picks a referral: usually one that matches `filter`, occasionally another referral, one that
     /// the ledger has evicted, or an ID that does not exist.
-    fn referral(&mut self, filter: impl Fn(&Referral) -> bool) -> ReferralId {
+    fn pick_referral(&mut self, filter: impl Fn(&Referral) -> bool) -> ReferralId {
         let next = self.model.next_referral;
         let existing = self.model.referrals.iter();
         let from: Vec<_> = match self.rng.below(30) {
@@ -48,13 +48,13 @@ impl Draft<'_> {
         self.rng.pick(&from).unwrap_or_else(|| ReferralId(any.into()))
     }
 
-    fn level(&mut self) -> Triage {
+    fn triage_level(&mut self) -> Triage {
         let levels = [Triage::Red, Triage::Orange, Triage::Yellow, Triage::Green, Triage::Blue];
         self.rng.one_of(levels)
     }
 
     fn suggestion(&mut self) -> Option<Suggestion> {
-        let triage = self.level();
+        let triage = self.triage_level();
         self.rng.once_in(3).then_some(Suggestion { triage, rules: 3, reasons: 5 })
     }
 
@@ -81,15 +81,15 @@ impl Draft<'_> {
     }
 
     pub fn request_referral(&mut self) -> Operation {
-        let triage = (!self.rng.once_in(3)).then(|| self.level());
+        let triage = (!self.rng.once_in(3)).then(|| self.triage_level());
         let urgent = triage.is_some_and(|triage| triage <= Triage::Orange);
         Operation::RequestReferral(RequestReferral {
-            origin: (!self.rng.once_in(3)).then(|| self.facility()),
+            origin: (!self.rng.once_in(3)).then(|| self.pick_facility()),
             person: (!self.rng.once_in(8)).then(|| self.random_person()),
             need: self.need(),
             triage,
             suggested: self.suggestion(),
-            known_at: AddedField(self.rng.once_in(4).then(|| self.facility())),
+            known_at: AddedField(self.rng.once_in(4).then(|| self.pick_facility())),
             initial_offering: InitialOffering(
                 self.rng.once_in(2).then(|| self.offering(urgent, &[])),
             ),
@@ -98,8 +98,8 @@ impl Draft<'_> {
 
     pub fn triage_referral(&mut self) -> Operation {
         let early = |r: &Referral| matches!(r.stage, Stage::Requested | Stage::Searching);
-        let referral = self.referral(early);
-        let triage = (!self.rng.once_in(4)).then(|| self.level());
+        let referral = self.pick_referral(early);
+        let triage = (!self.rng.once_in(4)).then(|| self.triage_level());
         Operation::TriageReferral(self.triage_of(referral, triage))
     }
 
@@ -112,7 +112,7 @@ impl Draft<'_> {
     }
 
     pub fn make_offers(&mut self) -> Operation {
-        let referral = self.referral(|referral| referral.stage == Stage::Searching);
+        let referral = self.pick_referral(|referral| referral.stage == Stage::Searching);
         self.offers_for(referral)
     }
 
@@ -138,7 +138,7 @@ impl Draft<'_> {
             2 | 3 => 0,
             _ => self.rng.between(1, 3),
         };
-        let mut candidates: Vec<_> = (0..count).map(|_| self.place()).collect();
+        let mut candidates: Vec<_> = (0..count).map(|_| self.pick_place()).collect();
         if let (Some(declined), true) = (self.rng.pick(declined), self.rng.once_in(6)) {
             candidates.insert(0, Place::Bed(declined));
         }
@@ -154,12 +154,12 @@ impl Draft<'_> {
             arrival_seconds: waits + too_long,
             widened: self.rng.once_in(6),
             overcapacity: self.rng.once_in(3).then(|| self.reason()),
-            decision: Arc::new(decision(rows.min(DECISION_ROWS_MAX + 1))),
+            decision: Arc::new(routing_decision(rows.min(DECISION_ROWS_MAX + 1))),
         }
     }
 
     pub fn answer_offer(&mut self) -> Operation {
-        let referral = self.referral(|referral| referral.stage == Stage::Offered);
+        let referral = self.pick_referral(|referral| referral.stage == Stage::Offered);
         self.answer_to(referral)
     }
 
@@ -183,7 +183,7 @@ impl Draft<'_> {
 
     pub fn advance_referral(&mut self) -> Operation {
         let in_progress = |r: &Referral| r.stage >= Stage::Accepted && r.stage <= Stage::Arrived;
-        let referral = self.referral(in_progress);
+        let referral = self.pick_referral(in_progress);
         self.advance(referral)
     }
 
@@ -203,7 +203,7 @@ impl Draft<'_> {
     }
 
     pub fn close_referral(&mut self) -> Operation {
-        let referral = self.referral(|referral| referral.stage.is_open());
+        let referral = self.pick_referral(|referral| referral.stage.is_open());
         let exits = [
             EarlyCloseReason::Withdrawn,
             EarlyCloseReason::Died,
@@ -214,19 +214,19 @@ impl Draft<'_> {
     }
 
     pub fn return_referral(&mut self) -> Operation {
-        let referral = self.referral(|referral| referral.stage == Stage::ReturnOwed);
-        self.return_of(referral)
+        let referral = self.pick_referral(|referral| referral.stage == Stage::ReturnOwed);
+        self.counter_referral_for(referral)
     }
 
-    fn return_of(&mut self, referral: ReferralId) -> Operation {
+    fn counter_referral_for(&mut self, referral: ReferralId) -> Operation {
         let existing = self.model.referrals.get(&referral);
         let origin = existing.and_then(|existing| existing.origin);
         let reasons = [ReturnReason::NotNeeded, ReturnReason::Died, ReturnReason::Other];
         let method = match self.rng.below(12) {
             0 | 1 => Return::Waived(self.rng.one_of(reasons)),
-            2 => Return::Visit { candidates: vec![self.place(); OFFER_CANDIDATES_MAX + 1] },
+            2 => Return::Visit { candidates: vec![self.pick_place(); OFFER_CANDIDATES_MAX + 1] },
             3 => Return::Visit { candidates: Vec::new() },
-            4 => Return::Visit { candidates: vec![self.place()] },
+            4 => Return::Visit { candidates: vec![self.pick_place()] },
             _ => Return::Visit { candidates: self.places_at(origin) },
         };
         Operation::ReturnReferral(ReturnReferral { referral, method })
@@ -236,7 +236,7 @@ impl Draft<'_> {
     fn places_at(&mut self, facility: Option<FacilityId>) -> Vec<Place> {
         let model = self.model;
         let here = |id: ServiceId| model.services.get(&id).map(|service| service.facility);
-        let all: Vec<_> = (0..20).map(|_| self.place()).collect();
+        let all: Vec<_> = (0..20).map(|_| self.pick_place()).collect();
         let filter = |place: &Place| model.service_of(*place).and_then(here) == facility;
         let blocked = |place: &Place| match place {
             Place::Slot(slot) => {
@@ -316,7 +316,7 @@ impl Draft<'_> {
             _ if self.rng.once_in(40) => (Role::Operator, self.close_referral()),
             // Some patients are triaged again while an offer is open.
             (Stage::Requested, _) | (Stage::Offered, 0) => {
-                let level = self.level();
+                let level = self.triage_level();
                 (Role::Desk, Operation::TriageReferral(self.triage_of(id, Some(level))))
             }
             (Stage::Searching, _) => (Role::Operator, self.offers_for(id)),
@@ -326,7 +326,7 @@ impl Draft<'_> {
             }
             (Stage::Arrived, 0 | 1) => (Role::Facility, self.advance(id)),
             (Stage::Arrived | Stage::Admitted, _) => (Role::Facility, done),
-            (Stage::ReturnOwed, _) => (Role::Desk, self.return_of(id)),
+            (Stage::ReturnOwed, _) => (Role::Desk, self.counter_referral_for(id)),
             (Stage::Returned, 0) => (Role::Facility, done),
             _ => (Role::Facility, Operation::Arrive(Arrive { commitment })),
         }
@@ -335,14 +335,15 @@ impl Draft<'_> {
     fn entry_as(&self, role: Role, operations: Vec<Operation>) -> Entry {
         let author = Some(Author { principal: 1, role });
         let commands = operations.into_iter();
-        let commands =
-            commands.map(|operation| Command { author, ..Command::unkeyed(operation) }).collect();
+        let commands = commands
+            .map(|operation| Command { author, ..Command::without_request_id(operation) })
+            .collect();
         Entry { moment: self.now, commands }
     }
 }
 
 /// Builds a routing decision with `rows` rows.
-pub(super) fn decision(rows: usize) -> Decision {
+pub(super) fn routing_decision(rows: usize) -> Decision {
     let row = RankedCandidate {
         service: ServiceId(0),
         metres: 1_000,

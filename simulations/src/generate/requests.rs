@@ -33,7 +33,7 @@ impl Sender {
             0 => retry.author = None,
             // Change only the deadline, which is ignored when a retry is compared with the original
             // command.
-            1 => retry.not_after = draft.not_after(),
+            1 => retry.not_after = draft.command_deadline(),
             2 => {
                 let other = draft.rng.below(self.sent_commands.len() as u32) as usize;
                 retry.operation = self.sent_commands[other].operation.clone();
@@ -59,7 +59,7 @@ impl Sender {
     }
 
     /// Generates the ID of a new command.
-    pub fn request(&mut self, draft: &mut Draft<'_>) -> RequestId {
+    pub fn next_request_id(&mut self, draft: &mut Draft<'_>) -> RequestId {
         let at_stream_limit = draft.model.requests.streams.len() >= STREAMS_MAX;
         if at_stream_limit && draft.rng.once_in(2) {
             return RequestId::Stream { stream: uuid(draft), sequence: 1 };
@@ -67,11 +67,11 @@ impl Sender {
         match draft.rng.below(100) {
             0..35 => RequestId::Natural,
             35..78 => RequestId::Unique(uuid(draft)),
-            _ => self.in_stream(draft),
+            _ => self.stream_request_id(draft),
         }
     }
 
-    fn in_stream(&mut self, draft: &mut Draft<'_>) -> RequestId {
+    fn stream_request_id(&mut self, draft: &mut Draft<'_>) -> RequestId {
         if self.streams.len() < ACTIVE_STREAMS_MAX || draft.rng.once_in(6) {
             if self.streams.len() == ACTIVE_STREAMS_MAX {
                 self.streams.remove(draft.rng.below(ACTIVE_STREAMS_MAX as u32) as usize);

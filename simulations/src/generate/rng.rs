@@ -46,7 +46,7 @@ impl SeededRng {
     }
 
     /// Picks an index with probability proportional to its weight.
-    pub fn weighted(&mut self, weights: impl Iterator<Item = u32> + Clone) -> usize {
+    pub fn weighted_index(&mut self, weights: impl Iterator<Item = u32> + Clone) -> usize {
         let mut remaining = self.below(weights.clone().sum());
         for (index, weight) in weights.enumerate() {
             if remaining < weight {

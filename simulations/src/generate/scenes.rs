@@ -3,7 +3,7 @@
 //! rarely combine these steps.
 
 use super::people::person_number;
-use super::policies::{consent_request_rule, rule};
+use super::policies::{consent_request_rule, permissive_rule};
 use super::{Entry, draft::Draft};
 use ledger::model::{
     AddedField, Author, BasisKind, Channel, CommitmentId, ConsentId, ConsentRequestId, Disposition,
@@ -22,7 +22,7 @@ struct Scene {
     person: PersonId,
     place: Place,
     /// A time a few seconds ahead, used as the expiry of a legal basis that ends too early.
-    soon: Moment,
+    early_expiry: Moment,
     hold: CommitmentId,
     consent: ConsentId,
     order: OrderId,
@@ -32,7 +32,7 @@ struct Scene {
     next_revision: u64,
     fencing: Revision,
     /// Whether an envelope was attached.
-    enveloped: bool,
+    has_envelope: bool,
     /// The timestamp of the next command.
     moment: Moment,
     entries: Vec<Entry>,
@@ -45,8 +45,8 @@ impl Draft<'_> {
         let model = self.model;
         let mut scene = Scene {
             person: person_number(model.people.len() as u64 + 1),
-            place: self.place(),
-            soon: self.now.plus_seconds(self.rng.one_of([2, 10, 20])),
+            place: self.pick_place(),
+            early_expiry: self.now.plus_seconds(self.rng.one_of([2, 10, 20])),
             hold: CommitmentId(model.next_commitment),
             consent: ConsentId(model.next_consent),
             order: OrderId(model.next_order),
@@ -54,7 +54,7 @@ impl Draft<'_> {
             policies: u32::try_from(model.policies.len()).unwrap_or(u32::MAX),
             next_revision: model.revision.0 + 1,
             fencing: Revision(0),
-            enveloped: false,
+            has_envelope: false,
             moment: self.now,
             entries: Vec::new(),
         };
@@ -76,12 +76,15 @@ impl Draft<'_> {
         let no_policy = self.model.policies.is_empty();
         let rules = match self.rng.below(6) {
             _ if no_policy && !self.rng.once_in(6) || self.rng.once_in(2) => None,
-            0 => Some(vec![rule(BasisKind::Consent), consent_request_rule()]),
-            1 => Some(vec![rule(BasisKind::JudicialOrder), consent_request_rule()]),
-            2 => Some(vec![rule(BasisKind::Emergency), rule(BasisKind::Consent)]),
+            0 => Some(vec![permissive_rule(BasisKind::Consent), consent_request_rule()]),
+            1 => Some(vec![permissive_rule(BasisKind::JudicialOrder), consent_request_rule()]),
+            2 => Some(vec![
+                permissive_rule(BasisKind::Emergency),
+                permissive_rule(BasisKind::Consent),
+            ]),
             _ => Some(vec![
-                rule(BasisKind::Consent),
-                rule(BasisKind::JudicialOrder),
+                permissive_rule(BasisKind::Consent),
+                permissive_rule(BasisKind::JudicialOrder),
                 consent_request_rule(),
             ]),
         };
@@ -97,7 +100,7 @@ impl Draft<'_> {
         }
         let mut scope = full_scope(self.now);
         if soon {
-            scope.until = scene.soon;
+            scope.until = scene.early_expiry;
         }
         match self.rng.below(5) {
             0 | 1 => scene.grant_consent(scope),
@@ -124,7 +127,9 @@ impl Draft<'_> {
         scene.fencing = Revision(scene.next_revision);
         let books = self.rng.once_in(2);
         let hold = Hold {
-            items: vec![HoldItem { candidates: vec![scene.place, self.place(), self.place()] }],
+            items: vec![HoldItem {
+                candidates: vec![scene.place, self.pick_place(), self.pick_place()],
+            }],
             terms: if books { Terms::Book } else { Terms::Hold { seconds: 300 } },
             arrival_seconds: 0,
             person: (!self.rng.once_in(10)).then_some(scene.person),
@@ -155,7 +160,7 @@ impl Draft<'_> {
             }
             12 | 13 => {
                 // Replace the consent with one that expires soon.
-                let until = scene.soon;
+                let until = scene.early_expiry;
                 scene.grant_consent(Scope { until, ..full_scope(self.now) });
                 scene.revoke_consent(None);
             }
@@ -165,11 +170,13 @@ impl Draft<'_> {
             ),
             4 | 5 => {
                 let kinds = [BasisKind::Consent, BasisKind::JudicialOrder, BasisKind::Emergency];
-                let rules = kinds.map(|kind| Rule { from: later, ..rule(kind) }).into();
+                let rules = kinds.map(|kind| Rule { from: later, ..permissive_rule(kind) }).into();
                 self.put_rules(scene, rules, Moment::MAX);
             }
-            6 => self.put_rules(scene, vec![rule(BasisKind::JudicialOrder)], Moment::MAX),
-            7 => self.put_rules(scene, vec![rule(BasisKind::Consent)], self.now),
+            6 => {
+                self.put_rules(scene, vec![permissive_rule(BasisKind::JudicialOrder)], Moment::MAX)
+            }
+            7 => self.put_rules(scene, vec![permissive_rule(BasisKind::Consent)], self.now),
             8 => scene.push_as(None, Operation::ErasePerson(ErasePerson { person: scene.person })),
             9 => {
                 let answer = if self.rng.once_in(2) {
@@ -188,14 +195,14 @@ impl Draft<'_> {
                 scene.push_as(Some(Role::Citizen), Operation::AnswerConsentRequest(answer));
             }
             10 => scene.countersign_order(),
-            _ => scene.wait(scene.soon),
+            _ => scene.wait(scene.early_expiry),
         }
     }
 
     /// Adds a follow-up operation on the commitment.
     fn follow_up(&mut self, scene: &mut Scene) {
         let (commitment, fencing, person) = (scene.hold, scene.fencing, scene.person);
-        if scene.enveloped && self.rng.once_in(2) {
+        if scene.has_envelope && self.rng.once_in(2) {
             let release = Operation::ReleaseEnvelope(ReleaseEnvelope { commitment });
             return scene.push_as(Some(Role::Facility), release);
         }
@@ -209,7 +216,7 @@ impl Draft<'_> {
             ),
             4 => scene.push_as(Some(Role::Facility), Operation::Arrive(Arrive { commitment })),
             5 => {
-                let candidates = vec![self.place(), self.place(), self.place()];
+                let candidates = vec![self.pick_place(), self.pick_place(), self.pick_place()];
                 let transfer = Transfer { commitment, candidates, arrival_seconds: 0 };
                 scene.push_as(Some(Role::Desk), Operation::Transfer(transfer));
             }
@@ -247,7 +254,8 @@ impl Scene {
     }
 
     fn push(&mut self, author: Option<Author>, operation: Operation) {
-        let (moment, command) = (self.moment, Command { author, ..Command::unkeyed(operation) });
+        let (moment, command) =
+            (self.moment, Command { author, ..Command::without_request_id(operation) });
         self.entries.push(Entry { moment, commands: vec![command] });
         self.next_revision += 1;
     }
@@ -273,7 +281,7 @@ impl Scene {
             sealed_to: AddedField(None),
         };
         self.push_as(Some(Role::Desk), Operation::AttachEnvelope(attach));
-        self.enveloped = true;
+        self.has_envelope = true;
     }
 
     fn enter_order(&mut self, scope: Scope) {

@@ -17,7 +17,7 @@ use std::sync::Arc;
 impl Draft<'_> {
     /// Generates a scheduling operation with `generate`, or occasionally raises the feature level
     /// to one that supports schedules.
-    pub fn scheduling(&mut self, generate: fn(&mut Self) -> Operation) -> Operation {
+    pub fn scheduling_operation(&mut self, generate: fn(&mut Self) -> Operation) -> Operation {
         if self.model.level < FeatureLevel::NEWEST && self.rng.once_in(60) {
             let levels =
                 [Feature::Schedules.level(), FeatureLevel::NEWEST].map(|item| item.0.into());
@@ -28,7 +28,7 @@ impl Draft<'_> {
     }
 
     pub fn put_schedule(&mut self) -> Operation {
-        let service = self.service(|service| service.ward.is_none());
+        let service = self.pick_service(|service| service.ward.is_none());
         let (version, horizon, mut shapes) = self.slot_layout(service);
         let mut sessions = self.sessions(&shapes);
         let practitioners = self.assign_practitioners(&mut shapes, &mut sessions);
@@ -49,7 +49,7 @@ impl Draft<'_> {
     }
 
     pub fn roll_schedule(&mut self) -> Operation {
-        let service = self.service(|service| service.timetable.is_some());
+        let service = self.pick_service(|service| service.timetable.is_some());
         let (version, horizon, mut shapes) = self.slot_layout(service);
         let mut sessions = self.sessions(&shapes);
         let practitioners = self.assign_practitioners(&mut shapes, &mut sessions);
@@ -64,7 +64,7 @@ impl Draft<'_> {
     }
 
     pub fn attend(&mut self) -> Operation {
-        let commitment = self.commitment(|item| {
+        let commitment = self.pick_commitment(|item| {
             item.status != Status::Held
                 && item.status.is_live()
                 && matches!(item.place, Place::Slot(_))
@@ -76,7 +76,7 @@ impl Draft<'_> {
         let (service, person) = if self.rng.once_in(4) {
             self.waiting_entry()
         } else {
-            (self.clinic(), self.random_person())
+            (self.pick_clinic_service(), self.random_person())
         };
         let latest =
             self.now.plus_seconds(self.rng.one_of([7_200, 7_300, 400_000, 1 << 26, 1 << 26]));
@@ -93,12 +93,12 @@ impl Draft<'_> {
         let mut slots = self.model.slots_of(service);
         slots.retain(|(_, slot)| slot.start > self.now.plus_seconds(6_000));
         let place =
-            self.rng.pick(&slots).map_or_else(|| self.place(), |(slot, _)| Place::Slot(slot));
+            self.rng.pick(&slots).map_or_else(|| self.pick_place(), |(slot, _)| Place::Slot(slot));
         Operation::OfferPlace(OfferPlace { place, person })
     }
 
     pub fn book_series(&mut self) -> Operation {
-        let service = self.clinic();
+        let service = self.pick_clinic_service();
         let mut slots = self.model.slots_of(service);
         slots.retain(|(_, slot)| slot.end > self.now);
         let visits = 0..self.rng.below(5);
@@ -113,7 +113,7 @@ impl Draft<'_> {
     }
 
     pub fn set_modality(&mut self) -> Operation {
-        let commitment = self.commitment(|item| {
+        let commitment = self.pick_commitment(|item| {
             item.status == Status::Booked && matches!(item.place, Place::Slot(_))
         });
         Operation::SetModality(SetModality { commitment, modality: self.rng.one_of(Modality::ALL) })
@@ -121,34 +121,36 @@ impl Draft<'_> {
 
     /// Generates an exchange, usually of two appointments of one service.
     pub fn exchange_appointments(&mut self) -> Operation {
-        let service = self.clinic();
+        let service = self.pick_clinic_service();
         let mut slots = self.model.slots_of(service);
         slots.retain(|(_, slot)| slot.end > self.now);
         let here = |place| slots.iter().any(|(slot, _)| Place::Slot(*slot) == place);
-        let [item, other] = [(); 2]
-            .map(|()| self.commitment(|item| item.status == Status::Booked && here(item.place)));
+        let [item, other] = [(); 2].map(|()| {
+            self.pick_commitment(|item| item.status == Status::Booked && here(item.place))
+        });
         Operation::Exchange(Exchange { one: item, other })
     }
 
     /// Generates a booking of one slot, which may have started.
     pub fn book_in_session(&mut self) -> Operation {
-        let service = self.clinic();
+        let service = self.pick_clinic_service();
         let slot = self.rng.pick(&self.model.slots_of(service));
-        let place = slot.map_or_else(|| self.place(), |(slot, _)| Place::Slot(slot));
-        Operation::Hold(Hold::plain(vec![place], Terms::Book, self.person()))
+        let place = slot.map_or_else(|| self.pick_place(), |(slot, _)| Place::Slot(slot));
+        Operation::Hold(Hold::with_defaults(vec![place], Terms::Book, self.optional_person()))
     }
 
     /// Generates a teleconsultation together with an overlapping slot of any service.
     pub fn book_teleconsultation(&mut self) -> Operation {
         let service =
-            self.service(|item| matches!(item.profile.kind, ServiceKind::Teleconsultation(_)));
+            self.pick_service(|item| matches!(item.profile.kind, ServiceKind::Teleconsultation(_)));
         let mut slots = self.model.slots_of(service);
         slots.retain(|(_, slot)| slot.start > self.now);
         let Some((first, hours)) = self.rng.pick(&slots) else { return self.book_in_session() };
         let all = self.model.services.keys().flat_map(|id| self.model.slots_of(*id));
         let overlapping = all.filter(|(_, slot)| slot.start < hours.end && hours.start < slot.end);
         let candidates = overlapping.map(|(slot, _)| Place::Slot(slot)).take(8).collect();
-        let mut hold = Hold::plain(vec![Place::Slot(first)], Terms::Book, self.person());
+        let mut hold =
+            Hold::with_defaults(vec![Place::Slot(first)], Terms::Book, self.optional_person());
         hold.items.push(HoldItem { candidates });
         Operation::Hold(hold)
     }
@@ -156,8 +158,8 @@ impl Draft<'_> {
     /// Generates a transfer of one booking, from a group of bookings made together, to other slots
     /// of its service.
     pub fn transfer_group(&mut self) -> Operation {
-        let commitment =
-            self.commitment(|item| item.status == Status::Booked && item.joint.count > 1);
+        let commitment = self
+            .pick_commitment(|item| item.status == Status::Booked && item.group_position.count > 1);
         let place = self.model.commitments.get(&commitment).map(|item| item.place);
         let Some(Place::Slot(slot)) = place else { return self.transfer() };
         let service = self.model.agendas.get(&slot.agenda).map(|agenda| agenda.service);
@@ -209,11 +211,11 @@ impl Draft<'_> {
     }
 
     /// Picks a service, usually one with upcoming slots.
-    pub(super) fn clinic(&mut self) -> ServiceId {
+    pub(super) fn pick_clinic_service(&mut self) -> ServiceId {
         let ahead = self.model.agendas.values().filter(|agenda| agenda.last_start() > self.now);
         let existing: Vec<_> = ahead.map(|agenda| agenda.service).collect();
         let item = self.rng.pick(&existing).filter(|_| !self.rng.once_in(3));
-        item.unwrap_or_else(|| self.service(|service| service.ward.is_none()))
+        item.unwrap_or_else(|| self.pick_service(|service| service.ward.is_none()))
     }
 
     /// Picks a service and a person, usually a person who is on that service's waiting list.
@@ -223,7 +225,7 @@ impl Draft<'_> {
             .flat_map(|(id, item)| item.waiting_list.iter().map(|waiter| (*id, waiter.person)))
             .collect();
         let item = self.rng.pick(&existing).filter(|_| !self.rng.once_in(8));
-        item.unwrap_or_else(|| (self.clinic(), self.random_person()))
+        item.unwrap_or_else(|| (self.pick_clinic_service(), self.random_person()))
     }
 
     /// Generates a slot layout: most of a service's existing slots, sometimes with a different
@@ -237,11 +239,11 @@ impl Draft<'_> {
         let next = self.now.plus_seconds(self.rng.one_of([0, 1, 600]));
         if self.rng.once_in(2) {
             let horizon = Horizon { until: Moment::MAX, next, offsets: Vec::new() };
-            return (Revision(version), horizon, self.weeks(service));
+            return (Revision(version), horizon, self.weekly_shapes(service));
         }
         let until = self.now.plus_seconds(self.rng.one_of([3_600, 86_400, 400_000]));
         let previous = self.model.slots_of(service).into_iter().map(|(_, slot)| slot);
-        let mut slots: Vec<_> = previous.chain(self.shape().openings()).collect();
+        let mut slots: Vec<_> = previous.chain(self.random_shape().planned_slots()).collect();
         slots.retain(|slot| self.now < slot.start && slot.start < until && !self.rng.once_in(4));
         slots.sort_unstable();
         slots.dedup_by(|next, item| next.start < item.end);
@@ -254,17 +256,17 @@ impl Draft<'_> {
         (
             Revision(version),
             Horizon { until, next, offsets: Vec::new() },
-            AgendaShape::from_openings(slots),
+            AgendaShape::from_planned_slots(slots),
         )
     }
 
     /// Generates weekly rows of slots. Takes up to two of the service's existing agenda shapes and
     /// one new shape, repeats each for a few weeks, and drops some rows at random.
-    fn weeks(&mut self, service: ServiceId) -> Vec<AgendaShape> {
+    fn weekly_shapes(&mut self, service: ServiceId) -> Vec<AgendaShape> {
         let previous = self.model.agendas.values().filter(|item| item.service == service);
         let previous = previous.map(|item| item.shape).filter(|shape| shape.columns < 9).take(2);
         let mut rows = Vec::new();
-        for shape in previous.chain([self.shape()]) {
+        for shape in previous.chain([self.random_shape()]) {
             let weeks = shape.rows.min(3) + self.rng.below(3) as u16;
             rows.extend(AgendaShape { row_seconds: WEEK_SECONDS, rows: weeks, ..shape }.each_row());
         }

@@ -6,8 +6,8 @@ use super::catalogue::{clues, facility_profile, put_institution};
 use super::people::person_number;
 use super::{Entry, draft::Draft};
 use ledger::limits::{
-    AGENDAS_PER_SERVICE_MAX, ENDED_RETENTION_SECONDS, EXPIRIES_PER_ENTRY_MAX, HOLD_SECONDS_MAX,
-    INSTITUTIONS_MAX, ITEMS_MAX, SERVICES_PER_FACILITY_MAX, STREAMS_MAX,
+    AGENDAS_PER_SERVICE_MAX, ENDED_RETENTION_SECONDS, EXPIRIES_PER_ENTRY_MAX, HOLD_ITEMS_MAX,
+    HOLD_SECONDS_MAX, INSTITUTIONS_MAX, SERVICES_PER_FACILITY_MAX, STREAMS_MAX,
 };
 use ledger::model::{
     AddedField, AgendaId, AgendaShape, Author, BedArea, BedCount, BedType, CommitmentId, Coverage,
@@ -24,12 +24,12 @@ use ledger::{Command, Operation};
 pub const STRESS_KINDS: u64 = 10;
 /// The kind of stress sequence (`seed % STRESS_KINDS`) that must run before any policy is
 /// installed.
-const BEFORE_POLICY: u64 = 9;
+const PRE_POLICY_KIND: u64 = 9;
 
-pub(super) const TELE: ServiceKind = ServiceKind::Teleconsultation(Specialty(3));
+pub(super) const TELECONSULTATION: ServiceKind = ServiceKind::Teleconsultation(Specialty(3));
 const BED: ServiceKind = ServiceKind::Bed(BedType::standard(BedArea::General));
 /// The number from which the CLUES of the stress sequences' own facility is built.
-const FIRST_CODE: u32 = 900_000;
+const FIRST_CLUES_NUMBER: u32 = 900_000;
 /// The code of an institution that covers only one test patient: the person numbered
 /// `person_number(PATIENT)`.
 pub(super) const OWN_INSTITUTION: &str = "ZZA";
@@ -37,7 +37,7 @@ pub(super) const PATIENT: u64 = 2_000_000;
 
 /// Returns the entry number at which a seed's stress sequence starts.
 pub(super) const fn stress_start(seed: u64) -> u64 {
-    if seed % STRESS_KINDS == BEFORE_POLICY { 3 } else { 40 }
+    if seed % STRESS_KINDS == PRE_POLICY_KIND { 3 } else { 40 }
 }
 
 impl Draft<'_> {
@@ -52,7 +52,7 @@ impl Draft<'_> {
             6 => vec![self.single_entry(self.overbook_slot())],
             7 => self.extend_to_limit(),
             8 => self.stress_people(),
-            BEFORE_POLICY => self.stress_referrals(),
+            PRE_POLICY_KIND => self.stress_referrals(),
             _ if (seed / STRESS_KINDS).is_multiple_of(2) => self.orphaned_envelope(),
             _ => self.coverage_lapse((seed / STRESS_KINDS / 2).is_multiple_of(2)),
         }
@@ -66,27 +66,34 @@ impl Draft<'_> {
     fn too_many_institutions(&self) -> Vec<Command> {
         let letter = |number: usize| char::from(b'A' + (number % 26) as u8);
         let codes = (0..INSTITUTIONS_MAX + 1).map(|n| format!("X{}{}", letter(n / 26), letter(n)));
-        codes.map(|code| Command::unkeyed(put_institution(&code))).collect()
+        codes.map(|code| Command::without_request_id(put_institution(&code))).collect()
     }
 
     /// Exceeds the limit on services per facility.
     fn too_many_services(&self) -> Vec<Command> {
         let codes = 0..SERVICES_PER_FACILITY_MAX;
-        let services =
-            codes.map(|number| PutService::new(&format!("tele-{number}"), TELE)).collect();
-        let one_more = vec![PutService::new("one-more", TELE)];
-        [services, one_more].map(|services| Command::unkeyed(self.facility_with(services))).into()
+        let services = codes
+            .map(|number| PutService::new(&format!("tele-{number}"), TELECONSULTATION))
+            .collect();
+        let one_more = vec![PutService::new("one-more", TELECONSULTATION)];
+        [services, one_more]
+            .map(|services| Command::without_request_id(self.facility_with(services)))
+            .into()
     }
 
     /// Exceeds the limit on agendas per service.
     fn too_many_agendas(&self) -> Vec<Command> {
         let tele = self.next_service();
-        let mut commands =
-            vec![Command::unkeyed(self.facility_with(vec![PutService::new("tele", TELE)]))];
+        let mut commands = vec![Command::without_request_id(
+            self.facility_with(vec![PutService::new("tele", TELECONSULTATION)]),
+        )];
         let slots = 0..=AGENDAS_PER_SERVICE_MAX as u64;
         commands.extend(slots.map(|number| {
             let shape = one_slot(self.now.plus_seconds(60 + 60 * number));
-            Command::unkeyed(Operation::PublishAgenda(PublishAgenda { service: tele, shape }))
+            Command::without_request_id(Operation::PublishAgenda(PublishAgenda {
+                service: tele,
+                shape,
+            }))
         }));
         commands
     }
@@ -98,7 +105,9 @@ impl Draft<'_> {
         let streams = 0..=STREAMS_MAX as u128;
         let ids = streams.map(|number| millis << 80 | 7 << 76 | 0b10 << 62 | number);
         let requests = ids.map(|stream| RequestId::Stream { stream, sequence: 1 });
-        requests.map(|request| Command { request, ..Command::unkeyed(Operation::Tick) }).collect()
+        requests
+            .map(|request| Command { request, ..Command::without_request_id(Operation::Tick) })
+            .collect()
     }
 
     /// Returns entries in which more holds expire at once than the ledger processes in one entry.
@@ -120,15 +129,16 @@ impl Draft<'_> {
             counted: AddedField(None),
         };
         let mut commands = vec![
-            Command::unkeyed(Operation::PutFacility(self.big_ward(available))),
-            Command::unkeyed(Operation::Report(report)),
+            Command::without_request_id(Operation::PutFacility(self.big_ward(available))),
+            Command::without_request_id(Operation::Report(report)),
         ];
         let hold = hold_of(&[Place::Bed(icu); 2], Terms::Hold { seconds: 60 });
-        commands.extend((0..holds).map(|_| Command::unkeyed(Operation::Hold(hold.clone()))));
+        commands
+            .extend((0..holds).map(|_| Command::without_request_id(Operation::Hold(hold.clone()))));
         let (first, revision) = (self.model.next_commitment, self.model.revision.0 + 3);
         let confirms = (0..holds as u64).step_by(7).map(|number| {
             let commitment = CommitmentId(first + 2 * number);
-            Command::unkeyed(Operation::Confirm(Confirm {
+            Command::without_request_id(Operation::Confirm(Confirm {
                 commitment,
                 fencing: Revision(revision + number),
             }))
@@ -141,35 +151,40 @@ impl Draft<'_> {
     /// would overflow.
     fn overbook_slot(&self) -> Vec<Command> {
         let tele = self.next_service();
-        let mut commands =
-            vec![Command::unkeyed(self.facility_with(vec![PutService::new("tele", TELE)]))];
+        let mut commands = vec![Command::without_request_id(
+            self.facility_with(vec![PutService::new("tele", TELECONSULTATION)]),
+        )];
         let shape = one_slot(self.now.plus_seconds(7_000));
-        commands.push(Command::unkeyed(Operation::PublishAgenda(PublishAgenda {
+        commands.push(Command::without_request_id(Operation::PublishAgenda(PublishAgenda {
             service: tele,
             shape,
         })));
         let slot = SlotId { agenda: AgendaId(self.model.next_agenda), index: 0 };
-        let mut hold = hold_of(&[Place::Slot(slot); ITEMS_MAX], Terms::Book);
+        let mut hold = hold_of(&[Place::Slot(slot); HOLD_ITEMS_MAX], Terms::Book);
         hold.overcapacity = Text::new("epidemia").ok();
         let author = Some(Author { principal: 1, role: Role::Desk });
-        let booking = Command { author, ..Command::unkeyed(Operation::Hold(hold)) };
-        commands.extend(vec![booking; usize::from(u8::MAX) / ITEMS_MAX + 1]);
+        let booking = Command { author, ..Command::without_request_id(Operation::Hold(hold)) };
+        commands.extend(vec![booking; usize::from(u8::MAX) / HOLD_ITEMS_MAX + 1]);
         commands
     }
 
     /// Holds two slots together, extends the hold to its maximum, and lets both expire.
     fn extend_to_limit(&self) -> Vec<Entry> {
         let tele = self.next_service();
-        let mut commands =
-            vec![Command::unkeyed(self.facility_with(vec![PutService::new("tele", TELE)]))];
+        let mut commands = vec![Command::without_request_id(
+            self.facility_with(vec![PutService::new("tele", TELECONSULTATION)]),
+        )];
         commands.extend([1, 6].map(|days| {
             let shape = one_slot(self.now.plus_seconds(days * 86_400));
-            Command::unkeyed(Operation::PublishAgenda(PublishAgenda { service: tele, shape }))
+            Command::without_request_id(Operation::PublishAgenda(PublishAgenda {
+                service: tele,
+                shape,
+            }))
         }));
         let agendas = [0, 1].map(|more| AgendaId(self.model.next_agenda + more));
         let places = agendas.map(|agenda| Place::Slot(SlotId { agenda, index: 0 }));
         let terms = Terms::Hold { seconds: HOLD_SECONDS_MAX / 2 };
-        commands.push(Command::unkeyed(Operation::Hold(hold_of(&places, terms))));
+        commands.push(Command::without_request_id(Operation::Hold(hold_of(&places, terms))));
         let commitment = CommitmentId(self.model.next_commitment);
         let mut entries = vec![self.single_entry(commands)];
         for (number, more) in [(0, 0), (1, 1), (2, 0)] {
@@ -178,10 +193,13 @@ impl Draft<'_> {
             let seconds = HOLD_SECONDS_MAX - elapsed + more;
             let extend = Operation::Extend(Extend { commitment, fencing, seconds });
             let moment = self.now.plus_seconds(u64::from(elapsed));
-            entries.push(Entry { moment, commands: vec![Command::unkeyed(extend)] });
+            entries.push(Entry { moment, commands: vec![Command::without_request_id(extend)] });
         }
         let last = self.now.plus_seconds(u64::from(HOLD_SECONDS_MAX));
-        entries.push(Entry { moment: last, commands: vec![Command::unkeyed(Operation::Tick)] });
+        entries.push(Entry {
+            moment: last,
+            commands: vec![Command::without_request_id(Operation::Tick)],
+        });
         entries
     }
 
@@ -199,7 +217,7 @@ impl Draft<'_> {
         };
         let institution = institution.expect("the code has three letters");
         let feed = FeedAffiliations { institution, sequence: 1, lines: vec![line] };
-        let put = facility(vec![PutService::new("tele", TELE)]);
+        let put = facility(vec![PutService::new("tele", TELECONSULTATION)]);
         let put = PutFacility { profile: facility_profile(OWN_INSTITUTION), ..put };
         let shape = one_slot(self.now.plus_seconds(7_000));
         let agenda = AgendaId(self.model.next_agenda);
@@ -227,12 +245,13 @@ impl Draft<'_> {
             Operation::WithdrawAgenda(WithdrawAgenda { agenda }),
         ];
         let author = Some(Author { principal: 1, role: Role::Desk });
-        let commands =
-            operations.map(|operation| Command { author, ..Command::unkeyed(operation) }).into();
+        let commands = operations
+            .map(|operation| Command { author, ..Command::without_request_id(operation) })
+            .into();
         let later = self.now.plus_seconds(ENDED_RETENTION_SECONDS + 1);
         vec![
             self.single_entry(commands),
-            Entry { moment: later, commands: vec![Command::unkeyed(Operation::Tick)] },
+            Entry { moment: later, commands: vec![Command::without_request_id(Operation::Tick)] },
         ]
     }
 
@@ -251,7 +270,7 @@ impl Draft<'_> {
 }
 
 pub(super) fn facility(services: Vec<PutService>) -> PutFacility {
-    PutFacility::example(clues(FIRST_CODE).as_str(), services)
+    PutFacility::example(clues(FIRST_CLUES_NUMBER).as_str(), services)
 }
 
 pub(super) fn hold_of(places: &[Place], terms: Terms) -> Hold {

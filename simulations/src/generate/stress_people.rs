@@ -3,7 +3,7 @@
 
 use super::catalogue::put_institution;
 use super::people::{link, person_number};
-use super::policies::{consent_request_rule, rule};
+use super::policies::{consent_request_rule, permissive_rule};
 use super::{Entry, draft::Draft};
 use ledger::limits::{
     COMMITMENTS_PER_BASIS_MAX, CONSENT_REQUESTS_PER_PERSON_MAX, CONSENTS_PER_PERSON_MAX,
@@ -29,7 +29,7 @@ const FIRST_LINK: u64 = 1_000_000;
 /// Number of beds in the ward that everyone books.
 const BEDS: u32 = 1_000;
 /// Number of affiliations of each of the two people merged in `many_institutions`.
-const INSTITUTIONS: (usize, usize) = (9, 8);
+const AFFILIATION_COUNTS: (usize, usize) = (9, 8);
 
 impl Draft<'_> {
     /// Returns the whole sequence as one entry, under a policy that allows consents, orders and
@@ -37,8 +37,8 @@ impl Draft<'_> {
     pub fn stress_people(&self) -> Vec<Entry> {
         let bed = ServiceId(self.model.services.len() as u32);
         let mut commands = vec![command_as(Role::Operator, self.permissive_policy())];
-        commands.extend(self.ward(bed).map(Command::unkeyed));
-        commands.extend(self.kinds_of_beds(bed));
+        commands.extend(self.set_up_ward(bed).map(Command::without_request_id));
+        commands.extend(self.add_bed_services(bed));
         let all = [
             self.many_consents(bed),
             self.many_commitments_on_one_consent(bed),
@@ -63,8 +63,8 @@ impl Draft<'_> {
             referral: ReferralTimes::standard().into(),
             source: Text::new("Acuerdo").unwrap_or_default(),
             rules: vec![
-                rule(BasisKind::Consent),
-                rule(BasisKind::JudicialOrder),
+                permissive_rule(BasisKind::Consent),
+                permissive_rule(BasisKind::JudicialOrder),
                 consent_request_rule(),
             ],
             unaffiliated: None,
@@ -82,7 +82,7 @@ impl Draft<'_> {
         Operation::PutPolicy(PutPolicy { replaces, policy })
     }
 
-    pub fn ward(&self, service: ServiceId) -> [Operation; 2] {
+    pub fn set_up_ward(&self, service: ServiceId) -> [Operation; 2] {
         let beds = BedCount { free: BEDS, open: BEDS, ..BedCount::default() };
         let put = self.big_ward(BEDS);
         let report = Report {
@@ -157,7 +157,7 @@ impl Draft<'_> {
 
     /// Adds one-bed services, each of a different bed area, to the facility of `ward`. Their number
     /// is one more than the limit on a person's open consent requests.
-    fn kinds_of_beds(&self, ward: ServiceId) -> Vec<Command> {
+    fn add_bed_services(&self, ward: ServiceId) -> Vec<Command> {
         let areas = BedArea::ALL.into_iter().zip(extra_bed_services(ward));
         let services = areas.map(|(area, service)| {
             let kind = ServiceKind::Bed(BedType::standard(area));
@@ -165,13 +165,16 @@ impl Draft<'_> {
         });
         let put = PutFacility { services: services.collect(), ..self.big_ward(BEDS) };
         let reports = extra_bed_services(ward).map(|service| {
-            let [_, report] = self.ward(service);
-            Command::unkeyed(report)
+            let [_, report] = self.set_up_ward(service);
+            Command::without_request_id(report)
         });
-        [Command::unkeyed(Operation::PutFacility(put))].into_iter().chain(reports).collect()
+        [Command::without_request_id(Operation::PutFacility(put))]
+            .into_iter()
+            .chain(reports)
+            .collect()
     }
 
-    /// Makes one person request each bed added by `kinds_of_beds`, which exceeds the limit on open
+    /// Makes one person request each bed added by `add_bed_services`, which exceeds the limit on open
     /// consent requests.
     fn many_consent_requests(ward: ServiceId) -> Vec<Command> {
         let ask = |bed| hold(person_number(FIRST_PERSON + 2), bed);
@@ -193,7 +196,7 @@ impl Draft<'_> {
     }
 }
 
-/// Returns the services of [`Draft::kinds_of_beds`], whose IDs follow the ward's.
+/// Returns the services of [`Draft::add_bed_services`], whose IDs follow the ward's.
 fn extra_bed_services(ward: ServiceId) -> impl Iterator<Item = ServiceId> {
     (1..=CONSENT_REQUESTS_PER_PERSON_MAX as u32 + 1).map(move |more| ServiceId(ward.0 + more))
 }
@@ -202,7 +205,7 @@ fn many_links() -> Vec<Command> {
     let mut commands = [4, 5].map(|index| register(index, PersonStatus::Registered)).to_vec();
     let link_command = |index: u64, which: u64| {
         let (person, link) = (person_number(FIRST_PERSON + index), link(FIRST_LINK + which));
-        Command::unkeyed(Operation::LinkPerson(LinkPerson { person, link }))
+        Command::without_request_id(Operation::LinkPerson(LinkPerson { person, link }))
     };
     commands.extend((0..=LINKS_PER_PERSON_MAX as u64).map(|which| link_command(4, which)));
     commands.extend([link_command(5, 1_000), merge(5, 4)]);
@@ -221,9 +224,9 @@ fn many_merges() -> Vec<Command> {
 /// Merges two people who together have more affiliations than one person may have.
 fn many_institutions() -> Vec<Command> {
     let mut commands = [7, 8].map(|index| register(index, PersonStatus::Registered)).to_vec();
-    for count in 0..INSTITUTIONS.0 + INSTITUTIONS.1 {
+    for count in 0..AFFILIATION_COUNTS.0 + AFFILIATION_COUNTS.1 {
         let code = format!("Y{}A", char::from(b'A' + count as u8));
-        let owner = if count < INSTITUTIONS.0 { 7 } else { 8 };
+        let owner = if count < AFFILIATION_COUNTS.0 { 7 } else { 8 };
         let line = AffiliationLine {
             person: person_number(FIRST_PERSON + owner),
             link: None,
@@ -233,25 +236,32 @@ fn many_institutions() -> Vec<Command> {
         };
         let institution = InstitutionCode::parse(&code).expect("the code has three letters");
         let feed = FeedAffiliations { institution, sequence: 1, lines: vec![line] };
-        commands.push(Command::unkeyed(put_institution(&code)));
-        commands.push(Command::unkeyed(Operation::FeedAffiliations(feed)));
+        commands.push(Command::without_request_id(put_institution(&code)));
+        commands.push(Command::without_request_id(Operation::FeedAffiliations(feed)));
     }
     commands.push(merge(7, 8));
     commands
 }
 
 fn command_as(role: Role, operation: Operation) -> Command {
-    Command { author: Some(Author { principal: 1, role }), ..Command::unkeyed(operation) }
+    Command {
+        author: Some(Author { principal: 1, role }),
+        ..Command::without_request_id(operation)
+    }
 }
 
 fn register(index: u64, status: PersonStatus) -> Command {
     let person = person_number(FIRST_PERSON + index);
-    Command::unkeyed(Operation::RegisterPerson(RegisterPerson { person, status, link: None }))
+    Command::without_request_id(Operation::RegisterPerson(RegisterPerson {
+        person,
+        status,
+        link: None,
+    }))
 }
 
 fn merge(duplicate: u64, into: u64) -> Command {
     let [duplicate, into] = [duplicate, into].map(|index| person_number(FIRST_PERSON + index));
-    Command::unkeyed(Operation::MergePersons(MergePersons { duplicate, into }))
+    Command::without_request_id(Operation::MergePersons(MergePersons { duplicate, into }))
 }
 
 /// Builds a hold that requests consent if there is no legal basis.

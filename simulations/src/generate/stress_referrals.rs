@@ -2,7 +2,7 @@
 //! per person, a person erased before any policy exists, and a referring facility that closes
 //! before the patient is referred back to it.
 
-use super::referrals::decision;
+use super::referrals::routing_decision;
 use super::{Entry, draft::Draft};
 use ledger::limits::URGENT_REFERRALS_PER_PERSON_MAX;
 use ledger::model::{
@@ -18,7 +18,7 @@ use ledger::{Command, Operation};
 use std::sync::Arc;
 
 /// The number of a person who is erased.
-const ERASED: u64 = 2_000_000;
+const ERASED_PERSON: u64 = 2_000_000;
 /// The number of a person who is referred repeatedly.
 const FREQUENT_PATIENT: u64 = 2_000_001;
 
@@ -33,10 +33,10 @@ impl Draft<'_> {
             [0, 1, 2, 3, 4].map(|n| ReferralId(first + n));
         let [visit, enveloped, last] =
             [0, 1, 2].map(|n| CommitmentId(self.model.next_commitment + n));
-        let person = super::people::person_number(ERASED);
+        let person = super::people::person_number(ERASED_PERSON);
         let status = PersonStatus::Registered;
         let mut commands: Vec<_> =
-            self.ward(bed).map(|operation| command_as(Role::Operator, operation)).into();
+            self.set_up_ward(bed).map(|operation| command_as(Role::Operator, operation)).into();
         commands.push(command_as(
             Role::Desk,
             Operation::RegisterPerson(RegisterPerson { person, status, link: None }),
@@ -46,7 +46,7 @@ impl Draft<'_> {
         commands.push(self.refer(None, origin));
         commands.push(offer(invited, OfferMode::Invited, place));
         commands.push(offer(returning, OfferMode::Notified, place));
-        commands.extend(stay(visit));
+        commands.extend(arrive_and_discharge(visit));
         commands.push(offer(booked, OfferMode::Notified, place));
         let sealed = Sealed::new(b"sealed").expect("the envelope's size is within limits");
         let attach = AttachEnvelope {
@@ -57,7 +57,7 @@ impl Draft<'_> {
         };
         commands.push(command_as(Role::Desk, Operation::AttachEnvelope(attach)));
         commands.push(offer(closed, OfferMode::Notified, place));
-        commands.extend(stay(last));
+        commands.extend(arrive_and_discharge(last));
         let frequent = super::people::person_number(FREQUENT_PATIENT);
         let many = 0..=URGENT_REFERRALS_PER_PERSON_MAX;
         commands.extend(many.map(|_| self.refer(Some(frequent), origin)));
@@ -67,7 +67,7 @@ impl Draft<'_> {
         commands.push(counter_refer(returning, place));
         let release = ReleaseEnvelope { commitment: enveloped };
         commands.push(command_as(Role::Facility, Operation::ReleaseEnvelope(release)));
-        commands.extend(stay(enveloped));
+        commands.extend(arrive_and_discharge(enveloped));
         commands.push(command_as(Role::Facility, Operation::AnswerOffer(accept)));
         commands.push(offer(searched, OfferMode::Held, place));
         commands.push(command_as(
@@ -115,14 +115,14 @@ fn offer(referral: ReferralId, mode: OfferMode, place: Place) -> Command {
             arrival_seconds: 0,
             widened: false,
             overcapacity: None,
-            decision: Arc::new(decision(1)),
+            decision: Arc::new(routing_decision(1)),
         },
     };
     command_as(Role::Operator, Operation::MakeOffers(offers))
 }
 
 /// Builds the commands for a patient's arrival and discharge.
-fn stay(commitment: CommitmentId) -> [Command; 2] {
+fn arrive_and_discharge(commitment: CommitmentId) -> [Command; 2] {
     let operations =
         [Operation::Arrive(Arrive { commitment }), Operation::Discharge(Discharge { commitment })];
     operations.map(|operation| command_as(Role::Facility, operation))
@@ -136,5 +136,8 @@ fn counter_refer(referral: ReferralId, place: Place) -> Command {
 }
 
 fn command_as(role: Role, operation: Operation) -> Command {
-    Command { author: Some(Author { principal: 1, role }), ..Command::unkeyed(operation) }
+    Command {
+        author: Some(Author { principal: 1, role }),
+        ..Command::without_request_id(operation)
+    }
 }

@@ -3,14 +3,14 @@
 use super::{INCARNATION, draft::Draft};
 use crate::model::Ward;
 use ledger::Operation;
-use ledger::limits::{BEDS_PER_SERVICE_MAX, COUNTED_SKEW_SECONDS, EXCEPTIONS_MAX};
+use ledger::limits::{BED_COUNT_SKEW_SECONDS, BEDS_PER_SERVICE_MAX, REPORT_EXCEPTIONS_MAX};
 use ledger::model::{AddedField, BedCount, Moment, Registered, ServiceId};
 use ledger::operations::{Acknowledge, CountBeds, Heartbeat, Report};
 
 impl Draft<'_> {
     pub fn heartbeat(&mut self) -> Operation {
         Operation::Heartbeat(Heartbeat {
-            facility: self.facility(),
+            facility: self.pick_facility(),
             incarnation: self.incarnation(),
         })
     }
@@ -19,7 +19,7 @@ impl Draft<'_> {
     /// whose bed the ward has not returned yet.
     pub fn acknowledge(&mut self) -> Operation {
         let waits = |ward: &Ward| !ward.awaiting_return().is_empty();
-        let service = self.service(|service| service.ward.as_ref().is_some_and(waits));
+        let service = self.pick_service(|service| service.ward.as_ref().is_some_and(waits));
         let ward = self.model.services.get(&service).and_then(|s| s.ward.clone());
         let waiting: Vec<_> = ward.iter().flat_map(Ward::awaiting_return).collect();
         let last = ward.map_or(0, |ward| ward.last_number);
@@ -30,7 +30,7 @@ impl Draft<'_> {
     }
 
     pub fn report(&mut self) -> Operation {
-        let service = self.service(|service| service.profile.kind.is_bed());
+        let service = self.pick_service(|service| service.profile.kind.is_bed());
         let mut report = self.truthful_report(service);
         report.incarnation = self.incarnation();
         let ward = self.model.services.get(&service).and_then(|s| s.ward.clone());
@@ -65,9 +65,9 @@ impl Draft<'_> {
     /// allowed clock skew.
     fn census_time(&mut self, service: ServiceId) -> Moment {
         let ward = self.model.services.get(&service).and_then(|s| s.ward.as_ref());
-        let last = ward.map_or(Moment::ZERO, |ward| ward.counted.unwrap_or(ward.reported_at));
+        let last = ward.map_or(Moment::ZERO, |ward| ward.counted_at.unwrap_or(ward.reported_at));
         let now = self.model.moment;
-        let skew = COUNTED_SKEW_SECONDS;
+        let skew = BED_COUNT_SKEW_SECONDS;
         let earlier = |at: Moment, seconds: u64| {
             Moment::from_micros(at.micros().saturating_sub(seconds * 1_000_000))
         };
@@ -84,7 +84,7 @@ impl Draft<'_> {
 
     /// Generates a manual bed count, or a confirmation that nothing has changed.
     pub fn count_beds(&mut self) -> Operation {
-        let service = self.service(|service| service.profile.kind.is_bed());
+        let service = self.pick_service(|service| service.profile.kind.is_bed());
         let mut report = self.truthful_report(service);
         if self.rng.once_in(10) {
             self.invalidate_report(&mut report);
@@ -160,7 +160,9 @@ impl Draft<'_> {
             3 => report.available = report.beds.open + 1,
             4 => report.exceptions.push(report.accounted_through + 1),
             5 => report.exceptions.push(0),
-            6 if report.accounted_through > 0 => report.exceptions = vec![1; EXCEPTIONS_MAX + 1],
+            6 if report.accounted_through > 0 => {
+                report.exceptions = vec![1; REPORT_EXCEPTIONS_MAX + 1]
+            }
             7 => report.sequence = u64::MAX,
             _ => report.accounted_through += 1_000,
         }

@@ -44,7 +44,7 @@ pub struct Model {
     pub revision: Revision,
     /// The revision of the last completed command. Unlike `revision`, it does not include the
     /// command being applied.
-    finished: Revision,
+    completed_revision: Revision,
     /// The cluster's incarnation.
     pub incarnation: u64,
     /// The feature level in force.
@@ -54,7 +54,7 @@ pub struct Model {
     /// Institutions by code.
     pub institutions: BTreeMap<InstitutionCode, Institution>,
     /// The facility for each CLUES, including aliases.
-    pub directory: BTreeMap<Clues, FacilityId>,
+    pub facility_by_clues: BTreeMap<Clues, FacilityId>,
     /// Facilities by ID.
     pub facilities: BTreeMap<FacilityId, Facility>,
     /// Services by ID.
@@ -68,7 +68,7 @@ pub struct Model {
     /// The next commitment ID.
     pub next_commitment: u64,
     /// The retained ended commitments, in the order they ended.
-    pub ended: Vec<CommitmentId>,
+    pub ended_commitments: Vec<CommitmentId>,
     /// Total number of commitments that have ended.
     pub ended_count: u64,
     /// Every person ever registered, by person number.
@@ -105,7 +105,7 @@ pub struct Model {
     /// The next referral ID.
     pub next_referral: u64,
     /// The time at which each author's tokens were revoked.
-    pub logins: BTreeMap<Author, Moment>,
+    pub logins_ended_at: BTreeMap<Author, Moment>,
     /// The shared calendar feeds.
     pub calendars: BTreeMap<CalendarOwner, Calendar>,
     /// The deduplication state of earlier requests.
@@ -143,7 +143,7 @@ impl Model {
         self.fire_timers(commands.len());
         let finish = |command| {
             let applied = self.apply_command(command);
-            self.finished = self.revision;
+            self.completed_revision = self.revision;
             applied
         };
         commands.iter().map(finish).collect()
@@ -269,13 +269,13 @@ impl Model {
             return Err(Rejection::RoleMissing);
         }
         for _ in 0..2 {
-            let oldest = self.logins.iter().map(|(author, at)| (*at, *author)).min();
+            let oldest = self.logins_ended_at.iter().map(|(author, at)| (*at, *author)).min();
             let Some((at, author)) = oldest else { break };
             if at.plus_seconds(REVOCATION_RETENTION_SECONDS) <= self.moment {
-                self.logins.remove(&author);
+                self.logins_ended_at.remove(&author);
             }
         }
-        self.logins.insert(target, self.moment);
+        self.logins_ended_at.insert(target, self.moment);
         Ok(Done::Plain)
     }
 

@@ -30,16 +30,18 @@ impl Model {
         }
         let wards = self.services.iter().filter(|(_, service)| service.ward.is_some());
         let slots = self.agendas.iter().map(|(id, agenda)| {
-            let indices = (0_u16..).take(usize::try_from(agenda.slots()).unwrap_or(usize::MAX));
+            let indices =
+                (0_u16..).take(usize::try_from(agenda.slot_count()).unwrap_or(usize::MAX));
             let free = indices.map(|index| {
                 let taken = taken.get(&SlotId { agenda: *id, index }).copied().unwrap_or_default();
-                let is_busy = self.is_busy(Place::Slot(SlotId { agenda: *id, index }), &[]);
-                if is_busy { 0 } else { self.free_of(agenda, index, taken) }
+                let is_busy =
+                    self.is_practitioner_busy(Place::Slot(SlotId { agenda: *id, index }), &[]);
+                if is_busy { 0 } else { self.free_in_slot(agenda, index, taken) }
             });
             (*id, free.collect())
         });
         FreePlaces {
-            beds: wards.map(|(id, _)| (*id, self.beds_at(*id))).collect(),
+            beds: wards.map(|(id, _)| (*id, self.free_beds_and_excess(*id))).collect(),
             slots: slots.collect(),
         }
     }
@@ -49,7 +51,7 @@ impl Model {
     /// reported beds beyond the confirmed number, minus live commitments that the report does not
     /// account for.
     #[must_use]
-    pub fn beds_at(&self, service: ServiceId) -> (u32, u32) {
+    pub fn free_beds_and_excess(&self, service: ServiceId) -> (u32, u32) {
         let Some(ward) = self.services.get(&service).and_then(|s| s.ward.as_ref()) else {
             return (0, 0);
         };
@@ -69,13 +71,13 @@ impl Model {
                 && c.status.is_live()
                 && !(c.overdue && self.has_mutant(ModelMutant::OverdueFreesBed))
         });
-        let unaccounted = live.filter(|c| !self.accounted(ward, c.number)).count() as u64;
+        let unaccounted = live.filter(|c| !self.is_accounted_for(ward, c.number)).count() as u64;
         let number = |count: u64| u32::try_from(count).unwrap_or(u32::MAX);
         let free = number(offered.saturating_sub(unaccounted));
         (free, number(unaccounted.saturating_sub(offered)))
     }
 
-    fn accounted(&self, ward: &Ward, number: u64) -> bool {
+    fn is_accounted_for(&self, ward: &Ward, number: u64) -> bool {
         match &ward.last_report {
             Some(reported) if self.has_mutant(ModelMutant::WatermarkOffByOne) => {
                 number < reported.accounted_through && !reported.exceptions.contains(&number)
@@ -87,7 +89,7 @@ impl Model {
         }
     }
 
-    fn free_of(&self, agenda: &Agenda, index: u16, taken: u64) -> u8 {
+    fn free_in_slot(&self, agenda: &Agenda, index: u16, taken: u64) -> u8 {
         let blocked =
             agenda.blocked.contains(&index) && !self.has_mutant(ModelMutant::BlockIgnored);
         if blocked || !agenda.has_slot(index) {
@@ -138,7 +140,7 @@ impl Model {
         in_command: usize,
         overcapacity: bool,
     ) -> Result<(), Rejection> {
-        let service = self.open_service(id)?;
+        let service = self.require_open_service(id)?;
         let ward = service.ward.as_ref().ok_or(Rejection::WrongKind)?;
         if !matches!(ward.registered, Registered::Confirmed(_)) {
             return Err(Rejection::CapacityUnconfirmed);
@@ -152,7 +154,7 @@ impl Model {
             return Err(Rejection::StaleFacility);
         }
         let at_limit = self.live_count_at(Place::Bed(id)) + in_command >= LIVE_PER_WARD_MAX;
-        let (free, _) = self.beds_at(id);
+        let (free, _) = self.free_beds_and_excess(id);
         let has_capacity = overcapacity || free as usize > in_command;
         if has_capacity && !at_limit { Ok(()) } else { Err(Rejection::Taken) }
     }
@@ -171,15 +173,16 @@ impl Model {
         let begins = agenda.slot_start(slot.index);
         let begun = begins < self.moment
             || begins == self.moment && !self.has_mutant(ModelMutant::BookableAtStart);
-        if begun && !self.may_be_late(agenda, slot.index, booker) {
+        if begun && !self.may_book_started_slot(agenda, slot.index, booker) {
             return Err(Rejection::SlotBegun);
         }
         if agenda.blocked.contains(&slot.index) && !self.has_mutant(ModelMutant::BlockIgnored) {
             return Err(Rejection::Blocked);
         }
         let taken = self.live_count_at(Place::Slot(slot));
-        let seen = agenda.served.iter().filter(|index| begun && **index == slot.index).count();
-        let free = self.free_of(agenda, slot.index, (taken + seen) as u64);
+        let seen =
+            agenda.fulfilled_slots.iter().filter(|index| begun && **index == slot.index).count();
+        let free = self.free_in_slot(agenda, slot.index, (taken + seen) as u64);
         let has_capacity = overcapacity || usize::from(free) > in_command;
         // The ledger counts a slot's commitments in one byte, so that limit applies even with
         // `overcapacity`.
@@ -191,7 +194,7 @@ impl Model {
         if !admitted {
             return Err(Rejection::OtherQuota);
         }
-        let is_busy = !overcapacity && self.is_busy(Place::Slot(slot), &[]);
+        let is_busy = !overcapacity && self.is_practitioner_busy(Place::Slot(slot), &[]);
         if is_busy { Err(Rejection::PractitionerBusy) } else { Ok(()) }
     }
 
@@ -263,7 +266,7 @@ impl Model {
     /// increased here. If the ward's last report does not account for the commitment, the
     /// commitment just stops being subtracted from that number. Otherwise the bed becomes free only
     /// when the ward next reports, or acknowledges that the bed is free.
-    pub(super) fn end(&mut self, id: CommitmentId, ending: Ending) {
+    pub(super) fn end_commitment(&mut self, id: CommitmentId, ending: Ending) {
         let now = self.moment;
         let Some(commitment) = self.commitments.get_mut(&id) else { return };
         let was = commitment.clone();
@@ -273,7 +276,7 @@ impl Model {
         let (place, number) = (commitment.place, commitment.number);
         if let Place::Bed(service) = place {
             let ward = self.services.get(&service).and_then(|service| service.ward.as_ref());
-            if ward.is_some_and(|ward| self.accounted(ward, number)) {
+            if ward.is_some_and(|ward| self.is_accounted_for(ward, number)) {
                 self.change_ward(service, |ward| {
                     ward.ended_since.insert(number);
                 });
@@ -282,9 +285,9 @@ impl Model {
         if let Place::Slot(slot) = place {
             self.count_visit(slot, ending, true);
         }
-        self.ended.push(id);
+        self.ended_commitments.push(id);
         self.ended_count += 1;
-        self.use_statement(was.extras.basis, ending);
+        self.mark_statement_used(was.extras.basis, ending);
         self.on_commitment_ended(id, &was, ending);
     }
 }

@@ -39,7 +39,7 @@ pub struct Service {
     /// Its intake rules.
     pub intake: Intake,
     /// Its record of unreliable behaviour, such as ignoring offers.
-    pub trust: Unreliability,
+    pub unreliability: Unreliability,
     /// Its ward, if it is a bed service.
     pub ward: Option<Ward>,
     /// Its schedule.
@@ -58,19 +58,19 @@ pub struct Ward {
     /// The last report.
     pub last_report: Option<WardReport>,
     /// The ward's claim to have more beds than the confirmed number, if it has reported more.
-    pub claim: Option<ExcessClaim>,
+    pub excess_claim: Option<ExcessClaim>,
     /// When the ward last sent a fresh report or a heartbeat. Closing the service resets it to zero
     /// until the ward reports again.
     pub reported_at: Moment,
     /// When the beds were last counted. `None` at feature levels that do not record this.
-    pub counted: Option<Moment>,
+    pub counted_at: Option<Moment>,
     /// The number of the newest commitment.
     pub last_number: u64,
     /// The number of the ward's newest commitment (`last_number`) at the last time that the ward
     /// had free beds.
     pub eased_through: u64,
     /// Number of patients whose arrival status contradicts the last report.
-    pub contradicted: u32,
+    pub contradiction_count: u32,
     /// The numbers of the commitments that the last report accounts for and that have ended since
     /// that report.
     pub ended_since: BTreeSet<u64>,
@@ -111,12 +111,12 @@ pub struct Agenda {
     /// The sessions that its slots belong to, with their quotas and the overbooking setting.
     pub sessions: Option<Sessions>,
     /// The slot index of each fulfilled visit, with one entry per visit.
-    pub served: Vec<u16>,
+    pub fulfilled_slots: Vec<u16>,
     /// Blocked slots that the schedule no longer has.
     pub dropped: BTreeSet<u16>,
     /// For a weekly agenda, the number of past weeks of slots that have been evicted. `None` for
     /// other agendas.
-    pub weeks_over: Option<u16>,
+    pub evicted_weeks: Option<u16>,
     /// The practitioner of each slot that has one.
     pub practitioners: BTreeMap<u16, u32>,
 }
@@ -131,7 +131,7 @@ pub struct Commitment {
     /// Its status.
     pub status: Status,
     /// Its position in the group that was granted together.
-    pub joint: GroupPosition,
+    pub group_position: GroupPosition,
     /// Whether the patient is overdue.
     pub overdue: bool,
     /// Its fencing token: the revision at which it was granted or last extended.
@@ -139,7 +139,7 @@ pub struct Commitment {
     /// Its deadline or, once it has ended, the time it ended.
     pub deadline: Moment,
     /// When it was granted.
-    pub granted: Moment,
+    pub granted_at: Moment,
     /// How long the bed waits for the patient once booked, in seconds.
     pub arrival_seconds: u32,
     /// The patient.
@@ -180,7 +180,7 @@ impl Commitment {
     /// own `id`.
     #[must_use]
     pub fn group(&self, id: CommitmentId) -> Vec<CommitmentId> {
-        let first = id.0 - u64::from(self.joint.index);
-        (0..u64::from(self.joint.count)).map(|index| CommitmentId(first + index)).collect()
+        let first = id.0 - u64::from(self.group_position.index);
+        (0..u64::from(self.group_position.count)).map(|index| CommitmentId(first + index)).collect()
     }
 }

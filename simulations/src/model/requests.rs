@@ -11,11 +11,11 @@ use std::collections::BTreeMap;
 
 /// Each log entry evicts up to this many expired requests from the deduplication cache, or up to
 /// twice the entry's number of commands if that is more.
-const EVICTED_MIN: usize = 64;
+const EVICTION_BUDGET_MIN: usize = 64;
 /// Minimum number of cached responses per stream.
 const WINDOW_MIN: u64 = 1_024;
 /// Resolution of a stream's last-use time, in seconds.
-const USE_SECONDS: u64 = 60;
+const LAST_USE_STEP_SECONDS: u64 = 60;
 
 /// A request and its cached response.
 #[derive(Clone, Debug)]
@@ -33,9 +33,9 @@ pub struct CachedRequest {
 #[derive(Clone, Debug)]
 pub struct Stream {
     /// The lowest sequence number that may still be retried.
-    pub first: u64,
-    /// When the stream was last used. Updated at most once per `USE_SECONDS`.
-    pub used: Moment,
+    pub first_sequence: u64,
+    /// When the stream was last used. Updated at most once per `LAST_USE_STEP_SECONDS`.
+    pub last_used_at: Moment,
     /// The cached responses, by sequence number.
     pub responses: BTreeMap<u64, CachedRequest>,
 }
@@ -44,7 +44,7 @@ pub struct Stream {
 #[derive(Clone, Debug, Default)]
 pub struct Requests {
     /// Individual requests, by ID.
-    pub unique: BTreeMap<u128, CachedRequest>,
+    pub by_id: BTreeMap<u128, CachedRequest>,
     /// IDs created before this time are rejected, in milliseconds since 1970.
     pub floor_millis: u64,
     /// Bulk streams by ID.
@@ -59,7 +59,7 @@ impl Model {
     pub(super) fn cached_response(&self, command: &Command) -> Result<Option<Applied>, Rejection> {
         let cached = match command.request {
             RequestId::Natural => return Ok(None),
-            RequestId::Unique(uuid) => self.requests.unique.get(&uuid),
+            RequestId::Unique(uuid) => self.requests.by_id.get(&uuid),
             RequestId::Stream { stream, sequence } => {
                 let stream = self.requests.streams.get(&stream);
                 stream.and_then(|stream| stream.responses.get(&sequence))
@@ -81,8 +81,8 @@ impl Model {
             RequestId::Natural => Ok(()),
             RequestId::Unique(uuid) => {
                 self.check_id_age(uuid, self.requests.floor_millis)?;
-                let oldest =
-                    self.window_millis() + u64::from(self.has_mutant(ModelMutant::WindowTooShort));
+                let oldest = self.window_start_millis()
+                    + u64::from(self.has_mutant(ModelMutant::WindowTooShort));
                 if uuid_millis(uuid) < oldest {
                     return Err(Rejection::RequestTooOld);
                 }
@@ -92,7 +92,7 @@ impl Model {
                 Err(Rejection::RequestMalformed)
             }
             RequestId::Stream { stream, sequence } => match self.requests.streams.get(&stream) {
-                Some(cached) if sequence < cached.first => Err(Rejection::RequestTooOld),
+                Some(cached) if sequence < cached.first_sequence => Err(Rejection::RequestTooOld),
                 Some(_) => Ok(()),
                 None if self.requests.is_full() && !self.has_idle_stream(REQUEST_AHEAD_SECONDS) => {
                     Err(Rejection::TooManyStreams)
@@ -116,7 +116,7 @@ impl Model {
     }
 
     /// Returns the start of the deduplication window, in milliseconds since 1970.
-    fn window_millis(&self) -> u64 {
+    fn window_start_millis(&self) -> u64 {
         (self.moment.micros() / 1_000).saturating_sub(REQUEST_RETENTION_SECONDS * 1_000)
     }
 
@@ -134,7 +134,7 @@ impl Model {
         match command.request {
             RequestId::Natural => {}
             RequestId::Unique(uuid) => {
-                self.requests.unique.insert(uuid, entry);
+                self.requests.by_id.insert(uuid, entry);
             }
             RequestId::Stream { stream, sequence } => {
                 self.cache_in_stream(stream, sequence, entry);
@@ -152,25 +152,25 @@ impl Model {
         if self.requests.is_full() && !self.requests.streams.contains_key(&stream) {
             self.requests.evict_stream();
         }
-        let blank = Stream { first: 0, used: now, responses: BTreeMap::new() };
+        let blank = Stream { first_sequence: 0, last_used_at: now, responses: BTreeMap::new() };
         let stream = self.requests.streams.entry(stream).or_insert(blank);
-        if now.seconds_since(stream.used) >= USE_SECONDS {
-            stream.used = now;
+        if now.seconds_since(stream.last_used_at) >= LAST_USE_STEP_SECONDS {
+            stream.last_used_at = now;
         }
         stream.responses.insert(sequence, entry);
         let slid = stream.responses.keys().copied().filter(|cached| *cached + window <= sequence);
         for old in slid.take(2).collect::<Vec<_>>() {
             stream.responses.remove(&old);
-            stream.first = old + 1;
+            stream.first_sequence = old + 1;
         }
     }
 
     /// Evicts expired requests, oldest first, and the least recently used stream if it has expired.
     pub(super) fn evict_requests(&mut self, commands: usize) {
-        let window = self.window_millis();
-        let old = self.requests.unique.keys().copied().take_while(|id| uuid_millis(*id) < window);
-        for uuid in old.take(EVICTED_MIN.max(2 * commands)).collect::<Vec<_>>() {
-            self.requests.unique.remove(&uuid);
+        let window = self.window_start_millis();
+        let old = self.requests.by_id.keys().copied().take_while(|id| uuid_millis(*id) < window);
+        for uuid in old.take(EVICTION_BUDGET_MIN.max(2 * commands)).collect::<Vec<_>>() {
+            self.requests.by_id.remove(&uuid);
             self.requests.floor_millis = self.requests.floor_millis.max(uuid_millis(uuid) + 1);
         }
         if self.has_idle_stream(REQUEST_RETENTION_SECONDS) {
@@ -181,8 +181,9 @@ impl Model {
     /// Returns whether some stream has been unused for longer than `seconds`.
     fn has_idle_stream(&self, seconds: u64) -> bool {
         let longest = self.requests.least_recently_used();
-        longest
-            .is_some_and(|id| self.moment.seconds_since(self.requests.streams[&id].used) > seconds)
+        longest.is_some_and(|id| {
+            self.moment.seconds_since(self.requests.streams[&id].last_used_at) > seconds
+        })
     }
 }
 
@@ -196,7 +197,7 @@ impl Requests {
     /// `stream_floor_millis` above its creation time anyway.
     fn least_recently_used(&self) -> Option<u128> {
         let streams = self.streams.iter().rev();
-        streams.min_by_key(|(_, stream)| stream.used).map(|(id, _)| *id)
+        streams.min_by_key(|(_, stream)| stream.last_used_at).map(|(id, _)| *id)
     }
 
     fn evict_stream(&mut self) {

@@ -3,7 +3,7 @@
 use super::{Model, ModelMutant};
 use ledger::limits::{
     CORRECTION_WINDOW_SECONDS, ENDED_COMMITMENTS_MAX, ENDED_RETENTION_SECONDS,
-    EXPIRIES_PER_ENTRY_MAX, ITEMS_MAX,
+    EXPIRIES_PER_ENTRY_MAX, HOLD_ITEMS_MAX,
 };
 use ledger::model::{
     AgendaId, CommitmentId, ConsentRequestId, Ending, JustificationId, Moment, Place, ReferralId,
@@ -28,8 +28,8 @@ impl Model {
     pub(super) fn fire_timers(&mut self, commands: usize) {
         for _ in 0..EXPIRIES_PER_ENTRY_MAX {
             match self.first_due().filter(|(moment, _)| self.is_due(*moment)) {
-                Some((_, Timer::Commitment(id))) => self.commitment_due(id),
-                Some((_, Timer::Agenda(id))) => self.agenda_due(id),
+                Some((_, Timer::Commitment(id))) => self.on_commitment_due(id),
+                Some((_, Timer::Agenda(id))) => self.on_agenda_due(id),
                 Some((_, Timer::Undecided(id))) => self.on_decision_timer(id),
                 Some((_, Timer::ConsentRequest(id))) => {
                     self.consent_requests.remove(&id);
@@ -40,20 +40,20 @@ impl Model {
                     }
                 }
                 Some((_, Timer::Referral(id))) => self.on_referral_timer(id),
-                None if self.limit_overdue() => {}
+                None if self.set_overdue_deadline() => {}
                 None => break,
             }
         }
-        for _ in 0..EXPIRIES_PER_ENTRY_MAX + 2 * ITEMS_MAX * commands {
-            let Some(oldest) = self.ended.first().copied() else { break };
+        for _ in 0..EXPIRIES_PER_ENTRY_MAX + 2 * HOLD_ITEMS_MAX * commands {
+            let Some(oldest) = self.ended_commitments.first().copied() else { break };
             let seconds =
                 self.retention_seconds() + u64::from(self.has_mutant(ModelMutant::EvictedTooLate));
             let ended_at = self.commitments[&oldest].deadline;
             let old = ended_at.plus_seconds(seconds) <= self.moment;
-            if !old && self.ended.len() as u64 <= ENDED_COMMITMENTS_MAX {
+            if !old && self.ended_commitments.len() as u64 <= ENDED_COMMITMENTS_MAX {
                 break;
             }
-            self.ended.remove(0);
+            self.ended_commitments.remove(0);
             self.commitments.remove(&oldest);
             self.envelopes.remove(&oldest);
         }
@@ -93,17 +93,17 @@ impl Model {
     /// Returns the time of the next timer.
     #[must_use]
     pub fn next_due(&self) -> Option<Moment> {
-        let oldest = self.ended.first().map(|id| self.commitments[id].deadline);
+        let oldest = self.ended_commitments.first().map(|id| self.commitments[id].deadline);
         let eviction = oldest.map(|at| at.plus_seconds(self.retention_seconds()));
         let first = self.first_due().map(|(moment, _)| moment);
-        let unlimited = self.unlimited_overdue().map(|_| self.moment);
+        let unlimited = self.overdue_without_deadline().map(|_| self.moment);
         first.into_iter().chain(unlimited).chain(eviction).min()
     }
 
     /// Finds the newest overdue booking that has no deadline, and returns it with the deadline that
     /// it should now get. A booking has no deadline if it became overdue before the policy set
     /// `overdue_seconds`.
-    fn unlimited_overdue(&self) -> Option<(CommitmentId, Moment)> {
+    fn overdue_without_deadline(&self) -> Option<(CommitmentId, Moment)> {
         let seconds = self.policies.last()?.overdue_seconds.0?;
         let late = self
             .commitments
@@ -112,11 +112,12 @@ impl Model {
         Some((*late.map(|(id, _)| id).max()?, self.moment.plus_seconds(seconds.into())))
     }
 
-    fn limit_overdue(&mut self) -> bool {
-        let unlimited =
-            self.unlimited_overdue().filter(|_| !self.has_mutant(ModelMutant::OverdueForEver));
+    fn set_overdue_deadline(&mut self) -> bool {
+        let unlimited = self
+            .overdue_without_deadline()
+            .filter(|_| !self.has_mutant(ModelMutant::OverdueForEver));
         if let Some((id, until)) = unlimited {
-            self.change(id, |booking| booking.deadline = until);
+            self.change_commitment(id, |booking| booking.deadline = until);
         }
         unlimited.is_some()
     }
@@ -124,13 +125,13 @@ impl Model {
     /// Handles a commitment's deadline. A hold expires with its group. A bed booking becomes
     /// overdue and keeps its bed until the policy's `overdue_seconds` have passed, when it ends as
     /// a no-show.
-    fn commitment_due(&mut self, id: CommitmentId) {
+    fn on_commitment_due(&mut self, id: CommitmentId) {
         let Some(commitment) = self.commitments.get_mut(&id) else { return };
         if commitment.status == Status::Held {
             return self.expire(id);
         }
         if commitment.overdue {
-            return self.end(id, Ending::NoShow);
+            return self.end_commitment(id, Ending::NoShow);
         }
         let overdue_seconds = self.policies.last().and_then(|policy| policy.overdue_seconds.0);
         commitment.overdue = true;
@@ -140,25 +141,27 @@ impl Model {
 
     fn expire(&mut self, id: CommitmentId) {
         let together = self.commitments[&id].group(id);
-        together.into_iter().for_each(|member| self.end(member, Ending::Expired));
+        together.into_iter().for_each(|member| self.end_commitment(member, Ending::Expired));
     }
 
     /// Handles an agenda, or one week of a weekly agenda, that is long past. Each call ends one of
     /// its live bookings as unreported, newest first. When none is left, evicts the agenda or the
     /// week.
-    fn agenda_due(&mut self, id: AgendaId) {
+    fn on_agenda_due(&mut self, id: AgendaId) {
         let (row, shape) = (self.agendas[&id].next_evicted_row(), self.agendas[&id].shape);
         let is_past =
             |place| matches!(place, Place::Slot(slot) if slot.index / shape.columns <= row);
-        if let Some(live) = self.live_in(id).iter().rfind(|id| is_past(self.commitments[id].place))
+        if let Some(live) =
+            self.live_commitments_in(id).iter().rfind(|id| is_past(self.commitments[id].place))
         {
-            self.end(*live, Ending::Unreported);
+            self.end_commitment(*live, Ending::Unreported);
         } else if row + 1 == shape.rows
-            || (self.has_mutant(ModelMutant::AllWeeksEvicted) && self.live_in(id).is_empty())
+            || (self.has_mutant(ModelMutant::AllWeeksEvicted)
+                && self.live_commitments_in(id).is_empty())
         {
             self.agendas.remove(&id);
         } else if let Some(agenda) = self.agendas.get_mut(&id) {
-            agenda.weeks_over = Some(row + 1);
+            agenda.evicted_weeks = Some(row + 1);
             agenda.trim();
         }
     }

@@ -1,7 +1,7 @@
 //! Ward reports, heartbeats, acknowledgements and confirmed bed counts.
 
 use super::{Commitment, Model, ModelMutant, Ward, WardReport};
-use ledger::limits::{BEDS_PER_SERVICE_MAX, EXCEPTIONS_MAX};
+use ledger::limits::{BEDS_PER_SERVICE_MAX, REPORT_EXCEPTIONS_MAX};
 use ledger::model::{AddedField, ExcessClaim, Moment, Place, Registered, ServiceId, Status};
 use ledger::operations::{Acknowledge, ConfirmCapacity, CountBeds, Heartbeat, Report};
 use ledger::{Done, Limit, Rejection};
@@ -15,8 +15,8 @@ impl Ward {
     /// Sets the number of beds that an operator has confirmed.
     pub(super) fn confirm(&mut self, beds: u32) {
         self.registered = Registered::Confirmed(beds);
-        if self.claim.is_some_and(|claim| claim.beds <= beds) {
-            self.claim = None;
+        if self.excess_claim.is_some_and(|claim| claim.beds <= beds) {
+            self.excess_claim = None;
         }
     }
 }
@@ -26,7 +26,7 @@ impl Model {
         &mut self,
         operation: &ConfirmCapacity,
     ) -> Result<Done, Rejection> {
-        if self.open_service(operation.service)?.ward.is_none() {
+        if self.require_open_service(operation.service)?.ward.is_none() {
             return Err(Rejection::WrongKind);
         }
         if !(1..=BEDS_PER_SERVICE_MAX).contains(&operation.beds) {
@@ -37,7 +37,7 @@ impl Model {
     }
 
     pub(super) fn report(&mut self, operation: &Report) -> Result<Done, Rejection> {
-        let service = self.open_service(operation.service)?;
+        let service = self.require_open_service(operation.service)?;
         let ward = service.ward.as_ref().ok_or(Rejection::WrongKind)?;
         if operation.incarnation != self.incarnation {
             return Err(Rejection::OtherIncarnation { incarnation: self.incarnation });
@@ -75,7 +75,7 @@ impl Model {
     /// count, allowing five minutes of clock skew.
     fn check_census_time(&self, service: ServiceId, counted: Moment) -> Result<(), Rejection> {
         let ward = self.services.get(&service).and_then(|service| service.ward.as_ref());
-        let last = ward.map_or(Moment::ZERO, |ward| ward.counted.unwrap_or(ward.reported_at));
+        let last = ward.map_or(Moment::ZERO, |ward| ward.counted_at.unwrap_or(ward.reported_at));
         let [earliest, latest] = [last.micros().saturating_sub(300_000_000).max(1), 300_000_000];
         match (earliest..=self.moment.micros() + latest).contains(&counted.micros()) {
             true => Ok(()),
@@ -86,8 +86,11 @@ impl Model {
     /// Applies a manual bed count. Unlike a report, it does not say which commitments it accounts
     /// for, so it is taken to account for the patients who had arrived by the time of the count.
     pub(super) fn count_beds(&mut self, operation: &CountBeds) -> Result<Done, Rejection> {
-        let ward =
-            self.open_service(operation.service)?.ward.clone().ok_or(Rejection::WrongKind)?;
+        let ward = self
+            .require_open_service(operation.service)?
+            .ward
+            .clone()
+            .ok_or(Rejection::WrongKind)?;
         let counted = operation.counted.unwrap_or(self.moment);
         self.check_census_time(operation.service, counted)?;
         let counted = counted.min(self.moment);
@@ -95,7 +98,7 @@ impl Model {
             ward.current_report().ok_or(Rejection::NeverReported)?;
             self.change_ward(operation.service, |ward| {
                 ward.reported_at = ward.reported_at.max(counted);
-                ward.counted = Some(counted);
+                ward.counted_at = Some(counted);
             });
             return Ok(Done::Plain);
         };
@@ -137,10 +140,10 @@ impl Model {
             self.store_report(operation, reported_through);
             if beds > registered {
                 let claim = ExcessClaim { beds, sequence: operation.sequence, at: self.moment };
-                self.change_ward(operation.service, |ward| ward.claim = Some(claim));
+                self.change_ward(operation.service, |ward| ward.excess_claim = Some(claim));
                 return Done::ClaimHeld { registered };
             }
-            let (_, by) = self.beds_at(operation.service);
+            let (_, by) = self.free_beds_and_excess(operation.service);
             return if by > 0 { Done::Overcommitted { by } } else { Done::Plain };
         }
         self.change_ward(operation.service, |ward| ward.registered = Registered::Proposed(beds));
@@ -162,7 +165,7 @@ impl Model {
         let old_census_refreshes = self.has_mutant(ModelMutant::OldCensusRefreshes);
         let records_census_time = self.level.0 >= 3;
         let keeps_returns = self.has_mutant(ModelMutant::ReturnOutlivesReport);
-        let before = self.beds_at(operation.service);
+        let before = self.free_beds_and_excess(operation.service);
         self.change_ward(operation.service, |ward| {
             let repeats = ward.current_report().is_some_and(|last_report| {
                 WardReport { sequence: operation.sequence, reported_through, ..last_report.clone() }
@@ -170,28 +173,28 @@ impl Model {
             });
             let counted_again =
                 operation.counted.0.map(|at| if old_census_refreshes { now } else { at.min(now) });
-            let before = ward.counted.unwrap_or(ward.reported_at);
+            let before = ward.counted_at.unwrap_or(ward.reported_at);
             if !repeats || unchanged_refreshes {
                 ward.reported_at = counted_again.unwrap_or(now);
             } else if let Some(counted) = counted_again {
                 ward.reported_at = ward.reported_at.max(counted);
             }
             let default_time = if repeats { before } else { now };
-            ward.counted = records_census_time.then(|| counted_again.unwrap_or(default_time));
+            ward.counted_at = records_census_time.then(|| counted_again.unwrap_or(default_time));
             let given_back = ward.acknowledged_free.clone();
             ward.clear_report();
             ward.last_report = Some(statement);
-            ward.claim = None;
+            ward.excess_claim = None;
             if keeps_returns {
                 ward.acknowledged_free = given_back;
             }
         });
-        let after = self.beds_at(operation.service);
+        let after = self.free_beds_and_excess(operation.service);
         if after != before && after.0 > 0 {
             self.change_ward(operation.service, |ward| ward.eased_through = ward.last_number);
         }
         let contradicted = self.count_contradictions(operation);
-        self.change_ward(operation.service, |ward| ward.contradicted = contradicted);
+        self.change_ward(operation.service, |ward| ward.contradiction_count = contradicted);
     }
 
     /// Returns the number of patients whose recorded status contradicts a ward's report. This is
@@ -223,7 +226,7 @@ impl Model {
     }
 
     pub(super) fn heartbeat(&mut self, operation: &Heartbeat) -> Result<Done, Rejection> {
-        let facility = self.open_facility(operation.facility)?;
+        let facility = self.require_open_facility(operation.facility)?;
         if operation.incarnation != self.incarnation {
             return Err(Rejection::OtherIncarnation { incarnation: self.incarnation });
         }
@@ -275,7 +278,7 @@ fn inconsistency(operation: &Report) -> Option<Limit> {
         Some(Limit::Beds)
     } else if operation.available > beds.free || operation.available > beds.open {
         Some(Limit::Available)
-    } else if operation.exceptions.len() > EXCEPTIONS_MAX
+    } else if operation.exceptions.len() > REPORT_EXCEPTIONS_MAX
         || !operation
             .exceptions
             .iter()

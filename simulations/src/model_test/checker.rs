@@ -1,6 +1,6 @@
 //! Applies one scenario to the ledger and the model, and compares them along the way.
 
-use super::checkpoint::restored;
+use super::checkpoint::restored_ledger;
 use super::compare;
 use super::coverage::Coverage;
 use crate::generate::{Entry, INCARNATION};
@@ -39,7 +39,7 @@ pub struct ModelChecker {
     entries: u64,
     commands: u64,
     events: Vec<Event>,
-    live: i64,
+    live_commitments: i64,
 }
 
 impl ModelChecker {
@@ -53,7 +53,7 @@ impl ModelChecker {
             entries: 0,
             commands: 0,
             events: Vec::new(),
-            live: 0,
+            live_commitments: 0,
         }
     }
 
@@ -84,7 +84,7 @@ impl ModelChecker {
         let index = self.entries;
         self.entries += 1;
         let result = self.apply_entry(entry).and_then(|()| {
-            compare::free_places(&self.ledger, &self.model)?;
+            compare::compare_free_places(&self.ledger, &self.model)?;
             if self.entries.is_multiple_of(FULL_COMPARISON_EVERY) {
                 self.compare_all()
             } else {
@@ -124,50 +124,50 @@ impl ModelChecker {
             self.coverage.count(&entry.commands[index].operation, &actual.outcome, repeated);
         }
         self.commands += actual.len() as u64;
-        self.count_events()
+        self.check_event_counts()
     }
 
     /// Checks that the events of grants, endings and corrections add up to the ledger's number of
     /// live commitments.
-    fn count_events(&mut self) -> Result<(), String> {
+    fn check_event_counts(&mut self) -> Result<(), String> {
         for event in &self.events {
             match event.kind {
-                EventKind::Granted { .. } => self.live += 1,
-                EventKind::Ended { .. } => self.live -= 1,
-                EventKind::Corrected { ended: Some(_), .. } => self.live += 1,
+                EventKind::Granted { .. } => self.live_commitments += 1,
+                EventKind::Ended { .. } => self.live_commitments -= 1,
+                EventKind::Corrected { ended: Some(_), .. } => self.live_commitments += 1,
                 _ => {}
             }
         }
-        if i64::try_from(self.ledger.live_count()) == Ok(self.live) {
+        if i64::try_from(self.ledger.live_count()) == Ok(self.live_commitments) {
             return Ok(());
         }
         Err(format!(
             "the events imply {} live commitments, but there are {}",
-            self.live,
+            self.live_commitments,
             self.ledger.live_count()
         ))
     }
 
     fn compare_all(&mut self) -> Result<(), String> {
-        if let Some(violation) = self.ledger.violation() {
+        if let Some(violation) = self.ledger.find_violation() {
             return Err(format!("a ledger invariant is violated: {violation}"));
         }
-        compare::full_state(&self.ledger, &self.model)?;
+        compare::compare_full_state(&self.ledger, &self.model)?;
         if self.entries.is_multiple_of(CHECKPOINT_EVERY) { self.restore() } else { Ok(()) }
     }
 
     fn restore(&mut self) -> Result<(), String> {
-        let restored = restored(&self.ledger)
+        let restored = restored_ledger(&self.ledger)
             .map_err(|error| format!("restoring a checkpoint failed: {error}"))?;
         if restored.digest() != self.ledger.digest() {
             return Err("the restored ledger has a different digest".to_string());
         }
         self.ledger = restored;
-        match self.ledger.violation() {
+        match self.ledger.find_violation() {
             Some(violation) => {
                 Err(format!("a ledger invariant is violated after a restore: {violation}"))
             }
-            None => compare::full_state(&self.ledger, &self.model),
+            None => compare::compare_full_state(&self.ledger, &self.model),
         }
     }
 }

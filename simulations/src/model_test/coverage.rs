@@ -1,24 +1,24 @@
 //! Tracks which outcomes of which operations were reached.
 
-use super::outcomes::{IMPOSSIBLE, rare_outcomes, required_outcomes};
+use super::outcomes::{UNREACHABLE_OUTCOMES, rare_outcomes, required_outcomes};
 use ledger::{Operation, Outcome, Rejection};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 /// The names of an operation and an outcome.
-pub type Pair = (String, String);
+pub type OutcomePair = (String, String);
 
 /// How often each outcome of each operation was reached.
 #[derive(Clone, Debug, Default)]
 pub struct Coverage {
-    reached: BTreeMap<Pair, u64>,
+    reached: BTreeMap<OutcomePair, u64>,
 }
 
 impl Coverage {
     /// Counts an outcome. `repeated` means that it is the cached response of a retried request.
     pub fn count(&mut self, operation: &Operation, outcome: &Outcome, repeated: bool) {
         let label = if repeated { "Repeated".to_owned() } else { outcome_name(outcome) };
-        *self.reached.entry((name(operation), label)).or_default() += 1;
+        *self.reached.entry((variant_name(operation), label)).or_default() += 1;
     }
 
     /// Adds the counts of another run.
@@ -38,13 +38,13 @@ impl Coverage {
 
     /// Returns the required pairs that were not reached.
     #[must_use]
-    pub fn missing(&self) -> BTreeSet<Pair> {
+    pub fn missing(&self) -> BTreeSet<OutcomePair> {
         required_outcomes().into_iter().filter(|pair| !self.reached.contains_key(pair)).collect()
     }
 
     /// Returns the pairs that were reached but are not listed as possible.
     #[must_use]
-    pub fn unexpected(&self) -> BTreeSet<Pair> {
+    pub fn unexpected(&self) -> BTreeSet<OutcomePair> {
         let (possible, optional) = (required_outcomes(), rare_outcomes());
         let reached = self.reached.keys().cloned();
         reached.filter(|pair| !possible.contains(pair) && !optional.contains(pair)).collect()
@@ -59,7 +59,7 @@ impl fmt::Display for Coverage {
             let count = self.reached.get(&pair).copied().unwrap_or_default();
             writeln!(f, "{:<16} {:<32} {count:>10}", pair.0, pair.1)?;
         }
-        for (operation, outcome, reason) in IMPOSSIBLE {
+        for (operation, outcome, reason) in UNREACHABLE_OUTCOMES {
             writeln!(f, "{operation:<16} {outcome:<32} never: {reason}")?;
         }
         Ok(())
@@ -70,18 +70,18 @@ impl fmt::Display for Coverage {
 /// as in `OutOfBounds:Beds`.
 fn outcome_name(outcome: &Outcome) -> String {
     match outcome {
-        Outcome::Done(done) => name(done),
+        Outcome::Done(done) => variant_name(done),
         Outcome::Rejected(
             rejection @ (Rejection::CatalogueFull { bound }
             | Rejection::OutOfBounds { bound }
             | Rejection::Inconsistent { bound }),
-        ) => format!("{}:{bound:?}", name(rejection)),
-        Outcome::Rejected(rejection) => name(rejection),
+        ) => format!("{}:{bound:?}", variant_name(rejection)),
+        Outcome::Rejected(rejection) => variant_name(rejection),
     }
 }
 
 /// Returns the name of an enum variant, without formatting its fields.
-fn name(value: &impl fmt::Debug) -> String {
+fn variant_name(value: &impl fmt::Debug) -> String {
     struct NameWriter(String);
     impl fmt::Write for NameWriter {
         fn write_str(&mut self, text: &str) -> fmt::Result {

@@ -10,7 +10,7 @@ mod outcomes;
 mod shrink;
 
 pub use checker::{Mismatch, ModelChecker};
-pub use coverage::{Coverage, Pair};
+pub use coverage::{Coverage, OutcomePair};
 pub use shrink::{shrink, significant_commands};
 
 use crate::generate::{Entry, Generator};
@@ -48,7 +48,7 @@ pub fn run(seed: u64, commands: u64, mutant: Option<ModelMutant>) -> Report {
     let mut checker = ModelChecker::new(mutant);
     let mut scenario = Vec::new();
     while checker.commands() < commands + generator.stress_commands() {
-        let entry = generator.entry(checker.model());
+        let entry = generator.next_entry(checker.model());
         let result = checker.check_entry(&entry);
         scenario.push(entry);
         if let Err(mismatch) = result {

@@ -1,64 +1,66 @@
 //! The outcomes that each operation can have according to its documentation, and those that the
 //! model test cannot reach.
 
-use super::coverage::Pair;
+use super::coverage::OutcomePair;
 use std::collections::BTreeSet;
 
 /// Outcomes that any command can have before its operation runs.
-const ANY: &str = "Repeated RequestTooOld RequestFromFuture RequestMalformed RequestReused TooLate";
+const COMMON_OUTCOMES: &str =
+    "Repeated RequestTooOld RequestFromFuture RequestMalformed RequestReused TooLate";
 /// The rejection of a command that opens a new request stream when the ledger already remembers the
 /// maximum number of streams. Any command can get it, but the limit is reached for only a few
 /// minutes of a scenario, so the coverage check requires it only for `Tick`.
 const STREAM_LIMIT: &str = "TooManyStreams";
 /// Rejections of operations on a hold.
-const HELD: &str = "UnknownCommitment Forgotten OtherPerson NotYours FencingMismatch Expired \
+const HOLD_ERRORS: &str = "UnknownCommitment Forgotten OtherPerson NotYours FencingMismatch Expired \
                     AlreadyReleased AlreadyCancelled AlreadyEnded AlreadyArrived AlreadyBooked \
                     OfReferral";
 /// Rejections of operations on a booking.
-const BOOKED: &str = "UnknownCommitment Forgotten OtherPerson NotYours Expired AlreadyReleased \
+const BOOKING_ERRORS: &str = "UnknownCommitment Forgotten OtherPerson NotYours Expired AlreadyReleased \
                       AlreadyCancelled AlreadyEnded NotBooked";
 /// Rejections of operations on a booking that `CancelSeries` and `TransferSeries` can also get, but
 /// too rarely for the coverage check to require them.
-const BOOKED_RARE: &str = "Forgotten OtherPerson Expired AlreadyReleased AlreadyCancelled \
+const RARE_BOOKING_ERRORS: &str = "Forgotten OtherPerson Expired AlreadyReleased AlreadyCancelled \
                              AlreadyEnded NotBooked AlreadyArrived";
 /// The rejections that an operation can get because a requested place is unknown or unavailable.
-const PLACE: &str = "UnknownService FacilityClosed ServiceClosed WrongKind CapacityUnconfirmed \
+const PLACE_ERRORS: &str = "UnknownService FacilityClosed ServiceClosed WrongKind CapacityUnconfirmed \
                     NeverReported StaleFacility Taken UnknownAgenda UnknownSlot SlotBegun Blocked \
                     SlotTwice";
 /// The rejections for an unavailable place that was offered or booked earlier. That place is known
 /// to have existed, so `UnknownService` and `UnknownSlot` are left out.
-const OFFERED_PLACE: &str = "FacilityClosed ServiceClosed WrongKind CapacityUnconfirmed \
+const OFFERED_PLACE_ERRORS: &str = "FacilityClosed ServiceClosed WrongKind CapacityUnconfirmed \
                               NeverReported StaleFacility Taken UnknownAgenda SlotBegun Blocked \
                               SlotTwice";
 /// The rejections that an operation gets if its service is unknown or closed, or the service's
 /// facility is closed.
-const OPEN: &str = "UnknownService FacilityClosed ServiceClosed";
+const SERVICE_ERRORS: &str = "UnknownService FacilityClosed ServiceClosed";
 
 /// Rejections of scheduling operations, which need an open appointment service and a high enough
 /// feature level.
-const CLINIC: &str = "UnknownService FacilityClosed ServiceClosed WrongKind UpgradeUnfinished";
+const CLINIC_ERRORS: &str =
+    "UnknownService FacilityClosed ServiceClosed WrongKind UpgradeUnfinished";
 /// Rejections of operations on two people.
-const TWO_PEOPLE: &str = "UpgradeUnfinished RoleMissing UnknownPerson";
+const TWO_PEOPLE_ERRORS: &str = "UpgradeUnfinished RoleMissing UnknownPerson";
 /// Rejections that come from taking a slot for a patient, which several operations do by running a
 /// hold internally. The coverage check requires them only for `Hold` itself.
-const INNER_HOLD: &str = "PersonErased UnknownPerson NotYetLawful NotCountersigned PersonDied \
+const INNER_HOLD_ERRORS: &str = "PersonErased UnknownPerson NotYetLawful NotCountersigned PersonDied \
                            PersonMissing PermissionTooShort RoleMissing OutOfBounds:PerBasis";
 /// The rejections of a schedule whose slots have already ended, or whose service would have too
 /// many agendas.
-const SLOT_LAYOUT: &str = "OutOfBounds:AgendaTime CatalogueFull:Agendas";
+const SLOT_LAYOUT_ERRORS: &str = "OutOfBounds:AgendaTime CatalogueFull:Agendas";
 
 /// Rejections of operations on a referral.
-const REFERRAL: &str = "UnknownReferral Forgotten ReferralClosed";
+const REFERRAL_ERRORS: &str = "UnknownReferral Forgotten ReferralClosed";
 
 /// Rejections by the legal-basis check, including those about the patient.
-const LEGAL_BASIS: &str =
+const BASIS_ERRORS: &str =
     "PersonErased UnknownPerson NeedsPermission NotYetLawful NotCountersigned";
 /// The rejections that an operation gets if its caller may not record a patient's decision, or may
 /// not do so through the given channel (such as the app or a counter).
-const CHANNEL: &str = "RoleMissing WitnessMissing OtherPerson";
+const CHANNEL_ERRORS: &str = "RoleMissing WitnessMissing OtherPerson";
 /// The rejections for an invalid scope (purposes, institutions and period) of a consent or judicial
 /// order.
-const SCOPE: &str = "OutOfBounds:Purposes OutOfBounds:ScopeInstitutions OutOfBounds:ScopeTime \
+const SCOPE_ERRORS: &str = "OutOfBounds:Purposes OutOfBounds:ScopeInstitutions OutOfBounds:ScopeTime \
                      UnknownInstitution";
 
 /// Each operation with its possible outcomes, as space-separated names. A rejection that names a
@@ -82,10 +84,10 @@ const OPERATIONS: &[(&str, &[&str])] = &[
             "HasCommitments",
         ],
     ),
-    ("CloseService", &["Plain HasCommitments", OPEN]),
+    ("CloseService", &["Plain HasCommitments", SERVICE_ERRORS]),
     ("ReopenFacility", &["Plain UnknownFacility FacilityClosed"]),
     ("ReopenService", &["Plain UnknownService FacilityClosed"]),
-    ("ConfirmCapacity", &["Plain WrongKind OutOfBounds:Beds", OPEN]),
+    ("ConfirmCapacity", &["Plain WrongKind OutOfBounds:Beds", SERVICE_ERRORS]),
     (
         "Report",
         &[
@@ -93,7 +95,7 @@ const OPERATIONS: &[(&str, &[&str])] = &[
             "Inconsistent:BedTotals Inconsistent:Beds Inconsistent:Available",
             "Inconsistent:Exceptions WatermarkWentBack WatermarkAhead OutOfBounds:ReportSequence",
             "CountedOutside UpgradeUnfinished",
-            OPEN,
+            SERVICE_ERRORS,
         ],
     ),
     ("Heartbeat", &["Plain UnknownFacility FacilityClosed OtherIncarnation NeverReported"]),
@@ -103,7 +105,7 @@ const OPERATIONS: &[(&str, &[&str])] = &[
         &[
             "Plain Proposed ClaimHeld Overcommitted WrongKind CountedOutside NeverReported",
             "Inconsistent:BedTotals Inconsistent:Beds Inconsistent:Available UpgradeUnfinished",
-            OPEN,
+            SERVICE_ERRORS,
         ],
     ),
     (
@@ -111,27 +113,30 @@ const OPERATIONS: &[(&str, &[&str])] = &[
         &[
             "Agenda WrongKind OutOfBounds:Slots OutOfBounds:SlotLength OutOfBounds:RowLength",
             "OutOfBounds:SlotCapacity OutOfBounds:AgendaTime CatalogueFull:Agendas AgendaOverlaps",
-            OPEN,
+            SERVICE_ERRORS,
         ],
     ),
     ("BlockSlots", &["Plain UnknownAgenda UnknownSlot"]),
-    ("PutSchedule", &["Plain ScheduleMoved WouldStrand OutOfBounds:Schedule", CLINIC]),
-    ("RollSchedule", &["Plain ScheduleMoved NoSchedule OutOfBounds:Schedule", CLINIC]),
-    ("Attend", &["Plain WrongKind AlreadyArrived SlotBegun Blocked UpgradeUnfinished", BOOKED]),
+    ("PutSchedule", &["Plain ScheduleMoved WouldStrand OutOfBounds:Schedule", CLINIC_ERRORS]),
+    ("RollSchedule", &["Plain ScheduleMoved NoSchedule OutOfBounds:Schedule", CLINIC_ERRORS]),
+    (
+        "Attend",
+        &["Plain WrongKind AlreadyArrived SlotBegun Blocked UpgradeUnfinished", BOOKING_ERRORS],
+    ),
     (
         "JoinWaiting",
         &[
             "Plain RoleMissing OtherPerson PersonDied NotYours OutOfBounds:WaitingTime",
-            CLINIC,
-            LEGAL_BASIS,
+            CLINIC_ERRORS,
+            BASIS_ERRORS,
         ],
     ),
     ("LeaveWaiting", &["Plain UnknownService OtherPerson NotWaiting NotYours UpgradeUnfinished"]),
     ("OfferPlace", &["Granted NotWaiting UpgradeUnfinished"]),
-    ("BookSeries", &["Series SeriesBroken OutOfBounds:Visits NeedsPermission", CLINIC]),
+    ("BookSeries", &["Series SeriesBroken OutOfBounds:Visits NeedsPermission", CLINIC_ERRORS]),
     ("CancelSeries", &["Plain NotInSeries UpgradeUnfinished NotYours UnknownCommitment"]),
     ("TransferSeries", &["Series SeriesBroken NotInSeries UpgradeUnfinished NotYours"]),
-    ("SetModality", &["Plain NotRemote RoleMissing UpgradeUnfinished", BOOKED]),
+    ("SetModality", &["Plain NotRemote RoleMissing UpgradeUnfinished", BOOKING_ERRORS]),
     ("WithdrawAgenda", &["Plain UnknownAgenda HasCommitments"]),
     (
         "Hold",
@@ -140,52 +145,55 @@ const OPERATIONS: &[(&str, &[&str])] = &[
             "OutOfBounds:ArrivalSeconds OutOfBounds:PerBasis OutOfBounds:ConsentRequests",
             "ReasonMissing PersonMissing PermissionTooShort Reserved RoleMissing HoldsAnother",
             "HasAnother PersonDied OtherQuota PractitionerBusy TooManyVisits",
-            PLACE,
-            LEGAL_BASIS,
+            PLACE_ERRORS,
+            BASIS_ERRORS,
         ],
     ),
-    ("Confirm", &["Plain PersonMissing PermissionTooShort AwaitingAnswer", HELD, LEGAL_BASIS]),
-    ("Release", &["Plain", HELD]),
+    (
+        "Confirm",
+        &["Plain PersonMissing PermissionTooShort AwaitingAnswer", HOLD_ERRORS, BASIS_ERRORS],
+    ),
+    ("Release", &["Plain", HOLD_ERRORS]),
     (
         "Extend",
         &[
             "Granted OutOfBounds:HoldSeconds PersonMissing PermissionTooShort AwaitingAnswer",
-            HELD,
-            LEGAL_BASIS,
+            HOLD_ERRORS,
+            BASIS_ERRORS,
         ],
     ),
-    ("Cancel", &["Plain AlreadyArrived", BOOKED]),
+    ("Cancel", &["Plain AlreadyArrived", BOOKING_ERRORS]),
     (
         "Arrive",
         &[
             "Plain UnknownPerson NeedsPermission PermissionTooShort NotYetLawful NotCountersigned",
             "TooEarly AwaitingDecision",
-            BOOKED,
+            BOOKING_ERRORS,
         ],
     ),
-    ("Discharge", &["Plain WrongKind NotArrived", BOOKED]),
-    ("Fulfil", &["Plain WrongKind TooEarly NotArrived", BOOKED]),
-    ("NoShow", &["Plain AlreadyArrived SlotNotBegun", BOOKED]),
+    ("Discharge", &["Plain WrongKind NotArrived", BOOKING_ERRORS]),
+    ("Fulfil", &["Plain WrongKind TooEarly NotArrived", BOOKING_ERRORS]),
+    ("NoShow", &["Plain AlreadyArrived SlotNotBegun", BOOKING_ERRORS]),
     (
         "Transfer",
         &[
             "Granted OutOfBounds:Candidates OutOfBounds:ArrivalSeconds PersonMissing",
             "GrantedTogether SideCannotFollow PermissionTooShort Reserved PersonDied",
-            BOOKED,
-            PLACE,
-            LEGAL_BASIS,
+            BOOKING_ERRORS,
+            PLACE_ERRORS,
+            BASIS_ERRORS,
         ],
     ),
-    ("Dispute", &["Plain", BOOKED]),
+    ("Dispute", &["Plain", BOOKING_ERRORS]),
     (
         "Correct",
         &[
             "Plain UpgradeUnfinished RoleMissing NotArrived AlreadyArrived GivenAway WrongStage",
             "NotRecorded",
             "PersonMissing PermissionTooShort AwaitingAnswer OutOfBounds:PerBasis",
-            BOOKED,
-            OFFERED_PLACE,
-            LEGAL_BASIS,
+            BOOKING_ERRORS,
+            OFFERED_PLACE_ERRORS,
+            BASIS_ERRORS,
         ],
     ),
     (
@@ -194,16 +202,16 @@ const OPERATIONS: &[(&str, &[&str])] = &[
             "Plain UpgradeUnfinished NotArrived WrongKind SameWard PersonDied PersonMissing",
             "PermissionTooShort RoleMissing OutOfBounds:PerBasis",
             "Granted NotExchangeable GrantedTogether SlotBegun Blocked",
-            BOOKED,
-            LEGAL_BASIS,
+            BOOKING_ERRORS,
+            BASIS_ERRORS,
         ],
     ),
     (
         "RecordDeath",
         &["Person UpgradeUnfinished RoleMissing UnknownPerson PersonErased ReasonMissing"],
     ),
-    ("Represent", &["Person SamePerson OutOfBounds:RepresentationDays", TWO_PEOPLE]),
-    ("EndRepresentation", &["Person", TWO_PEOPLE]),
+    ("Represent", &["Person SamePerson OutOfBounds:RepresentationDays", TWO_PEOPLE_ERRORS]),
+    ("EndRepresentation", &["Person", TWO_PEOPLE_ERRORS]),
     ("RegisterPerson", &["Person PersonErased PersonTaken"]),
     ("LinkPerson", &["Person UnknownPerson PersonErased PersonTaken OutOfBounds:Links"]),
     ("UnlinkPerson", &["Person UnknownPerson PersonErased PersonTaken OutOfBounds:Links"]),
@@ -228,11 +236,11 @@ const OPERATIONS: &[(&str, &[&str])] = &[
         "GrantConsent",
         &[
             "Consent UnknownPerson PersonErased OutOfBounds:Consents UpgradeUnfinished",
-            CHANNEL,
-            SCOPE,
+            CHANNEL_ERRORS,
+            SCOPE_ERRORS,
         ],
     ),
-    ("RevokeConsent", &["Withdrawn UnknownConsent ConsentOver", CHANNEL]),
+    ("RevokeConsent", &["Withdrawn UnknownConsent ConsentOver", CHANNEL_ERRORS]),
     (
         "CountersignConsent",
         &["Plain RoleMissing UnknownConsent ConsentOver SameOfficer UpgradeUnfinished"],
@@ -244,14 +252,17 @@ const OPERATIONS: &[(&str, &[&str])] = &[
         &[
             "Consent Withdrawn UnknownConsentRequest OutOfBounds:ScopeTime OutOfBounds:Consents",
             "UpgradeUnfinished",
-            CHANNEL,
+            CHANNEL_ERRORS,
         ],
     ),
-    ("DecideBooking", &["Withdrawn UnknownCommitment Forgotten NothingToDecide", CHANNEL]),
+    ("DecideBooking", &["Withdrawn UnknownCommitment Forgotten NothingToDecide", CHANNEL_ERRORS]),
     ("ReviewBooking", &["Plain RoleMissing UnknownCommitment Forgotten NothingToDecide"]),
     (
         "EnterOrder",
-        &["Order RoleMissing ReasonMissing UnknownPerson PersonErased OutOfBounds:Orders", SCOPE],
+        &[
+            "Order RoleMissing ReasonMissing UnknownPerson PersonErased OutOfBounds:Orders",
+            SCOPE_ERRORS,
+        ],
     ),
     ("CountersignOrder", &["Plain RoleMissing UnknownOrder OrderOver SameOfficer"]),
     ("EndOrder", &["Withdrawn RoleMissing UnknownOrder OrderOver"]),
@@ -269,7 +280,7 @@ const OPERATIONS: &[(&str, &[&str])] = &[
         "PutCalendar",
         &["Plain RoleMissing UpgradeUnfinished UnknownService UnknownPerson PersonErased"],
     ),
-    ("AttachEnvelope", &["Plain PersonMissing WrongEnvelopeKey", BOOKED, LEGAL_BASIS]),
+    ("AttachEnvelope", &["Plain PersonMissing WrongEnvelopeKey", BOOKING_ERRORS, BASIS_ERRORS]),
     (
         "ReleaseEnvelope",
         &[
@@ -279,10 +290,10 @@ const OPERATIONS: &[(&str, &[&str])] = &[
             "NeedsPermission NotYetLawful NotCountersigned",
         ],
     ),
-    ("ShredEnvelope", &["Plain NoEnvelope", BOOKED]),
-    ("Disclose", &["Plain RoleMissing", LEGAL_BASIS]),
+    ("ShredEnvelope", &["Plain NoEnvelope", BOOKING_ERRORS]),
+    ("Disclose", &["Plain RoleMissing", BASIS_ERRORS]),
     ("PublishEnvelopeKey", &["Plain RoleMissing UnknownFacility FacilityClosed"]),
-    ("SetIntake", &["Plain RoleMissing WrongKind OutOfBounds:Beds", OPEN]),
+    ("SetIntake", &["Plain RoleMissing WrongKind OutOfBounds:Beds", SERVICE_ERRORS]),
     (
         "RequestReferral",
         &[
@@ -290,7 +301,7 @@ const OPERATIONS: &[(&str, &[&str])] = &[
             "FacilityClosed PersonMissing UnknownPerson PersonErased PersonDied",
         ],
     ),
-    ("TriageReferral", &["Referral RoleMissing WrongStage", REFERRAL]),
+    ("TriageReferral", &["Referral RoleMissing WrongStage", REFERRAL_ERRORS]),
     (
         "MakeOffers",
         &[
@@ -298,9 +309,9 @@ const OPERATIONS: &[(&str, &[&str])] = &[
             "OutOfBounds:HoldSeconds OutOfBounds:ArrivalSeconds OutOfBounds:Decision",
             "ReferralMoved WrongStage NotAnEmergency PassedOver AlreadyHeld ReasonMissing",
             "PersonMissing PermissionTooShort Reserved",
-            REFERRAL,
-            PLACE,
-            LEGAL_BASIS,
+            REFERRAL_ERRORS,
+            PLACE_ERRORS,
+            BASIS_ERRORS,
         ],
     ),
     (
@@ -308,30 +319,30 @@ const OPERATIONS: &[(&str, &[&str])] = &[
         &[
             "Referral RoleMissing UnknownOffer OfferOver AlreadyHeld AwaitingAnswer PersonMissing",
             "PermissionTooShort Reserved ReasonMissing",
-            REFERRAL,
-            OFFERED_PLACE,
-            LEGAL_BASIS,
+            REFERRAL_ERRORS,
+            OFFERED_PLACE_ERRORS,
+            BASIS_ERRORS,
         ],
     ),
     (
         "AdvanceReferral",
-        &["Referral RoleMissing NotYours WrongStage OutOfBounds:ArrivalSeconds", REFERRAL],
+        &["Referral RoleMissing NotYours WrongStage OutOfBounds:ArrivalSeconds", REFERRAL_ERRORS],
     ),
-    ("CloseReferral", &["Referral RoleMissing NotYours WrongStage", REFERRAL]),
+    ("CloseReferral", &["Referral RoleMissing NotYours WrongStage", REFERRAL_ERRORS]),
     (
         "ReturnReferral",
         &[
             "Referral RoleMissing OutOfBounds:Candidates WrongStage NotTheOrigin",
             "PersonMissing PermissionTooShort Reserved",
-            REFERRAL,
-            PLACE,
-            LEGAL_BASIS,
+            REFERRAL_ERRORS,
+            PLACE_ERRORS,
+            BASIS_ERRORS,
         ],
     ),
 ];
 
 /// Documented outcomes that the model test cannot reach, with the reason.
-pub const IMPOSSIBLE: [(&str, &str, &str); 14] = [
+pub const UNREACHABLE_OUTCOMES: [(&str, &str, &str); 14] = [
     ("(each)", "Internal", "an internal check; only a bug in the ledger triggers it"),
     (
         "(each)",
@@ -356,19 +367,19 @@ pub const IMPOSSIBLE: [(&str, &str, &str); 14] = [
 /// of counter-referrals, of which there are few; anonymous transfers to another institution; holds
 /// whose legal basis has become insufficient; offers to a patient who already has that slot; and
 /// visits fulfilled days early.
-const RARE: &[(&str, &str)] = &[
+const RARE_OUTCOMES: &[(&str, &str)] = &[
     ("Represent", "PersonErased PersonDied OutOfBounds:Representatives"),
     ("EndRepresentation", "PersonErased OtherPerson"),
     ("AnswerOffer", "NotCountersigned NotYetLawful PermissionTooShort SlotTwice PersonDied"),
     ("Confirm", "NotCountersigned NotYetLawful PermissionTooShort"),
-    ("Correct", OFFERED_PLACE),
+    ("Correct", OFFERED_PLACE_ERRORS),
     (
         "Correct",
         "WrongStage PersonMissing PermissionTooShort AwaitingAnswer OutOfBounds:PerBasis \
          PersonErased UnknownPerson NeedsPermission NotYetLawful NotCountersigned GivenAway \
          AlreadyReleased Expired NotBooked",
     ),
-    ("Exchange", LEGAL_BASIS),
+    ("Exchange", BASIS_ERRORS),
     (
         "Exchange",
         "PersonDied PersonMissing PermissionTooShort RoleMissing OutOfBounds:PerBasis Expired \
@@ -384,34 +395,35 @@ const RARE: &[(&str, &str)] = &[
     ),
     ("JoinWaiting", "PermissionTooShort"),
     ("OfferPlace", "Taken Blocked HoldsAnother HasAnother SlotTwice NeedsPermission"),
-    ("OfferPlace", INNER_HOLD),
-    ("BookSeries", INNER_HOLD),
-    ("PutSchedule", SLOT_LAYOUT),
-    ("RollSchedule", SLOT_LAYOUT),
+    ("OfferPlace", INNER_HOLD_ERRORS),
+    ("BookSeries", INNER_HOLD_ERRORS),
+    ("PutSchedule", SLOT_LAYOUT_ERRORS),
+    ("RollSchedule", SLOT_LAYOUT_ERRORS),
     ("Transfer", "RoleMissing OtherQuota PractitionerBusy"),
     ("Exchange", "SlotTwice AlreadyArrived"),
-    ("SetModality", INNER_HOLD),
+    ("SetModality", INNER_HOLD_ERRORS),
     ("SetModality", "NeedsPermission AwaitingDecision"),
     ("OfferPlace", "OtherQuota PractitionerBusy TooManyVisits"),
     ("MakeOffers", "OtherQuota PractitionerBusy"),
     ("AnswerOffer", "OtherQuota PractitionerBusy"),
     ("ReturnReferral", "OtherQuota PractitionerBusy"),
     ("Correct", "HasAnother PersonDied UnknownSlot"),
-    ("CancelSeries", BOOKED_RARE),
-    ("TransferSeries", BOOKED_RARE),
-    ("TransferSeries", INNER_HOLD),
-    ("TransferSeries", OPEN),
+    ("CancelSeries", RARE_BOOKING_ERRORS),
+    ("TransferSeries", RARE_BOOKING_ERRORS),
+    ("TransferSeries", INNER_HOLD_ERRORS),
+    ("TransferSeries", SERVICE_ERRORS),
     ("TransferSeries", "UnknownCommitment UnknownAgenda UnknownSlot WrongKind NeedsPermission"),
 ];
 
 /// Returns the pairs of operation and outcome that may be reached but are not required.
 #[must_use]
-pub fn rare_outcomes() -> BTreeSet<Pair> {
+pub fn rare_outcomes() -> BTreeSet<OutcomePair> {
     let others = OPERATIONS.iter().filter(|(_, lists)| !lists.contains(&STREAM_LIMIT));
     let others = others.map(|(operation, _)| (*operation, STREAM_LIMIT));
     let by_representative =
         OPERATIONS.iter().map(|(operation, _)| (*operation, "NotRepresented OnlyThePerson"));
-    RARE.iter()
+    RARE_OUTCOMES
+        .iter()
         .copied()
         .chain(others)
         .chain(by_representative)
@@ -421,14 +433,14 @@ pub fn rare_outcomes() -> BTreeSet<Pair> {
 
 /// Returns the pairs of operation and outcome that must be reached.
 #[must_use]
-pub fn required_outcomes() -> BTreeSet<Pair> {
+pub fn required_outcomes() -> BTreeSet<OutcomePair> {
     let all = OPERATIONS.iter().flat_map(|(operation, lists)| {
-        lists.iter().chain([&ANY]).flat_map(|list| pairs(operation, list))
+        lists.iter().chain([&COMMON_OUTCOMES]).flat_map(|list| pairs(operation, list))
     });
     let rare = rare_outcomes();
     all.filter(|pair| !rare.contains(pair)).collect()
 }
 
-fn pairs(operation: &str, list: &str) -> impl Iterator<Item = Pair> {
+fn pairs(operation: &str, list: &str) -> impl Iterator<Item = OutcomePair> {
     list.split_whitespace().map(move |outcome| (operation.to_owned(), outcome.to_owned()))
 }

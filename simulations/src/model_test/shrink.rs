@@ -55,10 +55,10 @@ fn reduce(
         let (mut from, mut shorter) = (0, false);
         while from < flat.len() && replays < REPLAYS_MAX {
             let to = flat.len().min(from + chunk);
-            let attempt = without(&flat, from..to, strategy);
+            let attempt = without_range(&flat, from..to, strategy);
             let upto = attempt.and_then(|attempt| {
                 replays += 1;
-                failing_prefix(&attempt, mutant).map(|upto| attempt[..upto].to_vec())
+                failing_prefix_len(&attempt, mutant).map(|upto| attempt[..upto].to_vec())
             });
             match upto {
                 Some(left) => {
@@ -78,7 +78,7 @@ fn reduce(
 }
 
 /// Returns the scenario without the commands in `range`, or `None` if that changes nothing.
-fn without(
+fn without_range(
     flat: &[FlatCommand],
     range: std::ops::Range<usize>,
     strategy: Strategy,
@@ -90,7 +90,9 @@ fn without(
         return None;
     }
     let mut replaced = flat.to_vec();
-    replaced[range].iter_mut().for_each(|item| item.command = Command::unkeyed(Operation::Tick));
+    replaced[range]
+        .iter_mut()
+        .for_each(|item| item.command = Command::without_request_id(Operation::Tick));
     Some(replaced)
 }
 
@@ -117,7 +119,7 @@ fn regroup(flat: &[FlatCommand]) -> Vec<Entry> {
 }
 
 /// Returns the number of commands up to the first mismatch, if there is one.
-fn failing_prefix(flat: &[FlatCommand], mutant: Option<ModelMutant>) -> Option<usize> {
+fn failing_prefix_len(flat: &[FlatCommand], mutant: Option<ModelMutant>) -> Option<usize> {
     let scenario = regroup(flat);
     let mismatch = replay(&scenario, mutant)?;
     let entries = usize::try_from(mismatch.entry + 1).unwrap_or(usize::MAX);

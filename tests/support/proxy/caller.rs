@@ -5,7 +5,11 @@ use std::net::SocketAddr;
 
 /// Returns the index in `pids` of the process that connected from `peer` to `local`, or `None`
 /// if it has exited.
-pub(super) fn find(peer: SocketAddr, local: SocketAddr, pids: &[u32]) -> Option<usize> {
+pub(super) fn find_process_index(
+    peer: SocketAddr,
+    local: SocketAddr,
+    pids: &[u32],
+) -> Option<usize> {
     let socket = format!("socket:[{}]", inode(peer, local)?);
     pids.iter().position(|pid| {
         let open = fs::read_dir(format!("/proc/{pid}/fd"));

@@ -12,7 +12,7 @@ pub struct Condition {
     /// Maximum delay of a chunk. Each chunk gets its own random delay.
     pub delay_max: Duration,
     /// Rate limit in bytes per second, if any.
-    pub rate: Option<u32>,
+    pub bytes_per_second: Option<u32>,
     /// Whether the link is blocked. Data waits, as with TCP retransmission, and new connections are
     /// accepted but not forwarded.
     pub blocked: bool,

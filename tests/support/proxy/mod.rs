@@ -47,7 +47,7 @@ async fn listen(listener: TcpListener, target: u16, to: usize, pids: Vec<u32>, l
         let (inbound, peer) = listener.accept().await.expect("accept succeeds");
         let local = listener.local_addr().expect("the listener is bound");
         // Skip the connection if the caller has already exited.
-        let Some(from) = caller::find(peer, local, &pids) else { continue };
+        let Some(from) = caller::find_process_index(peer, local, &pids) else { continue };
         let links = links.clone();
         connections.spawn(async move {
             let target = SocketAddr::from((Ipv4Addr::LOCALHOST, target));

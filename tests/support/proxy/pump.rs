@@ -72,7 +72,7 @@ async fn write(mut receive: mpsc::Receiver<Chunk>, to: &mut OwnedWriteHalf, mut 
         if to.write_all(&bytes).await.is_err() {
             return End::Reset;
         }
-        if let Some(rate) = link.condition().rate {
+        if let Some(rate) = link.condition().bytes_per_second {
             tokio::time::sleep(
                 Duration::from_secs(1).mul_f64(bytes.len() as f64 / f64::from(rate)),
             )

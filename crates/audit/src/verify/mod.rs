@@ -1,14 +1,14 @@
 //! Verifies an export in one pass, holding one batch in memory at a time.
 
-use crate::chain::{Hash, chain};
+use crate::chain::{Hash, next_chain_head};
 use crate::events;
-use crate::export::{Base, Header, Trailer, hash_of_header};
+use crate::export::{BaseState, Header, Trailer, hash_of_header};
 use crate::finding::{Finding, Problem, VerifyError};
 use crate::frame::{FrameError, FrameReader, Kind};
 use crate::head::SignedHead;
 use crate::jurisdiction::Jurisdiction;
 use crate::limits::TEXT_BYTES_MAX;
-use crate::tree::leaf;
+use crate::tree::leaf_hash;
 use std::io::Read;
 
 /// The summary of a valid export.
@@ -24,7 +24,7 @@ pub struct Report {
     pub events: u64,
     /// The number of signed heads (signed statements of the journal's state) in the export. All of
     /// them were verified.
-    pub heads: u64,
+    pub head_count: u64,
 }
 
 /// Verifies an export: every checksum, every link of the chain, the order of revisions and
@@ -40,7 +40,8 @@ pub fn verify(input: impl Read, trusted: &[[u8; 32]]) -> Result<Report, VerifyEr
         Ok(frames) => frames,
         Err(FrameError::Read(error)) => return Err(error.into()),
         Err(FrameError::Invalid(problem)) => {
-            let finding = Finding { problem, offset: 0, batch: None, first: 1, last: None };
+            let finding =
+                Finding { problem, offset: 0, batch: None, first_revision: 1, last_revision: None };
             return Err(VerifyError::Invalid(finding));
         }
     };
@@ -49,37 +50,44 @@ pub fn verify(input: impl Read, trusted: &[[u8; 32]]) -> Result<Report, VerifyEr
         Ok(report) => Ok(report),
         Err(FrameError::Read(error)) => Err(error.into()),
         Err(FrameError::Invalid(problem)) => {
-            Err(VerifyError::Invalid(locate(problem, frames.offset, progress.as_ref())))
+            Err(VerifyError::Invalid(locate_problem(problem, frames.offset, progress.as_ref())))
         }
     }
 }
 
 /// Locates a problem, based on how far verification had succeeded.
-fn locate(problem: Problem, offset: u64, progress: Option<&Progress>) -> Finding {
+fn locate_problem(problem: Problem, offset: u64, progress: Option<&Progress>) -> Finding {
     let Some(progress) = progress else {
-        return Finding { problem, offset, batch: None, first: 1, last: None };
+        return Finding { problem, offset, batch: None, first_revision: 1, last_revision: None };
     };
-    if let Problem::HeadMismatch | Problem::Signature | Problem::UntrustedKey = problem {
+    if let Problem::HeadMismatch | Problem::InvalidSignature | Problem::UntrustedKey = problem {
         // Everything up to the last valid signature is verified, so the problem lies in the
         // revisions after that signature.
-        let (first, last) = (progress.signed_through + 1, Some(progress.state.revision));
-        return Finding { problem, offset, batch: None, first, last };
+        let (first_revision, last_revision) =
+            (progress.signed_through + 1, Some(progress.state.revision));
+        return Finding { problem, offset, batch: None, first_revision, last_revision };
     }
     let batch = progress.in_batch.then_some(progress.batches + 1);
-    Finding { problem, offset, batch, first: progress.state.revision + 1, last: progress.last }
+    Finding {
+        problem,
+        offset,
+        batch,
+        first_revision: progress.state.revision + 1,
+        last_revision: progress.batch_last_revision,
+    }
 }
 
 /// The progress of a verification.
 struct Progress {
-    state: Base,
+    state: BaseState,
     batches: u64,
-    heads: u64,
+    head_count: u64,
     /// The last revision covered by a valid signature.
     signed_through: u64,
-    newest: Option<SignedHead>,
+    newest_head: Option<SignedHead>,
     /// Whether the current frame is a batch. `last` is its last revision, once known.
     in_batch: bool,
-    last: Option<u64>,
+    batch_last_revision: Option<u64>,
 }
 
 fn verify_frames<R: Read>(
@@ -89,76 +97,81 @@ fn verify_frames<R: Read>(
 ) -> Result<Report, FrameError> {
     let fail = |problem| Err(FrameError::Invalid(problem));
     if frames.advance()? != Kind::Header {
-        return fail(Problem::Frame);
+        return fail(Problem::InvalidFrame);
     }
-    let text = text(&frames.content)?;
-    let header = Header::parse(text).map_err(|error| FrameError::Invalid(Problem::Text(error)))?;
+    let text = frame_text(&frames.content)?;
+    let header =
+        Header::parse(text).map_err(|error| FrameError::Invalid(Problem::MalformedText(error)))?;
     let hash = hash_of_header(text.as_bytes());
-    if !trusted.is_empty() && !trusted.contains(&header.key) {
+    if !trusted.is_empty() && !trusted.contains(&header.public_key) {
         return fail(Problem::UntrustedKey);
     }
     let progress = progress.insert(Progress {
         state: header.base.clone(),
         batches: 0,
-        heads: 0,
+        head_count: 0,
         signed_through: header.base.revision,
-        newest: None,
+        newest_head: None,
         in_batch: false,
-        last: None,
+        batch_last_revision: None,
     });
     loop {
         // Until the frame has been read, assume that it is a batch if more batches are expected, so
         // that a corrupt frame is reported as the batch that it most likely is.
-        (progress.in_batch, progress.last) = (progress.state.revision < header.last, None);
+        (progress.in_batch, progress.batch_last_revision) =
+            (progress.state.revision < header.last_revision, None);
         let kind = frames.advance()?;
         progress.in_batch = kind == Kind::Batch;
         match kind {
-            Kind::Header => return fail(Problem::Frame),
+            Kind::Header => return fail(Problem::InvalidFrame),
             Kind::Batch => progress.check_batch(&frames.content).map_err(FrameError::Invalid)?,
-            Kind::Head => progress.check_head(self::text(&frames.content)?, &header)?,
+            Kind::Head => progress.check_head(frame_text(&frames.content)?, &header)?,
             Kind::End => break,
         }
     }
-    let end = Trailer::parse(self::text(&frames.content)?);
-    let end = end.map_err(|error| FrameError::Invalid(Problem::Text(error)))?;
-    let complete = progress.state.revision == header.last && end.batches == progress.batches;
-    if !complete || end.header != hash {
+    let end = Trailer::parse(frame_text(&frames.content)?);
+    let end = end.map_err(|error| FrameError::Invalid(Problem::MalformedText(error)))?;
+    let complete =
+        progress.state.revision == header.last_revision && end.batch_count == progress.batches;
+    if !complete || end.header_hash != hash {
         return fail(Problem::TrailerMismatch);
     }
-    let Some(head) = progress.newest.clone().filter(|_| progress.signed_through == header.last)
+    let Some(head) =
+        progress.newest_head.clone().filter(|_| progress.signed_through == header.last_revision)
     else {
         return fail(Problem::TrailerMismatch);
     };
-    if !end.is_signed_by(&header.key) {
-        return fail(Problem::Signature);
+    if !end.is_signed_by(&header.public_key) {
+        return fail(Problem::InvalidSignature);
     }
     frames.finish()?;
-    let events = progress.state.events - header.base.events;
-    Ok(Report { head, batches: progress.batches, events, heads: progress.heads, header })
+    let events = progress.state.event_count - header.base.event_count;
+    Ok(Report { head, batches: progress.batches, events, head_count: progress.head_count, header })
 }
 
 impl Progress {
     fn check_batch(&mut self, content: &[u8]) -> Result<(), Problem> {
-        let (first, content) = content.split_first_chunk().ok_or(Problem::Frame)?;
-        let (last, content) = content.split_first_chunk().ok_or(Problem::Frame)?;
-        let (head, payload) = content.split_first_chunk::<32>().ok_or(Problem::Frame)?;
+        let (first, content) = content.split_first_chunk().ok_or(Problem::InvalidFrame)?;
+        let (last, content) = content.split_first_chunk().ok_or(Problem::InvalidFrame)?;
+        let (head, payload) = content.split_first_chunk::<32>().ok_or(Problem::InvalidFrame)?;
         let (first, last) = (u64::from_le_bytes(*first), u64::from_le_bytes(*last));
         // Remember the batch's last revision for error reports. So far it is only what the file
         // claims; the chain check below verifies it.
-        self.last = Some(last).filter(|last| *last >= first && first == self.state.revision + 1);
+        self.batch_last_revision =
+            Some(last).filter(|last| *last >= first && first == self.state.revision + 1);
         if first != self.state.revision.wrapping_add(1) || last < first {
-            return Err(Problem::Gap);
+            return Err(Problem::RevisionGap);
         }
-        let computed_head: Hash = chain(&self.state.chain, first, last, payload);
+        let computed_head: Hash = next_chain_head(&self.state.chain_head, first, last, payload);
         if computed_head != *head {
-            return Err(Problem::Chain);
+            return Err(Problem::ChainMismatch);
         }
-        let count =
-            events::count(payload, first, last, self.state.moment).map_err(Problem::Events)?;
-        self.state.tree.push(leaf(first, last, head), |_| {});
+        let count = events::summarize_events(payload, first, last, self.state.moment)
+            .map_err(Problem::InconsistentEvents)?;
+        self.state.tree.push(leaf_hash(first, last, head), |_| {});
         self.state.revision = last;
-        self.state.chain = computed_head;
-        self.state.events = self.state.events.saturating_add(count.events);
+        self.state.chain_head = computed_head;
+        self.state.event_count = self.state.event_count.saturating_add(count.event_count);
         self.state.moment = count.moment;
         self.batches += 1;
         Ok(())
@@ -166,20 +179,20 @@ impl Progress {
 
     fn check_head(&mut self, text: &str, header: &Header) -> Result<(), FrameError> {
         let fail = |problem| Err(FrameError::Invalid(problem));
-        let signed =
-            SignedHead::parse(text).map_err(|error| FrameError::Invalid(Problem::Text(error)))?;
-        if signed.key != header.key {
+        let signed = SignedHead::parse(text)
+            .map_err(|error| FrameError::Invalid(Problem::MalformedText(error)))?;
+        if signed.key != header.public_key {
             return fail(Problem::UntrustedKey);
         }
         if !signed.is_valid() {
-            return fail(Problem::Signature);
+            return fail(Problem::InvalidSignature);
         }
         let head = &signed.head;
         let claimed =
             (head.revision, head.batches, head.events, head.moment, head.chain, head.root);
         let tree = &self.state.tree;
-        let Base { revision, events, moment, chain, .. } = self.state;
-        let computed = (revision, tree.size(), events, moment, chain, tree.root());
+        let BaseState { revision, event_count, moment, chain_head, .. } = self.state;
+        let computed = (revision, tree.size(), event_count, moment, chain_head, tree.root());
         let origin: (&str, u64, u64, Jurisdiction) =
             (&head.cluster, head.incarnation, head.node, head.jurisdiction);
         let expected = (header.cluster.as_str(), header.incarnation, header.node, header.from);
@@ -187,16 +200,16 @@ impl Progress {
             return fail(Problem::HeadMismatch);
         }
         self.signed_through = revision;
-        self.heads += 1;
-        self.newest = Some(signed);
+        self.head_count += 1;
+        self.newest_head = Some(signed);
         Ok(())
     }
 }
 
-fn text(content: &[u8]) -> Result<&str, FrameError> {
+fn frame_text(content: &[u8]) -> Result<&str, FrameError> {
     let bounded = (content.len() <= TEXT_BYTES_MAX).then_some(content);
     let text = bounded.and_then(|content| std::str::from_utf8(content).ok());
-    text.ok_or(FrameError::Invalid(Problem::Frame))
+    text.ok_or(FrameError::Invalid(Problem::InvalidFrame))
 }
 
 #[cfg(test)]

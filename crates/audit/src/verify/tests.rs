@@ -36,19 +36,20 @@ fn export_of(
     per_head: u64,
     payload: &dyn Fn(u64) -> Vec<u8>,
 ) -> (Vec<u8>, Vec<usize>) {
-    let mut at = Base::genesis();
-    let step = |at: &mut Base| {
+    let mut at = BaseState::genesis();
+    let step = |at: &mut BaseState| {
         let (first, last) = (at.revision + 1, at.revision + PER_BATCH);
         let payload = payload(first);
-        at.chain = chain(&at.chain, first, last, &payload);
-        at.tree.push(leaf(first, last, &at.chain), |_| {});
-        (at.revision, at.events, at.moment) = (last, at.events + PER_BATCH, 1_000 + first);
+        at.chain_head = next_chain_head(&at.chain_head, first, last, &payload);
+        at.tree.push(leaf_hash(first, last, &at.chain_head), |_| {});
+        (at.revision, at.event_count, at.moment) =
+            (last, at.event_count + PER_BATCH, 1_000 + first);
         (first, last, payload)
     };
     for _ in 0..before {
         step(&mut at);
     }
-    let last = (before + count) * PER_BATCH;
+    let last_revision = (before + count) * PER_BATCH;
     let home = Jurisdiction::MEXICO;
     let header = Header {
         cluster: "three".to_owned(),
@@ -57,14 +58,14 @@ fn export_of(
         from: home,
         to: home,
         base: at.clone(),
-        last,
-        key: signer().key(),
+        last_revision,
+        public_key: signer().public_key(),
     };
-    let (mut out, mut starts) = (export::begin(&header), Vec::new());
+    let (mut out, mut starts) = (export::opening_bytes(&header), Vec::new());
     for batch in 1..=count {
         let (first, last, payload) = step(&mut at);
         starts.push(out.len());
-        export::batch(&mut out, first, last, &at.chain, &payload);
+        export::append_batch(&mut out, first, last, &at.chain_head, &payload);
         if batch % per_head == 0 || batch == count {
             let head = Head {
                 cluster: "three".to_owned(),
@@ -73,15 +74,15 @@ fn export_of(
                 jurisdiction: home,
                 revision: at.revision,
                 batches: at.tree.size(),
-                events: at.events,
-                chain: at.chain,
+                events: at.event_count,
+                chain: at.chain_head,
                 root: at.tree.root(),
                 moment: at.moment,
             };
-            export::head(&mut out, &signer().sign(head));
+            export::append_head(&mut out, &signer().sign(head));
         }
     }
-    export::end(&mut out, &header, count, &signer());
+    export::append_trailer(&mut out, &header, count, &signer());
     (out, starts)
 }
 
@@ -107,17 +108,18 @@ fn fix_checksum(bytes: &mut [u8], start: usize) {
 fn unmodified_export_verifies() {
     for (before, count, per_head) in [(0, 1, 1), (0, 7, 3), (5, 7, 3), (8, 4, 2)] {
         let (bytes, _) = export(before, count, per_head);
-        let report = verify(&bytes[..], &[signer().key()]).expect("an unmodified export verifies");
+        let report =
+            verify(&bytes[..], &[signer().public_key()]).expect("an unmodified export verifies");
         assert_eq!((report.batches, report.events), (count, count * PER_BATCH));
         assert_eq!(report.head.head.revision, (before + count) * PER_BATCH);
-        assert_eq!(report.heads, count.div_ceil(per_head));
+        assert_eq!(report.head_count, count.div_ceil(per_head));
     }
 }
 
 #[test]
 fn untrusted_key_is_rejected() {
     let (bytes, _) = export(0, 2, 1);
-    let other = Signer::new(&[6; 32]).key();
+    let other = Signer::new(&[6; 32]).public_key();
     assert!(matches!(
         verify(&bytes[..], &[other]),
         Err(VerifyError::Invalid(Finding { problem: Problem::UntrustedKey, .. }))
@@ -132,10 +134,10 @@ fn tampering_with_fixed_checksum_breaks_the_chain() {
         // Tamper with each part of the batch in turn: its first revision, last revision, hash and
         // events.
         for (at, expected) in [
-            (content, Problem::Gap),
-            (content + 9, Problem::Chain),
-            (content + 16, Problem::Chain),
-            (content + 61, Problem::Chain),
+            (content, Problem::RevisionGap),
+            (content + 9, Problem::ChainMismatch),
+            (content + 16, Problem::ChainMismatch),
+            (content + 61, Problem::ChainMismatch),
         ] {
             let mut bytes = original.clone();
             bytes[at] ^= 4;
@@ -143,7 +145,7 @@ fn tampering_with_fixed_checksum_breaks_the_chain() {
             let reported = finding(&bytes);
             assert_eq!((reported.problem, reported.offset), (expected, *start as u64));
             assert_eq!(reported.batch, Some(batch + 1));
-            assert_eq!(reported.first, (5 + batch) * PER_BATCH + 1);
+            assert_eq!(reported.first_revision, (5 + batch) * PER_BATCH + 1);
         }
     }
 }
@@ -172,7 +174,7 @@ fn tampering_with_fixed_hashes_fails_the_next_signature() {
     }
     let reported = finding(&bytes);
     assert_eq!(
-        (reported.problem, reported.first, reported.last),
+        (reported.problem, reported.first_revision, reported.last_revision),
         (Problem::HeadMismatch, 10, Some(18))
     );
 }
@@ -190,7 +192,7 @@ fn decreasing_timestamps_are_detected() {
     let reported = finding(&bytes);
     assert_eq!(
         (reported.problem, reported.batch),
-        (Problem::Events("an event's moment goes backwards"), Some(3))
+        (Problem::InconsistentEvents("an event's moment goes backwards"), Some(3))
     );
 }
 
@@ -205,7 +207,7 @@ fn truncated_or_extended_export_is_detected() {
     assert_eq!(finding(&longer).problem, Problem::TrailingData);
     // A whole batch frame is removed.
     let gap = [&original[..starts[0]], &original[starts[1]..]].concat();
-    assert_eq!((finding(&gap).problem, finding(&gap).first), (Problem::Gap, 1));
+    assert_eq!((finding(&gap).problem, finding(&gap).first_revision), (Problem::RevisionGap, 1));
 }
 
 #[test]
@@ -247,7 +249,7 @@ proptest! {
             prop_assert!(reported.offset >= starts[batch] as u64 && reported.offset < next as u64);
             if reported.offset == starts[batch] as u64 {
                 prop_assert_eq!(reported.batch, Some(batch as u64 + 1));
-                prop_assert_eq!(reported.first, (before + batch as u64) * PER_BATCH + 1);
+                prop_assert_eq!(reported.first_revision, (before + batch as u64) * PER_BATCH + 1);
             }
         }
     }

@@ -84,7 +84,7 @@ impl SignInError {
     pub fn rejected(issuer: &str, error: &str, description: &str) -> Self {
         let separator = if description.is_empty() { "" } else { ": " };
         let text = format!("{error}{separator}{description}");
-        let line = printable(&text.split_whitespace().collect::<Vec<_>>().join(" "));
+        let line = strip_control_chars(&text.split_whitespace().collect::<Vec<_>>().join(" "));
         let error = line.chars().take(PROVIDER_ERROR_CHARACTERS_MAX).collect();
         Self::Rejected { issuer: issuer.to_owned(), error }
     }
@@ -192,7 +192,7 @@ impl Provider {
     ///
     /// # Errors
     /// If the provider rejects it or does not respond.
-    pub fn redeem(
+    pub fn redeem_code(
         &self,
         [code, verifier, redirect]: [&str; 3],
         resource: Option<&str>,
@@ -249,17 +249,19 @@ impl DeviceAuthorization {
     /// Returns the URL that the user must open.
     #[must_use]
     pub fn verification_url(&self) -> String {
-        printable(self.verification_uri_complete.as_ref().unwrap_or(&self.verification_uri))
+        strip_control_chars(
+            self.verification_uri_complete.as_ref().unwrap_or(&self.verification_uri),
+        )
     }
 
     /// Returns the code that the user must enter.
     #[must_use]
     pub fn code(&self) -> String {
-        printable(&self.user_code)
+        strip_control_chars(&self.user_code)
     }
 }
 
 /// Removes control characters from untrusted text, so that it is safe to print.
-fn printable(text: &str) -> String {
+fn strip_control_chars(text: &str) -> String {
     text.chars().filter(|letter| !letter.is_control()).collect()
 }

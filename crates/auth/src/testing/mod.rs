@@ -73,7 +73,7 @@ impl Signer {
     }
 
     /// Signs a token with this header and these claims, valid or not.
-    pub fn token(&self, header: &Value, claims: &Value) -> String {
+    pub fn sign_token(&self, header: &Value, claims: &Value) -> String {
         let message =
             format!("{}.{}", base64url(header.to_string()), base64url(claims.to_string()));
         let signature = self.sign(header["alg"].as_str(), message.as_bytes());

@@ -18,14 +18,14 @@ use uuid::Uuid;
 use webpki::{BorrowedCertRevocationList, EndEntityCert};
 
 /// The CA certificate, needed by every node and client.
-const CERTIFICATE: &str = "authority.pem";
+const CA_CERTIFICATE_FILE: &str = "authority.pem";
 /// The CA's private key.
-const KEY: &str = "authority.key";
+const CA_KEY_FILE: &str = "authority.key";
 /// The revocation list, needed by every node.
-const REVOKED: &str = "revoked.pem";
+const REVOCATION_LIST_FILE: &str = "revoked.pem";
 /// The directory with a copy of every issued certificate. The copy is needed to revoke the
 /// certificate later.
-const ISSUED: &str = "issued";
+const ISSUED_DIRECTORY: &str = "issued";
 
 const DAY: Duration = Duration::from_secs(86_400);
 /// The validity of the CA certificate, in days.
@@ -57,25 +57,25 @@ pub struct IssuedCertificate {
 
 impl Authority {
     /// The allowed validity of a certificate, in days.
-    pub const DAYS: RangeInclusive<u16> = 7..=365;
+    pub const VALIDITY_DAYS: RangeInclusive<u16> = 7..=365;
 
     /// Creates a cluster's CA in a directory.
     ///
     /// # Errors
     /// If the directory already has a CA or cannot be written.
     pub fn create(directory: &Path, cluster: &str) -> Result<Self, FileError> {
-        let file = directory.join(KEY);
+        let file = directory.join(CA_KEY_FILE);
         if file.exists() {
             let exists = io::Error::from(io::ErrorKind::AlreadyExists);
             return Err(FileProblem::Io(exists).in_file(&file));
         }
-        std::fs::create_dir_all(directory.join(ISSUED))
+        std::fs::create_dir_all(directory.join(ISSUED_DIRECTORY))
             .map_err(|error| FileProblem::Io(error).in_file(directory))?;
         let key = new_key().map_err(|error| generation_error(&file, &error))?;
         let params = ca_params(cluster).map_err(|error| generation_error(&file, &error))?;
         let certificate =
             params.self_signed(&key).map_err(|error| generation_error(&file, &error))?;
-        files::write(&directory.join(CERTIFICATE), certificate.pem().as_bytes(), 0o644)?;
+        files::write(&directory.join(CA_CERTIFICATE_FILE), certificate.pem().as_bytes(), 0o644)?;
         files::write(&file, key.serialize_pem().as_bytes(), 0o600)?;
         let (directory, cluster) = (directory.to_path_buf(), cluster.to_owned());
         let created = Self { directory, cluster, issuer: Issuer::new(params, key) };
@@ -88,8 +88,9 @@ impl Authority {
     /// # Errors
     /// If there is none, or its key is readable by other users.
     pub fn open(directory: &Path) -> Result<Self, FileError> {
-        let (file, certificate) = (directory.join(KEY), directory.join(CERTIFICATE));
-        let key = key(&file)?;
+        let (file, certificate) =
+            (directory.join(CA_KEY_FILE), directory.join(CA_CERTIFICATE_FILE));
+        let key = read_key(&file)?;
         let ca_certificate: Vec<CertificateDer<'_>> =
             files::pem_items(&certificate, &files::read(&certificate)?)?;
         let cluster = ca_certificate.first().and_then(|der| {
@@ -115,14 +116,14 @@ impl Authority {
 
     /// Returns the path of the CA certificate.
     #[must_use]
-    pub fn file(&self) -> PathBuf {
-        self.directory.join(CERTIFICATE)
+    pub fn certificate_file(&self) -> PathBuf {
+        self.directory.join(CA_CERTIFICATE_FILE)
     }
 
     /// Returns the path of the revocation list.
     #[must_use]
     pub fn revoked_file(&self) -> PathBuf {
-        self.directory.join(REVOKED)
+        self.directory.join(REVOCATION_LIST_FILE)
     }
 
     /// Issues a certificate valid for `days` days. A node's certificate also lists its IP addresses
@@ -137,14 +138,14 @@ impl Authority {
         days: u16,
     ) -> Result<IssuedCertificate, FileError> {
         let file = self.certificate_path(&certified);
-        if !Self::DAYS.contains(&days) {
-            let (min, max) = (Self::DAYS.start(), Self::DAYS.end());
+        if !Self::VALIDITY_DAYS.contains(&days) {
+            let (min, max) = (Self::VALIDITY_DAYS.start(), Self::VALIDITY_DAYS.end());
             let bounds = t!("auth-validity-must-days-not", least = min, most = max, days);
             return Err(FileProblem::InvalidRequest(bounds).in_file(&file));
         }
         let key_file = file.with_extension("key");
         let key = if key_file.exists() {
-            key(&key_file)?
+            read_key(&key_file)?
         } else {
             let created = new_key().map_err(|error| generation_error(&key_file, &error))?;
             files::write(&key_file, created.serialize_pem().as_bytes(), 0o600)?;
@@ -153,9 +154,9 @@ impl Authority {
         let serial = Uuid::now_v7();
         let issued = self.sign(&certified, &key, serial, addresses, days);
         let issued = issued.map_err(|error| generation_error(&file, &error))?;
-        let archive_name = format!("{}.{}.pem", stem(&certified), serial.simple());
+        let archive_name = format!("{}.{}.pem", subject_file_stem(&certified), serial.simple());
         files::write(
-            &self.directory.join(ISSUED).join(archive_name),
+            &self.directory.join(ISSUED_DIRECTORY).join(archive_name),
             issued.pem().as_bytes(),
             0o644,
         )?;
@@ -171,13 +172,13 @@ impl Authority {
     /// # Errors
     /// If there is none to revoke, or a file cannot be written.
     pub fn revoke(&self, certified: &Subject) -> Result<usize, FileError> {
-        let mut revoked = self.revoked()?;
+        let mut revoked = self.read_revoked()?;
         let before = revoked.len();
-        for der in self.certificates_with_prefix(&format!("{}.", stem(certified)))? {
+        for der in self.certificates_with_prefix(&format!("{}.", subject_file_stem(certified)))? {
             if let Ok(parsed) = EndEntityCert::try_from(&der)
                 && !revoked.iter().any(|record| record.serial_number.as_ref() == parsed.serial())
             {
-                revoked.push(entry(parsed.serial(), UnixTime::now()));
+                revoked.push(revocation_entry(parsed.serial(), UnixTime::now()));
             }
         }
         let count = revoked.len() - before;
@@ -199,8 +200,8 @@ impl Authority {
     ///
     /// # Errors
     /// If a file cannot be read.
-    pub fn issued(&self) -> Result<Vec<IssuedCertificate>, FileError> {
-        let (revoked, now) = (self.revoked()?, UnixTime::now().as_secs());
+    pub fn list_issued(&self) -> Result<Vec<IssuedCertificate>, FileError> {
+        let (revoked, now) = (self.read_revoked()?, UnixTime::now().as_secs());
         let parsed = self.certificates_with_prefix("")?.into_iter().filter_map(|der| {
             let certificate = Certificate::from_der(&der).ok()?;
             let serial = EndEntityCert::try_from(&der).ok()?.serial().to_vec();
@@ -216,7 +217,7 @@ impl Authority {
     }
 
     fn certificate_path(&self, certified: &Subject) -> PathBuf {
-        self.directory.join(format!("{}.pem", stem(certified)))
+        self.directory.join(format!("{}.pem", subject_file_stem(certified)))
     }
 
     /// Returns the certificates whose file names have this prefix, sorted by name and age.
@@ -224,7 +225,7 @@ impl Authority {
         &self,
         prefix: &str,
     ) -> Result<Vec<CertificateDer<'static>>, FileError> {
-        let directory = self.directory.join(ISSUED);
+        let directory = self.directory.join(ISSUED_DIRECTORY);
         let unreadable = |error| FileProblem::Io(error).in_file(&directory);
         let mut paths = Vec::new();
         for entry in std::fs::read_dir(&directory).map_err(unreadable)? {
@@ -266,7 +267,7 @@ impl Authority {
         params.signed_by(key, &self.issuer)
     }
 
-    fn revoked(&self) -> Result<Vec<RevokedCertParams>, FileError> {
+    fn read_revoked(&self) -> Result<Vec<RevokedCertParams>, FileError> {
         let file = self.revoked_file();
         let lists: Vec<CertificateRevocationListDer<'_>> =
             files::pem_items(&file, &files::read(&file)?)?;
@@ -276,7 +277,7 @@ impl Authority {
                 |_| FileProblem::InvalidCertificate(CertificateRejection::Malformed).in_file(&file);
             for record in &BorrowedCertRevocationList::from_der(list).map_err(malformed)? {
                 let record = record.map_err(malformed)?;
-                revoked.push(entry(record.serial_number, record.revocation_date));
+                revoked.push(revocation_entry(record.serial_number, record.revocation_date));
             }
         }
         Ok(revoked)
@@ -300,7 +301,7 @@ impl Authority {
 }
 
 /// Returns a subject's file stem: `node-1`, `facility-OCIMB000011`, `operator-1`.
-fn stem(certified: &Subject) -> String {
+fn subject_file_stem(certified: &Subject) -> String {
     let name = certified.to_string();
     let parts: Vec<&str> = name.rsplitn(3, '/').take(2).collect();
     format!("{}-{}", parts[1], parts[0])
@@ -331,7 +332,7 @@ fn set_validity(params: &mut CertificateParams, days: u32) {
     params.not_after = now + DAY * days;
 }
 
-fn entry(serial: &[u8], revoked_at: UnixTime) -> RevokedCertParams {
+fn revocation_entry(serial: &[u8], revoked_at: UnixTime) -> RevokedCertParams {
     RevokedCertParams {
         serial_number: SerialNumber::from_slice(serial),
         revocation_time: date_time_ymd(1970, 1, 1) + Duration::from_secs(revoked_at.as_secs()),
@@ -345,7 +346,7 @@ fn new_key() -> Result<KeyPair, rcgen::Error> {
     KeyPair::generate_for(&PKCS_ECDSA_P256_SHA256)
 }
 
-fn key(file: &Path) -> Result<KeyPair, FileError> {
+fn read_key(file: &Path) -> Result<KeyPair, FileError> {
     let pem = files::read_secret(file)?;
     let text = std::str::from_utf8(&pem).map_err(|_| FileProblem::InvalidPem.in_file(file))?;
     KeyPair::from_pem(text).map_err(|_| FileProblem::InvalidPem.in_file(file))

@@ -2,8 +2,8 @@
 
 use crate::tls::files::{self, FileError, FileProblem};
 use crate::tls::stream::{Stream, TlsError, clarify_tls_error};
-use crate::tls::trust::{Usage, authorities};
-use crate::tls::{HTTP_2, Tls, provider};
+use crate::tls::trust::{Usage, parse_authorities};
+use crate::tls::{HTTP_2, Tls, crypto_provider};
 use crate::{CertificateRejection, PublicCertificate, Subject};
 use http::Uri;
 use hyper_util::rt::TokioIo;
@@ -38,25 +38,30 @@ pub struct Acceptor {
     /// Whether plaintext connections from localhost are accepted.
     allows_plaintext: bool,
     /// The certificate for clients that request a public host name.
-    public: Option<PublicCertificate>,
+    public_certificate: Option<PublicCertificate>,
 }
 
 impl Tls {
     /// Returns the acceptor for the client port. Localhost may connect without TLS.
     #[must_use]
-    pub fn for_callers(&self) -> Acceptor {
-        Acceptor { tls: self.clone(), is_for_peers: false, allows_plaintext: true, public: None }
+    pub fn caller_acceptor(&self) -> Acceptor {
+        Acceptor {
+            tls: self.clone(),
+            is_for_peers: false,
+            allows_plaintext: true,
+            public_certificate: None,
+        }
     }
 
     /// Returns the acceptor for the peer port. Peers of a single-machine cluster may connect
     /// without TLS.
     #[must_use]
-    pub fn for_peers(&self, on_one_machine: bool) -> Acceptor {
+    pub fn peer_acceptor(&self, on_one_machine: bool) -> Acceptor {
         Acceptor {
             tls: self.clone(),
             is_for_peers: true,
             allows_plaintext: on_one_machine,
-            public: None,
+            public_certificate: None,
         }
     }
 
@@ -68,11 +73,11 @@ impl Tls {
     pub async fn connect(&self, address: &str, number: u64) -> io::Result<Stream> {
         let stream = connect(address).await?;
         let peer_address = stream.peer_addr()?;
-        let connector = TlsConnector::from(Arc::clone(&self.current().to_peers));
+        let connector = TlsConnector::from(Arc::clone(&self.current().peer_client_config));
         match connector.connect(peer_address.ip().into(), stream).await {
             Ok(mut stream) => {
                 await_certificate_check(&mut stream).await.map_err(clarify_tls_error)?;
-                let stream = Stream::secured(stream.into(), self, Usage::ServerAuth)?;
+                let stream = Stream::with_validity_watch(stream.into(), self, Usage::ServerAuth)?;
                 let subject = stream.certificate().map(|certificate| &certificate.subject);
                 match subject {
                     Some(Subject::Node { node, .. }) if *node == number => Ok(stream),
@@ -98,11 +103,11 @@ impl Tls {
 }
 
 impl Acceptor {
-    /// Makes the acceptor also present `public`, if given, to clients that request one of its host
+    /// Makes the acceptor also present `public_certificate`, if given, to clients that request one of its host
     /// names.
     #[must_use]
-    pub fn with_public(self, public: Option<PublicCertificate>) -> Self {
-        Self { public, ..self }
+    pub fn with_public(self, public_certificate: Option<PublicCertificate>) -> Self {
+        Self { public_certificate, ..self }
     }
 
     /// Accepts a connection and completes its handshake.
@@ -117,13 +122,17 @@ impl Acceptor {
             }
         }
         let current = self.tls.current();
-        let config = if self.is_for_peers { &current.peers } else { &current.callers };
-        let config = match &self.public {
+        let config = if self.is_for_peers {
+            &current.peer_server_config
+        } else {
+            &current.caller_server_config
+        };
+        let config = match &self.public_certificate {
             Some(public) => public.added_to(config),
             None => Arc::clone(config),
         };
         let stream = TlsAcceptor::from(config).accept(stream).await.map_err(clarify_tls_error)?;
-        Stream::secured(stream.into(), &self.tls, Usage::ClientAuth)
+        Stream::with_validity_watch(stream.into(), &self.tls, Usage::ClientAuth)
     }
 }
 
@@ -152,14 +161,14 @@ impl ClientTls {
         identity: Option<(&Path, &Path)>,
     ) -> Result<Self, FileError> {
         let roots = match authority {
-            Some(file) => authorities(file, &files::read(file)?)?,
+            Some(file) => parse_authorities(file, &files::read(file)?)?,
             None => {
                 let mut roots = RootCertStore::empty();
                 roots.add_parsable_certificates(rustls_native_certs::load_native_certs().certs);
                 roots
             }
         };
-        let config = ClientConfig::builder_with_provider(provider())
+        let config = ClientConfig::builder_with_provider(crypto_provider())
             .with_safe_default_protocol_versions()
             .map_err(|error| FileProblem::InvalidRequest(Texts::untranslated(error)))
             .map_err(|problem| problem.in_file(Path::new("TLS")))?
@@ -198,7 +207,7 @@ impl ClientTls {
         if self.has_certificate {
             await_certificate_check(&mut stream).await.map_err(clarify_tls_error)?;
         }
-        Ok(Stream::trusted(stream.into()))
+        Ok(Stream::without_validity_watch(stream.into()))
     }
 }
 
@@ -230,7 +239,7 @@ async fn await_certificate_check(stream: &mut TlsStream<TcpStream>) -> io::Resul
             && session.tls13_tickets_received() == 0
         {
             socket.readable().await?;
-            match session.read_tls(&mut NonBlocking(socket)) {
+            match session.read_tls(&mut NonBlockingReader(socket)) {
                 Ok(0) => return Err(io::ErrorKind::UnexpectedEof.into()),
                 Ok(_) => {
                     let read = session.process_new_packets();
@@ -246,9 +255,9 @@ async fn await_certificate_check(stream: &mut TlsStream<TcpStream>) -> io::Resul
 }
 
 /// A non-blocking reader.
-struct NonBlocking<'a>(&'a TcpStream);
+struct NonBlockingReader<'a>(&'a TcpStream);
 
-impl io::Read for NonBlocking<'_> {
+impl io::Read for NonBlockingReader<'_> {
     fn read(&mut self, bytes: &mut [u8]) -> io::Result<usize> {
         self.0.try_read(bytes)
     }
@@ -270,5 +279,5 @@ fn is_loopback(peer_address: SocketAddr) -> bool {
 fn is_plaintext_peer(error: &io::Error) -> bool {
     use io::ErrorKind::{BrokenPipe, ConnectionReset, UnexpectedEof};
     matches!(error.kind(), BrokenPipe | ConnectionReset | UnexpectedEof)
-        || TlsError::of(error) == Some(TlsError::NoTls)
+        || TlsError::from_io_error(error) == Some(TlsError::NoTls)
 }

@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 use zeroize::Zeroizing;
 
 /// The maximum bytes read from a file; enough for a revocation list of 100,000 certificates.
-const BYTES_MAX: u64 = 8 << 20;
+const FILE_BYTES_MAX: u64 = 8 << 20;
 
 /// Permission bits that a secret file must not have. Its group may read it: Kubernetes mounts
 /// secrets as root with mode 0440, and gives the server access through the group.
@@ -91,7 +91,8 @@ impl FileProblem {
 pub(crate) fn read(file: &Path) -> Result<Vec<u8>, FileError> {
     let mut bytes = Vec::new();
     if !file.as_os_str().is_empty() {
-        let read = File::open(file).and_then(|open| open.take(BYTES_MAX).read_to_end(&mut bytes));
+        let read =
+            File::open(file).and_then(|open| open.take(FILE_BYTES_MAX).read_to_end(&mut bytes));
         read.map_err(|error| FileProblem::Io(error).in_file(file))?;
     }
     Ok(bytes)

@@ -30,7 +30,7 @@ pub(crate) const RELOAD_INTERVAL: Duration = Duration::from_secs(2);
 
 /// How many days before its certificate expires a node starts to warn, once a day.
 pub(crate) const EXPIRY_WARNING_DAYS: u64 = 14;
-pub(crate) const DAY: u64 = 86_400;
+pub(crate) const DAY_SECONDS: u64 = 86_400;
 
 /// The ALPN protocol ids.
 pub(crate) const HTTP_2: &[u8] = b"h2";
@@ -38,25 +38,25 @@ const HTTP_1: &[u8] = b"http/1.1";
 
 /// A node's TLS configuration. It keeps reloading its files until the last clone is dropped.
 #[derive(Clone)]
-pub struct Tls(Arc<watch::Sender<Arc<Loaded>>>);
+pub struct Tls(Arc<watch::Sender<Arc<LoadedTls>>>);
 
 /// The last valid version of the TLS files.
-pub(crate) struct Loaded {
+pub(crate) struct LoadedTls {
     /// The node's own certificate.
-    pub own: Certificate,
+    pub own_certificate: Certificate,
     /// The trusted CAs and revocation lists.
     pub trust: Arc<TrustStore>,
     /// The server configuration for clients, whose certificates are optional.
-    pub callers: Arc<ServerConfig>,
+    pub caller_server_config: Arc<ServerConfig>,
     /// The server configuration for peers.
-    pub peers: Arc<ServerConfig>,
+    pub peer_server_config: Arc<ServerConfig>,
     /// The client configuration for calls to peers.
-    pub to_peers: Arc<ClientConfig>,
+    pub peer_client_config: Arc<ClientConfig>,
 }
 
 /// The raw contents of the files.
 #[derive(PartialEq, Eq)]
-struct Contents {
+struct TlsFileContents {
     certificate: Vec<u8>,
     key: Zeroizing<Vec<u8>>,
     authorities: Vec<u8>,
@@ -65,7 +65,7 @@ struct Contents {
 
 impl fmt::Debug for Tls {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "TLS of {}", self.0.borrow().own.subject)
+        write!(f, "TLS of {}", self.0.borrow().own_certificate.subject)
     }
 }
 
@@ -81,8 +81,8 @@ impl Tls {
         node: &Subject,
         address: Option<IpAddr>,
     ) -> Result<Certificate, FileError> {
-        let (contents, file) = (Contents::read(files)?, &files.certificate);
-        let Loaded { own, trust, .. } = Loaded::new(files, &contents, node)?;
+        let (contents, file) = (TlsFileContents::read(files)?, &files.certificate);
+        let LoadedTls { own_certificate, trust, .. } = LoadedTls::new(files, &contents, node)?;
         let chain: Vec<CertificateDer<'static>> = files::pem_items(file, &contents.certificate)?;
         if trust.verify(&chain, Usage::ClientAuth, UnixTime::now()).is_err() {
             let texts = t!("auth-cannot-connect-other-nodes");
@@ -94,7 +94,7 @@ impl Tls {
                 let texts = t!("auth-not-valid-node-address", ip);
                 Err(FileProblem::InvalidRequest(texts).in_file(file))
             }
-            _ => Ok(own),
+            _ => Ok(own_certificate),
         }
     }
 
@@ -104,15 +104,15 @@ impl Tls {
     /// # Errors
     /// If one of the files is invalid.
     pub fn open(files: TlsFiles, node: Subject) -> Result<Self, FileError> {
-        let contents = Contents::read(&files)?;
-        let loaded = Loaded::new(&files, &contents, &node)?;
+        let contents = TlsFileContents::read(&files)?;
+        let loaded = LoadedTls::new(&files, &contents, &node)?;
         let sender = Arc::new(watch::Sender::new(Arc::new(loaded)));
         tokio::spawn(reload_loop(files, node, contents, Arc::downgrade(&sender)));
         Ok(Self(sender))
     }
 
     /// Returns the current configuration.
-    pub(crate) fn current(&self) -> Arc<Loaded> {
+    pub(crate) fn current(&self) -> Arc<LoadedTls> {
         Arc::clone(&self.0.borrow())
     }
 
@@ -133,7 +133,7 @@ impl Tls {
                 }
                 // Sleep until the certificate expires, but at most a day before checking again,
                 // because the system clock may be adjusted meanwhile.
-                let seconds_left = expires_at.saturating_sub(now.as_secs()).min(DAY) + 1;
+                let seconds_left = expires_at.saturating_sub(now.as_secs()).min(DAY_SECONDS) + 1;
                 tokio::select! {
                     changed = updates.changed() => if changed.is_err() {
                         return std::future::pending().await;
@@ -145,7 +145,7 @@ impl Tls {
     }
 }
 
-impl Contents {
+impl TlsFileContents {
     fn read(files: &TlsFiles) -> Result<Self, FileError> {
         Ok(Self {
             certificate: files::read(&files.certificate)?,
@@ -156,11 +156,15 @@ impl Contents {
     }
 }
 
-impl Loaded {
-    fn new(files: &TlsFiles, contents: &Contents, node: &Subject) -> Result<Self, FileError> {
-        let provider = provider();
+impl LoadedTls {
+    fn new(
+        files: &TlsFiles,
+        contents: &TlsFileContents,
+        node: &Subject,
+    ) -> Result<Self, FileError> {
+        let provider = crypto_provider();
         let algorithms = provider.signature_verification_algorithms;
-        let Contents { certificate, key, authorities, revoked } = contents;
+        let TlsFileContents { certificate, key, authorities, revoked } = contents;
         let trust = TrustStore::new(files, authorities, revoked, algorithms, node.cluster())?;
         let trust = Arc::new(trust);
         let chain: Vec<CertificateDer<'static>> =
@@ -169,14 +173,16 @@ impl Loaded {
         let key =
             keys.into_iter().next().ok_or_else(|| FileProblem::InvalidPem.in_file(&files.key))?;
         let own = trust.verify(&chain, Usage::ServerAuth, UnixTime::now());
-        let own = own.map_err(|reason| {
+        let own_certificate = own.map_err(|reason| {
             FileProblem::InvalidCertificate(reason).in_file(&files.certificate)
         })?;
-        if own.subject != *node {
-            let (found, expected) = (own.subject.to_string(), node.to_string());
+        if own_certificate.subject != *node {
+            let (found, expected) = (own_certificate.subject.to_string(), node.to_string());
             return Err(FileProblem::WrongSubject { found, expected }.in_file(&files.certificate));
         }
-        let verifier = |required| Arc::new(Verifier { trust: Arc::clone(&trust), required });
+        let verifier = |requires_client_cert| {
+            Arc::new(Verifier { trust: Arc::clone(&trust), requires_client_cert })
+        };
         let server = |versions: &[&'static SupportedProtocolVersion],
                       required,
                       protocols: &[&[u8]]| {
@@ -200,10 +206,11 @@ impl Loaded {
         // caused by the private key.
         let key_mismatch = |_: rustls::Error| FileProblem::KeyMismatch.in_file(&files.key);
         Ok(Self {
-            own,
-            callers: server(&[&TLS13, &TLS12], false, &[HTTP_2, HTTP_1]).map_err(key_mismatch)?,
-            peers: server(&[&TLS13], true, &[HTTP_2]).map_err(key_mismatch)?,
-            to_peers: client().map_err(key_mismatch)?,
+            own_certificate,
+            caller_server_config: server(&[&TLS13, &TLS12], false, &[HTTP_2, HTTP_1])
+                .map_err(key_mismatch)?,
+            peer_server_config: server(&[&TLS13], true, &[HTTP_2]).map_err(key_mismatch)?,
+            peer_client_config: client().map_err(key_mismatch)?,
             trust,
         })
     }
@@ -214,7 +221,7 @@ impl Loaded {
     deprecated,
     reason = "ring lacks post-quantum algorithms, but the alternatives need more build tools"
 )]
-pub(crate) fn provider() -> Arc<CryptoProvider> {
+pub(crate) fn crypto_provider() -> Arc<CryptoProvider> {
     Arc::new(ring::default_provider())
 }
 
@@ -222,25 +229,27 @@ pub(crate) fn provider() -> Arc<CryptoProvider> {
 async fn reload_loop(
     files: TlsFiles,
     node: Subject,
-    mut previous: Contents,
-    sender: Weak<watch::Sender<Arc<Loaded>>>,
+    mut previous: TlsFileContents,
+    sender: Weak<watch::Sender<Arc<LoadedTls>>>,
 ) {
-    let _guard = crate::supervision::Guard("tls-reload");
+    let _guard = crate::supervision::PanicGuard("tls-reload");
     let (mut logged, mut warned_days) = (String::new(), u64::MAX);
     loop {
         tokio::time::sleep(RELOAD_INTERVAL).await;
         let Some(sender) = sender.upgrade() else {
             return;
         };
-        let result = Contents::read(&files).and_then(|contents| {
+        let result = TlsFileContents::read(&files).and_then(|contents| {
             let changed = contents != previous;
-            let loaded = changed.then(|| Loaded::new(&files, &contents, &node)).transpose()?;
+            let loaded = changed.then(|| LoadedTls::new(&files, &contents, &node)).transpose()?;
             Ok(loaded.map(|loaded| (contents, loaded)))
         });
         match result {
             Ok(None) => logged.clear(),
             Ok(Some((contents, loaded))) => {
-                let days = loaded.own.expires_at.saturating_sub(UnixTime::now().as_secs()) / DAY;
+                let days =
+                    loaded.own_certificate.expires_at.saturating_sub(UnixTime::now().as_secs())
+                        / DAY_SECONDS;
                 tracing::info!(days, "TLS files reloaded");
                 sender.send_replace(Arc::new(loaded));
                 (previous, warned_days) = (contents, u64::MAX);
@@ -254,7 +263,9 @@ async fn reload_loop(
                 }
             }
         }
-        let days = sender.borrow().own.expires_at.saturating_sub(UnixTime::now().as_secs()) / DAY;
+        let days =
+            sender.borrow().own_certificate.expires_at.saturating_sub(UnixTime::now().as_secs())
+                / DAY_SECONDS;
         if days < EXPIRY_WARNING_DAYS.min(warned_days) {
             tracing::warn!(days, "node certificate expires soon; renew it");
             warned_days = days;

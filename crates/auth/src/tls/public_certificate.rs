@@ -6,7 +6,7 @@
 
 use crate::tls::certificate::expires_at;
 use crate::tls::files::{self, FileProblem};
-use crate::tls::{DAY, EXPIRY_WARNING_DAYS, RELOAD_INTERVAL, provider};
+use crate::tls::{DAY_SECONDS, EXPIRY_WARNING_DAYS, RELOAD_INTERVAL, crypto_provider};
 use crate::{CertificateRejection, FileError};
 use i18n::t;
 use rustls::ServerConfig;
@@ -20,10 +20,10 @@ use webpki::{EndEntityCert, Error, KeyUsage};
 
 /// The newest valid version of a public certificate's files.
 #[derive(Clone, Debug)]
-pub struct PublicCertificate(watch::Receiver<Loaded>);
+pub struct PublicCertificate(watch::Receiver<LoadedCertificate>);
 
 #[derive(Clone, Debug)]
-struct Loaded {
+struct LoadedCertificate {
     key: Arc<CertifiedKey>,
     /// The certificate's expiry, in Unix seconds.
     expires_at: u64,
@@ -36,7 +36,7 @@ impl PublicCertificate {
     /// # Errors
     /// If the certificate or the key file is unusable.
     pub fn check(certificate: &Path, key: &Path) -> Result<(), FileError> {
-        Loaded::read(certificate, key)?.check_validity(certificate)
+        LoadedCertificate::read(certificate, key)?.check_validity(certificate)
     }
 
     /// Loads the files, and reloads them when they change. Needs a tokio runtime. An expired
@@ -45,7 +45,7 @@ impl PublicCertificate {
     /// # Errors
     /// A file is unreadable or malformed, or the key belongs to another certificate.
     pub fn open(certificate: &Path, key: &Path) -> Result<Self, FileError> {
-        let (sender, receiver) = watch::channel(Loaded::read(certificate, key)?);
+        let (sender, receiver) = watch::channel(LoadedCertificate::read(certificate, key)?);
         tokio::spawn(reload(certificate.to_owned(), key.to_owned(), sender));
         Ok(Self(receiver))
     }
@@ -59,7 +59,7 @@ impl PublicCertificate {
     }
 }
 
-impl Loaded {
+impl LoadedCertificate {
     fn read(certificate: &Path, key: &Path) -> Result<Self, FileError> {
         let chain: Vec<CertificateDer<'static>> =
             files::pem_items(certificate, &files::read(certificate)?)?;
@@ -74,7 +74,7 @@ impl Loaded {
         let keys: Vec<PrivateKeyDer<'static>> = files::pem_items(key, &files::read_secret(key)?)?;
         let private =
             keys.into_iter().next().ok_or_else(|| FileProblem::InvalidPem.in_file(key))?;
-        let paired = CertifiedKey::from_der(chain, private, &provider());
+        let paired = CertifiedKey::from_der(chain, private, &crypto_provider());
         Ok(Self {
             key: Arc::new(paired.map_err(|_| FileProblem::KeyMismatch.in_file(key))?),
             expires_at,
@@ -99,7 +99,7 @@ impl Loaded {
     }
 
     fn days_left(&self) -> u64 {
-        self.expires_at.saturating_sub(UnixTime::now().as_secs()) / DAY
+        self.expires_at.saturating_sub(UnixTime::now().as_secs()) / DAY_SECONDS
     }
 }
 
@@ -122,10 +122,10 @@ impl ResolvesServerCert for SniResolver {
 }
 
 /// Polls the files for as long as the certificate is in use. Each problem is logged once.
-async fn reload(certificate: PathBuf, key: PathBuf, current: watch::Sender<Loaded>) {
+async fn reload(certificate: PathBuf, key: PathBuf, current: watch::Sender<LoadedCertificate>) {
     let (mut logged, mut warned_days) = (String::new(), EXPIRY_WARNING_DAYS);
     while !current.is_closed() {
-        let read = Loaded::read(&certificate, &key);
+        let read = LoadedCertificate::read(&certificate, &key);
         match read.and_then(|loaded| loaded.check_validity(&certificate).map(|()| loaded)) {
             Ok(loaded) => {
                 logged.clear();

@@ -58,7 +58,7 @@ impl TlsError {
     #[must_use]
     pub fn find_in(error: &(dyn Error + 'static)) -> Option<Self> {
         std::iter::successors(Some(error), |&error| error.source()).find_map(|error| {
-            let failure = error.downcast_ref().and_then(Self::of);
+            let failure = error.downcast_ref().and_then(Self::from_io_error);
             failure.or_else(|| Self::from_message(&error.to_string()))
         })
     }
@@ -74,7 +74,7 @@ impl TlsError {
 
     /// Extracts the TLS failure from an I/O error, if there is one.
     #[must_use]
-    pub fn of(error: &io::Error) -> Option<Self> {
+    pub fn from_io_error(error: &io::Error) -> Option<Self> {
         let inner = error.get_ref()?;
         if let Some(failure) = inner.downcast_ref::<Self>() {
             return Some(failure.clone());
@@ -103,7 +103,7 @@ impl From<TlsError> for io::Error {
 
 /// Replaces a certificate error with a readable one, and returns other errors unchanged.
 pub(crate) fn clarify_tls_error(error: io::Error) -> io::Error {
-    TlsError::of(&error).map_or(error, Into::into)
+    TlsError::from_io_error(&error).map_or(error, Into::into)
 }
 
 /// A TLS or plaintext connection.
@@ -128,7 +128,7 @@ impl From<TcpStream> for Stream {
 
 impl Stream {
     /// Wraps a connection after its handshake. `usage` is the purpose of the peer's certificate.
-    pub(crate) fn secured(
+    pub(crate) fn with_validity_watch(
         stream: TlsStream<TcpStream>,
         tls: &Tls,
         usage: Usage,
@@ -152,7 +152,7 @@ impl Stream {
 
     /// Wraps a connection whose peer stays trusted until the connection closes, without watching
     /// for the expiry or revocation of its certificate.
-    pub(crate) fn trusted(stream: TlsStream<TcpStream>) -> Self {
+    pub(crate) fn without_validity_watch(stream: TlsStream<TcpStream>) -> Self {
         Self { transport: Transport::Tls(Box::new(stream)), certificate: None, invalidated: None }
     }
 

@@ -28,7 +28,7 @@ fn issue(authority: &Authority, subject: Subject) -> TlsFiles {
     TlsFiles {
         key: certificate.with_extension("key"),
         certificate,
-        authorities: authority.file(),
+        authorities: authority.certificate_file(),
         revoked: authority.revoked_file(),
     }
 }
@@ -66,8 +66,8 @@ async fn echo_once(stream: &mut Stream) -> io::Result<()> {
 }
 
 async fn check_connection(stream: io::Result<Stream>) -> Result<(), Option<TlsError>> {
-    let mut stream = stream.map_err(|error| TlsError::of(&error))?;
-    echo_once(&mut stream).await.map_err(|error| TlsError::of(&error))
+    let mut stream = stream.map_err(|error| TlsError::from_io_error(&error))?;
+    echo_once(&mut stream).await.map_err(|error| TlsError::from_io_error(&error))
 }
 
 #[tokio::test]
@@ -75,7 +75,7 @@ async fn peers_verify_each_others_node_id_and_ca() {
     let folder = tempfile::tempdir().expect("create a temporary directory");
     let three = authority(&folder, "three");
     let (one, two) = (open(&three, 1), open(&three, 2));
-    let address = listen(two.for_peers(false)).await;
+    let address = listen(two.peer_acceptor(false)).await;
     assert_eq!(check_connection(one.connect(&address, 2).await).await, Ok(()));
     let other =
         check_connection(one.connect(&address, 3).await).await.expect_err("the server is node 2");
@@ -116,7 +116,7 @@ async fn single_machine_cluster_migrates_to_tls_node_by_node() {
         Ok(()),
         "a plaintext node is called without TLS"
     );
-    let address = listen(one.for_peers(true)).await;
+    let address = listen(one.peer_acceptor(true)).await;
     let plain = TcpStream::connect(&address).await.map(Stream::from);
     assert_eq!(check_connection(plain).await, Ok(()), "a plaintext node may connect");
 }
@@ -125,7 +125,7 @@ async fn single_machine_cluster_migrates_to_tls_node_by_node() {
 async fn client_certificates_are_optional_and_revocable() {
     let folder = tempfile::tempdir().expect("create a temporary directory");
     let three = authority(&folder, "three");
-    let address = listen(open(&three, 1).for_callers()).await;
+    let address = listen(open(&three, 1).caller_acceptor()).await;
     let call = async |files: Option<&TlsFiles>, authority: &Path| {
         let own = files.map(|files| (files.certificate.as_path(), files.key.as_path()));
         let client = ClientTls::new(Some(authority), own).expect("valid files");
@@ -136,26 +136,26 @@ async fn client_certificates_are_optional_and_revocable() {
     let ward = issue(&three, facility.clone());
     let author = Author { principal: 1, role: Role::Operator };
     let operator = issue(&three, Subject::Author { cluster: "three".into(), author });
-    assert_eq!(call(None, &three.file()).await, Ok(()));
-    assert_eq!(call(Some(&ward), &three.file()).await, Ok(()));
-    assert_eq!(call(Some(&operator), &three.file()).await, Ok(()));
+    assert_eq!(call(None, &three.certificate_file()).await, Ok(()));
+    assert_eq!(call(Some(&ward), &three.certificate_file()).await, Ok(()));
+    assert_eq!(call(Some(&operator), &three.certificate_file()).await, Ok(()));
     let four = authority(&folder, "four");
     let unknown =
         Err(Some(TlsError::PeerCertificateRejected(CertificateRejection::UnknownAuthority)));
-    assert_eq!(call(None, &four.file()).await, unknown);
+    assert_eq!(call(None, &four.certificate_file()).await, unknown);
     let stolen = TlsFiles { key: folder.path().join("kept.key"), ..ward };
     std::fs::copy(stolen.certificate.with_extension("key"), &stolen.key)
         .expect("copy the key before it is revoked");
     assert_eq!(three.revoke(&facility).expect("revoke the certificate"), 1);
     tokio::time::sleep(Duration::from_secs(3)).await;
     assert_eq!(
-        call(Some(&stolen), &three.file()).await,
+        call(Some(&stolen), &three.certificate_file()).await,
         Err(Some(TlsError::OwnCertificateRejected(CertificateRejection::Revoked)))
     );
-    assert_eq!(call(Some(&operator), &three.file()).await, Ok(()));
+    assert_eq!(call(Some(&operator), &three.certificate_file()).await, Ok(()));
     let again = issue(&three, facility);
     assert_eq!(
-        call(Some(&again), &three.file()).await,
+        call(Some(&again), &three.certificate_file()).await,
         Ok(()),
         "a newly issued certificate is accepted"
     );
@@ -166,7 +166,7 @@ async fn revocation_closes_connections_but_renewal_does_not() {
     let folder = tempfile::tempdir().expect("create a temporary directory");
     let three = authority(&folder, "three");
     let (one, two, third) = (open(&three, 1), open(&three, 2), open(&three, 3));
-    let address = listen(two.for_peers(false)).await;
+    let address = listen(two.peer_acceptor(false)).await;
     let mut good = one.connect(&address, 2).await.expect("node 1 connects");
     let mut bad = third.connect(&address, 2).await.expect("node 3 connects");
     issue(&three, node(&three, 1));
@@ -184,7 +184,7 @@ async fn revocation_closes_connections_but_renewal_does_not() {
     assert_eq!(check_connection(one.connect(&address, 2).await).await, Ok(()));
     // Corrupt the CA file: the nodes must ignore it and keep using the files that they loaded
     // before.
-    std::fs::write(three.file(), "nothing").expect("overwrite the CA file");
+    std::fs::write(three.certificate_file(), "nothing").expect("overwrite the CA file");
     tokio::time::sleep(Duration::from_secs(3)).await;
     assert_eq!(check_connection(one.connect(&address, 2).await).await, Ok(()));
 }
@@ -204,7 +204,11 @@ fn invalid_tls_file_error_names_the_problem() {
     let two = issue(&three, node(&three, 2));
     refused(&TlsFiles { key: two.key, ..good.clone() }, 1, "node-2.key: the key does not match");
     let four = authority(&folder, "four");
-    refused(&TlsFiles { authorities: four.file(), ..good.clone() }, 1, "an unknown authority");
+    refused(
+        &TlsFiles { authorities: four.certificate_file(), ..good.clone() },
+        1,
+        "an unknown authority",
+    );
     refused(
         &TlsFiles { revoked: good.key.clone(), ..good.clone() },
         1,
@@ -215,7 +219,7 @@ fn invalid_tls_file_error_names_the_problem() {
     assert!(!good.key.exists(), "a revoked key is deleted");
     let again = Authority::open(&folder.path().join("three")).expect("reopen the CA");
     let states: Vec<bool> = again
-        .issued()
+        .list_issued()
         .expect("list the issued certificates")
         .iter()
         .map(|one| one.is_revoked)
@@ -252,10 +256,10 @@ async fn public_certificate_is_chosen_by_host_name_and_reloaded() {
     let three = authority(&folder, "three");
     let (certificate, key) = self_signed(&folder, "public", |_| {});
     let public = PublicCertificate::open(&certificate, &key).expect("valid files");
-    let by_address = listen(open(&three, 1).for_callers().with_public(Some(public))).await;
+    let by_address = listen(open(&three, 1).caller_acceptor().with_public(Some(public))).await;
     let by_name = by_address.replace("127.0.0.1", "localhost");
     let trusting = |file: &Path| ClientTls::new(Some(file), None).expect("a valid file");
-    let (browser, command_line) = (trusting(&certificate), trusting(&three.file()));
+    let (browser, command_line) = (trusting(&certificate), trusting(&three.certificate_file()));
     assert_eq!(check_connection(browser.connect(&by_name).await).await, Ok(()));
     assert_eq!(check_connection(command_line.connect(&by_address).await).await, Ok(()));
 

@@ -18,8 +18,8 @@ use webpki::{
 #[derive(Debug)]
 pub(crate) struct TrustStore {
     cluster: String,
-    authorities: RootCertStore,
-    hints: Vec<DistinguishedName>,
+    parse_authorities: RootCertStore,
+    root_hints: Vec<DistinguishedName>,
     revoked: Vec<CertRevocationList<'static>>,
     algorithms: WebPkiSupportedAlgorithms,
     /// The rejections that were already logged. Each is logged only once, because rejected clients
@@ -41,7 +41,10 @@ pub(crate) enum Usage {
 }
 
 /// Parses the CA certificates in a file.
-pub(crate) fn authorities(file: &std::path::Path, pem: &[u8]) -> Result<RootCertStore, FileError> {
+pub(crate) fn parse_authorities(
+    file: &std::path::Path,
+    pem: &[u8],
+) -> Result<RootCertStore, FileError> {
     let mut store = RootCertStore::empty();
     for certificate in files::pem_items::<CertificateDer<'_>>(file, pem)? {
         store.add(certificate).map_err(|_| {
@@ -60,7 +63,7 @@ impl TrustStore {
         algorithms: WebPkiSupportedAlgorithms,
         cluster: &str,
     ) -> Result<Self, FileError> {
-        let authorities = authorities(&files.authorities, authorities_pem)?;
+        let parse_authorities = parse_authorities(&files.authorities, authorities_pem)?;
         let lists =
             files::pem_items::<CertificateRevocationListDer<'_>>(&files.revoked, revoked_pem)?;
         if lists.is_empty() && !files.revoked.as_os_str().is_empty() {
@@ -71,9 +74,9 @@ impl TrustStore {
             list.map(Into::into).map_err(|_| FileProblem::InvalidPem.in_file(&files.revoked))
         };
         let revoked = lists.iter().map(parse).collect::<Result<_, _>>()?;
-        let (cluster, hints) = (cluster.to_owned(), authorities.subjects());
+        let (cluster, root_hints) = (cluster.to_owned(), parse_authorities.subjects());
         let logged_rejections = Mutex::default();
-        Ok(Self { cluster, authorities, hints, revoked, algorithms, logged_rejections })
+        Ok(Self { cluster, parse_authorities, root_hints, revoked, algorithms, logged_rejections })
     }
 
     /// Verifies a certificate chain, leaf first, at time `now`.
@@ -100,7 +103,7 @@ impl TrustStore {
             Usage::ClientAuth => KeyUsage::client_auth(),
             Usage::ServerAuth => KeyUsage::server_auth(),
         };
-        let (algorithms, authorities) = (self.algorithms.all, &self.authorities.roots);
+        let (algorithms, authorities) = (self.algorithms.all, &self.parse_authorities.roots);
         end_entity.verify_for_usage(
             algorithms,
             authorities,
@@ -125,7 +128,7 @@ pub(crate) struct Verifier {
     /// The trust store.
     pub trust: Arc<TrustStore>,
     /// Whether clients must present a certificate.
-    pub required: bool,
+    pub requires_client_cert: bool,
 }
 
 impl Verifier {
@@ -186,11 +189,11 @@ macro_rules! signatures {
 
 impl ClientCertVerifier for Verifier {
     fn client_auth_mandatory(&self) -> bool {
-        self.required
+        self.requires_client_cert
     }
 
     fn root_hint_subjects(&self) -> &[DistinguishedName] {
-        &self.trust.hints
+        &self.trust.root_hints
     }
 
     fn verify_client_cert(

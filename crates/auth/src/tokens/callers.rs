@@ -4,7 +4,7 @@ use crate::limits::ISSUERS_MAX;
 use crate::tokens::citizens::{self, CitizenSignIn};
 use crate::tokens::cryptography::ALGORITHMS;
 use crate::tokens::issuer::BUILT_IN_PREFIX;
-use crate::tokens::keyring::{Keyring, Source};
+use crate::tokens::keyring::{KeySource, Keyring};
 use crate::tokens::token_cache::TokenCache;
 use i18n::{Message, Texts, t};
 use jsonwebtoken::Algorithm;
@@ -30,7 +30,7 @@ pub(crate) struct CallersConfig {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct File {
+struct CallersFile {
     audience: Option<String>,
     #[serde(default)]
     trust_loopback: bool,
@@ -47,7 +47,7 @@ pub(crate) struct TrustedIssuer {
     pub issuer: String,
     /// The accepted values of the `aud` claim. If the issuer's section sets none, this is the
     /// file's top-level `audience`, or else the cluster name.
-    #[serde(default, rename = "audience", deserialize_with = "audiences")]
+    #[serde(default, rename = "audience", deserialize_with = "deserialize_audiences")]
     pub audiences: Vec<String>,
     keys: Option<String>,
     authorities: Option<PathBuf>,
@@ -58,7 +58,7 @@ pub(crate) struct TrustedIssuer {
     #[serde(default)]
     pub untyped: bool,
     /// The institution of all of this issuer's users.
-    #[serde(default, deserialize_with = "institution")]
+    #[serde(default, deserialize_with = "deserialize_institution")]
     pub institution: Option<InstitutionCode>,
     /// The names of the claims in this issuer's tokens.
     #[serde(default)]
@@ -109,7 +109,7 @@ fn every_algorithm() -> Vec<Algorithm> {
     ALGORITHMS.to_vec()
 }
 
-fn institution<'de, D: Deserializer<'de>>(
+fn deserialize_institution<'de, D: Deserializer<'de>>(
     deserializer: D,
 ) -> Result<Option<InstitutionCode>, D::Error> {
     let code = InstitutionCode::parse(&String::deserialize(deserializer)?);
@@ -117,7 +117,9 @@ fn institution<'de, D: Deserializer<'de>>(
         .ok_or_else(|| D::Error::custom(BAD_INSTITUTION.into_language(i18n::Language::En)))
 }
 
-fn audiences<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<String>, D::Error> {
+fn deserialize_audiences<'de, D: Deserializer<'de>>(
+    deserializer: D,
+) -> Result<Vec<String>, D::Error> {
     #[derive(Deserialize)]
     #[serde(untagged)]
     enum Audiences {
@@ -142,7 +144,7 @@ impl CallersConfig {
     /// # Errors
     /// The problem and its location.
     pub fn open(text: &str, cluster: &str, previous: &Self) -> Result<Self, Texts<String>> {
-        let file: File = i18n::from_toml(text, &[BAD_ROLE, BAD_INSTITUTION, BAD_AUDIENCE])?;
+        let file: CallersFile = i18n::from_toml(text, &[BAD_ROLE, BAD_INSTITUTION, BAD_AUDIENCE])?;
         let audience = file.audience.unwrap_or_else(|| cluster.to_owned());
         if file.issuer.len() > ISSUERS_MAX {
             return Err(t!("auth-most-issuers-allowed", issuers_max = ISSUERS_MAX));
@@ -159,7 +161,7 @@ impl CallersConfig {
             if issuers.iter().any(|(other, _)| other.issuer == *name) {
                 return Err(with_context(t!("auth-listed-twice").into()));
             }
-            let source = issuer.source().map_err(with_context)?;
+            let source = issuer.key_source().map_err(with_context)?;
             let existing = previous.issuers.iter().map(|(_, existing)| existing);
             let keyring = match existing.into_iter().find(|existing| existing.source == source) {
                 Some(existing) => existing.clone(),
@@ -184,7 +186,7 @@ impl TrustedIssuer {
     }
 
     /// Validates the issuer's section and returns the source of its keys.
-    fn source(&self) -> Result<Source, Texts<String>> {
+    fn key_source(&self) -> Result<KeySource, Texts<String>> {
         let unsupported = self.algorithms.iter().find(|algorithm| !ALGORITHMS.contains(algorithm));
         if let Some(unsupported) = unsupported {
             return Err(t!(
@@ -196,11 +198,11 @@ impl TrustedIssuer {
         let authorities = self.authorities.clone();
         let source = match &self.keys {
             Some(address) if address.contains("://") => {
-                Source::Address { address: address.clone(), authorities }
+                KeySource::Address { address: address.clone(), authorities }
             }
-            Some(file) => Source::File(file.into()),
+            Some(file) => KeySource::File(file.into()),
             None if self.issuer.contains("://") && !self.is_built_in() => {
-                Source::Discovery { issuer: self.issuer.clone(), authorities }
+                KeySource::Discovery { issuer: self.issuer.clone(), authorities }
             }
             None => return Err(t!("auth-set-keys-file-https").into()),
         };

@@ -1,7 +1,7 @@
 //! Citizen sign-in, through Llave MX or at a counter. Both yield a token from the built-in issuer.
 
 use crate::Binding;
-use crate::caller::{EXTERNAL_PRINCIPAL_MIN, principal};
+use crate::caller::{EXTERNAL_PRINCIPAL_MIN, derive_principal};
 use crate::http_client::HttpClient;
 use crate::limits::SIGN_INS_MAX;
 use crate::oidc::llave_mx::{Account, CitizenSignInError, LlaveMx};
@@ -30,7 +30,7 @@ pub(crate) struct Settings {
     /// The key file of the built-in issuer, with which this node signs.
     keys: PathBuf,
     /// The lifetime of a citizen's session, in hours.
-    #[serde(default = "hours")]
+    #[serde(default = "default_session_hours")]
     hours: u64,
     /// A PEM file with the CAs to trust for Llave MX; by default, the system's.
     authorities: Option<PathBuf>,
@@ -38,7 +38,7 @@ pub(crate) struct Settings {
     llave_mx: Option<PathBuf>,
 }
 
-const fn hours() -> u64 {
+const fn default_session_hours() -> u64 {
     12
 }
 
@@ -102,7 +102,7 @@ impl CitizenSignIn {
     ///
     /// # Errors
     /// The reason why sign-in failed.
-    pub async fn account(&self, code: String) -> Result<Account, CitizenSignInError> {
+    pub async fn fetch_account(&self, code: String) -> Result<Account, CitizenSignInError> {
         let llave_mx = self.llave_mx.clone().ok_or(CitizenSignInError::NotConfigured)?;
         let _permit =
             self.sign_in_permits.try_acquire().map_err(|_| CitizenSignInError::Unavailable)?;
@@ -120,14 +120,14 @@ impl CitizenSignIn {
     ///
     /// # Errors
     /// If the issuer fails.
-    pub fn token(
+    pub fn issue_online_token(
         &self,
         person: PersonId,
         account: &Account,
         bound_to: Option<Binding>,
     ) -> Result<(String, Duration), IssuerError> {
         let account_principal =
-            principal(&account.number, &person.0.to_string()) - EXTERNAL_PRINCIPAL_MIN;
+            derive_principal(&account.number, &person.0.to_string()) - EXTERNAL_PRINCIPAL_MIN;
         self.issue(
             person,
             Some(account_principal).filter(|_| !account.verified),
@@ -140,7 +140,7 @@ impl CitizenSignIn {
     ///
     /// # Errors
     /// If the issuer fails.
-    pub fn token_at_counter(
+    pub fn issue_counter_token(
         &self,
         person: PersonId,
         bound_to: Option<Binding>,
@@ -158,7 +158,8 @@ impl CitizenSignIn {
         let (facility, institution) = (None, None);
         let unverified_author =
             unverified.map(|principal| Author { principal, role: Role::Citizen });
-        let (author, person) = (unverified_author.unwrap_or(Self::author(person)), Some(person));
+        let (author, person) =
+            (unverified_author.unwrap_or(Self::citizen_author(person)), Some(person));
         let verified = unverified_author.is_none();
         let claims =
             TokenClaims { author, facility, institution, person, verified, lifetime, bound_to };
@@ -168,7 +169,7 @@ impl CitizenSignIn {
     /// Returns the author ID under which a citizen appears in the log. It is formed from the
     /// leading bits of their random person ID.
     #[must_use]
-    pub const fn author(person: PersonId) -> Author {
+    pub const fn citizen_author(person: PersonId) -> Author {
         let principal = (person.0.get() >> (u128::BITS - AUTHOR_BITS)) as u64;
         Author { principal, role: Role::Citizen }
     }

@@ -1,6 +1,6 @@
 //! Maps the claims of a valid token to a caller.
 
-use crate::caller::{EXTERNAL_PRINCIPAL_MIN, principal};
+use crate::caller::{EXTERNAL_PRINCIPAL_MIN, derive_principal};
 use crate::limits::{BACKDATED_SECONDS, LEEWAY_SECONDS, TOKEN_SECONDS_MAX};
 use crate::tokens::callers::TrustedIssuer;
 use crate::tokens::issuer::{BUILT_IN_PREFIX, CITIZENS_SUFFIX};
@@ -18,7 +18,8 @@ pub(crate) type Claims = Map<String, Value>;
 
 /// Roles in order of precedence. If a token grants several roles, the caller gets the one listed
 /// first here.
-const ROLES: [Role; 5] = [Role::Operator, Role::Auditor, Role::Facility, Role::Desk, Role::Citizen];
+const ROLES_BY_PRECEDENCE: [Role; 5] =
+    [Role::Operator, Role::Auditor, Role::Facility, Role::Desk, Role::Citizen];
 
 /// Claims typical of access tokens. `ID_TOKEN_CLAIMS` lists those typical of ID tokens.
 const ACCESS_TOKEN_CLAIMS: [&str; 2] = ["scope", "scp"];
@@ -46,7 +47,7 @@ impl TrustedIssuer {
             author
         } else {
             let role = self.role(claims).ok_or(AuthError::NoRole)?;
-            Author { principal: principal(&self.issuer, subject), role }
+            Author { principal: derive_principal(&self.issuer, subject), role }
         };
         let facility =
             optional_claim(claims, &self.claims.facility, |text| Clues::parse(text).ok())?;
@@ -54,11 +55,11 @@ impl TrustedIssuer {
             Some(code) => Some(code),
             None => optional_claim(claims, &self.claims.institution, InstitutionCode::parse)?,
         };
-        let person = optional_claim(claims, &self.claims.person, person)?;
+        let person = optional_claim(claims, &self.claims.person, parse_person_id)?;
         let verified = find_claim(claims, &self.claims.verified) != Some(&Value::Bool(false));
         let caller =
             Caller { author, facility, institution, person, verified, issued_at, expires_at };
-        Ok(VerifiedToken { caller, bound_to: bound_to(claims)? })
+        Ok(VerifiedToken { caller, bound_to: parse_binding(claims)? })
     }
 
     fn role(&self, claims: &Claims) -> Option<Role> {
@@ -71,7 +72,7 @@ impl TrustedIssuer {
             false => self.roles.get(*name).map(|name| name.0),
         };
         let held: Vec<Role> = names.iter().filter_map(parse_role).collect();
-        ROLES.into_iter().find(|role| held.contains(role))
+        ROLES_BY_PRECEDENCE.into_iter().find(|role| held.contains(role))
     }
 }
 
@@ -123,7 +124,7 @@ fn validity_period(claims: &Claims, now: u64) -> Result<(u64, u64), AuthError> {
 
 /// Returns the token's binding (`cnf`). An unsupported binding is rejected, because it could not be
 /// enforced.
-fn bound_to(claims: &Claims) -> Result<Option<Binding>, AuthError> {
+fn parse_binding(claims: &Claims) -> Result<Option<Binding>, AuthError> {
     let Some(confirmation) = claims.get("cnf") else { return Ok(None) };
     let binding = match ["x5t#S256", "jkt"].map(|name| confirmation.get(name)?.as_str()) {
         [Some(hash), _] => {
@@ -136,7 +137,7 @@ fn bound_to(claims: &Claims) -> Result<Option<Binding>, AuthError> {
     binding.map(Some)
 }
 
-fn person(text: &str) -> Option<PersonId> {
+fn parse_person_id(text: &str) -> Option<PersonId> {
     NonZeroU128::new(Uuid::parse_str(text).ok()?.as_u128()).map(PersonId)
 }
 

@@ -32,7 +32,7 @@ static PROVIDER: CryptoProvider = CryptoProvider {
 };
 
 /// Installs the provider for this process. Idempotent.
-pub(crate) fn install() {
+pub(crate) fn install_provider() {
     // Ignore the error, which only means that a provider is already installed.
     let _ = PROVIDER.install_default();
 }

@@ -33,7 +33,7 @@ impl Binding {
     }
 
     pub(crate) fn of_key(key: &Jwk) -> Option<Self> {
-        crate::tokens::cryptography::install();
+        crate::tokens::cryptography::install_provider();
         Self::of_thumbprint(&key.thumbprint(ThumbprintHash::SHA256).ok()?)
     }
 }

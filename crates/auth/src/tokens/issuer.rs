@@ -66,13 +66,13 @@ pub enum IssuerError {
         line: usize,
     },
     /// There are too few or too many keys, or a key is invalid or duplicated.
-    Keys,
+    InvalidKeys,
     /// The newest key already has the highest possible version (255), so no key can be added.
     VersionsExhausted,
     /// The cluster name is invalid.
-    Cluster,
+    InvalidClusterName,
     /// The lifetime is zero or too long.
-    Lifetime,
+    InvalidLifetime,
     /// The principal number is in the range reserved for external issuers.
     PrincipalTooLarge,
     /// The system's random number generator failed.
@@ -85,10 +85,10 @@ impl IssuerError {
     pub fn texts(&self) -> Texts<String> {
         match self {
             Self::Malformed { line } => t!("auth-cannot-parse-line-issuer", line),
-            Self::Keys => t!("auth-issuer-needs-1-keys", own_keys_max = BUILT_IN_KEYS_MAX),
+            Self::InvalidKeys => t!("auth-issuer-needs-1-keys", own_keys_max = BUILT_IN_KEYS_MAX),
             Self::VersionsExhausted => t!("auth-version-255-last").into(),
-            Self::Cluster => t!("auth-cluster-name-must-1").into(),
-            Self::Lifetime => {
+            Self::InvalidClusterName => t!("auth-cluster-name-must-1").into(),
+            Self::InvalidLifetime => {
                 t!("auth-token-lifetime-must-second", hours = TOKEN_SECONDS_MAX / 3600)
             }
             Self::PrincipalTooLarge => {
@@ -101,7 +101,7 @@ impl IssuerError {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct File {
+struct IssuerKeyFile {
     cluster: String,
     key: Vec<KeyText>,
 }
@@ -141,23 +141,23 @@ impl BuiltInIssuer {
         if text.len() > RESPONSE_BYTES_MAX {
             return Err(IssuerError::Malformed { line: 1 });
         }
-        let file: File = toml::from_str(text).map_err(line)?;
+        let file: IssuerKeyFile = toml::from_str(text).map_err(line)?;
         let keys: Option<Vec<Key>> = file.key.iter().map(Key::read).collect();
-        Self::from_keys(file.cluster, keys.ok_or(IssuerError::Keys)?)
+        Self::from_keys(file.cluster, keys.ok_or(IssuerError::InvalidKeys)?)
     }
 
     fn from_keys(cluster: String, mut keys: Vec<Key>) -> Result<Self, IssuerError> {
         let is_name = |letter: char| letter.is_ascii_alphanumeric() || "-_.".contains(letter);
         if !(1..=64).contains(&cluster.len()) || !cluster.chars().all(is_name) {
-            return Err(IssuerError::Cluster);
+            return Err(IssuerError::InvalidClusterName);
         }
         keys.sort_by_key(|key| std::cmp::Reverse(key.version));
         let has_duplicate = keys.windows(2).any(|pair| pair[0].version == pair[1].version);
         let oldest = keys.last().map_or(0, |key| key.version);
         if has_duplicate || oldest == 0 || keys.len() > BUILT_IN_KEYS_MAX {
-            return Err(IssuerError::Keys);
+            return Err(IssuerError::InvalidKeys);
         }
-        cryptography::install();
+        cryptography::install_provider();
         Ok(Self { cluster, for_citizens: false, keys })
     }
 
@@ -225,12 +225,12 @@ impl BuiltInIssuer {
     pub fn issue(&self, token_claims: &TokenClaims) -> Result<String, IssuerError> {
         let lifetime = token_claims.lifetime.as_secs();
         if !(1..=TOKEN_SECONDS_MAX).contains(&lifetime) {
-            return Err(IssuerError::Lifetime);
+            return Err(IssuerError::InvalidLifetime);
         }
         if token_claims.author.principal >= EXTERNAL_PRINCIPAL_MIN {
             return Err(IssuerError::PrincipalTooLarge);
         }
-        let key = self.keys.first().ok_or(IssuerError::Keys)?;
+        let key = self.keys.first().ok_or(IssuerError::InvalidKeys)?;
         let mut header = Header::new(Algorithm::EdDSA);
         header.typ = Some("at+jwt".to_owned());
         header.kid = key.public_jwk()?.common.key_id;
@@ -242,7 +242,7 @@ impl BuiltInIssuer {
             "client_id": "cupo",
             "iat": now,
             "exp": now + lifetime,
-            "jti": Builder::from_random_bytes(random()?).into_uuid().to_string(),
+            "jti": Builder::from_random_bytes(random_bytes()?).into_uuid().to_string(),
         });
         let mut set_claim = |claim: &str, value: Option<String>| {
             if let Some(value) = value {
@@ -267,7 +267,7 @@ impl BuiltInIssuer {
         }
         let secret = EncodingKey::from_ed_der(&key.secret[..]);
         let token = jsonwebtoken::encode(&header, &claims, &secret);
-        token.map_err(|_| IssuerError::Keys).inspect(|token| {
+        token.map_err(|_| IssuerError::InvalidKeys).inspect(|token| {
             debug_assert!(
                 token.len() < TOKEN_BYTES_MAX,
                 "an issued token is within the size limit"
@@ -278,7 +278,7 @@ impl BuiltInIssuer {
 
 impl Key {
     fn generate(version: u8) -> Result<Self, IssuerError> {
-        Ok(Self { version, secret: Zeroizing::new(random()?) })
+        Ok(Self { version, secret: Zeroizing::new(random_bytes()?) })
     }
 
     fn read(text: &KeyText) -> Option<Self> {
@@ -292,7 +292,7 @@ impl Key {
     /// Returns the public key, with its thumbprint (RFC 7638) as key id.
     fn public_jwk(&self) -> Result<Jwk, IssuerError> {
         let pair = Ed25519KeyPair::from_seed_unchecked(&self.secret[..]);
-        let pair = pair.map_err(|_| IssuerError::Keys)?;
+        let pair = pair.map_err(|_| IssuerError::InvalidKeys)?;
         let public = DecodingKey::from_ed_der(pair.public_key().as_ref());
         let build_jwk = || {
             let mut jwk = Jwk::from_decoding_key(&public, Some(Algorithm::EdDSA))?;
@@ -300,7 +300,7 @@ impl Key {
             jwk.common.public_key_use = Some(PublicKeyUse::Signature);
             Ok(jwk)
         };
-        build_jwk().map_err(|_: jsonwebtoken::errors::Error| IssuerError::Keys)
+        build_jwk().map_err(|_: jsonwebtoken::errors::Error| IssuerError::InvalidKeys)
     }
 }
 
@@ -311,7 +311,7 @@ impl fmt::Debug for BuiltInIssuer {
     }
 }
 
-fn random<const BYTES: usize>() -> Result<[u8; BYTES], IssuerError> {
+fn random_bytes<const BYTES: usize>() -> Result<[u8; BYTES], IssuerError> {
     let mut bytes = [0; BYTES];
     SystemRandom::new().fill(&mut bytes).map_err(|_| IssuerError::NoRandomness)?;
     Ok(bytes)

@@ -3,29 +3,29 @@
 use crate::CitizenSignIn;
 use crate::tokens::callers::{CallersConfig, TrustedIssuer};
 use crate::tokens::issuer::{BUILT_IN_PREFIX, CITIZENS_SUFFIX};
-use crate::tokens::keyring::Source;
+use crate::tokens::keyring::KeySource;
 use crate::tokens::keys::Keys;
 use i18n::{Texts, t};
 use jsonwebtoken::Algorithm;
 
 /// Runs all checks of the issuer settings that need no network access.
-pub(crate) fn settings(callers: &CallersConfig) -> Result<(), Texts<String>> {
+pub(crate) fn check_settings(callers: &CallersConfig) -> Result<(), Texts<String>> {
     for (issuer, keyring) in &callers.issuers {
         check_built_in_audience(issuer).map_err(|problem| with_issuer_name(issuer, &problem))?;
-        if matches!(keyring.source, Source::File(_)) {
-            usable_key(issuer, &keyring.keys())
+        if matches!(keyring.source, KeySource::File(_)) {
+            check_usable_key(issuer, &keyring.keys())
                 .map_err(|problem| with_issuer_name(issuer, &problem))?;
         }
     }
-    callers.citizens.as_ref().map_or(Ok(()), |citizens| citizen_issuer(callers, citizens))
+    callers.citizens.as_ref().map_or(Ok(()), |citizens| check_citizen_issuer(callers, citizens))
 }
 
 /// Fetches and checks the keys that issuers publish at an address.
-pub(crate) fn remote_keys(callers: &CallersConfig) -> Result<(), Texts<String>> {
+pub(crate) fn check_remote_keys(callers: &CallersConfig) -> Result<(), Texts<String>> {
     for (issuer, keyring) in &callers.issuers {
-        if !matches!(keyring.source, Source::File(_)) {
+        if !matches!(keyring.source, KeySource::File(_)) {
             let keys = keyring.source.read().and_then(|text| Keys::parse(&text));
-            let usable = keys.and_then(|keys| usable_key(issuer, &keys));
+            let usable = keys.and_then(|keys| check_usable_key(issuer, &keys));
             usable.map_err(|problem| with_issuer_name(issuer, &problem))?;
         }
     }
@@ -51,7 +51,7 @@ fn check_built_in_audience(issuer: &TrustedIssuer) -> Result<(), Texts<String>> 
     ))
 }
 
-fn usable_key(issuer: &TrustedIssuer, keys: &Keys) -> Result<(), Texts<String>> {
+fn check_usable_key(issuer: &TrustedIssuer, keys: &Keys) -> Result<(), Texts<String>> {
     let algorithms = &issuer.algorithms;
     if algorithms.iter().any(|algorithm| keys.matching(None, *algorithm).next().is_some()) {
         return Ok(());
@@ -60,13 +60,16 @@ fn usable_key(issuer: &TrustedIssuer, keys: &Keys) -> Result<(), Texts<String>> 
 }
 
 /// Checks that the node trusts the tokens that it issues to citizens.
-fn citizen_issuer(callers: &CallersConfig, citizens: &CitizenSignIn) -> Result<(), Texts<String>> {
+fn check_citizen_issuer(
+    callers: &CallersConfig,
+    citizens: &CitizenSignIn,
+) -> Result<(), Texts<String>> {
     let (name, key) = (citizens.issuer().name(), citizens.issuer().key_id());
     let Some((issuer, keyring)) = callers.issuers.iter().find(|(issuer, _)| issuer.issuer == name)
     else {
         return Err(t!("auth-citizens-signs", name = format!("{name:?}")));
     };
-    let is_missing = matches!(keyring.source, Source::File(_))
+    let is_missing = matches!(keyring.source, KeySource::File(_))
         && keyring.keys().matching(key.as_deref(), Algorithm::EdDSA).next().is_none();
     if is_missing {
         let problem = t!("auth-keys-lack-key-citizens").into();

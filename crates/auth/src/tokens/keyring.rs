@@ -3,7 +3,8 @@
 
 use crate::http_client::{self, HttpClient};
 use crate::limits::{
-    FILE_INTERVAL, FILE_INTERVAL_MIN, KEYS_INTERVAL, KEYS_INTERVAL_MIN, KEYS_TIMEOUT,
+    FILE_RELOAD_INTERVAL, FILE_RELOAD_INTERVAL_MIN, KEY_REFRESH_INTERVAL, KEY_REFRESH_INTERVAL_MIN,
+    KEY_REFRESH_TIMEOUT,
 };
 use crate::tokens::keys::Keys;
 use i18n::Texts;
@@ -19,7 +20,7 @@ use tokio::sync::watch;
 
 /// The location of an issuer's keys.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Source {
+pub(crate) enum KeySource {
     /// A local file.
     File(PathBuf),
     /// A URL.
@@ -32,7 +33,7 @@ pub(crate) enum Source {
 #[derive(Debug)]
 pub(crate) struct Keyring {
     /// The location of the keys.
-    pub source: Source,
+    pub source: KeySource,
     cache: watch::Receiver<CachedKeys>,
     refresh_requests: SyncSender<()>,
 }
@@ -50,7 +51,7 @@ struct DiscoveryDocument {
     jwks_uri: String,
 }
 
-impl Source {
+impl KeySource {
     /// Rejects a URL that may not be fetched.
     ///
     /// # Errors
@@ -68,7 +69,7 @@ impl Source {
     /// Reads or fetches the key set.
     pub fn read(&self) -> Result<String, Texts<String>> {
         match self {
-            Self::File(file) => http_client::file(file),
+            Self::File(file) => http_client::read_text_file(file),
             Self::Address { address, authorities } => {
                 HttpClient::new(authorities.as_deref(), address)?.get(address)
             }
@@ -84,8 +85,10 @@ impl Source {
     /// by unknown keys.
     const fn refresh_intervals(&self) -> (Duration, Duration) {
         match self {
-            Self::File(_) => (FILE_INTERVAL, FILE_INTERVAL_MIN),
-            Self::Address { .. } | Self::Discovery { .. } => (KEYS_INTERVAL, KEYS_INTERVAL_MIN),
+            Self::File(_) => (FILE_RELOAD_INTERVAL, FILE_RELOAD_INTERVAL_MIN),
+            Self::Address { .. } | Self::Discovery { .. } => {
+                (KEY_REFRESH_INTERVAL, KEY_REFRESH_INTERVAL_MIN)
+            }
         }
     }
 }
@@ -96,10 +99,10 @@ impl Keyring {
     ///
     /// # Errors
     /// If the file is invalid or the thread cannot be started.
-    pub fn open(source: Source) -> Result<Self, Texts<String>> {
+    pub fn open(source: KeySource) -> Result<Self, Texts<String>> {
         let mut last_read = Err(Texts::default());
         let mut first = CachedKeys::default();
-        if let Source::File(file) = &source {
+        if let KeySource::File(file) = &source {
             let text = source.read()?;
             let with_path = |problem: Texts<String>| {
                 problem.map(|problem| format!("{}: {problem}", file.display()))
@@ -141,14 +144,14 @@ impl Keyring {
         let _ = self.refresh_requests.try_send(());
         let (_, min_interval) = self.source.refresh_intervals();
         if last_refresh.is_none_or(|last_refresh| last_refresh.elapsed() >= min_interval) {
-            let _ = tokio::time::timeout(KEYS_TIMEOUT, cache.changed()).await;
+            let _ = tokio::time::timeout(KEY_REFRESH_TIMEOUT, cache.changed()).await;
         }
         self.keys()
     }
 }
 
 struct KeyRefresher {
-    source: Source,
+    source: KeySource,
     /// The result of the last read.
     last_read: Result<String, Texts<String>>,
     cache: watch::Sender<CachedKeys>,
@@ -158,7 +161,7 @@ struct KeyRefresher {
 impl KeyRefresher {
     /// Refreshes the keys until the keyring is dropped.
     fn run(mut self) {
-        let _guard = crate::supervision::Guard("issuer-keys-reload");
+        let _guard = crate::supervision::PanicGuard("issuer-keys-reload");
         let (interval, min_interval) = self.source.refresh_intervals();
         let mut last_refresh: Option<Instant> = None;
         loop {
@@ -167,8 +170,11 @@ impl KeyRefresher {
                 cache.keys = keys.unwrap_or_else(|| cache.keys.clone());
                 cache.last_refresh = last_refresh;
             });
-            let interval =
-                if self.last_read.is_ok() { interval } else { min_interval.max(FILE_INTERVAL) };
+            let interval = if self.last_read.is_ok() {
+                interval
+            } else {
+                min_interval.max(FILE_RELOAD_INTERVAL)
+            };
             match self.refresh_requests.recv_timeout(interval) {
                 Ok(()) => {
                     let since =

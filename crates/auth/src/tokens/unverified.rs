@@ -38,7 +38,7 @@ impl UnverifiedClaims {
 
 /// Returns a token binding for the first certificate in a PEM text, or for a JWK.
 #[must_use]
-pub fn binding(file: &[u8]) -> Option<Binding> {
+pub fn parse_binding(file: &[u8]) -> Option<Binding> {
     match CertificateDer::from_pem_slice(file) {
         Ok(first) => digest(&SHA256, &first).as_ref().try_into().ok().map(Binding::Certificate),
         Err(_) => Binding::of_key(&serde_json::from_slice(file).ok()?),

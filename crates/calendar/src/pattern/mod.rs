@@ -27,9 +27,9 @@ pub struct WeeklyPattern {
 
 /// A sequence of evenly spaced slots.
 #[derive(Clone, Copy, Debug)]
-struct Run {
+struct SlotRun {
     start: u64,
-    columns: u16,
+    slot_count: u16,
 }
 
 impl WeeklyPattern {
@@ -50,13 +50,13 @@ impl WeeklyPattern {
     ) -> Result<Vec<AgendaShape>, PatternError> {
         self.validate()?;
         if days == 0 || days > PATTERN_DAYS_MAX {
-            return Err(PatternError::Days { days });
+            return Err(PatternError::InvalidDayCount { days });
         }
         let mut shapes: Vec<AgendaShape> = Vec::new();
         for day in 0..days {
             let date = first.plus_days(day).ok_or(PatternError::OutOfRange)?;
             if self.days.contains(date.weekday()) {
-                for run in self.runs(zone, date)? {
+                for run in self.slot_runs(zone, date)? {
                     self.append(&mut shapes, run);
                 }
             }
@@ -67,7 +67,7 @@ impl WeeklyPattern {
 
     /// Returns a one-row agenda with the slots of the day that starts at `midnight`. That day must
     /// have no clock change.
-    pub(crate) fn row(&self, midnight: Moment) -> Result<AgendaShape, PatternError> {
+    pub(crate) fn one_day_agenda(&self, midnight: Moment) -> Result<AgendaShape, PatternError> {
         self.validate()?;
         Ok(self.shape(
             midnight.plus_seconds(self.opening.second_of_day().into()),
@@ -98,11 +98,11 @@ impl WeeklyPattern {
         if self.days.is_empty() {
             Err(PatternError::NoDays)
         } else if !(1..=SLOT_SECONDS_MAX).contains(&length_seconds) {
-            Err(PatternError::SlotLength { seconds: length_seconds })
+            Err(PatternError::InvalidSlotLength { seconds: length_seconds })
         } else if step_seconds < length_seconds || step_seconds > SLOT_SECONDS_MAX {
-            Err(PatternError::Step { step_seconds, length_seconds })
+            Err(PatternError::StepTooShort { step_seconds, length_seconds })
         } else if !(1..=SLOT_CAPACITY_MAX).contains(&self.capacity) {
-            Err(PatternError::Capacity { capacity: self.capacity })
+            Err(PatternError::InvalidCapacity { capacity: self.capacity })
         } else if self.slots_per_day() == 0 {
             Err(PatternError::NothingFits)
         } else {
@@ -112,22 +112,22 @@ impl WeeklyPattern {
 
     /// Returns the slots of one day as runs of evenly spaced slots. There is only one run, unless
     /// clocks change during opening hours.
-    fn runs(&self, zone: Zone, date: LocalDate) -> Result<Vec<Run>, PatternError> {
+    fn slot_runs(&self, zone: Zone, date: LocalDate) -> Result<Vec<SlotRun>, PatternError> {
         let last = u32::from(self.slots_per_day()) - 1;
-        let start = self.slot(zone, date, 0)?;
-        let end = self.slot(zone, date, last)?;
+        let start = self.slot_start(zone, date, 0)?;
+        let end = self.slot_start(zone, date, last)?;
         let open = u64::from(last) * u64::from(self.step_seconds);
         if let (Some(start), Some(end)) = (start, end)
             && end - start == open
         {
-            return Ok(vec![Run { start, columns: self.slots_per_day() }]);
+            return Ok(vec![SlotRun { start, slot_count: self.slots_per_day() }]);
         }
-        let mut runs: Vec<Run> = Vec::new();
+        let mut runs: Vec<SlotRun> = Vec::new();
         for index in 0..=last {
-            let Some(start) = self.slot(zone, date, index)? else { continue };
+            let Some(start) = self.slot_start(zone, date, index)? else { continue };
             match runs.last_mut() {
-                Some(run) if start == run.next(self.step_seconds) => run.columns += 1,
-                _ => runs.push(Run { start, columns: 1 }),
+                Some(run) if start == run.next_slot_start(self.step_seconds) => run.slot_count += 1,
+                _ => runs.push(SlotRun { start, slot_count: 1 }),
             }
         }
         Ok(runs)
@@ -135,13 +135,18 @@ impl WeeklyPattern {
 
     /// Returns the start of a day's slot in Unix seconds, or `None` if a clock change skips all or
     /// part of it.
-    fn slot(&self, zone: Zone, date: LocalDate, index: u32) -> Result<Option<u64>, PatternError> {
+    fn slot_start(
+        &self,
+        zone: Zone,
+        date: LocalDate,
+        index: u32,
+    ) -> Result<Option<u64>, PatternError> {
         let begins = self.opening.second_of_day() + index * self.step_seconds;
         let ends = begins + self.length_seconds;
-        let Some(start) = at(zone, date, begins)? else { return Ok(None) };
-        let end = match moment(zone, date, ends)? {
-            Ok(end) | Err(LocalTimeError::Gap { gap_end: end }) => end,
-            Err(LocalTimeError::Fold { later, .. }) => later,
+        let Some(start) = first_moment_at(zone, date, begins)? else { return Ok(None) };
+        let end = match resolve_local_time(zone, date, ends)? {
+            Ok(end) | Err(LocalTimeError::Skipped { gap_end: end }) => end,
+            Err(LocalTimeError::Ambiguous { later, .. }) => later,
             Err(LocalTimeError::OutOfRange) => return Err(PatternError::OutOfRange),
         };
         let fits = start.plus_seconds(u64::from(self.length_seconds)) <= end;
@@ -150,44 +155,48 @@ impl WeeklyPattern {
 
     /// Appends a run of slots to `shapes`: as another row of the last agenda if it continues that
     /// agenda on the next day, and otherwise as one or more new agendas.
-    fn append(&self, shapes: &mut Vec<AgendaShape>, run: Run) {
+    fn append(&self, shapes: &mut Vec<AgendaShape>, run: SlotRun) {
         let start = Moment::from_seconds(run.start);
         if let Some(last) = shapes.last_mut()
-            && last.columns == run.columns
-            && last.slots() + u32::from(run.columns) <= SLOTS_PER_AGENDA_MAX
+            && last.columns == run.slot_count
+            && last.slot_count() + u32::from(run.slot_count) <= SLOTS_PER_AGENDA_MAX
             && last.start.plus_seconds(u64::from(last.rows) * u64::from(DAY_SECONDS)) == start
         {
             last.rows += 1;
             return;
         }
         let per_agenda = u16::try_from(SLOTS_PER_AGENDA_MAX).unwrap_or(u16::MAX);
-        let mut remaining = run.columns;
+        let mut remaining = run.slot_count;
         while remaining > 0 {
             let columns = remaining.min(per_agenda);
-            let done = u64::from(run.columns - remaining) * u64::from(self.step_seconds);
+            let done = u64::from(run.slot_count - remaining) * u64::from(self.step_seconds);
             shapes.push(self.shape(start.plus_seconds(done), columns));
             remaining -= columns;
         }
     }
 }
 
-impl Run {
-    fn next(&self, step_seconds: u32) -> u64 {
-        self.start + u64::from(self.columns) * u64::from(step_seconds)
+impl SlotRun {
+    fn next_slot_start(&self, step_seconds: u32) -> u64 {
+        self.start + u64::from(self.slot_count) * u64::from(step_seconds)
     }
 }
 
 /// Returns the timestamp `seconds` of local time after a date's midnight. A repeated time gives its
 /// first occurrence, and a skipped time gives `None`.
-fn at(zone: Zone, date: LocalDate, seconds: u32) -> Result<Option<Moment>, PatternError> {
-    match moment(zone, date, seconds)? {
-        Ok(moment) | Err(LocalTimeError::Fold { earlier: moment, .. }) => Ok(Some(moment)),
-        Err(LocalTimeError::Gap { .. }) => Ok(None),
+fn first_moment_at(
+    zone: Zone,
+    date: LocalDate,
+    seconds: u32,
+) -> Result<Option<Moment>, PatternError> {
+    match resolve_local_time(zone, date, seconds)? {
+        Ok(moment) | Err(LocalTimeError::Ambiguous { earlier: moment, .. }) => Ok(Some(moment)),
+        Err(LocalTimeError::Skipped { .. }) => Ok(None),
         Err(LocalTimeError::OutOfRange) => Err(PatternError::OutOfRange),
     }
 }
 
-fn moment(
+fn resolve_local_time(
     zone: Zone,
     date: LocalDate,
     seconds: u32,

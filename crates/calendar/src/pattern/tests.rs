@@ -31,7 +31,8 @@ fn mornings() -> WeeklyPattern {
 fn starts(shapes: &[AgendaShape]) -> Vec<Moment> {
     let slot_starts = |s: &AgendaShape| {
         let shape = *s;
-        (0..shape.slots()).map(move |index| shape.slot_start(u16::try_from(index).expect("small")))
+        (0..shape.slot_count())
+            .map(move |index| shape.slot_start(u16::try_from(index).expect("small")))
     };
     shapes.iter().flat_map(slot_starts).collect()
 }
@@ -100,18 +101,18 @@ fn invalid_patterns_are_rejected() {
     let no_days = WeeklyPattern { days: Weekdays::NONE, ..valid };
     check(&no_days, "2026-01-01", 7, PatternError::NoDays);
     let empty = WeeklyPattern { length_seconds: 0, ..valid };
-    check(&empty, "2026-01-01", 7, PatternError::SlotLength { seconds: 0 });
+    check(&empty, "2026-01-01", 7, PatternError::InvalidSlotLength { seconds: 0 });
     let overlap = WeeklyPattern { step_seconds: 600, ..valid };
-    let step = PatternError::Step { step_seconds: 600, length_seconds: 1_200 };
+    let step = PatternError::StepTooShort { step_seconds: 600, length_seconds: 1_200 };
     check(&overlap, "2026-01-01", 7, step);
     let zero_capacity = WeeklyPattern { capacity: 0, ..valid };
-    check(&zero_capacity, "2026-01-01", 7, PatternError::Capacity { capacity: 0 });
+    check(&zero_capacity, "2026-01-01", 7, PatternError::InvalidCapacity { capacity: 0 });
     let over_capacity = WeeklyPattern { capacity: 201, ..valid };
-    check(&over_capacity, "2026-01-01", 7, PatternError::Capacity { capacity: 201 });
+    check(&over_capacity, "2026-01-01", 7, PatternError::InvalidCapacity { capacity: 201 });
     let short = WeeklyPattern { closing: time("08:19"), ..valid };
     check(&short, "2026-01-01", 7, PatternError::NothingFits);
-    check(&valid, "2026-01-01", 0, PatternError::Days { days: 0 });
-    check(&valid, "2026-01-01", 733, PatternError::Days { days: 733 });
+    check(&valid, "2026-01-01", 0, PatternError::InvalidDayCount { days: 0 });
+    check(&valid, "2026-01-01", 733, PatternError::InvalidDayCount { days: 733 });
     check(&valid, "9999-12-30", 7, PatternError::OutOfRange);
 }
 
@@ -119,8 +120,8 @@ fn invalid_patterns_are_rejected() {
 fn day_of_very_short_slots_is_split_into_agendas() {
     let seconds = WeeklyPattern { step_seconds: 1, length_seconds: 1, ..mornings() };
     let shapes = seconds.agendas(MEXICAN_ZONES[0], date("2026-01-05"), 1).expect("good");
-    assert_eq!(shapes.iter().map(AgendaShape::slots).sum::<u32>(), 6 * 3_600);
-    assert!(shapes.iter().all(|shape| shape.slots() <= SLOTS_PER_AGENDA_MAX));
+    assert_eq!(shapes.iter().map(AgendaShape::slot_count).sum::<u32>(), 6 * 3_600);
+    assert!(shapes.iter().all(|shape| shape.slot_count() <= SLOTS_PER_AGENDA_MAX));
     assert!(starts(&shapes).windows(2).all(|pair| pair[0].plus_seconds(1) == pair[1]));
 }
 
@@ -162,7 +163,7 @@ proptest! {
             prop_assert!(pair[0].plus_seconds(u64::from(length_seconds)) <= pair[1]);
         }
         for start in &starts {
-            let local = zone.local(*start);
+            let local = zone.to_local(*start);
             let since = (86_400 + local.time.second_of_day() - opening) % 86_400;
             // A slot after midnight may belong to the day before: the distance from the opening is
             // taken modulo a day.

@@ -1,11 +1,12 @@
 //! Generates a clinic's slots from its shifts, holidays, closures and extra sessions, up to a
 //! horizon (the time until which slots are open for booking).
 
-use crate::lane::Lane;
-use crate::lane::end;
+use crate::lane::ShiftGroup;
+use crate::lane::end_minute;
 use crate::limits::{DAY_SECONDS, PATTERN_DAYS_MAX};
 use crate::{
-    DAY_MINUTES, LocalDate, LocalTime, PatternError, Weekdays, WeeklyPattern, Zone, holiday,
+    DAY_MINUTES, LocalDate, LocalTime, PatternError, Weekdays, WeeklyPattern, Zone,
+    official_holiday_on,
 };
 use ledger::model::{
     AddedField, AgendaShape, Closure, Day, Holiday, Horizon, Moment, Offset, Practitioners,
@@ -53,7 +54,7 @@ pub fn lay_out(
     now: Moment,
     open_until: Moment,
 ) -> Result<(Horizon, Vec<AgendaShape>), PatternError> {
-    let layout = Layout::new(schedule, calendar, now, open_until, false)?;
+    let layout = SlotLayout::new(schedule, calendar, now, open_until, false)?;
     Ok((layout.horizon, layout.shapes))
 }
 
@@ -62,20 +63,20 @@ pub fn lay_out(
 ///
 /// # Errors
 /// Same as [`lay_out`].
-pub fn roll(
+pub fn roll_horizon(
     schedule: &Schedule,
     calendar: Calendar<'_>,
     now: Moment,
     current: &Horizon,
 ) -> Result<(Horizon, Vec<AgendaShape>), PatternError> {
-    let layout = Layout::after(schedule, calendar, now, current, false)?;
+    let layout = SlotLayout::beyond_horizon(schedule, calendar, now, current, false)?;
     Ok((layout.horizon, layout.shapes))
 }
 
 /// The slots generated from a schedule, up to a horizon (the time until which slots are open for
 /// booking).
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Layout {
+pub struct SlotLayout {
     /// The horizon up to which slots were generated.
     pub horizon: Horizon,
     /// The slots, ordered by practitioner and then by time. Each shape is one row: a run of evenly
@@ -86,7 +87,7 @@ pub struct Layout {
     pub practitioners: Option<Practitioners>,
 }
 
-impl Layout {
+impl SlotLayout {
     /// Like [`lay_out`]. With `by_practitioner`, each practitioner gets their own slots, which may
     /// overlap those of the others.
     ///
@@ -103,11 +104,11 @@ impl Layout {
         extend(schedule, calendar, [now, now], horizon, by_practitioner)
     }
 
-    /// Like [`roll`], with `by_practitioner` as in [`Layout::new`].
+    /// Like [`roll_horizon`], with `by_practitioner` as in [`SlotLayout::new`].
     ///
     /// # Errors
     /// Same as [`lay_out`].
-    pub fn after(
+    pub fn beyond_horizon(
         schedule: &Schedule,
         calendar: Calendar<'_>,
         now: Moment,
@@ -133,7 +134,7 @@ impl Layout {
         from: Moment,
     ) -> Result<Option<Sessions>, PatternError> {
         let (mut list, overbooking) = (Vec::new(), schedule.overbooking.0.unwrap_or(0));
-        for lane in Lane::all(schedule, self.practitioners.is_some()) {
+        for lane in ShiftGroup::all(schedule, self.practitioners.is_some()) {
             let span = [from, self.horizon.until];
             list.extend(lane_sessions(schedule, calendar, lane, span)?);
         }
@@ -147,25 +148,25 @@ fn extend(
     [now, from]: [Moment; 2],
     mut horizon: Horizon,
     by_practitioner: bool,
-) -> Result<Layout, PatternError> {
+) -> Result<SlotLayout, PatternError> {
     let zone = calendar.zone;
-    let today = zone.local(now).date.day();
-    let released = at(zone, today, schedule.release_minute)? <= now;
+    let today = zone.to_local(now).date.day_number();
+    let released = moment_at_minute(zone, today, schedule.release_minute)? <= now;
     let next = Day(today.0.saturating_add(released.into()));
-    horizon.next = at(zone, next, schedule.release_minute)?;
+    horizon.next = moment_at_minute(zone, next, schedule.release_minute)?;
     let beyond = Day(next.0.saturating_add(schedule.horizon_days));
-    horizon.until = horizon.until.max(at(zone, beyond, 0)?);
-    let offsets = offsets(zone, from, horizon.until);
+    horizon.until = horizon.until.max(moment_at_minute(zone, beyond, 0)?);
+    let offsets = utc_offsets(zone, from, horizon.until);
     let (mut shapes, mut practitioners) = (Vec::new(), None::<Practitioners>);
-    for lane in Lane::all(schedule, by_practitioner) {
-        shapes.extend(rows(schedule, calendar, lane, &offsets, [from, horizon.until])?);
-        if let Lane::Practitioner(number) = lane {
+    for lane in ShiftGroup::all(schedule, by_practitioner) {
+        shapes.extend(slot_rows(schedule, calendar, lane, &offsets, [from, horizon.until])?);
+        if let ShiftGroup::Practitioner(number) = lane {
             practitioners.get_or_insert_default().numbers.resize(shapes.len(), number.unwrap_or(0));
         }
     }
     horizon.offsets.extend(offsets);
     horizon.offsets.dedup_by_key(|offset| offset.seconds);
-    Ok(Layout { horizon, shapes, practitioners })
+    Ok(SlotLayout { horizon, shapes, practitioners })
 }
 
 /// Returns the sessions (occurrences of a shift) between `from` and `until` that have quotas or
@@ -179,7 +180,7 @@ pub fn sessions(
     from: Moment,
     until: Moment,
 ) -> Result<Option<Sessions>, PatternError> {
-    let list = lane_sessions(schedule, calendar, Lane::All, [from, until])?;
+    let list = lane_sessions(schedule, calendar, ShiftGroup::All, [from, until])?;
     let overbooking = schedule.overbooking.0.unwrap_or(0);
     Ok((!list.is_empty()).then_some(Sessions { list, overbooking }))
 }
@@ -187,24 +188,28 @@ pub fn sessions(
 fn lane_sessions(
     schedule: &Schedule,
     calendar: Calendar<'_>,
-    lane: Lane,
+    lane: ShiftGroup,
     [from, until]: [Moment; 2],
 ) -> Result<Vec<Session>, PatternError> {
     let zone = calendar.zone;
-    let [first, last] = [from, until].map(|moment| zone.local(moment).date.day().0);
+    let [first, last] = [from, until].map(|moment| zone.to_local(moment).date.day_number().0);
     let (mut list, overbooking) = (Vec::new(), schedule.overbooking.0.unwrap_or(0));
     let mut shifts = schedule.shifts.clone();
     shifts.retain(|item| lane.contains(item) && (overbooking > 0 || item.quotas.0.is_some()));
     for day in (first.saturating_sub(1)..=last).map(Day) {
         for shift in calendar.shifts_on(&shifts, day) {
             list.push(Session {
-                from: at(zone, day, shift.from_minute)?,
-                until: at(zone, day, end(shift.from_minute, shift.until_minute))?,
+                from: moment_at_minute(zone, day, shift.from_minute)?,
+                until: moment_at_minute(
+                    zone,
+                    day,
+                    end_minute(shift.from_minute, shift.until_minute),
+                )?,
                 step_seconds: 60
                     * (u32::from(shift.slot_minutes) + u32::from(shift.buffer_minutes)),
                 quotas: shift.quotas.0.unwrap_or_default(),
                 weekly: AddedField(None),
-                practitioner: AddedField(shift.practitioner.0.filter(|_| lane != Lane::All)),
+                practitioner: AddedField(shift.practitioner.0.filter(|_| lane != ShiftGroup::All)),
             });
         }
     }
@@ -216,7 +221,7 @@ fn lane_sessions(
 
 /// Returns the zone's UTC offset at `from`, followed by each change of offset up to `until`.
 /// Changes on days without slots are included, because those days may still have bookings.
-fn offsets(zone: Zone, from: Moment, until: Moment) -> Vec<Offset> {
+fn utc_offsets(zone: Zone, from: Moment, until: Moment) -> Vec<Offset> {
     let at = |from| Offset { from, seconds: zone.offset_seconds(from) };
     let (mut last, mut changes) = (at(from), vec![at(from)]);
     while last.from < until {
@@ -237,25 +242,28 @@ fn offsets(zone: Zone, from: Moment, until: Moment) -> Vec<Offset> {
 
 /// Returns the slots of `lane` (a group of shifts) that start in `from..until`, in order. Each
 /// returned shape is one row: a run of evenly spaced slots.
-fn rows(
+fn slot_rows(
     schedule: &Schedule,
     calendar: Calendar<'_>,
-    lane: Lane,
+    lane: ShiftGroup,
     offsets: &[Offset],
     [from, until]: [Moment; 2],
 ) -> Result<Vec<AgendaShape>, PatternError> {
     let zone = calendar.zone;
-    let [first, last] = [from, until].map(|moment| zone.local(moment).date.day().0);
+    let [first, last] = [from, until].map(|moment| zone.to_local(moment).date.day_number().0);
     let (mut regular, mut extra) = (Vec::new(), Vec::new());
     let (mut closed, mut replaced) = (Vec::new(), Vec::new());
     // Start one day early, because a night shift of the previous day may extend into the first day.
     for day in (first.saturating_sub(1)..=last).map(Day) {
         let span = |from, until| {
-            Ok::<_, PatternError>((at(zone, day, from)?, at(zone, day, end(from, until))?))
+            Ok::<_, PatternError>((
+                moment_at_minute(zone, day, from)?,
+                moment_at_minute(zone, day, end_minute(from, until))?,
+            ))
         };
         let midnight = midnight_if_offset_constant(offsets, until, day);
         let slots_of = |shift| {
-            without_absences(schedule, shift, zone, day, session(shift, zone, day, midnight)?)
+            without_absences(schedule, shift, zone, day, session_slots(shift, zone, day, midnight)?)
         };
         for shift in calendar.shifts_on(&schedule.shifts, day).filter(|shift| lane.contains(shift))
         {
@@ -280,7 +288,7 @@ fn rows(
     // the earlier shift keeps its slots, and the later shift loses the slots that overlap.
     let mut end = Moment::ZERO;
     rows.retain_mut(|row| {
-        let left = row.within(from.max(end), until);
+        let left = row.slice_between(from.max(end), until);
         end = end.max(row.end());
         left.map(|left| *row = left).is_some()
     });
@@ -315,9 +323,10 @@ fn without_absences(
             match (absence.from_minute, absence.until_minute) {
                 (0, 0) if on == day => return Ok(Vec::new()),
                 (0, 0) => {}
-                (from, until) => {
-                    absences.push((at(zone, on, from)?, at(zone, on, end(from, until))?))
-                }
+                (from, until) => absences.push((
+                    moment_at_minute(zone, on, from)?,
+                    moment_at_minute(zone, on, end_minute(from, until))?,
+                )),
             }
         }
     }
@@ -342,8 +351,8 @@ fn subtract_spans(
             let Some(part) = rest else { break };
             // A slot that starts at or after this second overlaps the span.
             let late = (from.seconds() + 1).saturating_sub(part.length_seconds.into());
-            left.extend(part.within(Moment::ZERO, Moment::from_seconds(late)));
-            rest = part.within(*until, Moment::MAX);
+            left.extend(part.slice_between(Moment::ZERO, Moment::from_seconds(late)));
+            rest = part.slice_between(*until, Moment::MAX);
         }
         left.extend(rest);
     }
@@ -366,7 +375,7 @@ fn midnight_if_offset_constant(offsets: &[Offset], until: Moment, day: Day) -> O
 
 /// Returns the slots of a shift on one day, as one row of evenly spaced slots, or two rows if
 /// clocks change during the shift.
-fn session(
+fn session_slots(
     shift: &Shift,
     zone: Zone,
     day: Day,
@@ -382,7 +391,7 @@ fn session(
         capacity: shift.capacity,
     };
     match midnight_if_offset_constant {
-        Some(midnight) => Ok(vec![pattern.row(midnight)?]),
+        Some(midnight) => Ok(vec![pattern.one_day_agenda(midnight)?]),
         None => pattern.agendas(zone, LocalDate::from_day(day), 1),
     }
 }
@@ -401,7 +410,7 @@ fn starts_on(shift: &Shift, day: Day) -> bool {
     shift.weekdays & 1 << date.weekday() as u8 != 0
         && ((day.0 - shift.first.0) / 7).is_multiple_of(shift.every_weeks.max(1).into())
         && (shift.month_weeks == 0 || shift.month_weeks & weeks() != 0)
-        && (shift.on_holidays || holiday(date).is_none())
+        && (shift.on_holidays || official_holiday_on(date).is_none())
 }
 
 /// Returns whether an extra session has at least one slot left after closures and absences.
@@ -412,11 +421,12 @@ pub fn has_slots(extra: Shift, closures: &[Closure], zone: Zone) -> Result<bool,
     let alone =
         Schedule { extras: vec![extra], closures: closures.to_vec(), ..Schedule::default() };
     let last = extra.last.min(Day(extra.first.0.saturating_add(PATTERN_DAYS_MAX)));
-    let span = [at(zone, extra.first, 0)?, at(zone, last, 2 * DAY_MINUTES)?];
-    Ok(!rows(&alone, zone.into(), Lane::All, &[], span)?.is_empty())
+    let span =
+        [moment_at_minute(zone, extra.first, 0)?, moment_at_minute(zone, last, 2 * DAY_MINUTES)?];
+    Ok(!slot_rows(&alone, zone.into(), ShiftGroup::All, &[], span)?.is_empty())
 }
 
-/// Like [`overlap`], except that the shifts of different practitioners may overlap.
+/// Like [`find_overlap`], except that the shifts of different practitioners may overlap.
 #[must_use]
 pub fn practitioner_overlap(shifts: &[Shift], today: Day) -> Option<([usize; 2], LocalDate)> {
     let practitioners: BTreeSet<_> = shifts.iter().map(|shift| shift.practitioner.0).collect();
@@ -424,19 +434,19 @@ pub fn practitioner_overlap(shifts: &[Shift], today: Day) -> Option<([usize; 2],
         let conflicts = |shift: &Shift| shift.practitioner.0.is_none_or(|other| Some(other) == own);
         let indices: Vec<_> = (0..shifts.len()).filter(|at| conflicts(&shifts[*at])).collect();
         let some: Vec<_> = indices.iter().map(|at| shifts[*at]).collect();
-        overlap(&some, today).map(|(pair, date)| (pair.map(|at| indices[at]), date))
+        find_overlap(&some, today).map(|(pair, date)| (pair.map(|at| indices[at]), date))
     })
 }
 
 /// Returns the indices of two shifts that overlap within the next two years, and the first day on
 /// which they do.
 #[must_use]
-pub fn overlap(shifts: &[Shift], today: Day) -> Option<([usize; 2], LocalDate)> {
+pub fn find_overlap(shifts: &[Shift], today: Day) -> Option<([usize; 2], LocalDate)> {
     let mut sessions = Vec::new();
     for day in (today.0..today.0.saturating_add(PATTERN_DAYS_MAX)).map(Day) {
         let minute = |minute| u32::from(day.0) * u32::from(DAY_MINUTES) + u32::from(minute);
         for (index, shift) in shifts.iter().enumerate().filter(|(_, shift)| starts_on(shift, day)) {
-            let until = end(shift.from_minute, shift.until_minute);
+            let until = end_minute(shift.from_minute, shift.until_minute);
             sessions.push((minute(shift.from_minute), minute(until), index, day));
         }
     }
@@ -448,13 +458,13 @@ pub fn overlap(shifts: &[Shift], today: Day) -> Option<([usize; 2], LocalDate)> 
 /// Returns the start times of a series of visits, all at the same local time as `first`. They fall
 /// on the days in the bit mask `weekdays` (or on the first visit's weekday if it is 0), every
 /// `every_weeks` weeks.
-pub fn series(
+pub fn series_start_times(
     zone: Zone,
     first: Moment,
     weekdays: u8,
     every_weeks: u16,
 ) -> impl Iterator<Item = Moment> {
-    let local = zone.local(first);
+    let local = zone.to_local(first);
     let weekdays = if weekdays == 0 { 1 << local.date.weekday() as u8 } else { weekdays };
     let days = (1..u16::MAX).filter(move |days| (days / 7).is_multiple_of(every_weeks.max(1)));
     let dates = days.filter_map(move |days| local.date.plus_days(days));
@@ -472,7 +482,7 @@ fn local_time(minute: u16) -> LocalTime {
 ///
 /// # Errors
 /// Fails if it is outside the supported years.
-pub fn at(zone: Zone, day: Day, minute: u16) -> Result<Moment, PatternError> {
+pub fn moment_at_minute(zone: Zone, day: Day, minute: u16) -> Result<Moment, PatternError> {
     let date = LocalDate::from_day(Day(day.0.saturating_add(minute / DAY_MINUTES)));
     zone.moment_or_next(date, local_time(minute)).map_err(|_| PatternError::OutOfRange)
 }

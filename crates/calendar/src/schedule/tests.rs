@@ -1,7 +1,9 @@
 //! Tests slot generation from schedules, in local time.
 
-use crate::schedule::{Calendar, Layout, has_slots, lay_out, overlap, practitioner_overlap, roll};
-use crate::{LocalDate, LocalTime, MEXICAN_ZONES, Zone, holiday};
+use crate::schedule::{
+    Calendar, SlotLayout, find_overlap, has_slots, lay_out, practitioner_overlap, roll_horizon,
+};
+use crate::{LocalDate, LocalTime, MEXICAN_ZONES, Zone, official_holiday_on};
 use ledger::model::{
     AddedField, AgendaShape, Closure, Day, Holiday, Moment, Schedule, Shift, Text,
 };
@@ -25,7 +27,7 @@ const DAILY: Shift = Shift {
 const NIGHT: Shift = Shift { from_minute: 1_380, until_minute: 240, ..DAILY };
 
 fn day(text: &str) -> Day {
-    LocalDate::parse(text).unwrap().day()
+    LocalDate::parse(text).unwrap().day_number()
 }
 
 fn tijuana() -> Zone {
@@ -41,7 +43,7 @@ fn hours(shift: Shift, horizon_days: u16) -> Schedule {
 }
 
 fn format_slots(zone: Zone, shapes: &[AgendaShape]) -> Vec<String> {
-    let slots = shapes.iter().flat_map(|shape| shape.openings());
+    let slots = shapes.iter().flat_map(|shape| shape.planned_slots());
     slots.map(|slot| zone.display(slot.start)[5..16].to_owned()).collect()
 }
 
@@ -100,10 +102,11 @@ fn daily_roll_releases_each_slot_once_in_every_zone() {
         let now = moment(zone, "2022-01-01", "07:00");
         let (mut horizon, mut rolled) = lay_out(&schedule, zone.into(), now, Moment::ZERO).unwrap();
         for _ in 0..700 {
-            assert_eq!(zone.local(horizon.next).time.to_string(), "07:00:00");
+            assert_eq!(zone.to_local(horizon.next).time.to_string(), "07:00:00");
             let early = Moment::from_seconds(horizon.next.seconds() - 1);
-            assert_eq!(roll(&schedule, zone.into(), early, &horizon).unwrap().1, []);
-            let (next, shapes) = roll(&schedule, zone.into(), horizon.next, &horizon).unwrap();
+            assert_eq!(roll_horizon(&schedule, zone.into(), early, &horizon).unwrap().1, []);
+            let (next, shapes) =
+                roll_horizon(&schedule, zone.into(), horizon.next, &horizon).unwrap();
             assert!(next.offsets.len() <= 3, "{zone}");
             horizon = next;
             rolled.extend(shapes);
@@ -128,22 +131,23 @@ fn clock_change_is_recorded_exactly_even_without_slots() {
 #[test]
 fn shifts_overlap_only_on_days_when_both_occur() {
     let today = day("2027-03-01");
-    assert_eq!(overlap(&[DAILY, NIGHT], today), None);
+    assert_eq!(find_overlap(&[DAILY, NIGHT], today), None);
     let long = Shift { until_minute: 481, ..NIGHT };
     assert_eq!(
-        overlap(&[DAILY, long], today),
+        find_overlap(&[DAILY, long], today),
         Some(([1, 0], LocalDate::from_day(Day(today.0 + 1))))
     );
     let alternate = [0, 7].map(|first| Shift { every_weeks: 2, first: Day(first), ..DAILY });
-    assert_eq!(overlap(&alternate, today), None);
+    assert_eq!(find_overlap(&alternate, today), None);
 }
 
 #[test]
 fn holidays_match_the_federal_labour_law() {
     let of = |year: i32| {
         let days = day(&format!("{year}-01-01")).0..=day(&format!("{year}-12-31")).0;
-        let days =
-            days.map(|day| LocalDate::from_day(Day(day))).filter(|day| holiday(*day).is_some());
+        let days = days
+            .map(|day| LocalDate::from_day(Day(day)))
+            .filter(|day| official_holiday_on(*day).is_some());
         days.map(|day| day.to_string()[5..].to_owned()).collect::<Vec<_>>().join(" ")
     };
     assert_eq!(of(2027), "01-01 02-01 03-15 05-01 09-16 11-15 12-25");
@@ -166,7 +170,7 @@ fn absences_and_holidays_remove_only_affected_shifts() {
         let (zone, until) = (tijuana(), moment(tijuana(), "2027-02-10", "12:00"));
         let now = moment(zone, "2027-02-09", "00:00");
         let (_, shapes) = lay_out(&schedule, Calendar { zone, holidays }, now, until).unwrap();
-        let slots = shapes.into_iter().flat_map(AgendaShape::openings);
+        let slots = shapes.into_iter().flat_map(AgendaShape::planned_slots);
         let mut starts: Vec<_> = slots.map(|slot| slot.start.seconds_since(now) / 3_600).collect();
         starts.sort_unstable();
         starts
@@ -186,7 +190,7 @@ fn extra_session_substitutes_unless_shifts_run_in_parallel() {
     let practitioners = |shifts: &[Shift], extra| {
         let schedule = Schedule { shifts: shifts.to_vec(), extras: vec![extra], ..hours(DAILY, 0) };
         let now = moment(tijuana(), "2027-03-13", "06:00");
-        let layout = Layout::new(&schedule, tijuana().into(), now, Moment::ZERO, true).unwrap();
+        let layout = SlotLayout::new(&schedule, tijuana().into(), now, Moment::ZERO, true).unwrap();
         layout.practitioners.unwrap().numbers
     };
     assert_eq!(practitioners(&[of(7)], of(9)), [9]);

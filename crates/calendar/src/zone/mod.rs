@@ -3,7 +3,7 @@
 use crate::TZ_DATA_VERSION;
 use crate::error::{LocalTimeError, UnknownZone};
 use crate::limits::{DAY_SECONDS, YEAR_MAX};
-use crate::local::{Local, LocalDate, LocalTime};
+use crate::local::{LocalDate, LocalDateTime, LocalTime};
 use chrono::{DateTime, Datelike, NaiveDate, NaiveDateTime, Offset, TimeZone, Utc};
 use chrono_tz::Tz;
 use ledger::model::Moment;
@@ -18,7 +18,7 @@ impl Zone {
     pub const UTC: Self = Self(Tz::UTC);
 
     /// The zone of Mexico City, used when no location is known.
-    pub const CAPITAL: Self = Self(Tz::America__Mexico_City);
+    pub const MEXICO_CITY: Self = Self(Tz::America__Mexico_City);
 
     pub(crate) const fn from_database(zone: Tz) -> Self {
         Self(zone)
@@ -43,8 +43,8 @@ impl Zone {
     /// Converts a local date and time to a timestamp.
     ///
     /// # Errors
-    /// Fails if the time is skipped ([`LocalTimeError::Gap`]) or repeated
-    /// ([`LocalTimeError::Fold`]). Both errors carry the value that [`Zone::moment_or_next`] would
+    /// Fails if the time is skipped ([`LocalTimeError::Skipped`]) or repeated
+    /// ([`LocalTimeError::Ambiguous`]). Both errors carry the value that [`Zone::moment_or_next`] would
     /// choose, so that the caller can decide.
     pub fn moment(self, date: LocalDate, time: LocalTime) -> Result<Moment, LocalTimeError> {
         self.moment_of(date.at(time))
@@ -63,8 +63,8 @@ impl Zone {
         time: LocalTime,
     ) -> Result<Moment, LocalTimeError> {
         match self.moment(date, time) {
-            Err(LocalTimeError::Gap { gap_end }) => Ok(gap_end),
-            Err(LocalTimeError::Fold { earlier, .. }) => Ok(earlier),
+            Err(LocalTimeError::Skipped { gap_end }) => Ok(gap_end),
+            Err(LocalTimeError::Ambiguous { earlier, .. }) => Ok(earlier),
             other => other,
         }
     }
@@ -78,31 +78,36 @@ impl Zone {
     /// Converts a timestamp to local time. Timestamps after the year 9999 are clamped to the end of
     /// that year.
     #[must_use]
-    pub fn local(self, moment: Moment) -> Local {
-        let zoned = utc(moment).with_timezone(&self.0);
-        Local::new(zoned.naive_local(), zoned.offset().fix().local_minus_utc())
+    pub fn to_local(self, moment: Moment) -> LocalDateTime {
+        let zoned = to_utc_datetime(moment).with_timezone(&self.0);
+        LocalDateTime::new(zoned.naive_local(), zoned.offset().fix().local_minus_utc())
     }
 
     /// Returns the zone's offset from UTC at a given time, in seconds.
     pub(crate) fn offset_seconds(self, moment: Moment) -> i32 {
-        self.0.offset_from_utc_datetime(&utc(moment).naive_utc()).fix().local_minus_utc()
+        self.0
+            .offset_from_utc_datetime(&to_utc_datetime(moment).naive_utc())
+            .fix()
+            .local_minus_utc()
     }
 
     /// Formats a timestamp for display: `2027-01-05 09:00 (America/Tijuana)`.
     #[must_use]
     pub fn display(self, moment: Moment) -> String {
-        let local = self.local(moment);
+        let local = self.to_local(moment);
         format!("{} {} ({self})", local.date, &local.time.to_string()[..5])
     }
 
     fn moment_of(self, naive: NaiveDateTime) -> Result<Moment, LocalTimeError> {
         match self.0.from_local_datetime(&naive) {
-            chrono::LocalResult::Single(one) => in_range(&one),
+            chrono::LocalResult::Single(one) => checked_moment(&one),
             chrono::LocalResult::Ambiguous(one, other) => {
-                let (one, other) = (in_range(&one)?, in_range(&other)?);
-                Err(LocalTimeError::Fold { earlier: one.min(other), later: one.max(other) })
+                let (one, other) = (checked_moment(&one)?, checked_moment(&other)?);
+                Err(LocalTimeError::Ambiguous { earlier: one.min(other), later: one.max(other) })
             }
-            chrono::LocalResult::None => Err(LocalTimeError::Gap { gap_end: self.gap_end(naive)? }),
+            chrono::LocalResult::None => {
+                Err(LocalTimeError::Skipped { gap_end: self.gap_end(naive)? })
+            }
         }
     }
 
@@ -138,7 +143,7 @@ impl fmt::Display for Zone {
 
 /// Converts a timestamp to chrono's type, clamped to the end of the year 9999 so that the year has
 /// four digits. A margin of one day keeps local time within that year too.
-pub(crate) fn utc(moment: Moment) -> DateTime<Utc> {
+pub(crate) fn to_utc_datetime(moment: Moment) -> DateTime<Utc> {
     const LAST: DateTime<Utc> = NaiveDate::from_ymd_opt(YEAR_MAX, 12, 30)
         .expect("valid date")
         .and_hms_opt(23, 59, 59)
@@ -148,7 +153,7 @@ pub(crate) fn utc(moment: Moment) -> DateTime<Utc> {
     DateTime::from_timestamp_micros(micros).map_or(LAST, |at| at.min(LAST))
 }
 
-fn in_range<Z: TimeZone>(at: &DateTime<Z>) -> Result<Moment, LocalTimeError> {
+fn checked_moment<Z: TimeZone>(at: &DateTime<Z>) -> Result<Moment, LocalTimeError> {
     let micros = u64::try_from(at.timestamp_micros()).map_err(|_| LocalTimeError::OutOfRange)?;
     if at.naive_utc().year() > YEAR_MAX {
         return Err(LocalTimeError::OutOfRange);

@@ -32,7 +32,7 @@ fn zones_have_expected_winter_and_summer_offsets() {
     fn check(zone: &str, year: u16, winter: i32, summer: i32) {
         let zone = Zone::parse(zone).expect("valid zone");
         for (day, hours) in [("01-15", winter), ("07-15", summer)] {
-            let local = zone.local(utc(&format!("{year}-{day}T18:00:00Z")));
+            let local = zone.to_local(utc(&format!("{year}-{day}T18:00:00Z")));
             assert_eq!(local.offset_seconds, hours * 3_600, "{zone} {year}-{day}");
         }
     }
@@ -68,9 +68,10 @@ fn skipped_and_repeated_times_are_errors() {
     fn check(zone: &str, date: &str, time: &str, expected: Result<&str, LocalTimeError>) {
         assert_eq!(moment(zone, date, time), expected.map(utc), "{zone} {date} {time}");
     }
-    let gap = |resumes| Err(LocalTimeError::Gap { gap_end: utc(resumes) });
-    let fold =
-        |earlier, later| Err(LocalTimeError::Fold { earlier: utc(earlier), later: utc(later) });
+    let gap = |resumes| Err(LocalTimeError::Skipped { gap_end: utc(resumes) });
+    let fold = |earlier, later| {
+        Err(LocalTimeError::Ambiguous { earlier: utc(earlier), later: utc(later) })
+    };
     // In 2026, the northern border zones change clocks on 8 March and 1 November, like the United
     // States.
     check("America/Tijuana", "2026-03-08", "01:59:59", Ok("2026-03-08T09:59:59Z"));
@@ -118,10 +119,10 @@ fn only_border_zones_change_clocks_on_us_dates() {
     let (first, last) = (utc("2023-01-01T00:00:00Z"), utc("2036-01-01T00:00:00Z"));
     for zone in MEXICAN_ZONES {
         let mut changes = Vec::new();
-        let mut offset = zone.local(first).offset_seconds;
+        let mut offset = zone.to_local(first).offset_seconds;
         let mut hour = first;
         while hour < last {
-            let local = zone.local(hour);
+            let local = zone.to_local(hour);
             if local.offset_seconds != offset {
                 offset = local.offset_seconds;
                 changes.push(local.date.to_string());
@@ -143,10 +144,10 @@ proptest! {
         zone in 0..MEXICAN_ZONES.len(),
     ) {
         let (zone, moment) = (MEXICAN_ZONES[zone], Moment::from_seconds(seconds));
-        let local = zone.local(moment);
+        let local = zone.to_local(moment);
         match zone.moment(local.date, local.time) {
             Ok(back) => prop_assert_eq!(back, moment),
-            Err(LocalTimeError::Fold { earlier, later }) => {
+            Err(LocalTimeError::Ambiguous { earlier, later }) => {
                 prop_assert!(earlier < later);
                 prop_assert!(moment == earlier || moment == later);
             }
@@ -166,18 +167,18 @@ proptest! {
         let time = LocalTime::from_second_of_day(second);
         match zone.moment(date, time) {
             Ok(moment) => {
-                let local = zone.local(moment);
+                let local = zone.to_local(moment);
                 prop_assert_eq!((local.date, local.time), (date, time));
             }
-            Err(LocalTimeError::Gap { gap_end }) => {
-                let after = zone.local(gap_end);
+            Err(LocalTimeError::Skipped { gap_end }) => {
+                let after = zone.to_local(gap_end);
                 prop_assert!((after.date, after.time) > (date, time));
-                let before = zone.local(Moment::from_seconds(gap_end.seconds() - 1));
+                let before = zone.to_local(Moment::from_seconds(gap_end.seconds() - 1));
                 prop_assert!((before.date, before.time) < (date, time));
             }
-            Err(LocalTimeError::Fold { earlier, later }) => {
+            Err(LocalTimeError::Ambiguous { earlier, later }) => {
                 for moment in [earlier, later] {
-                    let local = zone.local(moment);
+                    let local = zone.to_local(moment);
                     prop_assert_eq!((local.date, local.time), (date, time));
                 }
             }

@@ -2,7 +2,7 @@
 
 pub(crate) mod compatibility;
 
-use super::endpoints::{DEFAULT_ENDPOINTS, endpoints};
+use super::endpoints::{DEFAULT_ENDPOINTS, parse_endpoints};
 use super::{CallKind, ClientError, Session};
 use errors::Exit;
 use errors::Explain;
@@ -23,7 +23,7 @@ fn three_node_config() -> std::path::PathBuf {
 
 #[test]
 fn endpoints_parse_from_addresses_or_file() {
-    let parse = |setting: &str| endpoints(setting).ok();
+    let parse = |setting: &str| parse_endpoints(setting).ok();
     assert_eq!(parse("a:1"), Some(vec!["a:1".into()]));
     assert_eq!(parse(" a:1 ,, b:2"), Some(vec!["a:1".into(), "b:2".into()]));
     assert_eq!(parse("[::1]:7401"), Some(vec!["[::1]:7401".into()]));

@@ -42,7 +42,7 @@ pub struct Arguments {
 /// Returns the clap command definition, in the process's language.
 #[must_use]
 pub fn cli_definition() -> clap::Command {
-    translated(Arguments::command())
+    translate_headings(Arguments::command())
 }
 
 /// Parses the command line.
@@ -66,7 +66,7 @@ pub fn parse(arguments: &[String]) -> Result<Arguments, UsageError> {
 }
 
 /// Translates the help headings of a command and its subcommands into the process's language.
-fn translated(command: clap::Command) -> clap::Command {
+fn translate_headings(command: clap::Command) -> clap::Command {
     let template = format!(
         "{{about-with-newline}}\n{}: {{usage}}\n\n{{all-args}}{{after-help}}",
         localize(t!("help-usage"))
@@ -91,7 +91,7 @@ fn translated(command: clap::Command) -> clap::Command {
     } else {
         command
     };
-    command.mut_subcommands(translated)
+    command.mut_subcommands(translate_headings)
 }
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
 //! Tests of the CLI definition: consistency, both languages, and parsing of typical command lines.
 
-use super::{Arguments, UsageError, parse, translated};
+use super::{Arguments, UsageError, parse, translate_headings};
 use clap::CommandFactory;
 use errors::Exit;
 use errors::Explain;
@@ -11,7 +11,7 @@ use std::time::Duration;
 
 #[test]
 fn cli_definition_is_consistent() {
-    translated(Arguments::command()).debug_assert();
+    translate_headings(Arguments::command()).debug_assert();
 }
 
 #[test]
@@ -24,7 +24,7 @@ fn every_command_and_option_has_help() {
         }
         command.get_subcommands().for_each(|inner| walk(inner, &path));
     }
-    walk(&translated(Arguments::command()), "");
+    walk(&translate_headings(Arguments::command()), "");
 }
 
 /// Checks that every `cupo` command in the manual's `console` blocks parses. Bash splits each line
@@ -355,33 +355,39 @@ fn value_parsers_enforce_their_ranges() {
     for invalid in ["", "0s", "25h", "1.5s", "s", "10 s", "18446744073709551615h", "-1s"] {
         assert_eq!(millis(invalid), None, "{invalid}");
     }
-    assert!(values::day("2026-11-22").is_ok() && values::day("2026-02-30").is_err());
-    assert_eq!(values::kilometres("1.5").ok(), Some(1_500));
-    assert_eq!(values::kilometres("0.0001").ok(), Some(1));
+    assert!(values::parse_day("2026-11-22").is_ok() && values::parse_day("2026-02-30").is_err());
+    assert_eq!(values::parse_km_as_metres("1.5").ok(), Some(1_500));
+    assert_eq!(values::parse_km_as_metres("0.0001").ok(), Some(1));
     for invalid in ["0", "-1", "NaN", "inf", "20101", "km"] {
-        assert!(values::kilometres(invalid).is_err(), "{invalid}");
+        assert!(values::parse_km_as_metres(invalid).is_err(), "{invalid}");
     }
     for invalid in ["", "91,0", "0,181", "1;2", "NaN,0", "19.4", "19,43", "40.4,-3.7", "1,2,3"] {
-        assert!(input::location::position(invalid).is_err(), "{invalid}");
+        assert!(input::location::parse_position(invalid).is_err(), "{invalid}");
     }
-    let mexico = input::location::position("19.43,-99.13").expect("the position is in Mexico");
+    let mexico =
+        input::location::parse_position("19.43,-99.13").expect("the position is in Mexico");
     for same in ["19.43, -99.13", "19.43 -99.13", "19,43; -99,13"] {
-        assert_eq!(input::location::position(same).ok(), Some(mexico), "{same}");
+        assert_eq!(input::location::parse_position(same).ok(), Some(mexico), "{same}");
     }
     for mistyped in ["19.43,99.13", "-99.13,19.43", "99.13,19.43"] {
-        let explanation = input::location::position(mistyped)
+        let explanation = input::location::parse_position(mistyped)
             .expect_err("the position is outside Mexico")
             .to_string();
         assert!(explanation.contains("19.43,-99.13"), "{explanation}");
     }
-    assert_eq!(values::commitment("holds/7").ok(), Some(7));
-    assert_eq!(values::commitment("0").ok(), Some(0), "IDs start at 0");
-    assert!(values::commitment("-1").is_err() && values::commitment("places/7").is_err());
+    assert_eq!(values::parse_commitment_id("holds/7").ok(), Some(7));
+    assert_eq!(values::parse_commitment_id("0").ok(), Some(0), "IDs start at 0");
+    assert!(
+        values::parse_commitment_id("-1").is_err()
+            && values::parse_commitment_id("places/7").is_err()
+    );
     assert_eq!(values::specialty("cardiology").ok(), values::specialty("8").ok());
     assert!(values::specialty("0").is_err() && values::specialty("9999").is_err());
-    assert!(values::area("unspecified").is_err() && values::author("king:1").is_err());
-    assert!(values::person("00000000-0000-0000-0000-000000000000").is_err());
-    assert!(values::member("0=127.0.0.1:1").is_err() && values::member("1=here").is_err());
+    assert!(values::parse_bed_area("unspecified").is_err() && values::author("king:1").is_err());
+    assert!(values::parse_person_id("00000000-0000-0000-0000-000000000000").is_err());
+    assert!(
+        values::parse_member("0=127.0.0.1:1").is_err() && values::parse_member("1=here").is_err()
+    );
 }
 
 #[test]

@@ -33,7 +33,7 @@ impl Explain for UsageError {
                 t!("usage-node-lost-data-also"),
                 t!("usage-give-new-node-id"),
             ),
-            Self::Time(error) => {
+            Self::AmbiguousTime(error) => {
                 let texts = error.texts();
                 Explanation::new(
                     Exit::Usage,
@@ -88,22 +88,22 @@ fn explain_clap_error(error: &clap::Error) -> Explanation {
         }
         _ => ("USAGE", t!("usage-invalid-command-syntax").into()),
     };
-    let details = details(error, &context(ContextKind::ValidValue));
+    let details = invalid_value_details(error, &context(ContextKind::ValidValue));
     Explanation::new(Exit::Usage, reason, summary, details, remedy(error))
 }
 
 /// Returns the accepted values or, if there is no such list, the parser's error message.
-fn details(error: &clap::Error, valid: &str) -> Texts<String> {
+fn invalid_value_details(error: &clap::Error, valid: &str) -> Texts<String> {
     use std::error::Error;
     if !valid.is_empty() {
         return t!("usage-possible-values", valid);
     }
-    cause(&error.source().map(ToString::to_string).unwrap_or_default())
+    translate_parser_error(&error.source().map(ToString::to_string).unwrap_or_default())
 }
 
 /// Translates the errors of the standard number and address parsers. Other messages are already in
 /// the process's language.
-fn cause(message: &str) -> Texts<String> {
+fn translate_parser_error(message: &str) -> Texts<String> {
     if let Some((_, bounds)) = message.split_once(" is not in ")
         && let Some((min, max)) = bounds.split_once("..")
     {

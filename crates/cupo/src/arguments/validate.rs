@@ -26,7 +26,7 @@ pub enum UsageError {
         node: u64,
     },
     /// A time is ambiguous.
-    Time(ValueError),
+    AmbiguousTime(ValueError),
     /// A time range ends before it starts.
     ReversedRange {
         /// The start, formatted for display.
@@ -85,10 +85,10 @@ fn check_need(args: &NeedArgs) -> Result<(), UsageError> {
     if let Some((option, _)) = inapplicable.iter().find(|(_, is_set)| *is_set) {
         return Err(UsageError::IneffectiveOption { option, conflicts_with });
     }
-    match args.span().map_err(UsageError::Time)? {
+    match args.time_range().map_err(UsageError::AmbiguousTime)? {
         [Some(from), Some(until)] if until <= from => Err(UsageError::ReversedRange {
-            from: Zone::CAPITAL.display(from),
-            until: Zone::CAPITAL.display(until),
+            from: Zone::MEXICO_CITY.display(from),
+            until: Zone::MEXICO_CITY.display(until),
         }),
         _ => Ok(()),
     }

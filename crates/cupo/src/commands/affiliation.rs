@@ -35,7 +35,7 @@ pub struct FeedArgs {
     #[arg(value_name = "CSV",
         help = localize(t!("help-affiliation-feed-file")))]
     pub file: PathBuf,
-    #[arg(long, value_parser = choices::institution, value_name = "IMS",
+    #[arg(long, value_parser = choices::parse_institution, value_name = "IMS",
         help = localize(t!("help-affiliation-feed-institution")))]
     pub institution: String,
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..),
@@ -81,7 +81,7 @@ pub(super) async fn run(
 
 /// Sends a feed file. The whole file is validated before anything is sent.
 async fn feed(context: &Context, args: &FeedArgs) -> Result<Exit, CommandError> {
-    let bytes = crate::commands::table_files::table(&args.file)
+    let bytes = crate::commands::table_files::read_table(&args.file)
         .map_err(|error| crate::commands::table_files::with_file_name(&args.file, error))?;
     let lines = context.with_warnings(|warnings| read_feed(&bytes, warnings))?;
     drop(bytes);

@@ -23,7 +23,7 @@ use wire::v1::Author;
 pub enum CertificateCommand {
     #[command(about = localize(t!("help-certificate-authority")))]
     Authority {
-        #[arg(value_name = "CLUSTER", value_parser = cluster_name,
+        #[arg(value_name = "CLUSTER", value_parser = parse_cluster_name,
             help = localize(t!("help-certificate-authority-cluster")))]
         cluster: String,
         /// The CA directory.
@@ -91,7 +91,7 @@ pub struct CaDirectory {
 /// Options for issuing a certificate.
 #[derive(Clone, Debug, Args)]
 pub struct IssueOptions {
-    #[arg(long, value_name = "N", default_value_t = *Authority::DAYS.end(),
+    #[arg(long, value_name = "N", default_value_t = *Authority::VALIDITY_DAYS.end(),
         value_parser = clap::value_parser!(u16).range(days_range()),
         help = localize(t!("help-certificate-term-days")))]
     pub days: u16,
@@ -100,20 +100,20 @@ pub struct IssueOptions {
     pub place: CaDirectory,
 }
 
-fn cluster_name(text: &str) -> Result<String, &'static str> {
+fn parse_cluster_name(text: &str) -> Result<String, &'static str> {
     let message = localize(t!("cli-cluster-name-1-32"));
     configuration::is_cluster_name(text).then(|| text.to_owned()).ok_or(message)
 }
 
 fn days_range() -> std::ops::RangeInclusive<i64> {
-    i64::from(*Authority::DAYS.start())..=i64::from(*Authority::DAYS.end())
+    i64::from(*Authority::VALIDITY_DAYS.start())..=i64::from(*Authority::VALIDITY_DAYS.end())
 }
 
 sheet! {
     /// The files of a CA.
     AUTHORITY authority(ca: &Authority) {
         "cluster" t!("column-authority-cluster") => Cell::text(ca.cluster());
-        "authorities" t!("column-authority-authorities") => Cell::text(path_text(&ca.file()));
+        "authorities" t!("column-authority-authorities") => Cell::text(path_text(&ca.certificate_file()));
         "revoked" t!("column-authority-revoked") => Cell::text(path_text(&ca.revoked_file()));
     }
 }
@@ -163,7 +163,7 @@ pub(super) fn run(
             let authority = open(&place)?;
             let certified = parse_subject(&authority, &whose, &place.directory)?;
             authority.revoke(&certified).map_err(ClientError::from)?;
-            let all = authority.issued().map_err(ClientError::from)?;
+            let all = authority.list_issued().map_err(ClientError::from)?;
             all.into_iter().filter(|entry| entry.certificate.subject == certified).collect()
         }
         CertificateCommand::Show { file: Some(file), .. } => {
@@ -171,12 +171,12 @@ pub(super) fn run(
             vec![IssuedCertificate { certificate, is_revoked: false, file }]
         }
         CertificateCommand::Show { file: None, place } => {
-            open(&place)?.issued().map_err(ClientError::from)?
+            open(&place)?.list_issued().map_err(ClientError::from)?
         }
     };
     let row =
         |entry: &IssuedCertificate| certificate(&entry.certificate, entry.is_revoked, &entry.file);
-    printer().records(&CERTIFICATE, &issued.iter().map(row).collect::<Vec<_>>())?;
+    printer().print_table(&CERTIFICATE, &issued.iter().map(row).collect::<Vec<_>>())?;
     Ok(Exit::Success)
 }
 

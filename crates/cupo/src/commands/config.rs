@@ -53,7 +53,7 @@ pub fn run(common: &GlobalOptions, options: &CheckArgs) -> Result<Exit, CommandE
     }
     let rows: Vec<_> = config.values.iter().map(config_value).collect();
     let language = process::current();
-    Printer::new(io::stdout(), common.output, language).records(&CONFIG_VALUE, &rows)?;
+    Printer::new(io::stdout(), common.output, language).print_table(&CONFIG_VALUE, &rows)?;
     let fingerprint = audit::to_hex(&config.cluster.fingerprint());
     Notice::ConfigurationValid { fingerprint }.print(language);
     Ok(Exit::Success)
@@ -66,7 +66,7 @@ pub fn run(common: &GlobalOptions, options: &CheckArgs) -> Result<Exit, CommandE
 pub fn adopt(files: &NodeFiles) -> Result<Exit, CommandError> {
     let config = read(files)?;
     let fingerprint = audit::to_hex(&config.cluster.fingerprint());
-    let adopted = node::adopt(&config)?;
+    let adopted = node::adopt_cluster_config(&config)?;
     Notice::Adopted { node: config.node.node, fingerprint, adopted }.print(process::current());
     Ok(Exit::Success)
 }

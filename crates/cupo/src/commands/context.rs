@@ -14,7 +14,7 @@ use input::values::{self, choices};
 use ledger::model::Clues;
 use output::sheet;
 use output::tables;
-use output::{Cell, Format, Printer, Row, Rows, TableSchema, width};
+use output::{Cell, Format, Printer, Row, Rows, TableSchema, terminal_width};
 use std::io;
 use std::io::{BufWriter, Stdout};
 use std::path::PathBuf;
@@ -58,7 +58,7 @@ pub struct GlobalOptions {
         help = localize(t!("help-common-author")))]
     pub author: Option<Author>,
     #[arg(long, global = true, env = "CUPO_INSTITUTION", hide_env = true, value_name = "IMS",
-        value_parser = choices::institution,
+        value_parser = choices::parse_institution,
         help = localize(t!("help-common-on-behalf-of")))]
     pub on_behalf_of: Option<String>,
     #[arg(long, global = true, env = "CUPO_FACILITY", hide_env = true, value_name = "CLUES",
@@ -66,7 +66,7 @@ pub struct GlobalOptions {
         help = localize(t!("help-common-at-facility")))]
     pub at_facility: Option<Clues>,
     #[arg(long, global = true, env = "CUPO_PERSON", hide_env = true, value_name = "UUID",
-        value_parser = values::person,
+        value_parser = values::parse_person_id,
         help = localize(t!("help-common-for-person")))]
     pub for_person: Option<Uuid>,
     #[arg(short, long, global = true, action = ArgAction::Help,
@@ -151,7 +151,9 @@ impl Context {
     /// Fails if the server list is invalid or the named context does not exist.
     pub fn new(common: &GlobalOptions) -> Result<Self, CommandError> {
         let name = common.context.as_deref();
-        let saved = Contexts::read()?.get(name)?.renewed(name, tables::now().seconds());
+        let saved = Contexts::parse_saved_value()?
+            .get(name)?
+            .with_fresh_token(name, tables::now().seconds());
         let saved_cluster = saved.cluster.as_deref().unwrap_or(client::DEFAULT_ENDPOINTS);
         let cluster = common.cluster.as_deref().unwrap_or(saved_cluster);
         let request_id = common.request_id.unwrap_or_else(Uuid::now_v7);
@@ -190,7 +192,7 @@ impl Context {
     #[must_use]
     pub fn printer(&self) -> Printer<BufWriter<Stdout>> {
         Printer::new(BufWriter::new(io::stdout()), self.format, self.language)
-            .with_max_width(width())
+            .with_max_width(terminal_width())
     }
 
     /// Prints a table.
@@ -202,7 +204,7 @@ impl Context {
         sheet: &TableSchema<T>,
         rows: &[Row<T>],
     ) -> Result<(), CommandError> {
-        Ok(self.printer().records(sheet, rows)?)
+        Ok(self.printer().print_table(sheet, rows)?)
     }
 
     /// Prints a table of any row type.
@@ -210,7 +212,7 @@ impl Context {
     /// # Errors
     /// Fails if writing to stdout fails.
     pub fn print_rows(&self, rows: &Rows) -> Result<(), CommandError> {
-        Ok(self.printer().rows(rows)?)
+        Ok(self.printer().print_rows(rows)?)
     }
 
     /// Prints one record.

@@ -58,7 +58,7 @@ pub enum EnvelopeCommand {
     },
     #[command(about = localize(t!("help-envelope-attach")))]
     Attach {
-        #[arg(value_parser = values::commitment, value_name = "BOOKING",
+        #[arg(value_parser = values::parse_commitment_id, value_name = "BOOKING",
             help = localize(t!("help-booking-booking-number")))]
         booking: u64,
         #[arg(value_name = "FILE|-", help = localize(t!("help-encrypted-envelope")))]
@@ -66,7 +66,7 @@ pub enum EnvelopeCommand {
     },
     #[command(about = localize(t!("help-envelope-release")))]
     Release {
-        #[arg(value_parser = values::commitment, value_name = "BOOKING",
+        #[arg(value_parser = values::parse_commitment_id, value_name = "BOOKING",
             help = localize(t!("help-booking-booking-number")))]
         booking: u64,
         #[arg(long, value_name = "FILE", help = localize(t!("help-output-file")))]
@@ -84,7 +84,7 @@ pub enum EnvelopeCommand {
     },
     #[command(about = localize(t!("help-envelope-shred")))]
     Shred {
-        #[arg(value_parser = values::commitment, value_name = "BOOKING",
+        #[arg(value_parser = values::parse_commitment_id, value_name = "BOOKING",
             help = localize(t!("help-booking-booking-number")))]
         booking: u64,
     },
@@ -93,10 +93,10 @@ pub enum EnvelopeCommand {
 /// The booking and patient that an envelope is bound to, in addition to its facility.
 #[derive(Clone, Copy, Debug, Args)]
 pub struct EnvelopeBinding {
-    #[arg(long, value_parser = values::commitment, value_name = "BOOKING",
+    #[arg(long, value_parser = values::parse_commitment_id, value_name = "BOOKING",
         help = localize(t!("help-booking-booking-number")))]
     pub booking: u64,
-    #[arg(long, value_parser = values::person, value_name = "UUID",
+    #[arg(long, value_parser = values::parse_person_id, value_name = "UUID",
         help = localize(t!("help-only-person")))]
     pub person: Uuid,
 }
@@ -138,18 +138,19 @@ pub(super) async fn run(
     command: &EnvelopeCommand,
 ) -> Result<Exit, CommandError> {
     match command {
-        EnvelopeCommand::Key(command) => key(context, command).await,
+        EnvelopeCommand::Key(command) => run_key_command(context, command).await,
         EnvelopeCommand::NoteSample => {
             std::io::stdout().write_all(note::sample().as_bytes())?;
             Ok(Exit::Success)
         }
         EnvelopeCommand::Seal { file, key, of, note, to } => {
             let plaintext = Zeroizing::new(if *note {
-                let text = Zeroizing::new(files::text(file, ENVELOPE_PLAINTEXT_BYTES_MAX)?);
-                Note::parse(&text).map_err(|error| files::invalid(file, error.texts()))?;
+                let text = Zeroizing::new(files::read_text(file, ENVELOPE_PLAINTEXT_BYTES_MAX)?);
+                Note::parse(&text)
+                    .map_err(|error| files::invalid_file_error(file, error.texts()))?;
                 text.as_bytes().to_vec()
             } else {
-                files::bytes(file, ENVELOPE_PLAINTEXT_BYTES_MAX)?
+                files::read_bytes(file, ENVELOPE_PLAINTEXT_BYTES_MAX)?
             });
             let key = public_key(context, key.as_deref(), of).await?;
             seal(context, &plaintext, &key, of, to)
@@ -171,7 +172,7 @@ fn booking_name(booking: u64) -> String {
     format!("bookings/{booking}")
 }
 
-async fn key(context: &Context, command: &EnvelopeKey) -> Result<Exit, CommandError> {
+async fn run_key_command(context: &Context, command: &EnvelopeKey) -> Result<Exit, CommandError> {
     match command {
         EnvelopeKey::New { facility, to } => {
             let key = FacilityKey::generate(*facility, &random_bytes::<KEY_BYTES>()?);
@@ -204,14 +205,13 @@ async fn public_key(
     binding: &EnvelopeBinding,
 ) -> Result<FacilityPublicKey, CommandError> {
     if let Some(file) = file {
-        let text = files::text(file, KEY_FILE_BYTES_MAX)?;
-        return Ok(
-            FacilityPublicKey::parse(&text).map_err(|error| files::invalid(file, error.texts()))?
-        );
+        let text = files::read_text(file, KEY_FILE_BYTES_MAX)?;
+        return Ok(FacilityPublicKey::parse(&text)
+            .map_err(|error| files::invalid_file_error(file, error.texts()))?);
     }
     let booking = context.get_commitment(&booking_name(binding.booking), None).await?;
     if booking.person[..] != binding.person.as_bytes()[..] {
-        return Err(LocalError::OtherPatient { booking: binding.booking }.into());
+        return Err(LocalError::PatientMismatch { booking: binding.booking }.into());
     }
     let mut parts = booking.service.splitn(3, '/');
     let name: Vec<&str> = parts.by_ref().take(2).collect();
@@ -245,8 +245,8 @@ fn seal(
 
 fn open(file: &Path, key: &Path, binding: &EnvelopeBinding) -> Result<Exit, CommandError> {
     let key = read_secret_key(key)?;
-    let bytes = files::bytes(file, ENVELOPE_BYTES_MAX)?;
-    let invalid = |error: OpenError| files::invalid(file, error.texts());
+    let bytes = files::read_bytes(file, ENVELOPE_BYTES_MAX)?;
+    let invalid = |error: OpenError| files::invalid_file_error(file, error.texts());
     let envelope = identity::Envelope::from_bytes(&bytes).map_err(invalid)?;
     let destination = destination(binding, key.public().facility())?;
     let plaintext = identity::open(&envelope, &key, &destination).map_err(invalid)?;
@@ -258,7 +258,7 @@ async fn attach(context: &Context, booking: u64, file: &Path) -> Result<Exit, Co
     let (author, request_id) = context.author_and_request_id();
     let request = AttachEnvelopeRequest {
         name: booking_name(booking),
-        sealed: files::bytes(file, ENVELOPE_BYTES_MAX)?.into(),
+        sealed: files::read_bytes(file, ENVELOPE_BYTES_MAX)?.into(),
         policy_version: None,
         author,
         request_id,
@@ -279,8 +279,8 @@ async fn release(context: &Context, booking: u64, to: &Path) -> Result<Exit, Com
 }
 
 fn read_secret_key(file: &Path) -> Result<FacilityKey, LocalError> {
-    let text = Zeroizing::new(files::text(file, KEY_FILE_BYTES_MAX)?);
-    FacilityKey::parse(&text).map_err(|error| files::invalid(file, error.texts()))
+    let text = Zeroizing::new(files::read_text(file, KEY_FILE_BYTES_MAX)?);
+    FacilityKey::parse(&text).map_err(|error| files::invalid_file_error(file, error.texts()))
 }
 
 fn destination(binding: &EnvelopeBinding, facility: Clues) -> Result<Destination, LocalError> {

@@ -27,10 +27,10 @@ pub enum ExplainTarget {
 
 /// Parses the subject: `referrals/17`, `bookings/17`, or a bare referral ID.
 pub fn parse_target(text: &str) -> Result<ExplainTarget, ValueError> {
-    let booking = text.strip_prefix("bookings/").map(values::commitment);
+    let booking = text.strip_prefix("bookings/").map(values::parse_commitment_id);
     let target = match booking {
         Some(booking) => booking.ok().map(ExplainTarget::Booking),
-        None => values::referral(text).ok().map(ExplainTarget::Referral),
+        None => values::parse_referral_id(text).ok().map(ExplainTarget::Referral),
     };
     target.ok_or_else(|| invalid(t!("cli-specify-1234-referrals")))
 }
@@ -52,7 +52,7 @@ pub async fn run(context: &Context, target: ExplainTarget) -> Result<Exit, Comma
             }
         },
     };
-    let history = history(context, &name).await?;
+    let history = fetch_history(context, &name).await?;
     if context.format == Format::Table {
         print_tables(context, &history.events)?;
     } else {
@@ -65,7 +65,7 @@ pub async fn run(context: &Context, target: ExplainTarget) -> Result<Exit, Comma
     if !history.next_page_token.is_empty() {
         Notice::MoreResults { token: history.next_page_token }.print(context.language);
     }
-    let checks = history.events.iter().filter_map(tables::decision_change).map(check);
+    let checks = history.events.iter().filter_map(tables::decision_change).map(decision_check_of);
     let mismatches = checks.filter(|check| *check == v1::DecisionCheck::Broken).count();
     if mismatches > 0 {
         Notice::DecisionMismatch.print(context.language);
@@ -73,7 +73,7 @@ pub async fn run(context: &Context, target: ExplainTarget) -> Result<Exit, Comma
     Ok(if mismatches == 0 { Exit::Success } else { Exit::Other })
 }
 
-fn check(change: &v1::ReferralChange) -> v1::DecisionCheck {
+fn decision_check_of(change: &v1::ReferralChange) -> v1::DecisionCheck {
     change.decision.as_ref().map_or(v1::DecisionCheck::Unspecified, |decision| decision.check())
 }
 
@@ -100,7 +100,7 @@ fn print_tables(context: &Context, history: &[v1::Event]) -> Result<(), CommandE
 }
 
 /// Fetches a referral's history, up to `HISTORY_PAGES_MAX` pages so that the output stays readable.
-async fn history(
+async fn fetch_history(
     context: &Context,
     name: &str,
 ) -> Result<v1::ListReferralHistoryResponse, CommandError> {

@@ -46,13 +46,13 @@ pub enum CommandError {
     },
     /// A policy file is invalid.
     #[error(transparent)]
-    Policy(#[from] PolicyFileError),
+    InvalidPolicyFile(#[from] PolicyFileError),
     /// The configuration is invalid.
     #[error(transparent)]
     Configuration(#[from] ConfigurationError),
     /// The server did not start.
     #[error(transparent)]
-    Start(#[from] StartError),
+    StartFailed(#[from] StartError),
     /// A backup directory has no usable checkpoint.
     #[error(transparent)]
     Backup(#[from] BackupError),
@@ -68,16 +68,16 @@ pub enum CommandError {
     Export(#[from] ExportError),
     /// A printable list cannot be written.
     #[error(transparent)]
-    Sheet(#[from] SheetError),
+    SheetFailed(#[from] SheetError),
     /// An input table, such as a CSV file or a workbook, was rejected.
     #[error(transparent)]
-    Table(#[from] TableError),
+    InvalidTable(#[from] TableError),
     /// The demo or a benchmark failed.
     #[error(transparent)]
     Demo(#[from] DemoError),
     /// Writing to stdout failed.
     #[error("stdout: {0}")]
-    Output(#[from] io::Error),
+    OutputFailed(#[from] io::Error),
 }
 
 impl From<notifications::Error> for CommandError {
@@ -93,7 +93,7 @@ impl CommandError {
     /// Returns whether the reader of stdout closed the pipe, as `head` does.
     #[must_use]
     pub fn is_closed_pipe(&self) -> bool {
-        matches!(self, Self::Output(error) if error.kind() == io::ErrorKind::BrokenPipe)
+        matches!(self, Self::OutputFailed(error) if error.kind() == io::ErrorKind::BrokenPipe)
     }
 }
 
@@ -114,17 +114,17 @@ impl Explain for CommandError {
                 explanation.hint = t!("cli-resume-repeat-command", detail = texts, first);
                 explanation
             }
-            Self::Policy(error) => error.explain(),
+            Self::InvalidPolicyFile(error) => error.explain(),
             Self::Configuration(error) => error.explain(),
-            Self::Start(error) => error.explain(),
+            Self::StartFailed(error) => error.explain(),
             Self::Backup(error) => error.explain(),
             Self::Restore(error) => error.explain(),
             Self::RestoreRejected(error) => error.explain(),
             Self::Export(error) => error.explain(),
-            Self::Sheet(error) => error.explain(),
-            Self::Table(error) => error.explain(),
+            Self::SheetFailed(error) => error.explain(),
+            Self::InvalidTable(error) => error.explain(),
             Self::Demo(error) => error.explain(),
-            Self::Output(error) => Explanation::new(
+            Self::OutputFailed(error) => Explanation::new(
                 Exit::Other,
                 "OUTPUT",
                 t!("cli-data-could-not-written"),

@@ -2,7 +2,7 @@
 
 use super::booking::change;
 use super::place::take;
-use super::place::take::{FencedHold, HoldCreate, hold_seconds};
+use super::place::take::{FencedHold, HoldCreate, hold_seconds_parser};
 use super::{CommandError, Context};
 use clap::Subcommand;
 use errors::Exit;
@@ -22,7 +22,7 @@ pub enum HoldCommand {
         #[command(flatten)]
         hold: FencedHold,
         #[arg(long, default_value_t = 300, value_name = "N",
-            help = localize(t!("help-hold-extend-seconds")), value_parser = hold_seconds())]
+            help = localize(t!("help-hold-extend-seconds")), value_parser = hold_seconds_parser())]
         seconds: u32,
     },
 }

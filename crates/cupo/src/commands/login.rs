@@ -104,7 +104,7 @@ pub fn login(common: &GlobalOptions, args: &Login) -> Result<Exit, CommandError>
     let (provider, tokens) = match &args.token {
         Some(file) => (None, read_token(file)?),
         None => {
-            let provider = provider(requested_name, args)?;
+            let provider = choose_provider(requested_name, args)?;
             let tokens = device_flow(&provider)?;
             (Some(provider), tokens)
         }
@@ -130,39 +130,42 @@ pub fn login(common: &GlobalOptions, args: &Login) -> Result<Exit, CommandError>
 
 /// Reads an existing token from a file.
 fn read_token(file: &Path) -> Result<Tokens, LocalError> {
-    let text = files::line(file, TOKEN_BYTES_MAX)?.trim().to_owned();
+    let text = files::read_file_or_line(file, TOKEN_BYTES_MAX)?.trim().to_owned();
     match UnverifiedClaims::read(&text) {
         Some(claims)
             if claims.expires_at().is_some_and(|expiry| expiry <= tables::now().seconds()) =>
         {
             let texts = t!("cli-token-expired");
-            Err(files::invalid(file, texts.into()))
+            Err(files::invalid_file_error(file, texts.into()))
         }
         Some(_) => Ok(Tokens { access: text.into(), refresh: None }),
-        None => Err(no_token(file)),
+        None => Err(no_token_error(file)),
     }
 }
 
 /// Returns the error for a file that does not contain a token.
-pub(super) fn no_token(file: &Path) -> LocalError {
+pub(super) fn no_token_error(file: &Path) -> LocalError {
     let problem = t!("cli-not-token-jwt").into();
-    files::invalid(file, problem)
+    files::invalid_file_error(file, problem)
 }
 
 /// Returns the identity provider given in the arguments, or else the one that this context used
 /// last.
-fn provider(requested_name: Option<&str>, args: &Login) -> Result<ProviderSession, LocalError> {
+fn choose_provider(
+    requested_name: Option<&str>,
+    args: &Login,
+) -> Result<ProviderSession, LocalError> {
     let Login { issuer, client, scope, resource, .. } = args;
     if let Some(issuer) = issuer.clone() {
         let (client, scope, resource) = (client.clone(), scope.clone(), resource.clone());
         return Ok(ProviderSession { issuer, client, scope, resource, refresh: None });
     }
-    let contexts = Contexts::read()?;
+    let contexts = Contexts::parse_saved_value()?;
     let previous =
         contexts.all.get(contexts.name(requested_name)).and_then(|saved| saved.provider.clone());
     previous
         .map(|previous| ProviderSession { refresh: None, ..previous })
-        .ok_or(LocalError::NoProvider)
+        .ok_or(LocalError::NoIdentityProvider)
 }
 
 /// Runs the device authorisation flow: the user confirms a code in a browser, and the provider
@@ -209,20 +212,23 @@ pub fn logout(common: &GlobalOptions) -> Result<Exit, CommandError> {
 ///
 /// # Errors
 /// Fails if the context does not exist or its file cannot be read or updated.
-pub fn contexts(common: &GlobalOptions, command: &ContextCommand) -> Result<Exit, CommandError> {
+pub fn run_context_command(
+    common: &GlobalOptions,
+    command: &ContextCommand,
+) -> Result<Exit, CommandError> {
     match command {
         ContextCommand::List => {
-            let Contexts { current, all } = Contexts::read()?;
+            let Contexts { current, all } = Contexts::parse_saved_value()?;
             let rows = all.iter().map(|(name, saved)| context(name, *name == current, saved));
             let rows: Vec<_> = rows.collect();
-            printer(common).records(&CONTEXT, &rows)?;
+            printer(common).print_table(&CONTEXT, &rows)?;
             if rows.is_empty() {
                 Notice::NothingFound.print(process::current());
             }
             Ok(Exit::Success)
         }
         ContextCommand::Show { name } => {
-            let contexts = Contexts::read()?;
+            let contexts = Contexts::parse_saved_value()?;
             let requested_name = name.as_deref().or(common.context.as_deref());
             let (name, saved) = (contexts.name(requested_name), contexts.get(requested_name)?);
             show(common, name, name == contexts.current, &saved)

@@ -219,7 +219,7 @@ pub fn run(
         Command::Config(Config::Adopt(files)) => config::adopt(&files),
         Command::Login(args) => login::login(common, &args),
         Command::Logout => login::logout(common),
-        Command::Context(subcommand) => login::contexts(common, &subcommand),
+        Command::Context(subcommand) => login::run_context_command(common, &subcommand),
         Command::Token(subcommand) => token::run(common, &subcommand),
         Command::Certificate(subcommand) => certificate::run(common, subcommand),
         Command::Remind(args) => remind::run(common, &args),
@@ -258,7 +258,7 @@ async fn run_online(context: &Context, command: OnlineCommand) -> Result<Exit, C
         OnlineCommand::Policy(subcommand) => policy::run(context, &subcommand).await,
         OnlineCommand::Order(subcommand) => order::run(context, &subcommand).await,
         OnlineCommand::Justification(subcommand) => {
-            order::justification(context, &subcommand).await
+            order::run_justification(context, &subcommand).await
         }
         OnlineCommand::Envelope(subcommand) => envelope::run(context, &subcommand).await,
         OnlineCommand::Watch(args) => watch::run(context, &args).await,

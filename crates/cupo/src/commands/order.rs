@@ -74,7 +74,7 @@ pub(super) async fn run(context: &Context, command: &OrderCommand) -> Result<Exi
         OrderCommand::Enter { named, scope, issuer, case_number } => {
             let request = EnterOrderRequest {
                 person: Some(person_reference(named)?),
-                scope: Some(scope.message()),
+                scope: Some(scope.to_message()),
                 issuer: issuer.clone(),
                 case_number: case_number.clone(),
                 policy_version,
@@ -111,7 +111,7 @@ pub(super) async fn run(context: &Context, command: &OrderCommand) -> Result<Exi
 ///
 /// # Errors
 /// Fails if the call fails or is rejected.
-pub(super) async fn justification(
+pub(super) async fn run_justification(
     context: &Context,
     command: &JustificationCommand,
 ) -> Result<Exit, CommandError> {

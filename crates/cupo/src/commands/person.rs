@@ -34,7 +34,7 @@ pub enum PersonCommand {
         /// The identifier to link to the person.
         #[command(flatten)]
         identifier: PersonArgs,
-        #[arg(long, value_parser = values::person, value_name = "UUID",
+        #[arg(long, value_parser = values::parse_person_id, value_name = "UUID",
             help = localize(t!("help-person-number")))]
         to: Uuid,
     },
@@ -43,7 +43,7 @@ pub enum PersonCommand {
         /// The identifier to unlink from the person.
         #[command(flatten)]
         identifier: PersonArgs,
-        #[arg(long, value_parser = values::person, value_name = "UUID",
+        #[arg(long, value_parser = values::parse_person_id, value_name = "UUID",
             help = localize(t!("help-person-number")))]
         from: Uuid,
     },
@@ -52,7 +52,7 @@ pub enum PersonCommand {
         /// The duplicate record.
         #[command(flatten)]
         duplicate: PersonArgs,
-        #[arg(long, value_parser = values::person, value_name = "UUID",
+        #[arg(long, value_parser = values::parse_person_id, value_name = "UUID",
             help = localize(t!("help-person-merge-into")))]
         into: Uuid,
     },
@@ -69,23 +69,23 @@ pub enum PersonCommand {
     #[command(about = localize(t!("help-person-verify")))]
     Verify(PersonVerify),
     #[command(about = localize(t!("help-person-represent")))]
-    Represent(Represent),
+    Represent(RepresentArgs),
 }
 
 /// Arguments of `cupo person represent`.
 #[derive(Debug, Args)]
-pub struct Represent {
+pub struct RepresentArgs {
     /// The represented person.
     #[command(flatten)]
     person: PersonArgs,
-    #[arg(long, value_parser = values::person, value_name = "UUID",
+    #[arg(long, value_parser = values::parse_person_id, value_name = "UUID",
         help = localize(t!("help-person-represent-by")))]
     by: Uuid,
     #[arg(long = "as", value_parser = choices::representation_kind,
         value_name = "parent|guardian|helper", required_unless_present = "end",
         help = localize(t!("help-person-represent-kind")))]
     kind: Option<i32>,
-    #[arg(long, value_parser = values::day, value_name = "DATE",
+    #[arg(long, value_parser = values::parse_day, value_name = "DATE",
         help = localize(t!("help-person-represent-until")))]
     until: Option<LocalDate>,
     #[arg(long, conflicts_with_all = ["kind", "until"],
@@ -172,7 +172,10 @@ pub(super) async fn run(context: &Context, command: &PersonCommand) -> Result<Ex
     Ok(Exit::Success)
 }
 
-async fn represent(context: &Context, args: &Represent) -> Result<PersonResponse, CommandError> {
+async fn represent(
+    context: &Context,
+    args: &RepresentArgs,
+) -> Result<PersonResponse, CommandError> {
     let ((author, request_id), policy_version) = (context.author_and_request_id(), None);
     let (person, representative) =
         (Some(person_reference(&args.person)?), Some(reference_by_id(args.by)));

@@ -78,7 +78,7 @@ pub(super) async fn run(context: &Context, command: &PolicyCommand) -> Result<Ex
         PolicyCommand::Show { version } => show(context, *version).await,
         PolicyCommand::Put { file, replaces } => {
             let policy = match file {
-                Some(file) => policy::read(&files::text(file, POLICY_FILE_BYTES_MAX)?)?,
+                Some(file) => policy::read(&files::read_text(file, POLICY_FILE_BYTES_MAX)?)?,
                 None => policy::default_policy(),
             };
             let policy_version = match replaces {

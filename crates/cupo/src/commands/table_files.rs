@@ -10,13 +10,16 @@ use std::io::{self, Read};
 use std::path::Path;
 
 /// Loads a table from a file, or from stdin if the path is `-`.
-pub(crate) fn table(file: &Path) -> Result<Vec<u8>, TableError> {
+pub(crate) fn read_table(file: &Path) -> Result<Vec<u8>, TableError> {
     table::load(open(file)?)
 }
 
 /// Loads a file that holds either a table or JSON. Unlike a table, JSON may be one very long line.
-pub(crate) fn list(file: &Path, json_bytes_max: usize) -> Result<Vec<u8>, CommandError> {
-    let bytes = open(file).and_then(|reader| table::load_list(reader, json_bytes_max));
+pub(crate) fn read_table_or_json(
+    file: &Path,
+    json_bytes_max: usize,
+) -> Result<Vec<u8>, CommandError> {
+    let bytes = open(file).and_then(|reader| table::load_table_or_json(reader, json_bytes_max));
     bytes.map_err(|error| with_file_name(file, error))
 }
 

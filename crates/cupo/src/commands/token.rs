@@ -5,7 +5,7 @@ use super::context::GlobalOptions;
 use super::login::{self, time_cell};
 use crate::contexts::Contexts;
 use auth::limits::{RESPONSE_BYTES_MAX, TOKEN_BYTES_MAX, TOKEN_SECONDS_MAX};
-use auth::{BuiltInIssuer, IssuerError, TokenClaims, UnverifiedClaims, binding};
+use auth::{BuiltInIssuer, IssuerError, TokenClaims, UnverifiedClaims, parse_binding};
 use clap::{Args, Subcommand};
 use errors::Exit;
 use errors::LocalError;
@@ -74,10 +74,10 @@ pub struct TokenIssue {
     #[arg(long, value_name = "CLUES", value_parser = values::clues,
         help = localize(t!("help-token-issue-facility")))]
     pub facility: Option<Clues>,
-    #[arg(long, value_name = "IMS", value_parser = choices::institution,
+    #[arg(long, value_name = "IMS", value_parser = choices::parse_institution,
         help = localize(t!("help-token-issue-institution")))]
     pub institution: Option<String>,
-    #[arg(long, value_name = "UUID", value_parser = values::person,
+    #[arg(long, value_name = "UUID", value_parser = values::parse_person_id,
         help = localize(t!("help-token-issue-person")))]
     pub person: Option<Uuid>,
     #[arg(long, value_name = "N", default_value_t = 12, hide_default_value = true,
@@ -119,7 +119,7 @@ pub fn run(common: &GlobalOptions, command: &TokenCommand) -> Result<Exit, Comma
         }
         TokenCommand::Issue(args) => {
             let token =
-                read_issuer(&args.keys)?.issue(&token_subject(args)?).map_err(issuer_error)?;
+                read_issuer(&args.keys)?.issue(&claims_from_args(args)?).map_err(issuer_error)?;
             writeln!(io::stdout(), "{token}")?;
         }
         TokenCommand::Show { token } => show(common, token.as_deref())?,
@@ -132,19 +132,19 @@ fn issuer_error(error: IssuerError) -> LocalError {
 }
 
 fn read_issuer(file: &Path) -> Result<BuiltInIssuer, LocalError> {
-    let text = files::text(file, RESPONSE_BYTES_MAX)?;
-    BuiltInIssuer::parse(&text).map_err(|error| files::invalid(file, error.texts()))
+    let text = files::read_text(file, RESPONSE_BYTES_MAX)?;
+    BuiltInIssuer::parse(&text).map_err(|error| files::invalid_file_error(file, error.texts()))
 }
 
-fn token_subject(args: &TokenIssue) -> Result<TokenClaims, CommandError> {
+fn claims_from_args(args: &TokenIssue) -> Result<TokenClaims, CommandError> {
     let author = wire::convert::request::author(Some(&args.author)).ok().flatten();
     if args.author.role() == Role::Citizen && args.person.is_none() {
         let problem = t!("cli-citizen-token-must");
         return Err(LocalError::impossible(problem).into());
     }
     let bound_to = |file: &PathBuf| {
-        binding(&files::bytes(file, RESPONSE_BYTES_MAX)?)
-            .ok_or_else(|| files::invalid(file, t!("cli-contains-neither-pem").into()))
+        parse_binding(&files::read_bytes(file, RESPONSE_BYTES_MAX)?)
+            .ok_or_else(|| files::invalid_file_error(file, t!("cli-contains-neither-pem").into()))
     };
     Ok(TokenClaims {
         author: author.ok_or_else(|| issuer_error(IssuerError::PrincipalTooLarge))?,
@@ -160,13 +160,14 @@ fn token_subject(args: &TokenIssue) -> Result<TokenClaims, CommandError> {
 fn show(common: &GlobalOptions, token: Option<&Path>) -> Result<(), CommandError> {
     let claims = match token {
         Some(file) => {
-            let claims = UnverifiedClaims::read(files::line(file, TOKEN_BYTES_MAX)?.trim());
-            claims.ok_or_else(|| login::no_token(file))?
+            let claims =
+                UnverifiedClaims::read(files::read_file_or_line(file, TOKEN_BYTES_MAX)?.trim());
+            claims.ok_or_else(|| login::no_token_error(file))?
         }
         None => {
-            let saved = Contexts::read()?.get(common.context.as_deref())?.token;
+            let saved = Contexts::parse_saved_value()?.get(common.context.as_deref())?.token;
             let claims = saved.and_then(|token| UnverifiedClaims::read(token.reveal()));
-            claims.ok_or(LocalError::NoProvider)?
+            claims.ok_or(LocalError::NoIdentityProvider)?
         }
     };
     let rows: Vec<_> = claims
@@ -181,6 +182,6 @@ fn show(common: &GlobalOptions, token: Option<&Path>) -> Result<(), CommandError
             claim(name, value)
         })
         .collect();
-    Printer::new(io::stdout(), common.output, process::current()).records(&CLAIM, &rows)?;
+    Printer::new(io::stdout(), common.output, process::current()).print_table(&CLAIM, &rows)?;
     Ok(())
 }

@@ -22,7 +22,7 @@ pub struct PersonVerify {
     /// The person to verify.
     #[command(flatten)]
     pub named: PersonArgs,
-    #[arg(long, value_parser = choices::institution, value_name = "IMS",
+    #[arg(long, value_parser = choices::parse_institution, value_name = "IMS",
         help = localize(t!("help-verify-person-institution")))]
     pub institution: String,
     #[arg(long, value_parser = choices::purpose, default_value = "availability",

@@ -5,7 +5,7 @@ use super::{CommandError, Context};
 use crate::messages::Notice;
 use calendar::{Zone, rfc3339};
 use clap::{Args, Subcommand};
-use client::limits::COUNTS_MAX;
+use client::limits::WARD_COUNTS_MAX;
 use errors::Exit;
 use errors::Explain;
 use errors::LocalError;
@@ -13,7 +13,7 @@ use i18n::Texts;
 use i18n::localize;
 use i18n::t;
 use input::counts::RawCounts;
-use input::counts::{self, Count, is_as_before};
+use input::counts::{self, ParsedWardCount, is_unchanged_keyword};
 use input::values;
 use input::values::time::{self, TimeInput};
 use input::values::{ValueError, invalid};
@@ -52,19 +52,19 @@ pub struct WardReport {
         help = localize(t!("help-facility-current-former")))]
     pub clues: Option<Clues>,
     #[arg(value_name = "CODE|as-before", required_unless_present = "table",
-        conflicts_with = "table",
+        conflicts_with = "read_count_table",
         help = localize(t!("help-ward-report-service")))]
     pub service: Option<String>,
     #[arg(value_name = "as-before", value_parser = parse_as_before, conflicts_with = "Beds",
         help = localize(t!("help-ward-report-unchanged")))]
-    pub unchanged: Option<AsBefore>,
+    pub unchanged: Option<RepeatLastReport>,
     #[arg(long, value_name = "FILE", conflicts_with = "Beds",
         help = localize(t!("help-ward-report-table")))]
     pub table: Option<PathBuf>,
     /// The counts.
     #[command(flatten)]
     pub beds: Beds,
-    #[arg(long, value_name = "TIME", value_parser = time::past_time, conflicts_with = "table",
+    #[arg(long, value_name = "TIME", value_parser = time::parse_past_time, conflicts_with = "read_count_table",
         help = localize(t!("help-ward-report-counted")))]
     pub counted: Option<TimeInput>,
 }
@@ -99,11 +99,11 @@ pub struct Beds {
 
 /// The `as-before` keyword, which repeats the last report.
 #[derive(Clone, Copy, Debug)]
-pub struct AsBefore;
+pub struct RepeatLastReport;
 
-fn parse_as_before(text: &str) -> Result<AsBefore, ValueError> {
-    match is_as_before(text) {
-        true => Ok(AsBefore),
+fn parse_as_before(text: &str) -> Result<RepeatLastReport, ValueError> {
+    match is_unchanged_keyword(text) {
+        true => Ok(RepeatLastReport),
         false => Err(invalid(t!("cli-only-before-allowed"))),
     }
 }
@@ -148,7 +148,7 @@ fn derived_columns(beds: &Capacity) -> Vec<&'static str> {
 
 async fn list(context: &Context, clues: Clues) -> Result<Exit, CommandError> {
     let facility = context.get_facility(clues).await?;
-    let beds = get::beds(context, &facility).await?;
+    let beds = get::fetch_bed_counts(context, &facility).await?;
     let row = |beds: &Capacity| {
         let row = tables::ward(beds, &facility.time_zone);
         let omitted = match context.format {
@@ -156,7 +156,7 @@ async fn list(context: &Context, clues: Clues) -> Result<Exit, CommandError> {
             Format::Csv => derived_columns(beds),
             Format::Json | Format::Ndjson => Vec::new(),
         };
-        row.without(&tables::WARD, &omitted)
+        row.with_cleared_columns(&tables::WARD, &omitted)
     };
     let rows: Vec<_> = beds.iter().map(row).collect();
     context.print_table(&tables::WARD, &rows)?;
@@ -167,7 +167,7 @@ async fn list(context: &Context, clues: Clues) -> Result<Exit, CommandError> {
 /// Validates all counts, then sends them.
 async fn report(context: &Context, args: &WardReport) -> Result<Exit, CommandError> {
     let counts = match &args.table {
-        Some(file) => table(context, file, args.clues).await?,
+        Some(file) => read_count_table(context, file, args.clues).await?,
         None => vec![count_from_args(args).map_err(LocalError::impossible)?],
     };
     let mut zones = BTreeMap::new();
@@ -177,7 +177,7 @@ async fn report(context: &Context, args: &WardReport) -> Result<Exit, CommandErr
     }
     let counts = counts::resolve_times(counts, &zones)?;
     let mut wards = Vec::with_capacity(counts.len());
-    for part in counts.chunks(COUNTS_MAX) {
+    for part in counts.chunks(WARD_COUNTS_MAX) {
         wards.extend(send(context, part.to_vec(), wards.is_empty()).await?);
     }
     let rows: Vec<_> = wards.iter().map(|ward| row(context, ward, &zones)).collect();
@@ -201,12 +201,12 @@ async fn send(
     Ok(request!(context, send, CapacityServiceClient::report_capacity, request)?.wards)
 }
 
-async fn table(
+async fn read_count_table(
     context: &Context,
     file: &Path,
     facility: Option<Clues>,
-) -> Result<Vec<Count>, CommandError> {
-    let bytes = crate::commands::table_files::table(file)
+) -> Result<Vec<ParsedWardCount>, CommandError> {
+    let bytes = crate::commands::table_files::read_table(file)
         .map_err(|error| crate::commands::table_files::with_file_name(file, error))?;
     let counts =
         context.with_warnings(|warnings| counts::read_counts(&bytes, facility, warnings))?;
@@ -215,14 +215,14 @@ async fn table(
         // Build the ward names from the facility code given in the table, which may be a former
         // code, so that they match the table's rows.
         let facility_stub = Facility { name: format!("facilities/{clues}"), ..Default::default() };
-        let beds = match get::beds(context, &facility_stub).await {
+        let beds = match get::fetch_bed_counts(context, &facility_stub).await {
             Err(CommandError::Client(error)) if error.explain().exit == Exit::NotFound => {
                 Vec::new()
             }
             beds => beds?,
         };
         let name = |capacity: &Capacity| {
-            format!("{}/services/{}", facility_stub.name, wire::names::code(&capacity.name))
+            format!("{}/services/{}", facility_stub.name, wire::names::last_segment(&capacity.name))
         };
         wards.extend(beds.into_iter().map(|capacity| (name(&capacity), capacity)));
     }
@@ -230,22 +230,22 @@ async fn table(
 }
 
 /// Builds the count of one ward, or of a whole hospital, from the arguments.
-fn count_from_args(args: &WardReport) -> Result<Count, Texts<String>> {
+fn count_from_args(args: &WardReport) -> Result<ParsedWardCount, Texts<String>> {
     let missing = invalid(t!("cli-clues-service-missing"));
     let (Some(clues), Some(service)) = (args.clues, &args.service) else {
         return Err(missing.texts());
     };
-    let counted = args.counted;
+    let counted_at = args.counted;
     let Beds { free, occupied, dirty, cleaning, out_of_order, .. } = args.beds;
     let Beds { open, blocked, surge, closed, available, .. } = args.beds;
     let numbers: RawCounts =
         [free, occupied, dirty, cleaning, out_of_order, open, blocked, surge, closed, available];
-    let is_whole_facility = is_as_before(service);
+    let is_whole_facility = is_unchanged_keyword(service);
     if is_whole_facility && numbers.iter().any(Option::is_some) {
         let problem = invalid(t!("cli-before-applies-whole"));
         return Err(problem.texts());
     }
-    let code = input::service::code(service);
+    let code = input::service::code_from_name(service);
     let service = code.as_ref().map_or(service.as_str(), ServiceCode::as_str);
     let name = match is_whole_facility {
         true => format!("facilities/{clues}"),
@@ -253,9 +253,9 @@ fn count_from_args(args: &WardReport) -> Result<Count, Texts<String>> {
     };
     let message = match is_whole_facility || args.unchanged.is_some() {
         true => WardCount { name, as_before: true, ..Default::default() },
-        false => counts::count(name, numbers)?,
+        false => counts::build_ward_count(name, numbers)?,
     };
-    Ok(Count { line: 0, clues, message, counted, is_saved: false })
+    Ok(ParsedWardCount { line: 0, clues, message, counted_at, from_printed_list: false })
 }
 
 const ACCEPTED: Cell = Cell::Label { code: "accepted", names: t!("cli-accepted") };
@@ -266,7 +266,7 @@ sheet! {
     /// booked.
     COLUMNS row(context: &Context, ward: &CountedWard, zones: &BTreeMap<Clues, Zone>) {
         let (facility, service) = ward.name.split_once("/services/").unwrap_or((&ward.name, ""));
-        let clues = wire::names::code(facility);
+        let clues = wire::names::last_segment(facility);
         let outcome = outcome(ward, Clues::parse(clues).ok().and_then(|clues| zones.get(&clues)));
         let beds = ward.capacity.as_ref();
         let is_rejected = outcome.reason() != ErrorReason::Unspecified;

@@ -121,7 +121,7 @@ where
     A: Future<Output = Result<Streaming<M>, ClientError>>,
 {
     let mut printer = context.printer();
-    printer.header(&tables::EVENT)?;
+    printer.print_header(&tables::EVENT)?;
     let interrupt = tokio::signal::ctrl_c();
     tokio::pin!(interrupt);
     loop {
@@ -190,7 +190,7 @@ fn show(
         Some(WatchUpdate::Bookmark(revision)) => Ok(Some(revision)),
         Some(WatchUpdate::Events(events, revision)) => {
             for event in &events {
-                printer.line(&tables::EVENT, &tables::event(event, zone))?;
+                printer.print_streamed_row(&tables::EVENT, &tables::event(event, zone))?;
             }
             Ok(Some(revision))
         }

@@ -35,7 +35,7 @@ sheet! {
         "institution_code" t!("column-caller-institution-code") =>
             optional_text(&response.institution_code);
         "person" t!("column-caller-person") => tables::person_number(&response.person);
-        "proof" t!("column-caller-proof") => proof(response.proof());
+        "proof" t!("column-caller-proof") => proof_cell(response.proof());
         "expire_time" t!("column-caller-expire-time") => {
             tables::moment(response.expire_time.as_ref(), tables::NO_FACILITY)
         };
@@ -50,7 +50,7 @@ fn optional_text(text: &str) -> Cell {
     if text.is_empty() { Cell::Empty } else { Cell::text(text) }
 }
 
-fn proof(proof: v1::CallerProof) -> Cell {
+fn proof_cell(proof: v1::CallerProof) -> Cell {
     let (code, names) = match proof {
         v1::CallerProof::Unspecified => return Cell::Empty,
         v1::CallerProof::Nothing => ("nothing", t!("cli-none-not-signed")),

@@ -179,13 +179,13 @@ impl Notice {
     pub fn texts(&self) -> Texts<String> {
         match self {
             Self::NothingFound => t!("notice-no-results").into(),
-            Self::NoPlace { not_offered_anywhere } => no_place(*not_offered_anywhere),
-            Self::ExportVerified { signer_known } => export_verified(*signer_known),
-            Self::Conflict { name, place, starts } => conflict(name, place, starts),
-            Self::ReferredTwice { others } => referred_twice(others),
-            Self::Destination { name, telephone } => destination(name, telephone),
+            Self::NoPlace { not_offered_anywhere } => no_place_text(*not_offered_anywhere),
+            Self::ExportVerified { signer_known } => export_verified_text(*signer_known),
+            Self::Conflict { name, place, starts } => conflict_text(name, place, starts),
+            Self::ReferredTwice { others } => referred_twice_text(others),
+            Self::Destination { name, telephone } => destination_text(name, telephone),
             Self::NothingSuggested => t!("notice-no-rule-applied-not").into(),
-            Self::DecisionMismatch => decision_mismatch(),
+            Self::DecisionMismatch => decision_mismatch_text(),
             Self::SheetWritten { file, rows } => t!("notice-wards-free-beds", file, rows),
             Self::SheetNotRefreshed { file, why } => {
                 t!("notice-not-updated-previous-list", file, why)
@@ -193,34 +193,36 @@ impl Notice {
             Self::NotReferred => t!("notice-booking-not-belong").into(),
             Self::MoreResults { token } => t!("notice-more-results", token),
             Self::RetainedFrom { first } => t!("notice-events-before-revision-no", first),
-            Self::VerifiedFrom { first, node, key } => verified_from(*first, *node, key),
+            Self::VerifiedFrom { first, node, key } => verified_from_text(*first, *node, key),
             Self::ConfigurationValid { fingerprint } => {
                 t!("notice-configuration-valid", fingerprint)
             }
-            Self::Adopted { node, fingerprint, adopted } => adoption(*node, fingerprint, *adopted),
+            Self::Adopted { node, fingerprint, adopted } => {
+                adoption_text(*node, fingerprint, *adopted)
+            }
             Self::UnknownVariable { name, nearest } => {
                 t!("notice-warning-no-effect", name, nearest)
             }
             Self::BackedUp { address, directory, revision, bytes } => {
-                backed_up(address, directory, *revision, *bytes)
+                backed_up_text(address, directory, *revision, *bytes)
             }
-            Self::SourceUnreadable { problem } => source_unreadable(problem),
-            Self::Restored { config, first } => restored(config, *first),
+            Self::SourceUnreadable { problem } => source_unreadable_text(problem),
+            Self::Restored { config, first } => restored_text(config, *first),
             Self::Compared { listed, differing } => {
                 t!("notice-bookings-list-missing", listed, differing)
             }
-            Self::Verifying => verifying(),
-            Self::Erased => erased(),
-            Self::NoRevocations => no_revocations(),
-            Self::RevocationsOverdue => revocations_overdue(),
-            Self::PolicyInstalled { version } => policy_installed(*version),
+            Self::Verifying => verifying_text(),
+            Self::Erased => erased_text(),
+            Self::NoRevocations => no_revocations_text(),
+            Self::RevocationsOverdue => revocations_overdue_text(),
+            Self::PolicyInstalled { version } => policy_installed_text(*version),
             Self::FeatureLevel { level } => {
                 t!("notice-active-feature-level", level)
             }
-            Self::Confirm { address, code } => confirm(address, code),
-            Self::NotRenewed(error) => not_renewed(error),
-            Self::Watching { revision } => watching(*revision),
-            Self::Stranded { clues, count } => stranded(*clues, *count),
+            Self::Confirm { address, code } => confirm_code_text(address, code),
+            Self::NotRenewed(error) => not_renewed_text(error),
+            Self::Watching { revision } => watching_text(*revision),
+            Self::Stranded { clues, count } => stranded_text(*clues, *count),
         }
     }
 
@@ -230,7 +232,7 @@ impl Notice {
     }
 }
 
-fn conflict(name: &str, place: &str, starts: &str) -> Texts<String> {
+fn conflict_text(name: &str, place: &str, starts: &str) -> Texts<String> {
     let number = name.rsplit('/').next().unwrap_or(name);
     let command = if name.starts_with("holds/") { "hold release" } else { "booking cancel" };
     let location: String = [place, starts].iter().filter(|part| !part.is_empty()).fold(
@@ -244,93 +246,93 @@ fn conflict(name: &str, place: &str, starts: &str) -> Texts<String> {
     t!("notice-person-also-cannot-both", name, at = location, command, number)
 }
 
-fn referred_twice(others: &str) -> Texts<String> {
+fn referred_twice_text(others: &str) -> Texts<String> {
     t!("notice-person-another-open", others)
 }
 
-fn source_unreadable(problem: &str) -> Texts<String> {
+fn source_unreadable_text(problem: &str) -> Texts<String> {
     t!("notice-could-not-read", problem)
 }
 
-fn no_place(nowhere: bool) -> Texts<String> {
+fn no_place_text(nowhere: bool) -> Texts<String> {
     if nowhere {
         return t!("notice-no-facility-country-place").into();
     }
     t!("notice-no-place-free-now").into()
 }
 
-fn decision_mismatch() -> Texts<String> {
+fn decision_mismatch_text() -> Texts<String> {
     t!("notice-calculation-not-match").into()
 }
 
-fn export_verified(signer_known: bool) -> Texts<String> {
+fn export_verified_text(signer_known: bool) -> Texts<String> {
     if signer_known {
         return t!("notice-file-complete-unchanged").into();
     }
     t!("notice-file-complete-unchanged-use").into()
 }
 
-fn destination(name: &str, telephone: &str) -> Texts<String> {
+fn destination_text(name: &str, telephone: &str) -> Texts<String> {
     if telephone.is_empty() {
         return t!("notice-destination-name", name);
     }
     t!("notice-destination-telephone", name, telephone)
 }
 
-fn adoption(node: u64, fingerprint: &str, adopted: bool) -> Texts<String> {
+fn adoption_text(node: u64, fingerprint: &str, adopted: bool) -> Texts<String> {
     if adopted {
         return t!("notice-node-accepts-changes", node, fingerprint);
     }
     t!("notice-no-changes-accept-node", node, fingerprint)
 }
 
-fn backed_up(address: &str, directory: &str, revision: u64, bytes: u64) -> Texts<String> {
+fn backed_up_text(address: &str, directory: &str, revision: u64, bytes: u64) -> Texts<String> {
     t!("notice-copied-backup-revision", address, revision, bytes, directory)
 }
 
-fn restored(config: &str, first: u64) -> Texts<String> {
+fn restored_text(config: &str, first: u64) -> Texts<String> {
     t!("notice-new-ids-start-no", first, config)
 }
 
-fn no_revocations() -> Texts<String> {
+fn no_revocations_text() -> Texts<String> {
     t!("notice-warning-without-list").into()
 }
 
-fn revocations_overdue() -> Texts<String> {
+fn revocations_overdue_text() -> Texts<String> {
     t!("notice-warning-revocation-list").into()
 }
 
-fn erased() -> Texts<String> {
+fn erased_text() -> Texts<String> {
     t!("notice-bookings-journal-entries").into()
 }
 
-fn policy_installed(version: u32) -> Texts<String> {
+fn policy_installed_text(version: u32) -> Texts<String> {
     t!("notice-default-policy-active", version)
 }
 
-fn not_renewed(texts: &Texts<String>) -> Texts<String> {
+fn not_renewed_text(texts: &Texts<String>) -> Texts<String> {
     t!("notice-warning-session-not", detail = texts)
 }
 
-fn confirm(address: &str, code: &str) -> Texts<String> {
+fn confirm_code_text(address: &str, code: &str) -> Texts<String> {
     t!("notice-open-browser-confirm-code", address, code)
 }
 
-fn watching(after: Option<u64>) -> Texts<String> {
+fn watching_text(after: Option<u64>) -> Texts<String> {
     match after {
         None => t!("notice-watching-events-now").into(),
         Some(revision) => t!("notice-watching-events-after", revision),
     }
 }
 
-fn stranded(clues: Clues, count: usize) -> Texts<String> {
+fn stranded_text(clues: Clues, count: usize) -> Texts<String> {
     t!("notice-bookings-need-another", count, clues)
 }
 
-fn verifying() -> Texts<String> {
+fn verifying_text() -> Texts<String> {
     t!("notice-servers-verifying-all-data").into()
 }
 
-fn verified_from(first: u64, node: u64, key: &str) -> Texts<String> {
+fn verified_from_text(first: u64, node: u64, key: &str) -> Texts<String> {
     t!("notice-verified-revision", first, node, key)
 }

@@ -104,7 +104,7 @@ impl Reason {
 /// Formats, in both languages, the message about a problem in a user-supplied file. `name` selects
 /// the message in `table/problems.rs`; an unknown name is returned unchanged.
 #[must_use]
-pub fn problem(name: &str, metadata: &[(&str, &str)]) -> Texts<String> {
+pub fn file_problem_message(name: &str, metadata: &[(&str, &str)]) -> Texts<String> {
     let metadata: Metadata =
         metadata.iter().map(|(key, value)| ((*key).into(), (*value).into())).collect();
     let text = table::phrase("problem", name);
@@ -116,7 +116,7 @@ pub fn problem(name: &str, metadata: &[(&str, &str)]) -> Texts<String> {
 /// Formats a message whose variables are keys of `metadata`.
 fn localize(message: Message, metadata: &Metadata, language: Language) -> String {
     let keys = message.variables(language);
-    let values: Vec<_> = keys.iter().map(|key| value(key, metadata, language)).collect();
+    let values: Vec<_> = keys.iter().map(|key| localized_value(key, metadata, language)).collect();
     let arguments: Vec<_> = keys
         .into_iter()
         .zip(&values)
@@ -127,7 +127,7 @@ fn localize(message: Message, metadata: &Metadata, language: Language) -> String
 
 /// Returns the metadata value under `key` for use in a message: its localised phrase if it has one,
 /// otherwise the raw value. A missing key counts as an empty value.
-fn value<'a>(key: &str, metadata: &'a Metadata, language: Language) -> &'a str {
+fn localized_value<'a>(key: &str, metadata: &'a Metadata, language: Language) -> &'a str {
     let value = metadata.get(key).map_or("", String::as_str);
     table::phrase(key, value).map_or(value, |word| word.into_language(language))
 }
@@ -139,7 +139,7 @@ fn fill_template(text: &str, metadata: &Metadata, language: Language) -> String 
         rest.split_once('{').and_then(|(before, rest)| Some((before, rest.split_once('}')?)))
     {
         filled += before;
-        filled += value(key, metadata, language);
+        filled += localized_value(key, metadata, language);
         rest = after;
     }
     filled + rest

@@ -1,6 +1,6 @@
 //! Tests that every catalogue entry is complete and can be formatted.
 
-use crate::{Exit, Metadata, Reason, problem};
+use crate::{Exit, Metadata, Reason, file_problem_message};
 use i18n::Language;
 use std::collections::BTreeSet;
 
@@ -71,9 +71,11 @@ fn metadata_is_substituted_into_messages() {
 
 #[test]
 fn problem_is_formatted_in_both_languages() {
-    let message =
-        problem("note.long", &[("key", "reason"), ("characters", "300"), ("most", "200")]);
+    let message = file_problem_message(
+        "note.long",
+        &[("key", "reason"), ("characters", "300"), ("most", "200")],
+    );
     assert_eq!(message.es, "reason tiene 300 caracteres; se permiten 200 como máximo");
     assert_eq!(message.en, "reason has 300 characters; at most 200 are allowed");
-    assert_eq!(problem("unknown problem name", &[]).es, "unknown problem name");
+    assert_eq!(file_problem_message("unknown problem name", &[]).es, "unknown problem name");
 }

@@ -30,9 +30,9 @@ pub(crate) enum Authentication {
 pub(crate) type AuthenticationSlot = Arc<OnceLock<Authentication>>;
 
 /// The error code for a token and a certificate that belong to different callers.
-const OTHER_CALLER: &str = "otherCaller";
+const CALLER_MISMATCH_CODE: &str = "otherCaller";
 /// The error code for a revoked token.
-pub(super) const REVOKED: &str = "ended";
+pub(super) const REVOKED_TOKEN_CODE: &str = "ended";
 
 impl Authentication {
     /// Returns the authenticated caller, if any.
@@ -46,7 +46,7 @@ impl Authentication {
     /// Authenticates a call from its headers and connection. If the call presents a token or
     /// certificate, it must be valid even if the method needs no authentication, because the caller
     /// expects to be served under that identity.
-    pub async fn of(
+    pub async fn authenticate(
         settings: &Settings,
         headers: &HeaderMap,
         connection: Option<&ConnectionInfo>,
@@ -59,7 +59,7 @@ impl Authentication {
             .map(|certificate| caller_from_certificate(settings, certificate, now))
             .transpose()?;
         let certificate_caller = certificate_caller.flatten();
-        if let Some((token, proof)) = token(headers)? {
+        if let Some((token, proof)) = token_and_proof(headers)? {
             // Without a `callers` file no issuer is trusted.
             let authenticator =
                 settings.authenticator.as_deref().ok_or(AuthError::UnknownIssuer)?;
@@ -88,7 +88,7 @@ impl Authentication {
 }
 
 /// Returns a call's token and DPoP proof. An empty header counts as absent.
-fn token(headers: &HeaderMap) -> Result<Option<(&str, Option<&str>)>, AuthError> {
+fn token_and_proof(headers: &HeaderMap) -> Result<Option<(&str, Option<&str>)>, AuthError> {
     let mut values = headers.get_all(AUTHORIZATION).iter().filter(|values| !values.is_empty());
     let Some(first) = values.next() else { return Ok(None) };
     let (scheme, token) = first
@@ -119,7 +119,7 @@ fn caller_from_certificate(
     let (cluster, author, facility) = match &certificate.subject {
         Subject::Node { .. } => return Ok(None),
         Subject::Facility { cluster, clues } => {
-            let principal = auth::principal("cupo", clues.as_str());
+            let principal = auth::derive_principal("cupo", clues.as_str());
             (cluster, Author { principal, role: Role::Facility }, Some(*clues))
         }
         Subject::Author { cluster, author } => (cluster, *author, None),
@@ -150,7 +150,7 @@ fn combine_credentials(
         None => token.author != certificate_caller.author,
     };
     if contradicts {
-        return Err(unauthenticated(OTHER_CALLER));
+        return Err(unauthenticated(CALLER_MISMATCH_CODE));
     }
     // If a token with the `Facility` role names neither a facility nor an institution, use the
     // facility from the certificate.
@@ -163,7 +163,7 @@ fn combine_credentials(
 
 /// Returns the authentication error with the given code.
 pub(crate) fn unauthenticated(reason: &str) -> ApiError {
-    ApiError::with(ErrorReason::LoginUnproven, &[("why", &reason)])
+    ApiError::with_metadata(ErrorReason::LoginUnproven, &[("why", &reason)])
 }
 
 impl From<AuthError> for ApiError {

@@ -16,7 +16,7 @@ pub(super) struct Buckets<K: Copy + Eq + Hash> {
     pub rate: NonZeroU32,
     /// How many commands may wait once the burst is used up. The bucket's capacity is the burst
     /// plus this number.
-    queue: u32,
+    queue_capacity: u32,
     limiter: DefaultKeyedRateLimiter<Option<K>, StateInformationMiddleware>,
 }
 
@@ -38,9 +38,13 @@ impl<K: Copy + Eq + Hash> Buckets<K> {
     }
 
     fn new(RateLimit { per_second, burst }: RateLimit, queue: u32) -> Self {
-        let queue = queue.min(u32::MAX - burst.get());
-        let quota = Quota::per_second(per_second).allow_burst(burst.saturating_add(queue));
-        Self { rate: per_second, queue, limiter: RateLimiter::keyed(quota).with_middleware() }
+        let queue_capacity = queue.min(u32::MAX - burst.get());
+        let quota = Quota::per_second(per_second).allow_burst(burst.saturating_add(queue_capacity));
+        Self {
+            rate: per_second,
+            queue_capacity,
+            limiter: RateLimiter::keyed(quota).with_middleware(),
+        }
     }
 
     /// Counts `commands` against the bucket of `key`, and returns how long they must wait before
@@ -51,7 +55,7 @@ impl<K: Copy + Eq + Hash> Buckets<K> {
         let key = Some(key).filter(|_| size_of::<K>() == 0 || self.limiter.len() < CALLERS_MAX);
         match self.limiter.check_key_n(&key, commands) {
             Ok(Ok(state)) => {
-                let waiting = self.queue.saturating_sub(state.remaining_burst_capacity());
+                let waiting = self.queue_capacity.saturating_sub(state.remaining_burst_capacity());
                 Ok(Duration::from_secs(waiting.into()) / self.rate.get())
             }
             Ok(Err(full)) => Err(RetryAfter(full.wait_time_from(self.limiter.clock().now()))),

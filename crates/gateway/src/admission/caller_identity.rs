@@ -3,7 +3,7 @@
 //! precedence, and the headers must agree with them.
 
 use super::Authentication;
-use super::authentication::{REVOKED, unauthenticated};
+use super::authentication::{REVOKED_TOKEN_CODE, unauthenticated};
 use crate::admission::roles::{AccessRule, AccessScope};
 use crate::errors::ApiError;
 use auth::AuthError;
@@ -23,13 +23,13 @@ use wire::{FieldError, Problem, v1};
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct CallerIdentity {
     /// The author. For unauthenticated loopback callers, the request message can override it.
-    pub author: Option<Author>,
+    pub parse_author_header: Option<Author>,
     /// The caller's facility.
     pub facility: Option<Clues>,
     /// The caller's institution, if the credentials specify one.
     pub institution: Option<InstitutionCode>,
     /// The caller's own person id, or that of the patient being attended.
-    pub person: Option<PersonId>,
+    pub parse_person_header: Option<PersonId>,
     /// Whether the request carries a valid signed health card (credential) of `person`.
     pub credential_presented: bool,
     /// The citizen's own person id, when acting for another person. [`CallerIdentity::check_valid`]
@@ -40,7 +40,7 @@ pub(crate) struct CallerIdentity {
     /// How the call is authenticated.
     pub authentication: Authentication,
     /// Whether the caller's role may use the called method only on the caller's own resources.
-    pub own_only: bool,
+    pub own_resources_only: bool,
 }
 
 impl CallerIdentity {
@@ -50,7 +50,7 @@ impl CallerIdentity {
         let authentication = extensions.get::<Authentication>().copied().unwrap_or_default();
         let rule = extensions.get::<AccessRule>().ok_or(Rejection::RoleMissing)?;
         if authentication == Authentication::TrustedLoopback {
-            return if rule.may_claim(claimed.author) {
+            return if rule.may_claim(claimed.parse_author_header) {
                 Ok(claimed)
             } else {
                 Err(Rejection::RoleMissing.into())
@@ -59,7 +59,7 @@ impl CallerIdentity {
         let caller = claimed.authenticated_by(authentication)?;
         rule.authorize(authentication.caller())?;
         Ok(Self {
-            own_only: rule.scope(caller.author) == AccessScope::Own,
+            own_resources_only: rule.scope(caller.parse_author_header) == AccessScope::Own,
             allows_helpers: rule.allows_helpers,
             ..caller
         })
@@ -69,14 +69,15 @@ impl CallerIdentity {
     fn from_headers(metadata: &MetadataMap) -> Result<Self, ApiError> {
         let text = |key| metadata.get(key).map(|value| value.to_str().unwrap_or("?"));
         Ok(Self {
-            author: text("x-cupo-author").map(author).transpose()?,
+            parse_author_header: text("x-cupo-author").map(parse_author_header).transpose()?,
             facility: text("x-cupo-facility")
                 .map(|code| {
-                    let invalid = |error| FieldError::new("x-cupo-facility", Problem::Clues(error));
+                    let invalid =
+                        |error| FieldError::new("x-cupo-facility", Problem::InvalidClues(error));
                     Clues::parse(code).map_err(invalid)
                 })
                 .transpose()?,
-            person: text("x-cupo-person").map(person).transpose()?,
+            parse_person_header: text("x-cupo-person").map(parse_person_header).transpose()?,
             ..Self::default()
         })
     }
@@ -86,8 +87,9 @@ impl CallerIdentity {
     /// credentials and calls by telephone.
     fn authenticated_by(self, authentication: Authentication) -> Result<Self, ApiError> {
         let Some(caller) = authentication.caller() else {
-            let claims_identity =
-                self.author.is_some() || self.facility.is_some() || self.person.is_some();
+            let claims_identity = self.parse_author_header.is_some()
+                || self.facility.is_some()
+                || self.parse_person_header.is_some();
             return if claims_identity {
                 Err(ErrorReason::LoginMissing.into())
             } else {
@@ -95,7 +97,7 @@ impl CallerIdentity {
             };
         };
         let own_author = caller.author;
-        same_author(own_author, self.author)?;
+        check_same_author(own_author, self.parse_author_header)?;
         let may_act_for_any_facility =
             own_author.role == Role::Operator && caller.facility.is_none();
         if self.facility.is_some() && self.facility != caller.facility && !may_act_for_any_facility
@@ -105,18 +107,27 @@ impl CallerIdentity {
             let requested =
                 self.facility.map(|requested| requested.to_string()).unwrap_or_default();
             let facts: [(&str, &dyn Display); 2] = [("login", &login), ("asked", &requested)];
-            return Err(ApiError::with(ErrorReason::NotYourFacility, &facts));
+            return Err(ApiError::with_metadata(ErrorReason::NotYourFacility, &facts));
         }
         let is_citizen = own_author.role == Role::Citizen;
-        let for_another = is_citizen && self.person.is_some() && self.person != caller.person;
+        let for_another = is_citizen
+            && self.parse_person_header.is_some()
+            && self.parse_person_header != caller.person;
         if for_another && !(caller.verified && caller.person.is_some()) {
-            return Err(ApiError::with(ErrorReason::NotYourself, &[("login", &own_author)]));
+            return Err(ApiError::with_metadata(
+                ErrorReason::NotYourself,
+                &[("login", &own_author)],
+            ));
         }
         Ok(Self {
-            author: Some(own_author),
+            parse_author_header: Some(own_author),
             facility: caller.facility.or(self.facility),
             institution: caller.institution,
-            person: if is_citizen { self.person.or(caller.person) } else { self.person },
+            parse_person_header: if is_citizen {
+                self.parse_person_header.or(caller.person)
+            } else {
+                self.parse_person_header
+            },
             representative: caller.person.filter(|_| for_another),
             authentication,
             ..Self::default()
@@ -138,15 +149,15 @@ impl CallerIdentity {
         // Reject a token that names a facility of another institution than its own, because one
         // institution's identity provider cannot vouch for another's hospitals.
         if let Some((clues, own)) = caller.facility.zip(caller.institution)
-            && let Some(record) = view.resolve(&clues).and_then(|id| view.facility(id))
+            && let Some(record) = view.resolve_clues(&clues).and_then(|id| view.facility(id))
             && record.profile.institution != own
         {
             let facts: [(&str, &dyn Display); 2] = [("login", &own), ("asked", &clues)];
-            return Err(ApiError::with(ErrorReason::NotYourFacility, &facts));
+            return Err(ApiError::with_metadata(ErrorReason::NotYourFacility, &facts));
         }
-        if let Some((person, representative)) = self.person.zip(self.representative) {
+        if let Some((person, representative)) = self.parse_person_header.zip(self.representative) {
             let not_represented =
-                || ApiError::with(ErrorReason::NotYourself, &[("login", &caller.author)]);
+                || ApiError::with_metadata(ErrorReason::NotYourself, &[("login", &caller.author)]);
             let record =
                 view.representation(person, representative, now).ok_or_else(not_represented)?;
             if record.kind == RepresentationKind::Helper && !self.allows_helpers {
@@ -157,14 +168,14 @@ impl CallerIdentity {
         let revoked_at = view.tokens_revoked_at(caller.author).filter(|_| is_token);
         match revoked_at {
             Some(revoked_at) if Moment::from_seconds(caller.issued_at) <= revoked_at => {
-                Err(unauthenticated(REVOKED))
+                Err(unauthenticated(REVOKED_TOKEN_CODE))
             }
             _ => Ok(()),
         }
     }
 
     /// Returns the authenticated author; `None` for unauthenticated callers.
-    pub fn authenticated(&self) -> Option<Author> {
+    pub fn authenticated_author(&self) -> Option<Author> {
         self.authentication.caller().map(|caller| caller.author)
     }
 
@@ -173,11 +184,16 @@ impl CallerIdentity {
     ///
     /// # Errors
     /// If the message specifies an author other than the caller.
-    pub fn author(&self, specified: Option<&v1::Author>) -> Result<Option<Author>, ApiError> {
+    pub fn parse_author_header(
+        &self,
+        specified: Option<&v1::Author>,
+    ) -> Result<Option<Author>, ApiError> {
         let specified = request::author(specified)?;
-        match (self.authentication, self.author) {
+        match (self.authentication, self.parse_author_header) {
             (Authentication::TrustedLoopback, own_author) => Ok(specified.or(own_author)),
-            (_, Some(own_author)) => same_author(own_author, specified).map(|()| Some(own_author)),
+            (_, Some(own_author)) => {
+                check_same_author(own_author, specified).map(|()| Some(own_author))
+            }
             (_, None) if specified.is_some() => Err(ErrorReason::LoginMissing.into()),
             (_, None) => Ok(None),
         }
@@ -186,9 +202,9 @@ impl CallerIdentity {
     /// Returns the patient of a request. If a citizen specifies none, the patient is `self.person`:
     /// the citizen, or the person they represent.
     pub fn patient(&self, specified: Bytes) -> Bytes {
-        match self.authenticated() {
+        match self.authenticated_author() {
             Some(Author { role: Role::Citizen, .. }) if specified.is_empty() => {
-                request::person_bytes(self.person)
+                request::person_bytes(self.parse_person_header)
             }
             _ => specified,
         }
@@ -196,25 +212,28 @@ impl CallerIdentity {
 }
 
 /// Rejects a specified author that differs from the authenticated one.
-fn same_author(own_author: Author, specified: Option<Author>) -> Result<(), ApiError> {
+fn check_same_author(own_author: Author, specified: Option<Author>) -> Result<(), ApiError> {
     match specified {
         Some(other) if other != own_author => {
             let facts: [(&str, &dyn Display); 2] = [("login", &own_author), ("asked", &other)];
-            Err(ApiError::with(ErrorReason::OtherAuthor, &facts))
+            Err(ApiError::with_metadata(ErrorReason::OtherAuthor, &facts))
         }
         _ => Ok(()),
     }
 }
 
 /// Parses an author such as `desk:17`.
-fn author(text: &str) -> Result<Author, FieldError> {
+fn parse_author_header(text: &str) -> Result<Author, FieldError> {
     Author::parse(&text.to_ascii_lowercase()).ok_or_else(|| {
-        FieldError::new("x-cupo-author", Problem::Identifier(t!("api-format-desk-17").into()))
+        FieldError::new(
+            "x-cupo-author",
+            Problem::InvalidIdentifier(t!("api-format-desk-17").into()),
+        )
     })
 }
 
 /// Parses a person id in its display form, a UUID.
-fn person(text: &str) -> Result<PersonId, FieldError> {
+fn parse_person_header(text: &str) -> Result<PersonId, FieldError> {
     let number = request::uuid("x-cupo-person", text)?;
     NonZeroU128::new(number)
         .map(PersonId)

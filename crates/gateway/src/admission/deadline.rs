@@ -27,7 +27,7 @@ pub(crate) struct CallContext {
     pub not_after: Moment,
     /// The default timeout that was applied because the call specified none; `None` if the call
     /// specified its own.
-    default: Option<Duration>,
+    default_timeout: Option<Duration>,
     /// The caller.
     pub caller: CallerIdentity,
 }
@@ -54,13 +54,16 @@ impl CallContext {
         let language = language::negotiate(text("accept-language"));
         let reject = |error: ApiError| error.status(language);
         let requested = text("grpc-timeout").and_then(parse_grpc_timeout);
-        let default = requested.is_none().then_some(settings.deadline_default);
+        let default_timeout = requested.is_none().then_some(settings.deadline_default);
         let max = settings.deadline_max;
         let duration = match requested {
             None => settings.deadline_default,
             Some(duration) if duration > max => {
                 let metadata_values: [(&str, &dyn Display); 1] = [("maxSeconds", &max.as_secs())];
-                return Err(reject(ApiError::with(ErrorReason::DeadlineTooLong, &metadata_values)));
+                return Err(reject(ApiError::with_metadata(
+                    ErrorReason::DeadlineTooLong,
+                    &metadata_values,
+                )));
             }
             Some(duration) => duration,
         };
@@ -73,7 +76,7 @@ impl CallContext {
             language,
             deadline: Instant::now() + duration,
             not_after: Moment::from_micros(not_after),
-            default,
+            default_timeout,
             caller: CallerIdentity::default(),
         })
     }
@@ -85,8 +88,8 @@ impl CallContext {
 
     /// Returns a copy with the author that the request message specifies.
     pub fn with_author(&self, author: Option<&v1::Author>) -> Result<Self, ApiError> {
-        let author = self.caller.author(author)?;
-        Ok(self.with_caller(CallerIdentity { author, ..self.caller }))
+        let parse_author_header = self.caller.parse_author_header(author)?;
+        Ok(self.with_caller(CallerIdentity { parse_author_header, ..self.caller }))
     }
 
     /// Converts a result to the gRPC response, localizing any error.
@@ -97,7 +100,7 @@ impl CallContext {
             }
             error.status(self.language)
         })?);
-        if let Some(duration) = self.default {
+        if let Some(duration) = self.default_timeout {
             let seconds = MetadataValue::from(duration.as_secs());
             response.metadata_mut().insert("x-cupo-deadline-default", seconds);
         }

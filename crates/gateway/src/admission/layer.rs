@@ -29,7 +29,7 @@ pub(crate) struct Admission {
     /// The limits on how many places (beds or appointment slots) each caller may hold or book.
     pub quotas: Quotas,
     queue: CallQueue,
-    streams: Arc<Semaphore>,
+    stream_permits: Arc<Semaphore>,
     settings: Settings,
     clock: Arc<dyn Clock>,
 }
@@ -41,7 +41,9 @@ impl Admission {
             rate_limiters: RateLimiters::new(settings),
             quotas: Quotas::new(settings),
             queue: CallQueue::new(settings.calls_max),
-            streams: Arc::new(Semaphore::new(settings.streams_max.min(Semaphore::MAX_PERMITS))),
+            stream_permits: Arc::new(Semaphore::new(
+                settings.streams_max.min(Semaphore::MAX_PERMITS),
+            )),
             settings: settings.clone(),
             clock,
         }
@@ -49,7 +51,7 @@ impl Admission {
 
     /// Returns a permit for one more open stream.
     pub fn stream_permit(&self) -> Result<OwnedSemaphorePermit, ApiError> {
-        Arc::clone(&self.streams)
+        Arc::clone(&self.stream_permits)
             .try_acquire_owned()
             .map_err(|_| ErrorReason::TooManyOpenStreams.into())
     }
@@ -65,9 +67,15 @@ impl Admission {
         let (settings, headers) = (&self.settings, request.headers());
         let origin = Origin::of(connection, headers, &settings.proxies);
         let target = request.extensions().get();
-        let authentication =
-            Authentication::of(settings, headers, connection, &origin, target, self.clock.now())
-                .await;
+        let authentication = Authentication::authenticate(
+            settings,
+            headers,
+            connection,
+            &origin,
+            target,
+            self.clock.now(),
+        )
+        .await;
         // Count a call against the rate limit even if its authentication failed, to slow down token
         // guessing.
         let key = RateLimitKey::of(
@@ -118,21 +126,21 @@ pub(crate) struct AdmissionLayer {
 }
 
 impl<S> Layer<S> for AdmissionLayer {
-    type Service = Admitted<S>;
+    type Service = AdmissionService<S>;
 
     fn layer(&self, inner: S) -> Self::Service {
-        Admitted { inner, layer: self.clone() }
+        AdmissionService { inner, layer: self.clone() }
     }
 }
 
 /// A service behind admission.
 #[derive(Clone)]
-pub(crate) struct Admitted<S> {
+pub(crate) struct AdmissionService<S> {
     inner: S,
     layer: AdmissionLayer,
 }
 
-impl<S, B> Service<Request<B>> for Admitted<S>
+impl<S, B> Service<Request<B>> for AdmissionService<S>
 where
     S: Service<Request<B>, Response = Response<Body>> + Clone + Send + 'static,
     S::Future: Send + 'static,

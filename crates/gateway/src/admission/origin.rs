@@ -8,11 +8,11 @@ use tonic::codegen::http::HeaderMap;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Origin {
     /// The client address, if known.
-    address: Option<IpAddr>,
+    parse_hop_address: Option<IpAddr>,
     /// Whether the call came through a proxy or has a forwarding header.
     forwarded_by_proxy: bool,
     /// Whether the call came over a connection, as opposed to from within this process.
-    connected: bool,
+    has_connection: bool,
 }
 
 /// The maximum forwarding hops examined; no real proxy chain is longer.
@@ -32,27 +32,35 @@ impl Origin {
         let forwarded_by_proxy =
             ["x-forwarded-for", "forwarded"].iter().any(|key| headers.contains_key(*key));
         if !peer.is_some_and(|peer| trusted(&peer)) {
-            return Self { address: peer, forwarded_by_proxy, connected: connection.is_some() };
+            return Self {
+                parse_hop_address: peer,
+                forwarded_by_proxy,
+                has_connection: connection.is_some(),
+            };
         }
         // The trusted proxy appended the last hop, and each earlier hop was appended by the next
         // machine in the chain. So the client is the last hop that is not a trusted proxy.
-        let hops = hops(headers);
+        let hops = forwarding_hops(headers);
         let caller = hops.iter().rev().find(|hop| !hop.is_some_and(|hop| trusted(&hop)));
-        Self { address: caller.copied().flatten(), forwarded_by_proxy: true, connected: true }
+        Self {
+            parse_hop_address: caller.copied().flatten(),
+            forwarded_by_proxy: true,
+            has_connection: true,
+        }
     }
 
     /// Returns whether the call is from localhost. If authentication is not configured, forwarding
     /// headers are ignored and in-process calls count as local.
     pub fn is_local(&self, auth_disabled: bool) -> bool {
-        match self.address {
+        match self.parse_hop_address {
             Some(address) => address.is_loopback() && (auth_disabled || !self.forwarded_by_proxy),
-            None => auth_disabled && !self.connected,
+            None => auth_disabled && !self.has_connection,
         }
     }
 
     /// Returns the address used for rate limiting; for IPv6, its /64 prefix.
-    pub fn network(&self) -> IpAddr {
-        match self.address {
+    pub fn rate_limit_address(&self) -> IpAddr {
+        match self.parse_hop_address {
             None => IpAddr::V6(Ipv6Addr::UNSPECIFIED),
             Some(IpAddr::V6(address)) if !address.is_loopback() => {
                 IpAddr::V6(Ipv6Addr::from_bits(address.to_bits() >> 64 << 64))
@@ -63,7 +71,7 @@ impl Origin {
 }
 
 /// Returns the forwarding hops, client first. A hop with a hidden address is `None`.
-fn hops(headers: &HeaderMap) -> Vec<Option<IpAddr>> {
+fn forwarding_hops(headers: &HeaderMap) -> Vec<Option<IpAddr>> {
     let lines = |key: &str| {
         let lines = headers.get_all(key).iter().filter_map(|line| line.to_str().ok());
         lines.flat_map(|line| line.split(',')).map(str::trim).collect::<Vec<_>>()
@@ -74,7 +82,7 @@ fn hops(headers: &HeaderMap) -> Vec<Option<IpAddr>> {
         entries = forwarded.into_iter().map(forwarded_for).collect();
     }
     let from = entries.len().saturating_sub(HOPS_MAX);
-    entries[from..].iter().map(|hop| address(hop)).collect()
+    entries[from..].iter().map(|hop| parse_hop_address(hop)).collect()
 }
 
 /// Returns the `for=` value of one element of the `forwarded` header (RFC 7239).
@@ -85,7 +93,7 @@ fn forwarded_for(element: &str) -> &str {
 }
 
 /// Parses `192.0.2.7`, `192.0.2.7:4711`, `2001:db8::1`, `[2001:db8::1]` or `[2001:db8::1]:4711`.
-fn address(text: &str) -> Option<IpAddr> {
+fn parse_hop_address(text: &str) -> Option<IpAddr> {
     let bare = text.trim_start_matches('[').trim_end_matches(']');
     let with_port = || text.parse::<SocketAddr>().ok().map(|address| address.ip());
     bare.parse().ok().or_else(with_port).map(|address: IpAddr| address.to_canonical())
@@ -110,7 +118,11 @@ mod tests {
     fn forwarding_headers_count_only_from_trusted_proxies() {
         let check = |peer, header_values: &[(&'static str, &'static str)], expected: &str| {
             let expected = expected.parse().ok();
-            assert_eq!(origin(peer, header_values).address, expected, "{peer} {header_values:?}");
+            assert_eq!(
+                origin(peer, header_values).parse_hop_address,
+                expected,
+                "{peer} {header_values:?}"
+            );
         };
         let xff = "x-forwarded-for";
         check("192.0.2.1", &[], "192.0.2.1");
@@ -133,7 +145,7 @@ mod tests {
         assert_eq!(locality("192.0.2.1", &[]), [false, false]);
         assert_eq!(locality("::1", &[("x-forwarded-for", "127.0.0.1")]), [true, false]);
         assert!(!locality("::1", &[])[1], "a proxy that sends no forwarding header");
-        let network = |peer| origin(peer, &[]).network().to_string();
+        let network = |peer| origin(peer, &[]).rate_limit_address().to_string();
         assert_eq!(network("2001:db8:1:2:3:4:5:6"), "2001:db8:1:2::");
     }
 }

@@ -27,11 +27,11 @@ pub(crate) struct Quotas {
 struct Usage {
     /// The first commitment not yet scanned. Commitment IDs only increase, so new commitments
     /// always come at or after it.
-    next: CommitmentId,
+    next_to_scan: CommitmentId,
     /// The author and ID of every commitment that counts against a quota, plus stale entries for
     /// commitments that no longer count.
-    taken: BTreeSet<(Author, CommitmentId)>,
-    /// The position of the sweep that removes stale entries from `taken`.
+    counted_commitments: BTreeSet<(Author, CommitmentId)>,
+    /// The position of the sweep that removes stale entries from `counted_commitments`.
     sweep_position: Bound<(Author, CommitmentId)>,
     pending: BTreeMap<Author, Vec<PendingRequest>>,
     last_eviction: Instant,
@@ -49,8 +49,8 @@ impl Quotas {
     /// Creates the quotas from the settings.
     pub fn new(settings: &Settings) -> Self {
         let usage = Usage {
-            next: CommitmentId(0),
-            taken: BTreeSet::new(),
+            next_to_scan: CommitmentId(0),
+            counted_commitments: BTreeSet::new(),
             sweep_position: Bound::Unbounded,
             pending: BTreeMap::new(),
             last_eviction: Instant::now(),
@@ -78,7 +78,7 @@ impl Quotas {
 
     /// Catches up with the ledger in small steps, so as not to block other calls.
     pub async fn catch_up(&self, replica: &Replica) {
-        while !replica.look_up(|view| self.usage().catch_up(view)) {
+        while !replica.with_latest_view(|view| self.usage().catch_up(view)) {
             tokio::task::yield_now().await;
         }
     }
@@ -118,7 +118,7 @@ impl Quotas {
             }
             if (places > 0 || requested == 0) && used + places > max {
                 let facts: [(&str, &dyn Display); 2] = [("login", &author), ("max", &max)];
-                *errors = Some(ApiError::with(ErrorReason::TooManyPlaces, &facts));
+                *errors = Some(ApiError::with_metadata(ErrorReason::TooManyPlaces, &facts));
             } else if places > 0 {
                 used += places;
                 pending.push(PendingRequest { request, places, deadline });
@@ -135,10 +135,10 @@ impl Usage {
     /// Scans a batch of new commitments, and returns whether it has caught up.
     fn catch_up(&mut self, view: &View) -> bool {
         let mut seen = 0;
-        for (id, commitment) in view.commitments_from(self.next).take(QUOTA_SCAN_STEP) {
-            (self.next, seen) = (CommitmentId(id.0 + 1), seen + 1);
+        for (id, commitment) in view.commitments_from(self.next_to_scan).take(QUOTA_SCAN_STEP) {
+            (self.next_to_scan, seen) = (CommitmentId(id.0 + 1), seen + 1);
             if let Some(author) = quota_owner(commitment) {
-                self.taken.insert((author, id));
+                self.counted_commitments.insert((author, id));
                 // Check two entries for staleness per inserted entry, so that stale entries are
                 // removed faster than new ones are added.
                 self.sweep(view);
@@ -149,17 +149,20 @@ impl Usage {
     }
 
     fn sweep(&mut self, view: &View) {
-        let next = self.taken.range((self.sweep_position, Bound::Unbounded)).next().copied();
+        let next =
+            self.counted_commitments.range((self.sweep_position, Bound::Unbounded)).next().copied();
         self.sweep_position = next.map_or(Bound::Unbounded, Bound::Excluded);
-        if let Some(stale) = next.filter(|(_, id)| !counts(view, *id)) {
-            self.taken.remove(&stale);
+        if let Some(stale) = next.filter(|(_, id)| !counts_against_quota(view, *id)) {
+            self.counted_commitments.remove(&stale);
         }
     }
 
     fn count(&mut self, view: &View, author: Author) -> usize {
         let author_range = (author, CommitmentId(0))..=(author, CommitmentId(u64::MAX));
-        self.taken.extract_if(author_range.clone(), |(_, id)| !counts(view, *id)).for_each(drop);
-        self.taken.range(author_range).count()
+        self.counted_commitments
+            .extract_if(author_range.clone(), |(_, id)| !counts_against_quota(view, *id))
+            .for_each(drop);
+        self.counted_commitments.range(author_range).count()
     }
 
     /// Returns the author's requests that are still in flight, after removing those that have
@@ -177,7 +180,7 @@ impl Usage {
     }
 }
 
-fn counts(view: &View, id: CommitmentId) -> bool {
+fn counts_against_quota(view: &View, id: CommitmentId) -> bool {
     view.commitment(id).and_then(quota_owner).is_some()
 }
 

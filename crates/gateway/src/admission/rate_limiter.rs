@@ -43,7 +43,7 @@ impl RateLimitKey {
             }
             None => {
                 let (identity, is_loopback) = (
-                    CallerKey::Address(origin.network()),
+                    CallerKey::Address(origin.rate_limit_address()),
                     *proof == Authentication::TrustedLoopback,
                 );
                 Self { identity, institution: None, is_loopback }

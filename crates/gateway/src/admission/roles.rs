@@ -229,7 +229,7 @@ impl AccessRule {
                 let allowed: Vec<&str> = allowed.map(|role| role.as_str()).collect();
                 let facts: [(&str, &dyn Display); 2] =
                     [("login", &author), ("roles", &allowed.join(", "))];
-                Err(ApiError::with(ErrorReason::OtherRole, &facts))
+                Err(ApiError::with_metadata(ErrorReason::OtherRole, &facts))
             }
         }
     }

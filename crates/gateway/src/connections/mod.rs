@@ -12,7 +12,7 @@ pub use connection::{Connection, ConnectionInfo};
 
 use crate::limits::{ACCEPT_PAUSE, HANDSHAKE_TIMEOUT, OVERFLOW_CONNECTIONS_MAX, OVERFLOW_TIMEOUT};
 use auth::Acceptor;
-use connection::Acceptance;
+use connection::AcceptanceTerms;
 use futures::{Stream, stream};
 use std::io;
 use std::sync::Arc;
@@ -38,7 +38,7 @@ struct LimitedListener {
 
 /// Returns a listener's connections, with at most `open_max` open at once. Without an acceptor they
 /// are plaintext.
-pub fn connections(
+pub fn accept_connections(
     listener: TcpListener,
     open_max: usize,
     acceptor: Option<Acceptor>,
@@ -92,18 +92,18 @@ impl LimitedListener {
     }
 
     /// Takes a regular or an overflow permit. With neither, the connection is closed.
-    fn acquire_permit(&mut self) -> Option<(OwnedSemaphorePermit, Acceptance)> {
+    fn acquire_permit(&mut self) -> Option<(OwnedSemaphorePermit, AcceptanceTerms)> {
         let now = Instant::now();
         if let Ok(permit) = Arc::clone(&self.permits).try_acquire_owned() {
             self.is_full = false;
-            return Some((permit, Acceptance::WithinLimit(now + HANDSHAKE_TIMEOUT)));
+            return Some((permit, AcceptanceTerms::WithinLimit(now + HANDSHAKE_TIMEOUT)));
         }
         if !self.is_full {
             self.is_full = true;
             tracing::warn!("connection limit reached; rejecting new connections");
         }
         let overflow_permit = Arc::clone(&self.overflow_permits).try_acquire_owned().ok()?;
-        Some((overflow_permit, Acceptance::OverLimit { deadline: now + OVERFLOW_TIMEOUT }))
+        Some((overflow_permit, AcceptanceTerms::OverLimit { deadline: now + OVERFLOW_TIMEOUT }))
     }
 }
 
@@ -112,7 +112,7 @@ async fn handshake(
     acceptor: Acceptor,
     stream: TcpStream,
     permit: OwnedSemaphorePermit,
-    acceptance: Acceptance,
+    acceptance: AcceptanceTerms,
 ) -> Option<Connection> {
     let address = stream.peer_addr().ok();
     match tokio::time::timeout_at(acceptance.deadline(), acceptor.accept(stream)).await {
@@ -149,17 +149,18 @@ mod tests {
         let authority = Authority::create(folder.path(), "three").expect("create the CA");
         let node = Subject::Node { cluster: "three".to_owned(), node: 1 };
         let issued = authority.issue(node.clone(), &[], 30).expect("issue a certificate").file;
-        let (key, authorities) = (issued.with_extension("key"), authority.file());
+        let (key, authorities) = (issued.with_extension("key"), authority.certificate_file());
         let revoked = authority.revoked_file();
         let files = TlsFiles { certificate: issued, key, authorities, revoked };
-        let acceptor = Tls::open(files, node).expect("valid TLS files").for_callers();
+        let acceptor = Tls::open(files, node).expect("valid TLS files").caller_acceptor();
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("bind a free port");
         let address = listener.local_addr().expect("the listener is bound");
-        let mut incoming = Box::pin(connections(listener, 2, Some(acceptor)));
+        let mut incoming = Box::pin(accept_connections(listener, 2, Some(acceptor)));
 
         let mut stalled = TcpStream::connect(address).await.expect("connect to the listener");
         stalled.write_all(HANDSHAKE_START).await.expect("send the first byte");
-        let tls = ClientTls::new(Some(&authority.file()), None).expect("a valid CA file");
+        let tls =
+            ClientTls::new(Some(&authority.certificate_file()), None).expect("a valid CA file");
         let address = address.to_string();
         let timeout = Duration::from_secs(5);
         let (client, accepted) = tokio::join!(tls.connect(&address), async {

@@ -11,7 +11,7 @@ use wire::{FieldError, InputError};
 
 impl From<ErrorReason> for ApiError {
     fn from(reason: ErrorReason) -> Self {
-        Self::with(reason, &[])
+        Self::with_metadata(reason, &[])
     }
 }
 
@@ -23,13 +23,13 @@ impl From<Rejection> for ApiError {
 
 impl From<FieldError> for ApiError {
     fn from(error: FieldError) -> Self {
-        Self::Input(error.into())
+        Self::InvalidInput(error.into())
     }
 }
 
 impl From<InputError> for ApiError {
     fn from(error: InputError) -> Self {
-        Self::Input(error)
+        Self::InvalidInput(error)
     }
 }
 
@@ -42,17 +42,19 @@ impl From<ProposeError> for ApiError {
             ProposeError::Overloaded { retry_after } => {
                 Self::retry_in(ErrorReason::Overloaded, retry_after)
             }
-            ProposeError::Size { count, count_max, bytes, bytes_bound } => {
+            ProposeError::InvalidCallSize { count, count_max, bytes, bytes_bound } => {
                 if count > count_max || bytes <= bytes_bound {
                     Self::batch_too_large(count, count_max)
                 } else {
                     Self::message_too_large(bytes_bound)
                 }
             }
-            ProposeError::Level { level } => Rejection::UpgradeUnfinished { level }.into(),
+            ProposeError::FeatureLevelTooLow { level } => {
+                Rejection::UpgradeUnfinished { level }.into()
+            }
             ProposeError::NotReady => ErrorReason::NotReady.into(),
             ProposeError::OutcomeUnknown => ErrorReason::OutcomeUnknown.into(),
-            ProposeError::Full => ErrorReason::DiskFull.into(),
+            ProposeError::DiskFull => ErrorReason::DiskFull.into(),
             ProposeError::Diverged => ErrorReason::Diverged.into(),
             ProposeError::Stopping => ErrorReason::Stopping.into(),
         }
@@ -65,9 +67,9 @@ impl From<ReadError> for ApiError {
             ReadError::NoQuorum { retry_after } => {
                 Self::retry_in(ErrorReason::NoQuorum, retry_after)
             }
-            ReadError::RevisionNotReached { newest, .. } => Self::ahead(newest),
-            ReadError::TooOld { .. } => ErrorReason::TooStale.into(),
-            ReadError::Lost { first, .. } => Self::compacted(first),
+            ReadError::RevisionNotReached { newest, .. } => Self::revision_not_reached(newest),
+            ReadError::TooStale { .. } => ErrorReason::TooStale.into(),
+            ReadError::RevisionLost { first, .. } => Self::events_compacted(first),
         }
     }
 }
@@ -75,12 +77,12 @@ impl From<ReadError> for ApiError {
 impl From<WatchError> for ApiError {
     fn from(error: WatchError) -> Self {
         match error {
-            WatchError::Compacted { first } => Self::compacted(first),
-            WatchError::Ahead { newest } => Self::ahead(newest),
-            WatchError::Slow { resume } => {
-                Self::with(ErrorReason::SlowReader, &[("resumeRevision", &resume)])
+            WatchError::Compacted { first } => Self::events_compacted(first),
+            WatchError::RevisionNotReached { newest } => Self::revision_not_reached(newest),
+            WatchError::ConsumerTooSlow { resume } => {
+                Self::with_metadata(ErrorReason::SlowReader, &[("resumeRevision", &resume)])
             }
-            WatchError::TooMany => ErrorReason::TooManyOpenStreams.into(),
+            WatchError::TooManyWatchers => ErrorReason::TooManyOpenStreams.into(),
             WatchError::Stopping => ErrorReason::Stopping.into(),
         }
     }
@@ -91,7 +93,9 @@ impl From<RaiseError> for ApiError {
         match error {
             RaiseError::Propose(error) => error.into(),
             RaiseError::Rejected(rejection) => rejection.into(),
-            RaiseError::Behind { .. } => Self::failed(ErrorReason::UpgradeRefused, error),
+            RaiseError::MembersBehind { .. } => {
+                Self::lower_layer_failure(ErrorReason::UpgradeRefused, error)
+            }
         }
     }
 }
@@ -100,7 +104,9 @@ impl From<CheckpointError> for ApiError {
     fn from(error: CheckpointError) -> Self {
         match error {
             CheckpointError::Stopping => ErrorReason::Stopping.into(),
-            CheckpointError::TimedOut => Self::failed(ErrorReason::SnapshotFailed, error),
+            CheckpointError::TimedOut => {
+                Self::lower_layer_failure(ErrorReason::SnapshotFailed, error)
+            }
         }
     }
 }
@@ -108,9 +114,9 @@ impl From<CheckpointError> for ApiError {
 impl From<HistoryError> for ApiError {
     fn from(error: HistoryError) -> Self {
         match error {
-            HistoryError::ForeignToken => ErrorReason::PageTokenExpired.into(),
-            HistoryError::Removed { first } => Self::compacted(first),
-            other => Self::failed(ErrorReason::HistoryUnavailable, other),
+            HistoryError::TokenOfOtherQuery => ErrorReason::PageTokenExpired.into(),
+            HistoryError::Pruned { first } => Self::events_compacted(first),
+            other => Self::lower_layer_failure(ErrorReason::HistoryUnavailable, other),
         }
     }
 }
@@ -122,40 +128,42 @@ impl From<MembershipError> for ApiError {
                 return Self::retry_in(ErrorReason::NoQuorum, *retry_after);
             }
             MembershipError::Stopping => return ErrorReason::Stopping.into(),
-            MembershipError::Initialized => (Code::AlreadyExists, t!("api-cluster-already").into()),
-            MembershipError::Duplicate { existing } => (
+            MembershipError::AlreadyInitialized => {
+                (Code::AlreadyExists, t!("api-cluster-already").into())
+            }
+            MembershipError::DuplicateMember { existing } => (
                 Code::AlreadyExists,
                 t!("api-node-already-member", id = existing.id, address = existing.address),
             ),
-            MembershipError::Unknown { id } => (Code::NotFound, t!("api-node-not-member", id)),
+            MembershipError::NotAMember { id } => (Code::NotFound, t!("api-node-not-member", id)),
             MembershipError::Unreachable { id, reason } => {
                 (Code::Unavailable, t!("api-node-not-respond", id, reason))
             }
-            MembershipError::OtherNode { expected, found } => {
+            MembershipError::NodeIdMismatch { expected, found } => {
                 (Code::FailedPrecondition, t!("api-node-address-not", found, expected))
             }
             MembershipError::OtherCluster { id } => {
                 (Code::FailedPrecondition, t!("api-node-belongs-another", id))
             }
-            MembershipError::OtherFingerprint { id } => {
+            MembershipError::ConfigMismatch { id } => {
                 (Code::FailedPrecondition, t!("api-node-different-cluster", id))
             }
             MembershipError::OutsideJurisdiction { id, found, allowed } => {
                 (Code::FailedPrecondition, t!("api-node-cluster-data-only", id, found, allowed))
             }
-            MembershipError::TooOld { id, known, in_force } => {
+            MembershipError::VersionTooOld { id, known, in_force } => {
                 (Code::FailedPrecondition, t!("api-node-supports-feature", id, known, in_force))
             }
             MembershipError::OtherIdentityKeys { id, version } => {
                 (Code::FailedPrecondition, t!("api-node-different-identity", version, id))
             }
-            MembershipError::Members { reason } => {
+            MembershipError::InvalidMembers { reason } => {
                 (Code::InvalidArgument, t!("api-cannot-initialize-cluster", reason))
             }
             MembershipError::Incomplete { reason } => {
                 (Code::Unavailable, t!("api-change-not-complete", reason))
             }
         };
-        Self::membership(code, problem)
+        Self::invalid_membership(code, problem)
     }
 }

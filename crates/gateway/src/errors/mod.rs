@@ -28,18 +28,18 @@ pub(crate) enum ApiError {
     Rejected(Rejection),
     /// A rejection by the ledger, with the facility's time zone, in which the times in the error
     /// message are displayed.
-    RejectedAt(Rejection, Zone),
+    RejectedInZone(Rejection, Zone),
     /// An invalid request.
-    Input(InputError),
+    InvalidInput(InputError),
     /// A rejected membership change.
-    Membership {
+    MembershipRejected {
         /// The status code, which depends on the problem.
         code: Code,
         /// The cause.
         problem: Texts<String>,
     },
     /// A rejection by the gateway, without a ledger outcome.
-    Gateway {
+    GatewayRejected {
         /// The published reason.
         reason: ErrorReason,
         /// The error metadata.
@@ -52,14 +52,14 @@ pub(crate) enum ApiError {
 impl ApiError {
     /// Creates a gateway error. `facts` is its metadata, whose keys match the placeholders in the
     /// message text of `reason`.
-    pub fn with(reason: ErrorReason, facts: &[(&str, &dyn Display)]) -> Self {
+    pub fn with_metadata(reason: ErrorReason, facts: &[(&str, &dyn Display)]) -> Self {
         let facts = facts.iter().map(|(key, value)| ((*key).to_owned(), value.to_string()));
-        Self::Gateway { reason, facts: facts.collect(), retry_after: None }
+        Self::GatewayRejected { reason, facts: facts.collect(), retry_after: None }
     }
 
     /// Creates a gateway error that can be retried after this delay.
     pub fn retry_in(reason: ErrorReason, retry_after: Duration) -> Self {
-        Self::Gateway { reason, facts: Metadata::new(), retry_after: Some(retry_after) }
+        Self::GatewayRejected { reason, facts: Metadata::new(), retry_after: Some(retry_after) }
     }
 
     /// Wraps a ledger rejection. Any times in it are displayed in this zone.
@@ -67,64 +67,65 @@ impl ApiError {
         let names_time =
             reason::metadata(&rejection).values().any(|value| rfc3339::parse(value).is_ok());
         match names_time.then(zone).flatten() {
-            Some(zone) => Self::RejectedAt(rejection, zone),
+            Some(zone) => Self::RejectedInZone(rejection, zone),
             None => rejection.into(),
         }
     }
 
     /// Creates the error for a message with too many items.
     pub fn batch_too_large(count: usize, max: usize) -> Self {
-        Self::with(ErrorReason::BatchTooLarge, &[("given", &count), ("max", &max)])
+        Self::with_metadata(ErrorReason::BatchTooLarge, &[("given", &count), ("max", &max)])
     }
 
     /// Creates the error for a message with too many bytes.
     pub fn message_too_large(bytes_max: usize) -> Self {
-        Self::with(ErrorReason::MessageTooLarge, &[("maxBytes", &bytes_max)])
+        Self::with_metadata(ErrorReason::MessageTooLarge, &[("maxBytes", &bytes_max)])
     }
 
     /// Creates the error for a request for events that have already been compacted away. `first` is
     /// the oldest retained revision.
-    pub fn compacted(first: impl Display) -> Self {
-        Self::with(ErrorReason::RevisionCompacted, &[("minRevision", &first)])
+    pub fn events_compacted(first: impl Display) -> Self {
+        Self::with_metadata(ErrorReason::RevisionCompacted, &[("minRevision", &first)])
     }
 
     /// Creates the error for a request for a revision that this node has not reached yet. `newest`
     /// is the node's latest revision.
-    pub fn ahead(newest: Revision) -> Self {
-        Self::with(ErrorReason::RevisionAhead, &[("revision", &newest)])
+    pub fn revision_not_reached(newest: Revision) -> Self {
+        Self::with_metadata(ErrorReason::RevisionAhead, &[("revision", &newest)])
     }
 
     /// Creates an error for a failure in a lower layer.
-    pub fn failed(reason: ErrorReason, problem: impl Display) -> Self {
-        Self::with(reason, &[("problem", &problem)])
+    pub fn lower_layer_failure(reason: ErrorReason, problem: impl Display) -> Self {
+        Self::with_metadata(reason, &[("problem", &problem)])
     }
 
     /// Creates the error for an invalid membership change.
-    pub fn membership(code: Code, problem: Texts<String>) -> Self {
-        Self::Membership { code, problem }
+    pub fn invalid_membership(code: Code, problem: Texts<String>) -> Self {
+        Self::MembershipRejected { code, problem }
     }
 
     /// Returns the published reason.
     pub fn reason(&self) -> ErrorReason {
         match self {
             Self::Rejected(rejection)
-            | Self::RejectedAt(rejection, _)
-            | Self::Input(InputError::Unknown { rejection, .. }) => {
+            | Self::RejectedInZone(rejection, _)
+            | Self::InvalidInput(InputError::UnknownResource { rejection, .. }) => {
                 reason::from_rejection(rejection)
             }
-            Self::Input(InputError::Field(FieldError { problem: Problem::Biometric, .. })) => {
-                ErrorReason::BiometricRefused
-            }
-            Self::Input(InputError::Field(_)) => ErrorReason::InvalidArgument,
-            Self::Membership { .. } => ErrorReason::MembershipRefused,
-            Self::Gateway { reason, .. } => *reason,
+            Self::InvalidInput(InputError::Field(FieldError {
+                problem: Problem::BiometricUnsupported,
+                ..
+            })) => ErrorReason::BiometricRefused,
+            Self::InvalidInput(InputError::Field(_)) => ErrorReason::InvalidArgument,
+            Self::MembershipRejected { .. } => ErrorReason::MembershipRefused,
+            Self::GatewayRejected { reason, .. } => *reason,
         }
     }
 
     /// Returns the gRPC status code.
     pub fn code(&self) -> Code {
         match self {
-            Self::Membership { code, .. } => *code,
+            Self::MembershipRejected { code, .. } => *code,
             _ => Code::from_i32(reason::catalogue_entry(self.reason()).code as i32),
         }
     }
@@ -132,7 +133,7 @@ impl ApiError {
     /// Returns the retry delay, if retrying can help.
     pub fn retry_after(&self) -> Option<Duration> {
         match self {
-            Self::Gateway { retry_after: Some(after), .. } => Some(*after),
+            Self::GatewayRejected { retry_after: Some(after), .. } => Some(*after),
             _ => reason::catalogue_entry(self.reason()).retry_after,
         }
     }
@@ -142,8 +143,10 @@ impl ApiError {
         match self {
             // An input error needs no metadata, because the status details (`BadRequest` or
             // `ResourceInfo`) name the field or the resource.
-            Self::Input(_) if self.reason() != ErrorReason::BiometricRefused => Metadata::new(),
-            Self::RejectedAt(_, zone) => {
+            Self::InvalidInput(_) if self.reason() != ErrorReason::BiometricRefused => {
+                Metadata::new()
+            }
+            Self::RejectedInZone(_, zone) => {
                 let mut facts = self.facts(Language::En);
                 facts.insert("timeZone".to_owned(), zone.to_string());
                 facts
@@ -166,8 +169,9 @@ impl ApiError {
         }
         let mut facts = self.facts(language);
         let metadata_zone = facts.get("timeZone").and_then(|name| Zone::parse(name).ok());
-        let zone = if let Self::RejectedAt(_, zone) = self { Some(*zone) } else { metadata_zone };
-        let zone = zone.unwrap_or(Zone::CAPITAL);
+        let zone =
+            if let Self::RejectedInZone(_, zone) = self { Some(*zone) } else { metadata_zone };
+        let zone = zone.unwrap_or(Zone::MEXICO_CITY);
         for value in facts.values_mut() {
             *value = rfc3339::display_local(value, zone).unwrap_or_else(|| value.clone());
         }
@@ -185,7 +189,7 @@ impl ApiError {
         if let Some(after) = self.retry_after() {
             details.set_retry_info(Some(after));
         }
-        if let Self::Input(InputError::Field(error)) = self {
+        if let Self::InvalidInput(InputError::Field(error)) = self {
             details.add_bad_request_violation(&error.field, error.problem.texts().en);
         }
         if let Some(name) = self.missing_resource() {
@@ -198,8 +202,11 @@ impl ApiError {
     /// Returns the resource name that was not found. Personal identifiers are never echoed.
     fn missing_resource(&self) -> Option<&str> {
         match self {
-            Self::Input(InputError::Unknown { rejection: Rejection::UnknownPerson, .. }) => None,
-            Self::Input(InputError::Unknown { name, .. }) => Some(name),
+            Self::InvalidInput(InputError::UnknownResource {
+                rejection: Rejection::UnknownPerson,
+                ..
+            }) => None,
+            Self::InvalidInput(InputError::UnknownResource { name, .. }) => Some(name),
             _ => None,
         }
     }
@@ -207,21 +214,24 @@ impl ApiError {
     /// Returns the values for the message's placeholders, in the given language.
     fn facts(&self, language: Language) -> Metadata {
         let pairs = match self {
-            Self::Rejected(rejection) | Self::RejectedAt(rejection, _) => {
+            Self::Rejected(rejection) | Self::RejectedInZone(rejection, _) => {
                 return reason::metadata(rejection);
             }
-            Self::Gateway { facts, .. } => return facts.clone(),
-            Self::Membership { problem, .. } => {
+            Self::GatewayRejected { facts, .. } => return facts.clone(),
+            Self::MembershipRejected { problem, .. } => {
                 vec![("problem", problem.clone().into_language(language))]
             }
-            Self::Input(InputError::Field(FieldError { field, problem: Problem::Biometric })) => {
+            Self::InvalidInput(InputError::Field(FieldError {
+                field,
+                problem: Problem::BiometricUnsupported,
+            })) => {
                 vec![("field", field.clone())]
             }
-            Self::Input(InputError::Field(FieldError { field, problem })) => {
+            Self::InvalidInput(InputError::Field(FieldError { field, problem })) => {
                 let problem = problem.texts();
                 vec![("field", field.clone()), ("problem", problem.into_language(language))]
             }
-            Self::Input(InputError::Unknown { field, name, .. }) => {
+            Self::InvalidInput(InputError::UnknownResource { field, name, .. }) => {
                 vec![("field", field.clone()), ("name", name.clone())]
             }
         };

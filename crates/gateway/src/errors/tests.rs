@@ -18,10 +18,10 @@ fn all() -> Vec<ApiError> {
     let others = [
         ApiError::Rejected(Rejection::HoldsAnother { hold: None }),
         FieldError::new("legs[0].candidates", Problem::Missing).into(),
-        FieldError::new("person.iris", Problem::Biometric).into(),
+        FieldError::new("person.iris", Problem::BiometricUnsupported).into(),
         InputError::unknown("name", "facilities/OCIMB000010", Rejection::UnknownFacility).into(),
         InputError::unknown("person", "XEXA400413MOCXXXA", Rejection::UnknownPerson).into(),
-        MembershipError::Duplicate { existing }.into(),
+        MembershipError::DuplicateMember { existing }.into(),
         ApiError::retry_in(ErrorReason::RateLimited, Duration::from_secs(7)),
         ApiError::batch_too_large(501, 500),
     ];
@@ -76,7 +76,7 @@ fn error_text_names_the_problem() {
         "There is no such person. Check their identifier, or register them first.",
     );
     check(
-        MembershipError::Unknown { id: NodeId(9) },
+        MembershipError::NotAMember { id: NodeId(9) },
         Code::NotFound,
         "No se pueden cambiar los miembros del clúster: el nodo 9 no es miembro.",
         "The membership change was rejected: node 9 is not a member.",

@@ -80,7 +80,7 @@ struct JsonRequest {
     /// The body's `Content-Length`; 0 if there is none.
     length: u64,
     /// The value of the `Idempotency-Key` header.
-    key: Option<HeaderValue>,
+    idempotency_key: Option<HeaderValue>,
     /// The slot in which the admission layer stores how the caller was authenticated. It is empty
     /// until the request is admitted.
     caller: AuthenticationSlot,
@@ -105,14 +105,14 @@ pub(super) async fn handle(
     let json_request = JsonRequest {
         rpc: binding.rpc.clone(),
         path_variables: route
-            .values
+            .path_variables
             .into_iter()
             .map(|(field, value)| (field.to_owned(), value))
             .collect(),
         query: parts.uri.query().unwrap_or_default().to_owned(),
         body: binding.has_body.then_some(body),
         length: text("content-length").and_then(|length| length.parse().ok()).unwrap_or(0),
-        key: parts.headers.get("idempotency-key").cloned(),
+        idempotency_key: parts.headers.get("idempotency-key").cloned(),
         caller: AuthenticationSlot::default(),
         last_event_id: text("last-event-id").filter(|id| !id.is_empty()),
     };
@@ -142,7 +142,11 @@ pub(super) async fn handle(
         let mut grpc = Grpc::new(server.routes.clone()).max_decoding_message_size(usize::MAX);
         if binding.rpc.is_server_streaming() {
             let opened = grpc.streaming(call, binding.path.clone(), RawCodec).await?;
-            return Ok(events::response(&binding.rpc, opened.into_inner(), length_max));
+            return Ok(events::event_stream_response(
+                &binding.rpc,
+                opened.into_inner(),
+                length_max,
+            ));
         }
         let (metadata, message, _) =
             grpc.client_streaming(call, binding.path.clone(), RawCodec).await?.into_parts();
@@ -161,7 +165,7 @@ fn json_response(
 ) -> Result<Response<axum::body::Body>, Status> {
     let message = DynamicMessage::decode(rpc.output(), message);
     let message = message.map_err(|error| Status::internal(error.to_string()))?;
-    let mut response = super::json(&write::JsonMessage(&message));
+    let mut response = super::serialize_response(&write::JsonMessage(&message));
     let cupo_headers = headers.iter().filter(|(name, _)| name.as_str().starts_with("x-cupo-"));
     response.headers_mut().extend(cupo_headers.map(|(name, value)| (name.clone(), value.clone())));
     Ok(response)
@@ -169,31 +173,45 @@ fn json_response(
 
 impl JsonRequest {
     async fn read(self, gateway: &GatewayState) -> Result<Bytes, ApiError> {
-        let Self { rpc, path_variables, query, body, length, key, caller, last_event_id } = self;
+        let Self {
+            rpc,
+            path_variables,
+            query,
+            body,
+            length,
+            idempotency_key,
+            caller,
+            last_event_id,
+        } = self;
         let descriptor = rpc.input();
         let mut message = match body {
             Some(_) if length > JSON_BYTES_MAX as u64 => {
                 return Err(ApiError::message_too_large(JSON_BYTES_MAX));
             }
             Some(body) => {
-                let body = tokio::time::timeout(gateway.settings.deadline_max, collect(body)).await;
-                read::message(&descriptor, &parse_body(&body.map_err(|_| ErrorReason::TooLate)??)?)?
+                let body =
+                    tokio::time::timeout(gateway.settings.deadline_max, read_whole_body(body))
+                        .await;
+                read::parse_message(
+                    &descriptor,
+                    &parse_body(&body.map_err(|_| ErrorReason::TooLate)??)?,
+                )?
             }
             None => DynamicMessage::new(descriptor.clone()),
         };
-        for (name, value) in pairs(&query) {
+        for (name, value) in decode_query_pairs(&query) {
             read::set_from_text(&mut message, &name, &value)?;
         }
         for (field, value) in &path_variables {
             read::set_from_path(&mut message, field, value)?;
         }
         if let Some(last_event_id) = &last_event_id {
-            events::resume(&mut message, last_event_id)?;
+            events::resume_after_event(&mut message, last_event_id)?;
         }
         let is_change = descriptor.get_field_by_name("request_id").is_some();
         if is_change && !path_variables.iter().any(|(field, _)| field == "request_id") {
             let caller = caller.get().copied().unwrap_or(Authentication::Anonymous);
-            assign_request_id(gateway, &mut message, caller, key).await?;
+            assign_request_id(gateway, &mut message, caller, idempotency_key).await?;
         }
         Ok(message.encode_to_vec().into())
     }
@@ -219,14 +237,14 @@ async fn assign_request_id(
 }
 
 /// Reads the whole body, up to the size limit.
-async fn collect(body: Body) -> Result<Bytes, ApiError> {
+async fn read_whole_body(body: Body) -> Result<Bytes, ApiError> {
     let collected = Limited::new(body, JSON_BYTES_MAX).collect().await;
     collected.map(http_body_util::Collected::to_bytes).map_err(|error| {
         if error.is::<LengthLimitError>() {
             return ApiError::message_too_large(JSON_BYTES_MAX);
         }
         let truncated = t!("api-truncated-send-again");
-        FieldError::new("body", Problem::Json(truncated.into())).into()
+        FieldError::new("body", Problem::MalformedValue(truncated.into())).into()
     })
 }
 
@@ -238,12 +256,12 @@ fn parse_body(body: &[u8]) -> Result<Json, FieldError> {
     serde_json::from_slice(body).map_err(|error| {
         let (line, column) = (error.line(), error.column());
         let texts = t!("api-not-valid-json", line, column);
-        FieldError::new("body", Problem::Json(texts))
+        FieldError::new("body", Problem::MalformedValue(texts))
     })
 }
 
 /// Returns the decoded names and values of a query string.
-fn pairs(query: &str) -> impl Iterator<Item = (String, String)> {
+fn decode_query_pairs(query: &str) -> impl Iterator<Item = (String, String)> {
     let text = |part: &str| {
         let spaced = part.replace('+', " ");
         percent_decode_str(&spaced).decode_utf8_lossy().into_owned()

@@ -12,7 +12,7 @@ use tokio::time::timeout;
 use tonic::body::Body;
 
 /// Wraps a body so that, when it is dropped early, its remainder is read for a limited time.
-pub(super) fn on_drop(body: Body) -> Body {
+pub(super) fn drain_on_drop(body: Body) -> Body {
     if body.is_end_stream() {
         return body;
     }
@@ -48,7 +48,7 @@ mod tests {
             sender.send(chunk).expect("the test is waiting");
             Ok::<_, Infallible>(Bytes::from_static(b"chunk"))
         });
-        drop(on_drop(Body::new(axum::body::Body::from_stream(chunks))));
+        drop(drain_on_drop(Body::new(axum::body::Body::from_stream(chunks))));
         for expected in [Some(0), Some(1), Some(2), None] {
             assert_eq!(read.recv().await, expected);
         }

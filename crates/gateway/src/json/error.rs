@@ -27,7 +27,7 @@ pub(super) const STATUSES: [(u16, &str); 12] = [
 ];
 
 /// Returns the HTTP status and the name of a gRPC code (google/rpc/code.proto).
-pub(super) const fn http(code: Code) -> (StatusCode, &'static str) {
+pub(super) const fn http_status_for_code(code: Code) -> (StatusCode, &'static str) {
     match code {
         Code::Ok => (StatusCode::OK, "OK"),
         Code::InvalidArgument => (StatusCode::BAD_REQUEST, "INVALID_ARGUMENT"),
@@ -53,12 +53,12 @@ pub(super) const fn http(code: Code) -> (StatusCode, &'static str) {
 /// Returns the HTTP status of an error. Oversized requests get 413 or 431, because retrying cannot
 /// help.
 fn http_status(status: &Status) -> (StatusCode, &'static str) {
-    let (http, name) = http(status.code());
+    let (http, name) = http_status_for_code(status.code());
     let info = status.get_details_error_info();
     let is_large = info.is_some_and(|info| info.reason == "MESSAGE_TOO_LARGE");
     match is_large.then(|| status.get_details_bad_request()) {
         Some(Some(violation))
-            if violation.field_violations.iter().any(|item| item.field == HEADERS) =>
+            if violation.field_violations.iter().any(|item| item.field == HEADERS_FIELD) =>
         {
             (StatusCode::REQUEST_HEADER_FIELDS_TOO_LARGE, name)
         }
@@ -68,7 +68,7 @@ fn http_status(status: &Status) -> (StatusCode, &'static str) {
 }
 
 /// The field that an error names if the headers are too large.
-const HEADERS: &str = "headers";
+const HEADERS_FIELD: &str = "headers";
 
 /// Returns the response to oversized headers. It uses the same error reason as an oversized
 /// message, but with a different text.
@@ -77,14 +77,14 @@ pub(super) fn headers_too_large(language: Language, is_grpc: bool) -> Response<B
     let texts = t!("api-headers-exceed-bytes", max);
     let general = ApiError::message_too_large(max).status(language);
     let mut details = general.get_error_details();
-    details.add_bad_request_violation(HEADERS, &texts.en);
+    details.add_bad_request_violation(HEADERS_FIELD, &texts.en);
     details.set_localized_message(language.tag(), texts.get(language));
     let status = Status::with_error_details(general.code(), texts.en, details);
     if is_grpc { status.into_http() } else { response_for(&status).map(Body::new) }
 }
 
 /// Returns the JSON body of an error.
-pub(super) fn body(status: &Status) -> Value {
+pub(super) fn error_body(status: &Status) -> Value {
     let (http, name) = http_status(status);
     let source = status.get_error_details();
     let mut details = Vec::new();
@@ -124,7 +124,7 @@ pub(super) fn body(status: &Status) -> Value {
 
 /// Returns the HTTP response for an error.
 pub(super) fn response_for(status: &Status) -> Response<axum::body::Body> {
-    let mut response = super::json(&body(status));
+    let mut response = super::serialize_response(&error_body(status));
     *response.status_mut() = http_status(status).0;
     if let Some(after) = status.get_details_retry_info().and_then(|info| info.retry_delay) {
         let seconds = after.as_secs() + u64::from(after.subsec_nanos() > 0);

@@ -16,7 +16,7 @@ use tonic_types::StatusExt;
 use wire::FieldError;
 
 /// Converts an RPC's stream to a response that lasts at most `length_max`.
-pub(super) fn response(
+pub(super) fn event_stream_response(
     rpc: &MethodDescriptor,
     messages: Streaming<Bytes>,
     length_max: Duration,
@@ -37,8 +37,8 @@ pub(super) fn response(
 }
 
 fn event(message: &DynamicMessage) -> Event {
-    let event = Event::default().data(super::text(&write::JsonMessage(message)));
-    match revision(message) {
+    let event = Event::default().data(super::to_json_text(&write::JsonMessage(message)));
+    match completed_revision(message) {
         Some(revision) => event.id(revision.to_string()),
         None => event,
     }
@@ -46,7 +46,8 @@ fn event(message: &DynamicMessage) -> Event {
 
 /// Returns the error event that ends a stream.
 fn error_event(status: &Status) -> Event {
-    let event = Event::default().event("error").data(super::text(&error::body(status)));
+    let event =
+        Event::default().event("error").data(super::to_json_text(&error::error_body(status)));
     match status.get_details_retry_info().and_then(|info| info.retry_delay) {
         Some(after) => event.retry(after),
         None => event,
@@ -54,9 +55,9 @@ fn error_event(status: &Status) -> Event {
 }
 
 /// Returns the revision up to which the stream is complete after this message: the message's own
-/// `revision` field, or that of a nested message. If a response is split into several messages,
+/// `completed_revision` field, or that of a nested message. If a response is split into several messages,
 /// only the last one has a revision.
-fn revision(message: &DynamicMessage) -> Option<u64> {
+fn completed_revision(message: &DynamicMessage) -> Option<u64> {
     let own_revision = |message: &DynamicMessage| {
         let is_part = |complete: &Value| complete.as_bool() == Some(false);
         if message.get_field_by_name("complete").is_some_and(|complete| is_part(&complete)) {
@@ -70,7 +71,10 @@ fn revision(message: &DynamicMessage) -> Option<u64> {
 
 /// Makes a stream request resume after the last event that the client received (`Last-Event-ID`).
 /// This overrides any start position given in the URL.
-pub(super) fn resume(message: &mut DynamicMessage, last_event_id: &str) -> Result<(), FieldError> {
+pub(super) fn resume_after_event(
+    message: &mut DynamicMessage,
+    last_event_id: &str,
+) -> Result<(), FieldError> {
     let has = |field| message.get_field_by_name(field).is_some();
     if has("resume_after_revision") {
         return read::set_from_text(message, "resume_after_revision", last_event_id);

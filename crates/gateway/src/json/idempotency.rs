@@ -40,7 +40,7 @@ pub(super) async fn request_id(
     header: &[u8],
     deadline: Instant,
 ) -> Result<Uuid, ApiError> {
-    let key = unquoted(header)?;
+    let key = strip_quotes(header)?;
     if let Some(id) = Uuid::try_parse_ascii(key).ok().filter(|id| is_uuid_v7(id.as_u128())) {
         return Ok(id);
     }
@@ -51,7 +51,7 @@ pub(super) async fn request_id(
         return Ok(Uuid::now_v7());
     }
     gateway.check_credentials(&CallerIdentity { authentication, ..CallerIdentity::default() })?;
-    let key = Key::new(authentication.caller().map(|caller| caller.author), key);
+    let key = IdempotencyKeyHash::new(authentication.caller().map(|caller| caller.author), key);
     let applied = gateway.replica.propose(vec![key.claim(gateway.clock.now())], deadline).await?;
     let applied = applied.into_iter().next().ok_or(ErrorReason::OutcomeUnknown)?;
     let view = gateway.replica.read(Consistency::AtLeast(applied.revision), deadline).await?;
@@ -63,21 +63,21 @@ pub(super) async fn request_id(
 
 /// Returns the key in an `Idempotency-Key` header value, without the quotes that some clients put
 /// around it.
-fn unquoted(header: &[u8]) -> Result<&[u8], FieldError> {
+fn strip_quotes(header: &[u8]) -> Result<&[u8], FieldError> {
     let inner = header.strip_prefix(b"\"").and_then(|rest| rest.strip_suffix(b"\""));
     let key = inner.unwrap_or(header);
     if (1..=IDEMPOTENCY_KEY_BYTES_MAX).contains(&key.len()) {
         return Ok(key);
     }
     let texts = t!("api-must-1-bytes", idempotency_key_bytes_max = IDEMPOTENCY_KEY_BYTES_MAX);
-    Err(FieldError::new("Idempotency-Key", Problem::Json(texts)))
+    Err(FieldError::new("Idempotency-Key", Problem::MalformedValue(texts)))
 }
 
 /// The hash of an idempotency key together with its caller, because two callers may choose the same
 /// key.
-struct Key([u8; 32]);
+struct IdempotencyKeyHash([u8; 32]);
 
-impl Key {
+impl IdempotencyKeyHash {
     fn new(caller: Option<Author>, key: &[u8]) -> Self {
         let caller = caller.map(|author| author.to_string()).unwrap_or_default();
         Self(
@@ -100,7 +100,7 @@ impl Key {
         // ID.
         let nonce = Author { principal: Uuid::now_v7().as_u64_pair().1, role: Role::Citizen };
         let request = self.claim_id(now.seconds() / SLOT_SECONDS + 1);
-        Command { request, author: Some(nonce), ..Command::unkeyed(Operation::Tick) }
+        Command { request, author: Some(nonce), ..Command::without_request_id(Operation::Tick) }
     }
 
     fn claim_id(&self, slot: u64) -> RequestId {
@@ -138,7 +138,7 @@ mod tests {
 
     /// Commits the claim of a node whose own clock reads `clock`, in a log entry with the timestamp
     /// `now`. Returns the key's request ID.
-    fn attempt(ledger: &mut Ledger, key: &Key, clock: u64, now: u64) -> Uuid {
+    fn attempt(ledger: &mut Ledger, key: &IdempotencyKeyHash, clock: u64, now: u64) -> Uuid {
         let claim = key.claim(Moment::from_seconds(clock));
         let mut events = Vec::new();
         ledger.apply(Moment::from_seconds(now), &[claim], &mut events);
@@ -148,7 +148,7 @@ mod tests {
 
     #[test]
     fn key_keeps_its_request_id_for_a_day() {
-        let (mut ledger, key) = (Ledger::default(), Key::new(None, b"order-17"));
+        let (mut ledger, key) = (Ledger::default(), IdempotencyKeyHash::new(None, b"order-17"));
         let first = attempt(&mut ledger, &key, START, START);
         assert!(is_uuid_v7(first.as_u128()));
         for later in [0, 1, 60, 3_600, REQUEST_RETENTION_SECONDS].map(|seconds| START + seconds) {
@@ -161,7 +161,7 @@ mod tests {
     #[test]
     fn first_committed_claim_wins_despite_clock_skew() {
         for clocks in [[START, START + 1], [START + 1, START], [START + 200, START - 200]] {
-            let (mut ledger, key) = (Ledger::default(), Key::new(None, b"order-17"));
+            let (mut ledger, key) = (Ledger::default(), IdempotencyKeyHash::new(None, b"order-17"));
             let [first, second] = clocks.map(|clock| attempt(&mut ledger, &key, clock, START + 1));
             assert_eq!(first, second, "{clocks:?}");
         }
@@ -169,7 +169,8 @@ mod tests {
 
     #[test]
     fn request_ids_differ_by_caller_and_are_not_predictable() {
-        let key = |principal| Key::new(Some(Author { principal, role: Role::Desk }), b"1");
+        let key =
+            |principal| IdempotencyKeyHash::new(Some(Author { principal, role: Role::Desk }), b"1");
         let mut ledger = Ledger::default();
         let first = attempt(&mut ledger, &key(1), START, START);
         assert_ne!(attempt(&mut ledger, &key(2), START, START), first);

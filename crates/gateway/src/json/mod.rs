@@ -49,7 +49,7 @@ use tower::{Layer, Service};
 use wire::v1::{ErrorReason, FILE_DESCRIPTOR_SET};
 
 /// The descriptors of all messages and services, with their HTTP bindings.
-static POOL: LazyLock<DescriptorPool> = LazyLock::new(|| {
+static DESCRIPTOR_POOL: LazyLock<DescriptorPool> = LazyLock::new(|| {
     DescriptorPool::decode(FILE_DESCRIPTOR_SET).expect("the generated descriptors are valid")
 });
 
@@ -63,7 +63,7 @@ pub(crate) struct ProtocolRouter {
 /// Serves everything except gRPC: JSON and the web UI.
 struct HttpServer {
     routes: Routes,
-    paths: Bindings,
+    bindings: Bindings,
     gateway: Arc<GatewayState>,
     site: Option<Arc<dyn Site>>,
 }
@@ -72,8 +72,12 @@ impl ProtocolRouter {
     /// Wraps the gRPC services with their HTTP bindings.
     pub fn new(routes: Routes, gateway: Arc<GatewayState>, site: Option<Arc<dyn Site>>) -> Self {
         let routes = routes.prepare();
-        let server =
-            HttpServer { routes: routes.clone(), paths: Bindings::of(&POOL), gateway, site };
+        let server = HttpServer {
+            routes: routes.clone(),
+            bindings: Bindings::of(&DESCRIPTOR_POOL),
+            gateway,
+            site,
+        };
         Self { grpc: GrpcWebLayer::new().layer(routes), server: Arc::new(server) }
     }
 }
@@ -92,7 +96,7 @@ impl Service<Request<Body>> for ProtocolRouter {
 
     fn call(&mut self, mut request: Request<Body>) -> Self::Future {
         if request.headers().contains_key("dpop") {
-            let target = target(&request);
+            let target = dpop_target(&request);
             request.extensions_mut().insert(target);
         }
         let kind = request.headers().get(header::CONTENT_TYPE);
@@ -102,7 +106,7 @@ impl Service<Request<Body>> for ProtocolRouter {
             return Either::Left(self.grpc.call(request));
         }
         if request.version() == Version::HTTP_2 {
-            request = request.map(drain::on_drop);
+            request = request.map(drain::drain_on_drop);
         }
         let (mut grpc, server) = (self.grpc.clone(), Arc::clone(&self.server));
         Either::Right(Box::pin(async move {
@@ -110,13 +114,13 @@ impl Service<Request<Body>> for ProtocolRouter {
             if let Some(site) = site.filter(|_| fits) {
                 return Ok(site.respond(server.routes.clone(), request).await);
             }
-            let allowed = &server.gateway.settings.origins;
+            let allowed = &server.gateway.settings.allowed_origins;
             let origin = match cors::check_origin(request.headers(), allowed) {
                 Ok(origin) => origin,
                 Err(origin) => {
                     let origin = String::from_utf8_lossy(origin.as_bytes()).into_owned();
                     let facts: [(&str, &dyn Display); 1] = [("origin", &origin)];
-                    let error = ApiError::with(ErrorReason::OriginRefused, &facts);
+                    let error = ApiError::with_metadata(ErrorReason::OriginRefused, &facts);
                     return Ok(error_response(&request, &error).map(Body::new));
                 }
             };
@@ -146,7 +150,7 @@ impl HttpServer {
         };
         let path = request.uri().path();
         let allowed_methods =
-            match (self.server_endpoint(path, &request), self.paths.find(method, path)) {
+            match (self.server_endpoint(path, &request), self.bindings.find(method, path)) {
                 (Some(endpoint_response), _) if method == Method::GET => return endpoint_response,
                 (Some(_), _) => vec![&Method::GET],
                 (None, Ok(route)) => return call::handle(self, route, request).await,
@@ -155,7 +159,7 @@ impl HttpServer {
         let truncated: String = path.chars().take(PATH_CHARS_IN_ERROR_MAX).collect();
         let facts: [(&str, &dyn Display); 2] = [("method", method), ("path", &truncated)];
         let mut response =
-            error_response(&request, &ApiError::with(ErrorReason::UnknownPath, &facts));
+            error_response(&request, &ApiError::with_metadata(ErrorReason::UnknownPath, &facts));
         if !allowed_methods.is_empty() {
             *response.status_mut() = StatusCode::METHOD_NOT_ALLOWED;
             for other in allowed_methods {
@@ -184,7 +188,7 @@ impl HttpServer {
             "/livez" => text(StatusCode::OK, "ok\n"),
             "/readyz" if self.gateway.is_ready() => text(StatusCode::OK, "ok\n"),
             "/readyz" => text(StatusCode::SERVICE_UNAVAILABLE, "not ready\n"),
-            "/openapi.json" => as_json(openapi::text()),
+            "/openapi.json" => raw_json_response(openapi::document_bytes()),
             _ => return None,
         })
     }
@@ -192,7 +196,7 @@ impl HttpServer {
 
 /// Returns the HTTP method and URL against which a DPoP proof is checked. They are captured here
 /// because admission sees only the RPC that the request is translated to.
-fn target(request: &Request<Body>) -> RequestTarget {
+fn dpop_target(request: &Request<Body>) -> RequestTarget {
     let host_header = || request.headers().get(header::HOST)?.to_str().ok();
     let host = request.uri().authority().map(|host| host.as_str()).or_else(host_header);
     RequestTarget {
@@ -224,11 +228,11 @@ fn error_response(request: &Request<Body>, error: &ApiError) -> Response<axum::b
 }
 
 /// Returns a JSON response.
-fn json(value: &impl Serialize) -> Response<axum::body::Body> {
-    as_json(Bytes::from(text(value)))
+fn serialize_response(value: &impl Serialize) -> Response<axum::body::Body> {
+    raw_json_response(Bytes::from(to_json_text(value)))
 }
 
-fn as_json(text: Bytes) -> Response<axum::body::Body> {
+fn raw_json_response(text: Bytes) -> Response<axum::body::Body> {
     let mut response = Response::new(axum::body::Body::from(text));
     let kind = HeaderValue::from_static("application/json");
     response.headers_mut().insert(header::CONTENT_TYPE, kind);
@@ -236,7 +240,7 @@ fn as_json(text: Bytes) -> Response<axum::body::Body> {
 }
 
 /// Serializes a value as JSON. This should not fail, because all map keys are strings.
-fn text(value: &impl Serialize) -> String {
+fn to_json_text(value: &impl Serialize) -> String {
     serde_json::to_string(value).unwrap_or_else(|error| {
         tracing::error!(%error, "failed to serialize a JSON response");
         String::from("{}")

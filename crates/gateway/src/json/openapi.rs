@@ -2,7 +2,7 @@
 
 use super::error::STATUSES;
 use super::paths::{Binding, Bindings, Segment};
-use super::{POOL, is_person_id};
+use super::{DESCRIPTOR_POOL, is_person_id};
 use crate::limits::IDEMPOTENCY_KEY_BYTES_MAX;
 use prost::bytes::Bytes;
 use prost_reflect::{
@@ -16,7 +16,7 @@ use std::sync::LazyLock;
 const QUERY_DEPTH_MAX: usize = 4;
 
 /// Returns the OpenAPI document.
-pub(super) fn text() -> Bytes {
+pub(super) fn document_bytes() -> Bytes {
     static TEXT: LazyLock<Bytes> = LazyLock::new(|| Bytes::from(document().to_string()));
     TEXT.clone()
 }
@@ -27,7 +27,7 @@ struct Comments(BTreeMap<(String, Vec<i32>), String>);
 impl Comments {
     fn read() -> Self {
         let mut comments = BTreeMap::new();
-        for file in POOL.files() {
+        for file in DESCRIPTOR_POOL.files() {
             let info = file.file_descriptor_proto().source_code_info.iter();
             for location in info.flat_map(|info| &info.location) {
                 let lines = location.leading_comments().trim().lines().map(str::trim);
@@ -48,19 +48,19 @@ fn document() -> Value {
     let (mut paths, mut schemas) =
         (Map::new(), Schemas { comments: &comments, generated: Map::new() });
     let mut counts: BTreeMap<String, usize> = BTreeMap::new();
-    for binding in &Bindings::of(&POOL).0 {
+    for binding in &Bindings::of(&DESCRIPTOR_POOL).0 {
         let count = counts.entry(binding.rpc.full_name().to_owned()).or_default();
         *count += 1;
         let (path, operation) = operation(binding, *count, &mut schemas);
         let verbs = paths.entry(path).or_insert_with(|| json!({}));
         verbs[binding.method.as_str().to_ascii_lowercase()] = operation;
     }
-    let tags = POOL.services().map(|service| {
+    let tags = DESCRIPTOR_POOL.services().map(|service| {
         let comment = comments.of(&service.parent_file(), service.path());
         json!({ "name": service.name(), "description": comment })
     });
     let tags: Vec<Value> = tags.collect();
-    schemas.generated.insert("Error".to_owned(), error());
+    schemas.generated.insert("Error".to_owned(), error_schema());
     let error_responses = STATUSES.iter().map(|(status, comment)| {
         let schema = json!({ "$ref": "#/components/schemas/Error" });
         let content = json!({ "application/json": { "schema": schema } });
@@ -83,7 +83,7 @@ fn document() -> Value {
         "components": {
             "schemas": schemas.generated,
             "responses": error_responses.collect::<Map<_, _>>(),
-            "parameters": headers(),
+            "parameters": header_parameters(),
             "securitySchemes": {
                 "token": { "type": "http", "scheme": "bearer" },
                 "certificate": { "type": "mutualTLS" },
@@ -93,7 +93,7 @@ fn document() -> Value {
 }
 
 /// Returns the header parameters that calls may have.
-fn headers() -> Value {
+fn header_parameters() -> Value {
     let header = |name: &str, comment: &str, pattern: &str| {
         let schema = json!({ "type": "string", "pattern": pattern });
         json!({ "name": name, "in": "header", "description": comment, "schema": schema })
@@ -127,7 +127,7 @@ fn headers() -> Value {
 /// Returns a binding's path and its OpenAPI operation.
 fn operation(binding: &Binding, count: usize, schemas: &mut Schemas<'_>) -> (String, Value) {
     let rpc = &binding.rpc;
-    let (path, mut parameters) = path(binding, schemas);
+    let (path, mut parameters) = path_template(binding, schemas);
     let header = |name: &str| json!({ "$ref": format!("#/components/parameters/{name}") });
     parameters.extend(["language", "deadline"].map(header));
     let input = rpc.input();
@@ -139,7 +139,7 @@ fn operation(binding: &Binding, count: usize, schemas: &mut Schemas<'_>) -> (Str
         parameters.push(header("seen"));
     }
     if !binding.has_body {
-        schemas.query(&input, "", 1, &bound, &mut parameters);
+        schemas.add_query_parameters(&input, "", 1, &bound, &mut parameters);
     }
     let (media_type, schema) = if rpc.is_server_streaming() {
         ("text/event-stream", json!({ "type": "string" }))
@@ -157,7 +157,7 @@ fn operation(binding: &Binding, count: usize, schemas: &mut Schemas<'_>) -> (Str
     let mut responses: Map<String, Value> = error_responses.collect();
     responses.insert("200".to_owned(), success);
     let mut operation = json!({
-        "operationId": name(rpc, count),
+        "operationId": operation_id(rpc, count),
         "tags": [rpc.parent_service().name()],
         "description": schemas.comments.of(&rpc.parent_service().parent_file(), rpc.path()),
         "parameters": parameters,
@@ -172,14 +172,14 @@ fn operation(binding: &Binding, count: usize, schemas: &mut Schemas<'_>) -> (Str
 
 /// Returns the OpenAPI operation ID, `Service_Method`. If the method has several HTTP bindings, the
 /// second and later ones get their number (`count`) as a suffix.
-fn name(rpc: &MethodDescriptor, count: usize) -> String {
+fn operation_id(rpc: &MethodDescriptor, count: usize) -> String {
     let suffix = if count > 1 { format!("_{count}") } else { String::new() };
     format!("{}_{}{suffix}", rpc.parent_service().name(), rpc.name())
 }
 
 /// Returns a path template such as `/v1/facilities/{facility}/services/{service}:close`, and its
 /// parameters.
-fn path(binding: &Binding, schemas: &Schemas<'_>) -> (String, Vec<Value>) {
+fn path_template(binding: &Binding, schemas: &Schemas<'_>) -> (String, Vec<Value>) {
     let (mut path, mut parameters) = (String::new(), Vec::new());
     let mut collection = "";
     for (index, segment) in binding.segments.iter().enumerate() {
@@ -196,11 +196,12 @@ fn path(binding: &Binding, schemas: &Schemas<'_>) -> (String, Vec<Value>) {
                     .find(|variable| variable.segments == (index..index + 1));
                 let (name, schema) = match whole_variable {
                     Some(variable) => {
-                        let field = leaf(&binding.rpc.input(), &variable.field);
-                        (first(&variable.field).to_owned(), schemas.scalar(&field))
+                        let field = resolve_field_path(&binding.rpc.input(), &variable.field);
+                        (first_segment(&variable.field).to_owned(), schemas.scalar_schema(&field))
                     }
                     None => {
-                        let schema = json!({ "type": "string", "pattern": identifier(collection) });
+                        let schema =
+                            json!({ "type": "string", "pattern": resource_id_pattern(collection) });
                         (singular(collection), schema)
                     }
                 };
@@ -218,23 +219,23 @@ fn path(binding: &Binding, schemas: &Schemas<'_>) -> (String, Vec<Value>) {
 }
 
 /// Returns the first segment of a field path, because path parameter names have no dots.
-fn first(path: &str) -> &str {
+fn first_segment(path: &str) -> &str {
     path.split('.').next().unwrap_or(path)
 }
 
 /// Resolves a dotted field path.
-fn leaf(descriptor: &MessageDescriptor, path: &str) -> FieldDescriptor {
+fn resolve_field_path(descriptor: &MessageDescriptor, path: &str) -> FieldDescriptor {
     let (name, rest) = path.split_once('.').unwrap_or((path, ""));
     let field = descriptor.get_field_by_name(name).expect("binding fields exist, as a test checks");
     match field.kind() {
-        Kind::Message(inner) if !rest.is_empty() => leaf(&inner, rest),
+        Kind::Message(inner) if !rest.is_empty() => resolve_field_path(&inner, rest),
         _ => field,
     }
 }
 
 /// Returns the regular expression for a resource ID in the given URL collection: a CLUES facility
 /// code (or `-` for all facilities), an institution or service code, or a number.
-fn identifier(collection: &str) -> &'static str {
+fn resource_id_pattern(collection: &str) -> &'static str {
     match collection {
         "facilities" => "^([A-Z]{5}[0-9]{6}|-)$",
         "institutions" => "^[A-Z]{3}$",
@@ -257,7 +258,7 @@ struct Schemas<'a> {
 impl Schemas<'_> {
     /// Appends to `parameters` a query parameter for each field of the message that can be given in
     /// a query string. Fields in `bound` are skipped, because they come from the path.
-    fn query(
+    fn add_query_parameters(
         &self,
         descriptor: &MessageDescriptor,
         prefix: &str,
@@ -275,12 +276,12 @@ impl Schemas<'_> {
                 Kind::Message(inner) if !is_text(&inner) => {
                     if !field.is_list() && !field.is_map() && depth < QUERY_DEPTH_MAX {
                         let prefix = format!("{name}.");
-                        self.query(&inner, &prefix, depth + 1, bound, parameters);
+                        self.add_query_parameters(&inner, &prefix, depth + 1, bound, parameters);
                     }
                 }
                 _ => {
-                    let item = self.scalar(&field);
-                    let schema = if field.is_list() { list(&item) } else { item };
+                    let item = self.scalar_schema(&field);
+                    let schema = if field.is_list() { array_schema(&item) } else { item };
                     let comment = self.comments.of(&descriptor.parent_file(), field.path());
                     parameters.push(json!({
                         "name": name, "in": "query", "description": comment, "schema": schema,
@@ -299,23 +300,23 @@ impl Schemas<'_> {
         }
         self.generated.insert(name.clone(), Value::Null);
         let properties: Map<String, Value> =
-            descriptor.fields().map(|field| self.field(&field)).collect();
+            descriptor.fields().map(|field| self.field_schema(&field)).collect();
         let comment = self.comments.of(&descriptor.parent_file(), descriptor.path());
         let schema = json!({ "type": "object", "description": comment, "properties": properties });
         self.generated.insert(name, schema);
         reference
     }
 
-    fn field(&mut self, field: &FieldDescriptor) -> (String, Value) {
+    fn field_schema(&mut self, field: &FieldDescriptor) -> (String, Value) {
         let item = match field.kind() {
             Kind::Message(entry) if field.is_map() => {
-                let value = self.field(&entry.map_entry_value_field()).1;
+                let value = self.field_schema(&entry.map_entry_value_field()).1;
                 json!({ "type": "object", "additionalProperties": value })
             }
             Kind::Message(inner) if !is_text(&inner) => self.reference_to(&inner),
-            _ => self.scalar(field),
+            _ => self.scalar_schema(field),
         };
-        let mut schema = if field.is_list() { list(&item) } else { item };
+        let mut schema = if field.is_list() { array_schema(&item) } else { item };
         let comment = self.comments.of(&field.parent_message().parent_file(), field.path());
         if !comment.is_empty() {
             schema["description"] = comment.into();
@@ -324,7 +325,7 @@ impl Schemas<'_> {
     }
 
     /// Returns the schema of a scalar field.
-    fn scalar(&self, field: &FieldDescriptor) -> Value {
+    fn scalar_schema(&self, field: &FieldDescriptor) -> Value {
         let integer =
             |min: i64, max: i64| json!({ "type": "integer", "minimum": min, "maximum": max });
         match field.kind() {
@@ -364,12 +365,12 @@ fn is_text(descriptor: &MessageDescriptor) -> bool {
     descriptor.package_name() == "google.protobuf"
 }
 
-fn list(items: &Value) -> Value {
+fn array_schema(items: &Value) -> Value {
     json!({ "type": "array", "items": items })
 }
 
 /// Returns the schema of an error response (AIP-193).
-fn error() -> Value {
+fn error_schema() -> Value {
     let text = || json!({ "type": "string" });
     let detail = json!({
         "type": "object",
@@ -386,7 +387,7 @@ fn error() -> Value {
             "code": { "type": "integer", "description": "The HTTP status code." },
             "status": { "type": "string", "description": "The gRPC status code." },
             "message": { "type": "string", "description": "The error message, in English." },
-            "details": list(&detail),
+            "details": array_schema(&detail),
         },
         "required": ["code", "status", "message", "details"],
     });

@@ -45,7 +45,7 @@ pub(super) struct RouteMatch<'a> {
     /// The binding.
     pub binding: &'a Binding,
     /// Fields and their values.
-    pub values: Vec<(&'a str, String)>,
+    pub path_variables: Vec<(&'a str, String)>,
 }
 
 /// All HTTP bindings.
@@ -76,7 +76,7 @@ impl Bindings {
 
     /// Finds a request's binding. On failure, returns the HTTP methods that would match the path.
     pub fn find(&self, method: &Method, path: &str) -> Result<RouteMatch<'_>, Vec<&Method>> {
-        let (path, custom_verb) = split(path);
+        let (path, custom_verb) = split_custom_verb(path);
         let parts: Vec<&str> = path.split('/').collect();
         let mut allowed_methods = Vec::new();
         for binding in self.0.iter().filter(|binding| binding.matches(&parts, custom_verb)) {
@@ -90,7 +90,7 @@ impl Bindings {
                     parts[variable.segments.clone()].iter().map(value).collect();
                 (variable.field.as_str(), parts.join("/"))
             });
-            return Ok(RouteMatch { binding, values: values.collect() });
+            return Ok(RouteMatch { binding, path_variables: values.collect() });
         }
         Err(allowed_methods)
     }
@@ -121,7 +121,7 @@ impl Binding {
 
     /// Parses a template such as `/v1/{name=holds/*}:confirm`.
     fn parse_template(&mut self, template: &str) {
-        let (mut rest, custom_verb) = split(template);
+        let (mut rest, custom_verb) = split_custom_verb(template);
         custom_verb.clone_into(&mut self.custom_verb);
         while !rest.is_empty() {
             let variable = rest.strip_prefix('{').and_then(|inner| inner.split_once('}'));
@@ -159,7 +159,7 @@ impl Segment {
 }
 
 /// Strips a path's leading slash and splits off its custom verb.
-fn split(path: &str) -> (&str, &str) {
+fn split_custom_verb(path: &str) -> (&str, &str) {
     let path = path.strip_prefix('/').unwrap_or(path);
     let is_action = |custom_verb: &str| !custom_verb.contains(['/', '}']);
     path.rsplit_once(':').filter(|(_, custom_verb)| is_action(custom_verb)).unwrap_or((path, ""))

@@ -15,28 +15,28 @@ use std::collections::HashMap;
 use wire::{FieldError, Problem};
 
 /// The expected form of a value, in Spanish and English.
-type Expected = Message;
+type ExpectedForm = Message;
 
-const OBJECT: Expected = t!("api-object-braces");
-const LIST: Expected = t!("api-list-brackets");
-const TEXT: Expected = t!("api-string-quotes");
-const FLAG: Expected = t!("api-true-false");
-const NUMBER: Expected = t!("api-number");
-const INTEGER: Expected = t!("api-whole-number-within-range");
-const ENUM_VALUE: Expected = t!("api-values-openapi-json-lists");
-const UUID: Expected = t!("api-uuid-3f2c1a5e-0b7d-4c1e");
-const BASE64: Expected = t!("api-bytes-base64");
-const TIME: Expected = t!("api-time-2026-04-13t09");
-const OFFSET: Expected = t!("api-time-offset-utc-2026");
-const DURATION: Expected = t!("api-duration-seconds-1-5s");
-const ONEOF: Expected = t!("api-only-set-group-mutually");
-const KNOWN_FIELD: Expected = t!("api-field-request-see-openapi");
-const SIMPLE_FIELD: Expected = t!("api-simple-field");
-const SAME_AS_PATH_OR_HEADER: Expected = t!("api-same-path-header-omitted");
+const OBJECT: ExpectedForm = t!("api-object-braces");
+const LIST: ExpectedForm = t!("api-list-brackets");
+const TEXT: ExpectedForm = t!("api-string-quotes");
+const FLAG: ExpectedForm = t!("api-true-false");
+const NUMBER: ExpectedForm = t!("api-number");
+const INTEGER: ExpectedForm = t!("api-whole-number-within-range");
+const ENUM_VALUE: ExpectedForm = t!("api-values-openapi-json-lists");
+const UUID: ExpectedForm = t!("api-uuid-3f2c1a5e-0b7d-4c1e");
+const BASE64: ExpectedForm = t!("api-bytes-base64");
+const TIME: ExpectedForm = t!("api-time-2026-04-13t09");
+const OFFSET: ExpectedForm = t!("api-time-offset-utc-2026");
+const DURATION: ExpectedForm = t!("api-duration-seconds-1-5s");
+const ONEOF: ExpectedForm = t!("api-only-set-group-mutually");
+const KNOWN_FIELD: ExpectedForm = t!("api-field-request-see-openapi");
+const SIMPLE_FIELD: ExpectedForm = t!("api-simple-field");
+const SAME_AS_PATH_OR_HEADER: ExpectedForm = t!("api-same-path-header-omitted");
 
 /// Returns the error for an invalid value. Callers prepend the field name.
-fn invalid(form: Expected) -> FieldError {
-    FieldError::new("", Problem::Json(t!("api-must-form", form)))
+fn invalid(form: ExpectedForm) -> FieldError {
+    FieldError::new("", Problem::MalformedValue(t!("api-must-form", form)))
 }
 
 /// Prepends a field name or index to an error's path.
@@ -48,15 +48,16 @@ fn prefix_field(name: &str, error: FieldError) -> FieldError {
 }
 
 /// Parses a message from a JSON object.
-pub(super) fn message(
+pub(super) fn parse_message(
     descriptor: &MessageDescriptor,
     input: &Json,
 ) -> Result<DynamicMessage, FieldError> {
     let input = input.as_object().ok_or_else(|| invalid(OBJECT))?;
     let mut message = DynamicMessage::new(descriptor.clone());
     for (name, value) in input.iter().filter(|(_, value)| !value.is_null()) {
-        let field = field(descriptor, name)?;
-        set(&mut message, &field, value).map_err(|error| prefix_field(field.name(), error))?;
+        let field = find_field(descriptor, name)?;
+        set_from_json(&mut message, &field, value)
+            .map_err(|error| prefix_field(field.name(), error))?;
     }
     Ok(message)
 }
@@ -67,7 +68,7 @@ pub(super) fn set_from_path(
     path: &str,
     text: &str,
 ) -> Result<(), FieldError> {
-    let before = has(message, path).then(|| message.clone());
+    let before = has_field_at_path(message, path).then(|| message.clone());
     set_from_text(message, path, text)?;
     if before.is_some_and(|before| before != *message) {
         return Err(FieldError { field: path.to_owned(), ..invalid(SAME_AS_PATH_OR_HEADER) });
@@ -75,10 +76,11 @@ pub(super) fn set_from_path(
     Ok(())
 }
 
-fn has(message: &DynamicMessage, path: &str) -> bool {
+fn has_field_at_path(message: &DynamicMessage, path: &str) -> bool {
     let Some((name, rest)) = path.split_once('.') else { return message.has_field_by_name(path) };
     let inner = message.get_field_by_name(name);
-    inner.is_some_and(|inner| inner.as_message().is_some_and(|inner| has(inner, rest)))
+    inner
+        .is_some_and(|inner| inner.as_message().is_some_and(|inner| has_field_at_path(inner, rest)))
 }
 
 /// Sets the field at a dotted path, such as `need.bed.area`, from text.
@@ -89,7 +91,7 @@ pub(super) fn set_from_text(
 ) -> Result<(), FieldError> {
     let (name, rest) = path.split_once('.').map_or((path, None), |(name, rest)| (name, Some(rest)));
     let descriptor = message.descriptor();
-    let field = field(&descriptor, name)?;
+    let field = find_field(&descriptor, name)?;
     let set = |message: &mut DynamicMessage| {
         if let Some(rest) = rest {
             if field.is_list() || field.is_map() || !matches!(field.kind(), Kind::Message(_)) {
@@ -106,7 +108,7 @@ pub(super) fn set_from_text(
             _ => Json::String(text.to_owned()),
         };
         if !field.is_list() {
-            return set(message, &field, &value);
+            return set_from_json(message, &field, &value);
         }
         let value = single_value(&field, &value)?;
         message
@@ -120,7 +122,7 @@ pub(super) fn set_from_text(
 }
 
 /// Finds a field by its JSON or proto name.
-fn field(descriptor: &MessageDescriptor, name: &str) -> Result<FieldDescriptor, FieldError> {
+fn find_field(descriptor: &MessageDescriptor, name: &str) -> Result<FieldDescriptor, FieldError> {
     let matched =
         descriptor.get_field_by_json_name(name).or_else(|| descriptor.get_field_by_name(name));
     matched.ok_or_else(|| {
@@ -129,14 +131,14 @@ fn field(descriptor: &MessageDescriptor, name: &str) -> Result<FieldDescriptor, 
     })
 }
 
-fn set(
+fn set_from_json(
     message: &mut DynamicMessage,
     field: &FieldDescriptor,
     input: &Json,
 ) -> Result<(), FieldError> {
     check_oneof(message, field)?;
     let value = if field.is_map() {
-        map(field, input)?
+        parse_map(field, input)?
     } else if field.is_list() {
         let items = input.as_array().ok_or_else(|| invalid(LIST))?.iter().enumerate();
         let item = |(index, item)| {
@@ -160,7 +162,7 @@ fn check_oneof(message: &DynamicMessage, field: &FieldDescriptor) -> Result<(), 
     Ok(())
 }
 
-fn map(field: &FieldDescriptor, input: &Json) -> Result<Value, FieldError> {
+fn parse_map(field: &FieldDescriptor, input: &Json) -> Result<Value, FieldError> {
     let Kind::Message(entry) = field.kind() else { return Err(invalid(OBJECT)) };
     let (descriptor, input) = (entry.map_entry_value_field(), input.as_object());
     let mut entries = HashMap::new();
@@ -173,24 +175,26 @@ fn map(field: &FieldDescriptor, input: &Json) -> Result<Value, FieldError> {
 /// Parses a singular value or one list item.
 fn single_value(field: &FieldDescriptor, input: &Json) -> Result<Value, FieldError> {
     match field.kind() {
-        Kind::Message(descriptor) => return nested(&descriptor, input).map(Value::Message),
+        Kind::Message(descriptor) => {
+            return parse_nested_message(&descriptor, input).map(Value::Message);
+        }
         Kind::Bool => input.as_bool().map(Value::Bool).ok_or(FLAG),
         Kind::String => input.as_str().map(|text| Value::String(text.to_owned())).ok_or(TEXT),
-        Kind::Bytes => return bytes(field, input).map(Value::Bytes),
-        Kind::Double => number(input).map(Value::F64).ok_or(NUMBER),
+        Kind::Bytes => return parse_bytes(field, input).map(Value::Bytes),
+        Kind::Double => parse_number(input).map(Value::F64).ok_or(NUMBER),
         #[allow(clippy::cast_possible_truncation, reason = "the field is a 32-bit float")]
-        Kind::Float => number(input).map(|number| Value::F32(number as f32)).ok_or(NUMBER),
+        Kind::Float => parse_number(input).map(|number| Value::F32(number as f32)).ok_or(NUMBER),
         Kind::Int32 | Kind::Sint32 | Kind::Sfixed32 => {
-            integer(input).map(Value::I32).ok_or(INTEGER)
+            parse_integer(input).map(Value::I32).ok_or(INTEGER)
         }
-        Kind::Uint32 | Kind::Fixed32 => integer(input).map(Value::U32).ok_or(INTEGER),
+        Kind::Uint32 | Kind::Fixed32 => parse_integer(input).map(Value::U32).ok_or(INTEGER),
         Kind::Int64 | Kind::Sint64 | Kind::Sfixed64 => {
-            integer(input).map(Value::I64).ok_or(INTEGER)
+            parse_integer(input).map(Value::I64).ok_or(INTEGER)
         }
-        Kind::Uint64 | Kind::Fixed64 => integer(input).map(Value::U64).ok_or(INTEGER),
+        Kind::Uint64 | Kind::Fixed64 => parse_integer(input).map(Value::U64).ok_or(INTEGER),
         Kind::Enum(descriptor) => {
             let named = input.as_str().and_then(|name| descriptor.get_value_by_name(name));
-            let number = named.map(|value| value.number()).or_else(|| integer(input));
+            let number = named.map(|value| value.number()).or_else(|| parse_integer(input));
             number.map(Value::EnumNumber).ok_or(ENUM_VALUE)
         }
     }
@@ -198,7 +202,7 @@ fn single_value(field: &FieldDescriptor, input: &Json) -> Result<Value, FieldErr
 }
 
 /// Parses an integer. Strings (used for 64-bit values) and forms such as 1e3 are accepted.
-fn integer<T: TryFrom<i128>>(input: &Json) -> Option<T> {
+fn parse_integer<T: TryFrom<i128>>(input: &Json) -> Option<T> {
     let number = match input {
         Json::String(text) => text.parse().ok()?,
         Json::Number(number) => match (number.as_i64(), number.as_u64(), number.as_f64()) {
@@ -213,12 +217,12 @@ fn integer<T: TryFrom<i128>>(input: &Json) -> Option<T> {
     T::try_from(number).ok()
 }
 
-fn number(input: &Json) -> Option<f64> {
+fn parse_number(input: &Json) -> Option<f64> {
     let number = input.as_f64().or_else(|| input.as_str()?.parse().ok());
     number.filter(|number: &f64| number.is_finite())
 }
 
-fn bytes(field: &FieldDescriptor, input: &Json) -> Result<Bytes, FieldError> {
+fn parse_bytes(field: &FieldDescriptor, input: &Json) -> Result<Bytes, FieldError> {
     let is_person = is_person_id(field);
     let form = if is_person { UUID } else { BASE64 };
     let text = input.as_str().ok_or_else(|| invalid(form))?;
@@ -233,7 +237,10 @@ fn bytes(field: &FieldDescriptor, input: &Json) -> Result<Bytes, FieldError> {
 }
 
 /// Parses a nested message. Timestamps and durations are strings.
-fn nested(descriptor: &MessageDescriptor, input: &Json) -> Result<DynamicMessage, FieldError> {
+fn parse_nested_message(
+    descriptor: &MessageDescriptor,
+    input: &Json,
+) -> Result<DynamicMessage, FieldError> {
     let mut read = DynamicMessage::new(descriptor.clone());
     let text = input.as_str().unwrap_or_default();
     let (form, transcoded) = match descriptor.full_name() {
@@ -248,7 +255,7 @@ fn nested(descriptor: &MessageDescriptor, input: &Json) -> Result<DynamicMessage
             let length = text.parse::<prost_types::Duration>();
             (DURATION, length.ok().and_then(|length| read.transcode_from(&length).ok()))
         }
-        _ => return message(descriptor, input),
+        _ => return parse_message(descriptor, input),
     };
     transcoded.map(|()| read).ok_or_else(|| invalid(form))
 }

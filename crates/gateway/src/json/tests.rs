@@ -1,23 +1,24 @@
 //! Table-driven tests of the JSON mapping.
 
 use super::paths::{Binding, Bindings, Segment};
-use super::{POOL, is_person_id, openapi, read, text, write};
+use super::{DESCRIPTOR_POOL, is_person_id, openapi, read, to_json_text, write};
 use prost_reflect::{DynamicMessage, FieldDescriptor, Kind};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use tonic::codegen::http::Method;
 
 fn request(name: &str) -> DynamicMessage {
-    let kind = POOL.get_message_by_name(&format!("cupo.v1.{name}"));
+    let kind = DESCRIPTOR_POOL.get_message_by_name(&format!("cupo.v1.{name}"));
     DynamicMessage::new(kind.unwrap_or_else(|| panic!("unknown message {name}")))
 }
 
 /// Parses a message and serializes it again, or returns the field error.
 fn round_trip(name: &str, input: &Value) -> Result<Value, String> {
     use prost_reflect::ReflectMessage;
-    let read = read::message(&request(name).descriptor(), input);
+    let read = read::parse_message(&request(name).descriptor(), input);
     let read = read.map_err(|error| error.to_string())?;
-    Ok(serde_json::from_str(&text(&write::JsonMessage(&read))).expect("the output is valid JSON"))
+    Ok(serde_json::from_str(&to_json_text(&write::JsonMessage(&read)))
+        .expect("the output is valid JSON"))
 }
 
 const PERSON: &str = "3f2c1a5e-0b7d-4c1e-9a55-2f6d8c3b1a90";
@@ -142,7 +143,7 @@ fn queries_and_paths_set_nested_fields() {
     for (path, value) in input {
         read::set_from_text(&mut search, path, value).unwrap_or_else(|error| panic!("{error}"));
     }
-    let output: Value = serde_json::from_str(&text(&write::JsonMessage(&search)))
+    let output: Value = serde_json::from_str(&to_json_text(&write::JsonMessage(&search)))
         .expect("the output is valid JSON");
     assert_eq!(output["need"]["bed"]["area"], "BED_AREA_GENERAL");
     assert_eq!(output["need"]["bed"]["isolation"], true);
@@ -174,9 +175,9 @@ fn queries_and_paths_set_nested_fields() {
 
 #[test]
 fn paths_resolve_to_their_methods() {
-    let paths = Bindings::of(&POOL);
+    let paths = Bindings::of(&DESCRIPTOR_POOL);
     let find = |verb: Method, path: &str| match paths.find(&verb, path) {
-        Ok(route) => format!("{} {:?}", route.binding.rpc.name(), route.values),
+        Ok(route) => format!("{} {:?}", route.binding.rpc.name(), route.path_variables),
         Err(allowed) => format!("{allowed:?}"),
     };
     let rows = [
@@ -203,7 +204,7 @@ fn paths_resolve_to_their_methods() {
 /// No two bindings may match the same request, because it would only ever reach the first.
 #[test]
 fn bindings_are_unambiguous() {
-    let Bindings(all) = Bindings::of(&POOL);
+    let Bindings(all) = Bindings::of(&DESCRIPTOR_POOL);
     let shape = |binding: &Binding| {
         let segment = |segment: &Segment| match segment {
             Segment::Literal(text) => text.clone(),
@@ -229,12 +230,12 @@ fn bindings_are_unambiguous() {
 #[test]
 fn openapi_document_lists_every_method() {
     let output: Value =
-        serde_json::from_slice(&openapi::text()).expect("the document is valid JSON");
+        serde_json::from_slice(&openapi::document_bytes()).expect("the document is valid JSON");
     let paths = output["paths"].as_object().expect("the document has paths").values();
     let operations = paths.flat_map(|path| path.as_object().expect("a path has verbs").values());
     let operation_ids: BTreeSet<&str> =
         operations.filter_map(|operation| operation["operationId"].as_str()).collect();
-    let services = POOL.services().filter(|service| service.package_name() == "cupo.v1");
+    let services = DESCRIPTOR_POOL.services().filter(|service| service.package_name() == "cupo.v1");
     let methods: Vec<_> = services.flat_map(|s| s.methods().collect::<Vec<_>>()).collect();
     for method in &methods {
         let name = format!("{}_{}", method.parent_service().name(), method.name());
@@ -242,7 +243,7 @@ fn openapi_document_lists_every_method() {
     }
     assert_eq!(
         operation_ids.len(),
-        Bindings::of(&POOL).0.len(),
+        Bindings::of(&DESCRIPTOR_POOL).0.len(),
         "each binding has a unique operation id"
     );
     let text = output.to_string();
@@ -259,7 +260,8 @@ fn openapi_document_lists_every_method() {
 /// holds a person ID.
 #[test]
 fn only_person_id_bytes_fields_are_uuids() {
-    let messages = POOL.all_messages().filter(|message| message.package_name() == "cupo.v1");
+    let messages =
+        DESCRIPTOR_POOL.all_messages().filter(|message| message.package_name() == "cupo.v1");
     let fields = messages.flat_map(|message| message.fields().collect::<Vec<FieldDescriptor>>());
     let bytes = fields.filter(|field| field.kind() == Kind::Bytes);
     let (persons, allowed): (Vec<_>, Vec<_>) = bytes.partition(is_person_id);

@@ -105,7 +105,7 @@ fn referral_request(origin: Option<FacilityId>, person: Option<PersonId>) -> Vec
 }
 
 /// Returns the time zone of the first facility that an operation accesses.
-pub(crate) fn zone(view: &View, op: &Operation) -> Option<Zone> {
+pub(crate) fn operation_time_zone(view: &View, op: &Operation) -> Option<Zone> {
     let facility =
         accessed_resources(view, op).ok()?.into_iter().find_map(|touched| match touched {
             Resource::Facility(facility) | Resource::Place(facility) => Some(facility),
@@ -156,7 +156,7 @@ impl Resolver<'_> {
 
     /// Returns the resources of a visit and of the following visits of its series.
     fn series(&self, id: CommitmentId) -> Result<Vec<Resource>, Rejection> {
-        let following = self.0.this_and_following(id).into_iter().skip(1);
+        let following = self.0.this_and_later_visits(id).into_iter().skip(1);
         std::iter::once(id).chain(following).map(|visit| self.booking(visit)).collect()
     }
 
@@ -204,17 +204,17 @@ impl Resolver<'_> {
     }
 
     fn booking(&self, id: CommitmentId) -> Result<Resource, Rejection> {
-        let record = self.0.commitment(id).ok_or_else(|| self.0.missing_commitment(id))?;
+        let record = self.0.commitment(id).ok_or_else(|| self.0.missing_commitment_error(id))?;
         Ok(Resource::CareParties(CareParties::booking(self.0, record)))
     }
 
     fn visit(&self, id: CommitmentId) -> Result<Resource, Rejection> {
-        let record = self.0.commitment(id).ok_or_else(|| self.0.missing_commitment(id))?;
+        let record = self.0.commitment(id).ok_or_else(|| self.0.missing_commitment_error(id))?;
         self.place(record.place).map(Resource::Facility)
     }
 
     fn referral(&self, id: ReferralId) -> Result<Resource, Rejection> {
-        let record = self.0.referral(id).ok_or_else(|| self.0.missing_referral(id))?;
+        let record = self.0.referral(id).ok_or_else(|| self.0.missing_referral_error(id))?;
         Ok(Resource::CareParties(CareParties::referral(self.0, record)))
     }
 
@@ -274,7 +274,7 @@ impl Resolver<'_> {
     /// Returns the resource for answering an offer: the facility that received the offer, because
     /// only that facility may answer it.
     fn offer(&self, id: ReferralId, number: u32) -> Result<Resource, Rejection> {
-        let record = self.0.referral(id).ok_or_else(|| self.0.missing_referral(id))?;
+        let record = self.0.referral(id).ok_or_else(|| self.0.missing_referral_error(id))?;
         self.service(record.offer(number).ok_or(Rejection::UnknownOffer)?.service)
     }
 }

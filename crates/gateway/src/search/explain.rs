@@ -1,12 +1,12 @@
 //! Recomputes a routing decision's costs from its recorded inputs.
 
-use crate::search::cost;
+use crate::search::cost_message;
 use ledger::View;
 use ledger::model::Decision;
 use wire::v1;
 
 /// Adds the recomputed costs and the check result to a decision's message.
-pub(crate) fn check(view: &View, decision: &Decision, message: &mut v1::Decision) {
+pub(crate) fn add_recomputed_costs(view: &View, decision: &Decision, message: &mut v1::Decision) {
     let Some(rows) = router::recompute(view, decision) else {
         message.check = v1::DecisionCheck::PolicyUnknown.into();
         return;
@@ -15,6 +15,6 @@ pub(crate) fn check(view: &View, decision: &Decision, message: &mut v1::Decision
     let check = if is_valid { v1::DecisionCheck::Holds } else { v1::DecisionCheck::Broken };
     message.check = check.into();
     for (row, recomputed) in message.rows.iter_mut().zip(&rows) {
-        row.cost = Some(cost(&recomputed.cost));
+        row.cost = Some(cost_message(&recomputed.cost));
     }
 }

@@ -15,7 +15,7 @@ use ledger::model::{
     Booker, Moment, NeedKind, Place, Purpose, QueuePriority, Role, ServiceKind, Triage,
 };
 use ledger::{HoldTarget, Requester, View};
-use router::limits::{CANDIDATES_MAX, INSTITUTIONS_MAX, SAME_DAY_MAX};
+use router::limits::{CANDIDATES_MAX, INSTITUTIONS_MAX, SAME_DAY_VISITS_MAX};
 use router::{Candidate, Cost, Exclusion, Query, Ranking, TimePreference};
 use std::sync::Arc;
 use v1::CandidateView;
@@ -31,23 +31,23 @@ impl GatewayState {
         view: &Arc<View>,
         mut input: v1::SearchPlacesRequest,
     ) -> Result<v1::SearchPlacesResponse, ApiError> {
-        let author = call.caller.author(input.author.as_ref())?;
-        if let Some(authenticated) = call.caller.authenticated() {
+        let author = call.caller.parse_author_header(input.author.as_ref())?;
+        if let Some(authenticated) = call.caller.authenticated_author() {
             input.author = author.map(request::author_message);
             input.person = call.caller.patient(input.person);
-            let person = request::person("person", &input.person)?;
+            let person = request::parse_person_id("person", &input.person)?;
             if authenticated.role != Role::Citizen {
-                let institution = call.caller.on_behalf_of(view, None)?;
+                let institution = call.caller.acting_institution(view, None)?;
                 self.record_disclosure_async(call, person, institution, Purpose::Availability);
             }
         }
-        if let Some(person) = request::person("person", &input.person)? {
+        if let Some(person) = request::parse_person_id("person", &input.person)? {
             self.check_ownership(call, view, &Resource::Patient(person))?;
         }
         if input.triage != 0 {
             self.check_ownership(call, view, &Resource::Triage)?;
         }
-        self.search(view, &input, slots::booker(view, call, author)).await
+        self.search(view, &input, slots::booker_for_caller(view, call, author)).await
     }
 
     /// Returns the places for a need, lowest cost first.
@@ -58,7 +58,7 @@ impl GatewayState {
         booker: Booker,
     ) -> Result<v1::SearchPlacesResponse, ApiError> {
         let now = self.now(view);
-        let query = Query { booker, availability_only: true, ..query(view, input, now)? };
+        let query = Query { booker, availability_only: true, ..build_query(view, input, now)? };
         let detail = parse_candidate_view(input.view)?;
         check_person_exists(view, &query.requester, now)?;
         let index = self.service_index.get(view).await;
@@ -69,18 +69,18 @@ impl GatewayState {
         if detail == CandidateView::Basic {
             return Ok(response(view, &ranking, |matched| basic_candidate(view, matched)));
         }
-        let remedies = router::remedies(&index, view, &query, now, &ranking);
-        let full_candidate = |matched: &Candidate| candidate(view, matched, now);
+        let remedies = router::find_alternatives(&index, view, &query, now, &ranking);
+        let full_candidate = |matched: &Candidate| detailed_candidate(view, matched, now);
         let with_days = |matched: &Candidate| {
             let mut with_others = ranking.candidates.iter().zip(&ranking.extra_visits);
             if let Some((_, others)) = with_others.find(|(item, _)| item.place == matched.place) {
                 let same_day = others.iter().map(full_candidate).collect();
                 return v1::Candidate { same_day, free: 1, ..full_candidate(matched) };
             }
-            let mut days = days(view, input, &query, matched, now);
+            let mut days = candidate_free_days(view, input, &query, matched, now);
             // For an appointment, `free` is the number of free slots on the first available day.
             // For a bed, it is the candidate's own count.
-            let free = days.first().map_or(matched.free, |first| first.free);
+            let free = days.first().map_or(matched.free_places, |first| first.free);
             days.truncate(usize::try_from(input.days).unwrap_or_default());
             v1::Candidate { days, free, ..full_candidate(matched) }
         };
@@ -104,7 +104,7 @@ impl GatewayState {
 
 /// Returns the next days with free slots at a candidate's service: as many as requested, and at
 /// least one.
-fn days(
+fn candidate_free_days(
     view: &View,
     input: &v1::SearchPlacesRequest,
     query: &Query,
@@ -112,7 +112,7 @@ fn days(
     now: Moment,
 ) -> Vec<v1::FreeDay> {
     let NeedKind::Slot { earliest, latest, .. } = query.need.kind else { return Vec::new() };
-    let hours = slots::hours(input.hours.as_ref()).ok().flatten().unwrap_or(Hours::ALL);
+    let hours = slots::parse_hours(input.hours.as_ref()).ok().flatten().unwrap_or(Hours::ALL);
     let limit = usize::try_from(input.days).unwrap_or_default().max(1);
     let window = [earliest.max(now), latest];
     slots::free_days(view, matched.service, &hours, window, limit, (query.booker, now)).0
@@ -127,13 +127,17 @@ fn check_person_exists(view: &View, requester: &Requester, now: Moment) -> Resul
     };
     let (purpose, starts_at, valid_beyond) = (Purpose::Booking, now, now);
     let at = HoldTarget { institution, purpose, starts_at, valid_beyond, now };
-    match view.may_hold(requester, &at) {
+    match view.basis_for_hold(requester, &at) {
         Err(rejection) if rejection.denial().is_none() => Err(rejection.into()),
         _ => Ok(()),
     }
 }
 
-fn query(view: &View, input: &v1::SearchPlacesRequest, now: Moment) -> Result<Query, ApiError> {
+fn build_query(
+    view: &View,
+    input: &v1::SearchPlacesRequest,
+    now: Moment,
+) -> Result<Query, ApiError> {
     let missing = || FieldError::new("need", Problem::Missing);
     let need_input = input.need.as_ref().ok_or_else(missing)?;
     let limit = match usize::try_from(input.limit) {
@@ -141,21 +145,23 @@ fn query(view: &View, input: &v1::SearchPlacesRequest, now: Moment) -> Result<Qu
         Ok(limit) if limit <= CANDIDATES_MAX => limit,
         _ => {
             let (actual, max) = (i64::from(input.limit), CANDIDATES_MAX as i64);
-            return Err(FieldError::new("limit", Problem::Range { actual, min: 0, max }).into());
+            return Err(
+                FieldError::new("limit", Problem::OutOfRange { actual, min: 0, max }).into()
+            );
         }
     };
     if input.days > FREE_DAYS_MAX {
         let problem =
-            Problem::Range { actual: input.days.into(), min: 0, max: FREE_DAYS_MAX.into() };
+            Problem::OutOfRange { actual: input.days.into(), min: 0, max: FREE_DAYS_MAX.into() };
         return Err(FieldError::new("days", problem).into());
     }
-    let extra_visits = same_day(input, need_input)?;
+    let extra_visits = same_day_services(input, need_input)?;
     let by_day = (!extra_visits.is_empty()).then_some(Hours::ALL);
-    let suits = slots::hours(input.hours.as_ref())?.or(by_day).map(HoursFilter::new);
+    let suits = slots::parse_hours(input.hours.as_ref())?.or(by_day).map(HoursFilter::new);
     let read = || {
         let count = need_input.institutions.len();
         if count > INSTITUTIONS_MAX {
-            let problem = Problem::Count { actual: count, max: INSTITUTIONS_MAX };
+            let problem = Problem::TooManyItems { actual: count, max: INSTITUTIONS_MAX };
             return Err(FieldError::new("institutions", problem));
         }
         let institutions = need_input.institutions.iter();
@@ -165,7 +171,7 @@ fn query(view: &View, input: &v1::SearchPlacesRequest, now: Moment) -> Result<Qu
     let (need, institutions) = read().map_err(|error: FieldError| error.within("need"))?;
     let author = request::author(input.author.as_ref())?;
     let known_at = Some(&input.known_at).filter(|name| !name.is_empty());
-    let person = request::person("person", &input.person)?;
+    let person = request::parse_person_id("person", &input.person)?;
     // Only an identified author may declare an emergency.
     let triage = request::triage("triage", input.triage)?.filter(|_| author.is_some());
     // Give the search a queue priority, unless the caller is a facility or an operator. A search
@@ -179,20 +185,22 @@ fn query(view: &View, input: &v1::SearchPlacesRequest, now: Moment) -> Result<Qu
         extra_visits,
         radius_metres: need_input.radius_metres,
         institutions,
-        known_at: known_at.map(|name| names::facility(view, "known_at", name)).transpose()?,
+        known_at_facility: known_at
+            .map(|name| names::facility(view, "known_at", name))
+            .transpose()?,
         ..Query::new(need, limit)
     })
 }
 
 /// Returns the additional appointments requested for the same day.
-fn same_day(
+fn same_day_services(
     input: &v1::SearchPlacesRequest,
     need: &v1::Need,
 ) -> Result<Vec<ServiceKind>, FieldError> {
     let (actual, invalid) = (input.same_day.len(), |problem| FieldError::new("same_day", problem));
     let in_person = matches!(need.kind, Some(v1::need::Kind::Outpatient(_)));
-    if actual > SAME_DAY_MAX {
-        return Err(invalid(Problem::Count { actual, max: SAME_DAY_MAX }));
+    if actual > SAME_DAY_VISITS_MAX {
+        return Err(invalid(Problem::TooManyItems { actual, max: SAME_DAY_VISITS_MAX }));
     } else if actual > 0 && (!in_person || input.view() == CandidateView::Basic) {
         let texts = t!("api-applies-only-person").into();
         return Err(invalid(Problem::Inconsistent(texts)));
@@ -217,7 +225,7 @@ fn response(
     v1::SearchPlacesResponse {
         candidates: ranking.candidates.iter().map(to_message).collect(),
         exclusions: exclusions
-            .map(|(reason, count)| v1::Exclusion { reason: exclusion(reason).into(), count })
+            .map(|(reason, count)| v1::Exclusion { reason: exclusion_reason(reason).into(), count })
             .collect(),
         revision: view.revision().0,
         remedies: None,
@@ -232,7 +240,7 @@ fn basic_candidate(view: &View, matched: &Candidate) -> v1::Candidate {
         place_number: place::number(matched.place),
         facility: names::facility_name(view, matched.facility),
         distance_metres: matched.distance_metres,
-        free: matched.free,
+        free: matched.free_places,
         start_time: start.and_then(time::timestamp),
         cost: Some(v1::Cost { total_seconds: matched.cost.total(), ..v1::Cost::default() }),
         basis: matched.basis.map_or(0, |basis| basis as i32),
@@ -240,7 +248,7 @@ fn basic_candidate(view: &View, matched: &Candidate) -> v1::Candidate {
     }
 }
 
-fn candidate(view: &View, matched: &Candidate, now: Moment) -> v1::Candidate {
+fn detailed_candidate(view: &View, matched: &Candidate, now: Moment) -> v1::Candidate {
     let profile = view.facility(matched.facility).map(|facility| &facility.profile);
     let service_record = view.service(matched.service);
     let ward = service_record.and_then(|service_record| service_record.ward.as_ref());
@@ -259,14 +267,14 @@ fn candidate(view: &View, matched: &Candidate, now: Moment) -> v1::Candidate {
         service: names::service_name(view, matched.service),
         kind: service_record.map(|matched| service::kind_message(matched.profile.kind)),
         distance_metres: matched.distance_metres,
-        free: matched.free,
+        free: matched.free_places,
         heard_time: matched.last_report.and_then(time::timestamp),
         freshness: ward.map_or(0, |ward| capacity::freshness(ward, now).into()),
         start_time: slot.and_then(|(shape, index)| time::timestamp(shape.slot_start(index))),
         end_time: slot.and_then(|(shape, index)| time::timestamp(shape.slot_end(index))),
         time_zone: text(profile.map(|profile| &*profile.zone)),
         position: profile.map(|profile| place::position_message(profile.position)),
-        cost: Some(cost(&matched.cost)),
+        cost: Some(cost_message(&matched.cost)),
         quota: wire::convert::agenda::quota(view, matched.place),
         basis: matched.basis.map_or(0, |basis| basis as i32),
         ..v1::Candidate::default()
@@ -274,21 +282,21 @@ fn candidate(view: &View, matched: &Candidate, now: Moment) -> v1::Candidate {
 }
 
 /// Converts a candidate's cost breakdown to its message.
-pub(crate) fn cost(cost: &Cost) -> v1::Cost {
+pub(crate) fn cost_message(cost: &Cost) -> v1::Cost {
     v1::Cost {
         total_seconds: cost.total(),
         way_seconds: cost.travel,
         wait_seconds: cost.wait,
         load_seconds: cost.load,
-        age_seconds: cost.age,
+        age_seconds: cost.report_age,
         broken_seconds: cost.unreliability,
-        divergence_seconds: cost.divergence,
+        divergence_seconds: cost.bed_discrepancies,
         crossing_seconds: cost.crossing,
-        newcomer_seconds: cost.newcomer,
+        newcomer_seconds: cost.new_to_facility,
     }
 }
 
-const fn exclusion(reason: Exclusion) -> v1::ExclusionReason {
+const fn exclusion_reason(reason: Exclusion) -> v1::ExclusionReason {
     match reason {
         Exclusion::Closed => v1::ExclusionReason::Closed,
         Exclusion::OtherInstitution => v1::ExclusionReason::OtherInstitution,

@@ -16,13 +16,13 @@ use wire::{FieldError, Problem, names, time, v1};
 /// If it is not in this binary's time zone data.
 pub(crate) fn zone_of(view: &View, service: &Service) -> Result<Zone, FieldError> {
     let zone = view.facility(service.facility).and_then(|at| Zone::parse(&at.profile.zone).ok());
-    zone.ok_or_else(|| FieldError::new("facility.time_zone", Problem::Zone))
+    zone.ok_or_else(|| FieldError::new("facility.time_zone", Problem::InvalidTimeZone))
 }
 
 /// Returns the `Booker` for a caller acting as `author`. It is used to check whether the caller may
 /// book slots that a quota reserves for certain bookers.
-pub(crate) fn booker(view: &View, call: &CallContext, author: Option<Author>) -> Booker {
-    view.booker(author, call.caller.facility.and_then(|code| view.resolve(&code)))
+pub(crate) fn booker_for_caller(view: &View, call: &CallContext, author: Option<Author>) -> Booker {
+    view.booker(author, call.caller.facility.and_then(|code| view.resolve_clues(&code)))
 }
 
 /// Returns the time from which to list a service's slots for `booker`. This is `now`, except that
@@ -43,7 +43,7 @@ pub(crate) fn bookable_from(view: &View, id: ServiceId, booker: Booker, now: Mom
 ///
 /// # Errors
 /// If a weekday is invalid, or the time range is empty or out of bounds.
-pub(crate) fn hours(input: Option<&v1::Hours>) -> Result<Option<Hours>, FieldError> {
+pub(crate) fn parse_hours(input: Option<&v1::Hours>) -> Result<Option<Hours>, FieldError> {
     let Some(input) = input else { return Ok(None) };
     let read = || {
         let mut days = Weekdays::NONE;
@@ -65,7 +65,7 @@ pub(crate) fn hours(input: Option<&v1::Hours>) -> Result<Option<Hours>, FieldErr
 }
 
 fn check_range(field: &str, input: u32, min: u32, max: u32) -> Result<u16, FieldError> {
-    let problem = Problem::Range { actual: input.into(), min: min.into(), max: max.into() };
+    let problem = Problem::OutOfRange { actual: input.into(), min: min.into(), max: max.into() };
     let fits = (min..=max).contains(&input).then_some(input);
     let minute = fits.and_then(|minute| u16::try_from(minute).ok());
     minute.ok_or_else(|| FieldError::new(field, problem))
@@ -78,14 +78,14 @@ type CacheEntry = (String, [Moment; 2], Arc<[(Moment, Moment)]>);
 /// intervals for each time zone that a search encounters.
 #[derive(Debug)]
 pub(crate) struct HoursFilter {
-    hours: Hours,
+    parse_hours: Hours,
     cache: Mutex<Vec<CacheEntry>>,
 }
 
 impl HoursFilter {
     /// Creates a filter for these hours.
-    pub const fn new(hours: Hours) -> Self {
-        Self { hours, cache: Mutex::new(Vec::new()) }
+    pub const fn new(parse_hours: Hours) -> Self {
+        Self { parse_hours, cache: Mutex::new(Vec::new()) }
     }
 }
 
@@ -97,7 +97,8 @@ impl TimePreference for HoursFilter {
         {
             return Arc::clone(result);
         }
-        let result = Zone::parse(zone).map(|zone| self.hours.intervals(zone, earliest, latest));
+        let result =
+            Zone::parse(zone).map(|zone| self.parse_hours.intervals(zone, earliest, latest));
         let result: Arc<[_]> =
             result.into_iter().flatten().map(|entry| (entry.from, entry.until)).collect();
         cache.push((zone.to_owned(), window, Arc::clone(&result)));
@@ -128,22 +129,22 @@ pub(crate) fn blocked_times(
     let mut spans = Vec::new();
     for agenda in service.agendas.iter().filter_map(|id| view.agenda(*id)) {
         let blocked = agenda.blocked.iter().filter(|index| !agenda.is_dropped(**index));
-        for slot in blocked.chain(agenda.closed()).map(|index| agenda.shape.opening(*index)) {
+        for slot in blocked.chain(agenda.closed()).map(|index| agenda.shape.planned_slot(*index)) {
             let next = slot.start.plus_seconds(agenda.shape.step_seconds.into());
             spans.extend((slot.end > now).then_some((slot.start, slot.end, next)));
         }
     }
     spans.sort_unstable();
     spans.dedup_by(|later, span| {
-        let joins = later.0 <= span.2 && zone.local(later.0).date == zone.local(span.0).date;
+        let joins = later.0 <= span.2 && zone.to_local(later.0).date == zone.to_local(span.0).date;
         if joins {
             (span.1, span.2) = (span.1.max(later.1), span.2.max(later.2));
         }
         joins
     });
-    let minute = |moment| zone.local(moment).time.second_of_day() / 60;
+    let minute = |moment| zone.to_local(moment).time.second_of_day() / 60;
     let times = spans.into_iter().take(PAGE_SIZE_MAX).map(|(start, end, _)| {
-        let date = zone.local(start).date.to_string();
+        let date = zone.to_local(start).date.to_string();
         v1::ScheduleException {
             first_date: date.clone(),
             last_date: date,
@@ -184,7 +185,7 @@ pub(crate) fn free_days(
         for (id, agenda) in &agendas {
             scanned += agenda.shape.count_between(stretch.from, stretch.until);
             for (index, start, _) in agenda.available_slots(stretch.from, stretch.until) {
-                let places @ 1.. = agenda.remaining_for(index, booker, now) else { continue };
+                let places @ 1.. = agenda.places_left_for(index, booker, now) else { continue };
                 free += u32::from(places);
                 let slot = (start, SlotId { agenda: *id, index });
                 first = Some(first.map_or(slot, |first| first.min(slot)));
@@ -209,9 +210,9 @@ mod tests {
     fn invalid_hours_are_rejected_by_field_name() {
         let input = |weekdays: &[i32], from_minute, until_minute| {
             let weekdays = weekdays.to_vec();
-            hours(Some(&v1::Hours { weekdays, from_minute, until_minute }))
+            parse_hours(Some(&v1::Hours { weekdays, from_minute, until_minute }))
         };
-        assert_eq!(hours(None), Ok(None));
+        assert_eq!(parse_hours(None), Ok(None));
         assert_eq!(input(&[], 0, 0), Ok(Some(Hours::ALL)));
         let days = Weekdays::NONE.with(Weekday::Thursday).with(Weekday::Sunday);
         let evening = Hours { days, from_minute: 18 * 60, until_minute: DAY_MINUTES };

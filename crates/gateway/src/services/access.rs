@@ -46,7 +46,7 @@ impl AccessService for Access {
     ) -> Result<Response<v1::ChangeResponse>, Status> {
         let (call, input) = self.0.begin(request)?;
         let result = async {
-            let own_value = call.caller.author(input.author.as_ref())?;
+            let own_value = call.caller.parse_author_header(input.author.as_ref())?;
             let target = request::author(input.whose.as_ref())?.or(own_value);
             let author = target.ok_or_else(|| FieldError::new("whose", Problem::Missing))?;
             let operation = |_: &View, _: &_| Ok(Operation::EndLogins(EndLogins { author }));
@@ -66,19 +66,20 @@ fn caller(gateway: &GatewayState, call: &CallContext) -> v1::GetCallerResponse {
     };
     let credentials = context.authentication.caller();
     let moment = |seconds| time::timestamp(Moment::from_seconds(seconds));
-    let institution = gateway.replica.look_up(|view| context.own_institution(view));
+    let institution = gateway.replica.with_latest_view(|view| context.own_institution(view));
     let own_value = credentials
         .filter(|credentials| credentials.verified)
         .and_then(|credentials| credentials.person);
-    let represents = own_value
-        .map(|own_value| gateway.replica.look_up(|v| v.represented(own_value, gateway.now(v))));
+    let represents = own_value.map(|own_value| {
+        gateway.replica.with_latest_view(|v| v.people_represented_by(own_value, gateway.now(v)))
+    });
     v1::GetCallerResponse {
-        author: context.author.map(request::author_message),
+        author: context.parse_author_header.map(request::author_message),
         facility: context
             .facility
             .map_or_else(String::new, |own_value| format!("facilities/{own_value}")),
         institution_code: institution.map_or_else(String::new, |code| code.to_string()),
-        person: request::person_bytes(context.person),
+        person: request::person_bytes(context.parse_person_header),
         represents: represents
             .iter()
             .flatten()

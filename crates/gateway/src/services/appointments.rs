@@ -69,11 +69,13 @@ pub(super) async fn join(
 ) -> Result<v1::ChangeResponse, ApiError> {
     let person = required_patient(call, &input.person)?;
     let operation = |view: &View, input: &v1::JoinWaitingListRequest| {
-        let (service, zone) = clinic(view, &input.service)?;
+        let (service, zone) = resolve_clinic(view, &input.service)?;
         let moment = |field, date: &str, minute, default| match date {
             "" => Ok(default),
-            date => calendar::schedule::at(zone, time::day(field, date)?, minute)
-                .map_err(|_| FieldError::new(field, Problem::Date)),
+            date => {
+                calendar::schedule::moment_at_minute(zone, time::parse_day(field, date)?, minute)
+                    .map_err(|_| FieldError::new(field, Problem::InvalidDate))
+            }
         };
         let earliest = moment("first_date", &input.first_date, 0, Moment::ZERO)?;
         let latest = moment("last_date", &input.last_date, DAY_MINUTES, Moment::MAX)?;
@@ -103,10 +105,10 @@ pub(super) async fn waiting_list(
     input: &v1::GetWaitingListRequest,
 ) -> Result<v1::GetWaitingListResponse, ApiError> {
     let view = gateway.read(call, input.consistency.as_ref()).await?;
-    let (id, zone) = clinic(&view, &input.service)?;
+    let (id, zone) = resolve_clinic(&view, &input.service)?;
     let service = view.service(id).ok_or(Rejection::UnknownService)?;
     let mut entries: Vec<_> = (1..).zip(service.waiting_entries()).collect();
-    if let Some(person) = patient(call, &input.person)? {
+    if let Some(person) = patient_or_caller(call, &input.person)? {
         gateway.check_ownership(call, &view, &resources::waiting_entry(&view, id, person)?)?;
         let own_entry = view.waiting_entry(service, person);
         entries.retain(|(_, entry)| Some(*entry) == own_entry);
@@ -114,7 +116,7 @@ pub(super) async fn waiting_list(
         gateway.check_ownership(call, &view, &Resource::Facility(service.facility))?;
     }
     gateway.record_listed_people(call, entries.iter().map(|(_, entry)| entry.person));
-    let (now, date) = (gateway.now(&view), |moment| zone.local(moment).date.to_string());
+    let (now, date) = (gateway.now(&view), |moment| zone.to_local(moment).date.to_string());
     let offer = |hold| Some(commitment::message(&view, hold, view.commitment(hold)?));
     let to_message = |(position, entry): (u32, &WaitingEntry)| v1::Waiter {
         position,
@@ -132,20 +134,20 @@ pub(super) async fn waiting_list(
     Ok(v1::GetWaitingListResponse { waiters: waiting, revision: view.revision().0 })
 }
 
-fn clinic(view: &View, name: &str) -> Result<(ServiceId, Zone), InputError> {
+fn resolve_clinic(view: &View, name: &str) -> Result<(ServiceId, Zone), InputError> {
     let id = names::service(view, "service", name)?;
     let unknown = || InputError::unknown("service", name, Rejection::UnknownService);
     Ok((id, zone_of(view, view.service(id).ok_or_else(unknown)?)?))
 }
 
 /// Returns the specified patient, or else the calling citizen.
-pub(super) fn patient(
+pub(super) fn patient_or_caller(
     call: &CallContext,
     specified: &Bytes,
 ) -> Result<Option<PersonId>, FieldError> {
-    request::person("person", &call.caller.patient(specified.clone()))
+    request::parse_person_id("person", &call.caller.patient(specified.clone()))
 }
 
 fn required_patient(call: &CallContext, specified: &Bytes) -> Result<PersonId, FieldError> {
-    patient(call, specified)?.ok_or_else(|| FieldError::new("person", Problem::Missing))
+    patient_or_caller(call, specified)?.ok_or_else(|| FieldError::new("person", Problem::Missing))
 }

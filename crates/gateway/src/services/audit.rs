@@ -7,12 +7,12 @@ use crate::errors::ApiError;
 use crate::pagination;
 use crate::state::GatewayState;
 use crate::streams::audit::{self as streams, Events, Export};
-use crate::tree_head::{TreeResult, ahead, head_at};
+use crate::tree_head::{TreeResult, head_at, revision_not_reached};
 use ::audit::SignedHead;
 use i18n::t;
 use ledger::model::{ExportKind, Moment, Revision, Role, Text};
 use ledger::operations::RecordExport;
-use replica::history::{HistoryError, PAGE_ENTRIES_MAX, Trail, Tree, TreeHead};
+use replica::history::{AuditTrailKey, HistoryError, PAGE_ENTRIES_MAX, Tree, TreeHead};
 use std::sync::Arc;
 use tonic::{Request, Response, Status};
 use v1::audit_service_server::AuditService;
@@ -42,7 +42,7 @@ impl AuditService for Audit {
         call.respond(result.and_then(|tree_head| {
             let head = self.0.sign(tree_head?)?;
             let revision = head.head.revision;
-            Ok(v1::GetHeadResponse { head: Some(message(&head)), revision })
+            Ok(v1::GetHeadResponse { head: Some(signed_head_message(&head)), revision })
         }))
     }
 
@@ -52,7 +52,7 @@ impl AuditService for Audit {
     ) -> Result<Response<v1::ProveResponse>, Status> {
         let (call, input) = self.0.begin(request)?;
         let result = self.0.read_tree(move |tree| prove(tree, &input)).await;
-        call.respond(result.and_then(|proof| proof?.message(&self.0)))
+        call.respond(result.and_then(|proof| proof?.into_signed_response(&self.0)))
     }
 
     async fn export(
@@ -68,7 +68,7 @@ impl AuditService for Audit {
         request: Request<v1::TailEventsRequest>,
     ) -> Result<Response<Events>, Status> {
         let (call, input) = self.0.begin(request)?;
-        call.respond(streams::events(&self.0, &call, &input).await)
+        call.respond(streams::open_event_stream(&self.0, &call, &input).await)
     }
 }
 
@@ -79,14 +79,18 @@ async fn search(
 ) -> Result<v1::SearchEventsResponse, ApiError> {
     let view = gateway.replica.view();
     let trail = match &input.of {
-        Some(Of::Facility(name)) => Trail::Facility(names::facility(&view, "facility", name)?),
+        Some(Of::Facility(name)) => {
+            AuditTrailKey::Facility(names::facility(&view, "facility", name)?)
+        }
         Some(Of::Staff(author)) => {
             let staff = request::author(Some(author))?
                 .filter(|staff_author| staff_author.role != Role::Citizen);
             let texts = t!("api-citizen-search-person").into();
-            Trail::Author(staff.ok_or(FieldError::new("staff", Problem::Inconsistent(texts)))?)
+            AuditTrailKey::Author(
+                staff.ok_or(FieldError::new("staff", Problem::Inconsistent(texts)))?,
+            )
         }
-        Some(Of::Withdrawals(true)) => Trail::Withdrawals,
+        Some(Of::Withdrawals(true)) => AuditTrailKey::Withdrawals,
         _ => return Err(FieldError::new("of", Problem::Missing).into()),
     };
     let limit = pagination::page_size(input.page_size, PAGE_ENTRIES_MAX)?;
@@ -97,7 +101,7 @@ async fn search(
     gateway.record_export(call, input.author.as_ref(), export).await?;
     history::wait_for_index(gateway, view.revision()).await;
     let replica = gateway.replica.clone();
-    let read = move || replica.trail(trail, last, after.as_ref(), limit);
+    let read = move || replica.audit_trail_events(trail, last, after.as_ref(), limit);
     let page = tokio::task::spawn_blocking(read).await.map_err(|_| ErrorReason::Stopping)??;
     let view = gateway.replica.view();
     let next = page.next.map(|token| audit::to_hex(&token.to_bytes()));
@@ -105,7 +109,7 @@ async fn search(
         events: page.events.iter().map(|record| event::message(&view, record)).collect(),
         next_page_token: next.unwrap_or_default(),
         revision: page.revision.0,
-        first_revision: page.first.0,
+        first_revision: page.first_retained.0,
     })
 }
 
@@ -114,12 +118,12 @@ async fn who_saw(
     call: &CallContext,
     input: &v1::WhoSawRequest,
 ) -> Result<v1::WhoSawResponse, ApiError> {
-    let person = request::person("person", &input.person)?
+    let person = request::parse_person_id("person", &input.person)?
         .ok_or_else(|| FieldError::new("person", Problem::Missing))?;
     let limit = pagination::page_size(input.page_size, PAGE_ENTRIES_MAX)?;
     let after = history::parse_page_token(&input.page_token)?;
     let (author, institution_code) = (input.author.as_ref(), &input.institution_code);
-    let request_revision = gateway.replica.look_up(|view| view.revision());
+    let request_revision = gateway.replica.with_latest_view(|view| view.revision());
     gateway.record_history_read(call, person, Reader { author, institution_code }).await?;
     history::wait_for_index(gateway, request_revision).await;
     let (replica, person_ids) = (gateway.replica.clone(), gateway.replica.view().ids_of(person));
@@ -132,7 +136,7 @@ async fn who_saw(
         events: page.events.iter().map(|record| event::message(&view, record)).collect(),
         next_page_token: next.unwrap_or_default(),
         revision: page.revision.0,
-        first_revision: page.first.0,
+        first_revision: page.first_retained.0,
     })
 }
 
@@ -150,15 +154,15 @@ fn prove(
 ) -> Result<TreeResult<UnsignedProof>, HistoryError> {
     let revision = Revision(input.revision.max(1));
     let (Some(leaf), Some(head)) = (tree.leaf_of(revision)?, tree.head_at(tree.size())?) else {
-        return ahead(tree).map(Err);
+        return revision_not_reached(tree).map(Err);
     };
-    let inclusion = tree.inclusion(leaf.number, head.batches)?.map(|proof| proof.path);
+    let inclusion = tree.inclusion_proof(leaf.number, head.batches)?.map(|proof| proof.path);
     let consistency_proof = match input.since_revision {
         None => None,
         Some(revision) => match head_at(tree, Some(revision))? {
             Err(error) => return Ok(Err(error)),
             Ok(since) => {
-                let proof = tree.consistency(since.batches, head.batches)?;
+                let proof = tree.consistency_proof(since.batches, head.batches)?;
                 Some((since, proof.map(|proof| proof.path).unwrap_or_default()))
             }
         },
@@ -172,12 +176,14 @@ fn prove(
 }
 
 impl UnsignedProof {
-    fn message(self, gateway: &GatewayState) -> Result<v1::ProveResponse, ApiError> {
+    fn into_signed_response(self, gateway: &GatewayState) -> Result<v1::ProveResponse, ApiError> {
         let bytes =
             |hashes: Vec<::audit::Hash>| hashes.iter().map(|hash| hash.to_vec().into()).collect();
         let (since, consistency) = match self.consistency_proof {
             None => (None, Vec::new()),
-            Some((tree_head, path)) => (Some(message(&gateway.sign(tree_head)?)), bytes(path)),
+            Some((tree_head, path)) => {
+                (Some(signed_head_message(&gateway.sign(tree_head)?)), bytes(path))
+            }
         };
         Ok(v1::ProveResponse {
             first: self.leaf.first.0,
@@ -185,7 +191,7 @@ impl UnsignedProof {
             chain: self.leaf.head.to_vec().into(),
             leaf: self.leaf.number,
             inclusion: bytes(self.inclusion),
-            head: Some(message(&gateway.sign(self.head)?)),
+            head: Some(signed_head_message(&gateway.sign(self.head)?)),
             since,
             consistency,
             revision: self.head.revision.0,
@@ -193,7 +199,7 @@ impl UnsignedProof {
     }
 }
 
-fn message(signed: &SignedHead) -> v1::SignedHead {
+fn signed_head_message(signed: &SignedHead) -> v1::SignedHead {
     let head = &signed.head;
     v1::SignedHead {
         cluster: head.cluster.clone(),

@@ -2,7 +2,7 @@
 //! them.
 
 use super::booking::stranded;
-use super::catalogue::{next_page, read_institution};
+use super::catalogue::{encode_page_token, read_institution};
 use super::counts;
 use super::schedules;
 use crate::admission::CallContext;
@@ -77,7 +77,7 @@ impl CapacityService for Capacity {
         let published = async {
             let operation = |view: &View, input: &v1::PublishAgendaRequest| {
                 let service = names::service(view, "service", &input.service)?;
-                let shape = agenda::shape("shape", input.shape.as_ref())?;
+                let shape = agenda::parse_shape("shape", input.shape.as_ref())?;
                 Ok(Operation::PublishAgenda(PublishAgenda { service, shape }))
             };
             let changed = self.0.change(&call, &input, operation).await?;
@@ -119,13 +119,13 @@ async fn list_capacities(
     let institution = read_institution(&input.institution_code)?;
     let (size, consistency) =
         (pagination::page_size(input.page_size, PAGE_SIZE_MAX)?, input.consistency);
-    let filter = pagination::filter(&v1::ListCapacitiesRequest {
+    let filter = pagination::filter_fingerprint(&v1::ListCapacitiesRequest {
         parent: input.parent.clone(),
         institution_code: input.institution_code.clone(),
         state: input.state.clone(),
         ..Default::default()
     });
-    let page = gateway.page::<u64>(call, &input.page_token, filter, consistency);
+    let page = gateway.page_view_and_start::<u64>(call, &input.page_token, filter, consistency);
     let (view, from) = page.await?;
     let only = match input.parent.as_str() {
         "facilities/-" => None,
@@ -149,7 +149,7 @@ async fn list_capacities(
             capacities.extend(capacity::message(&view, id, service, now));
         }
     }
-    let next_page_token = next_page(&view, next.map(|id| u64::from(id.0)), filter);
+    let next_page_token = encode_page_token(&view, next.map(|id| u64::from(id.0)), filter);
     Ok(v1::ListCapacitiesResponse { capacities, next_page_token, revision: view.revision().0 })
 }
 
@@ -171,9 +171,9 @@ async fn list_slots(
             ..input
         },
     );
-    let filter = pagination::filter(&input);
-    let page = gateway.page::<[u64; 2]>(call, &token, filter, consistency);
-    let (view, from) = page.await?;
+    let filter = pagination::filter_fingerprint(&input);
+    let page = gateway.page_view_and_start::<[u64; 2]>(call, &token, filter, consistency);
+    let (view, start_key) = page.await?;
     let service = match names::place(&view, "parent", &input.parent)? {
         Place::Bed(service) => Some(service),
         slot @ Place::Slot(_) => view.service_of(slot).map(|(service, _)| service),
@@ -182,36 +182,39 @@ async fn list_slots(
     let service = service.ok_or_else(unknown)?;
     let earliest = input.earliest_time.as_ref();
     let earliest = earliest.map(|from| time::moment("earliest_time", from)).transpose()?;
-    let (booker, now) = (slots::booker(&view, call, call.caller.author), gateway.now(&view));
+    let (booker, now) = (
+        slots::booker_for_caller(&view, call, call.caller.parse_author_header),
+        gateway.now(&view),
+    );
     let earliest = earliest.unwrap_or_else(|| slots::bookable_from(&view, service, booker, now));
-    let earliest = earliest.max(Moment::from_micros(from[0]));
+    let earliest = earliest.max(Moment::from_micros(start_key[0]));
     let latest = input.latest_time.as_ref();
     let latest = latest.map_or(Ok(Moment::MAX), |to| time::moment("latest_time", to))?;
-    let hours = slots::hours(input.hours.as_ref())?;
+    let hours = slots::parse_hours(input.hours.as_ref())?;
     let revision = view.revision().0;
     if input.by_day {
         let (hours, window) = (hours.unwrap_or(Hours::ALL), [earliest, latest]);
         let (days, next) = slots::free_days(&view, service, &hours, window, size, (booker, now));
-        let next_page_token = next_page(&view, next.map(|from| [from.micros(), 0]), filter);
+        let next_page_token = encode_page_token(&view, next.map(|from| [from.micros(), 0]), filter);
         return Ok(v1::ListSlotsResponse { days, next_page_token, revision, ..Default::default() });
     }
     let window =
-        SlotFilter { hours, earliest, latest, from, show_full: input.show_full, booker, now };
+        SlotFilter { hours, earliest, latest, start_key, show_full: input.show_full, booker, now };
     let mut listed_slots = window.slots(&view, service, size + 1);
-    let next = listed_slots.get(size).map(|(start, slot)| key(*start, *slot));
+    let next = listed_slots.get(size).map(|(start, slot)| slot_sort_key(*start, *slot));
     listed_slots.truncate(size);
     let slot = |slot: &SlotId| {
         let agenda = view.agenda(slot.agenda)?;
-        let available = agenda.remaining_for(slot.index, booker, now).into();
+        let available = agenda.places_left_for(slot.index, booker, now).into();
         Some(v1::Slot { available, ..agenda::slot_message(&view, slot.agenda, agenda, slot.index) })
     };
     let slots = listed_slots.iter().filter_map(|(_, id)| slot(id)).collect();
-    let next_page_token = next_page(&view, next, filter);
+    let next_page_token = encode_page_token(&view, next, filter);
     Ok(v1::ListSlotsResponse { slots, next_page_token, revision, ..Default::default() })
 }
 
 /// Returns a slot's sort key: start time, then number.
-fn key(start: Moment, slot: SlotId) -> [u64; 2] {
+fn slot_sort_key(start: Moment, slot: SlotId) -> [u64; 2] {
     [start.micros(), place::number(Place::Slot(slot))]
 }
 
@@ -220,7 +223,7 @@ pub(super) struct SlotFilter {
     pub hours: Option<Hours>,
     pub earliest: Moment,
     pub latest: Moment,
-    pub from: [u64; 2],
+    pub start_key: [u64; 2],
     pub show_full: bool,
     pub booker: Booker,
     pub now: Moment,
@@ -244,11 +247,11 @@ impl SlotFilter {
             let slots = stretches
                 .iter()
                 .flat_map(|(from, until)| slots::listed_slots_between(*id, agenda, *from, *until));
-            let listed = slots.filter(|(start, slot)| key(*start, *slot) >= self.from).filter(
-                |(_, slot)| {
-                    self.show_full || agenda.remaining_for(slot.index, self.booker, self.now) > 0
-                },
-            );
+            let listed = slots
+                .filter(|(start, slot)| slot_sort_key(*start, *slot) >= self.start_key)
+                .filter(|(_, slot)| {
+                    self.show_full || agenda.places_left_for(slot.index, self.booker, self.now) > 0
+                });
             matching.extend(listed.take(limit));
         }
         matching.sort_unstable();

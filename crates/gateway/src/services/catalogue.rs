@@ -127,7 +127,9 @@ impl CatalogueService for Catalogue {
         request: Request<v1::PublishEnvelopeKeyRequest>,
     ) -> Result<Response<v1::ChangeResponse>, Status> {
         let (call, input) = self.0.begin(request)?;
-        call.respond(self.0.change_without_result(&call, &input, envelopes::publish).await)
+        call.respond(
+            self.0.change_without_result(&call, &input, envelopes::publish_key_operation).await,
+        )
     }
 
     async fn put_institution(
@@ -136,7 +138,7 @@ impl CatalogueService for Catalogue {
     ) -> Result<Response<v1::ChangeResponse>, Status> {
         let (call, input) = self.0.begin(request)?;
         let operation = |_: &View, input: &v1::PutInstitutionRequest| {
-            let put = catalogue::put_institution(input.institution.as_ref())?;
+            let put = catalogue::parse_institution(input.institution.as_ref())?;
             Ok(Operation::PutInstitution(put))
         };
         call.respond(self.0.change_without_result(&call, &input, operation).await)
@@ -155,8 +157,9 @@ async fn import(
         return Err(ApiError::batch_too_large(count, IMPORT_ROWS_MAX));
     }
     let batch = request::uuid("request_id", input.request_id())?;
-    let (author, caller) = (call.caller.author(input.author())?, gateway.caller_context(call)?);
-    let policy = request::policy(MutatingRequest::policy_version(input));
+    let (author, caller) =
+        (call.caller.parse_author_header(input.author())?, gateway.caller_context(call)?);
+    let policy = request::expected_policy_version(MutatingRequest::policy_version(input));
     let level = gateway.replica.view().level();
     let (mut outcomes, mut commands, mut proposed_rows) = (Vec::new(), Vec::new(), Vec::new());
     for (row, sequence) in input.facilities.iter().zip(1_u32..) {
@@ -188,8 +191,9 @@ async fn import(
 }
 
 fn read_row(row: &v1::FacilityRecord) -> Result<PutFacility, FieldError> {
-    let put = catalogue::put_facility(row)?;
-    Zone::parse(&put.profile.zone).map_err(|_| FieldError::new("time_zone", Problem::Zone))?;
+    let put = catalogue::parse_facility_record(row)?;
+    Zone::parse(&put.profile.zone)
+        .map_err(|_| FieldError::new("time_zone", Problem::InvalidTimeZone))?;
     Ok(put)
 }
 
@@ -210,8 +214,8 @@ async fn list_facilities(
             ..input
         },
     );
-    let filter = pagination::filter(&input);
-    let (view, from) = gateway.page::<u64>(call, &text, filter, consistency).await?;
+    let filter = pagination::filter_fingerprint(&input);
+    let (view, from) = gateway.page_view_and_start::<u64>(call, &text, filter, consistency).await?;
     let from = FacilityId(u32::try_from(from).unwrap_or(u32::MAX));
     let (mut facilities, mut next, mut capacity) = (Vec::new(), None, PageCapacity::new(size));
     for (scanned, (id, facility)) in view.facilities_from(from).enumerate() {
@@ -225,7 +229,7 @@ async fn list_facilities(
         }
         facilities.extend(message);
     }
-    let next_page_token = next_page(&view, next, filter);
+    let next_page_token = encode_page_token(&view, next, filter);
     Ok(v1::ListFacilitiesResponse { facilities, next_page_token, revision: view.revision().0 })
 }
 
@@ -234,7 +238,7 @@ pub(super) fn read_institution(code: &str) -> Result<Option<InstitutionCode>, Fi
     if code.is_empty() {
         return Ok(None);
     }
-    let invalid = || FieldError::new("institution_code", Problem::Institution);
+    let invalid = || FieldError::new("institution_code", Problem::InvalidInstitution);
     InstitutionCode::parse(code).map(Some).ok_or_else(invalid)
 }
 
@@ -265,8 +269,9 @@ async fn list_institutions(
     input: v1::ListInstitutionsRequest,
 ) -> Result<v1::ListInstitutionsResponse, ApiError> {
     let size = pagination::page_size(input.page_size, PAGE_SIZE_MAX)?;
-    let filter = pagination::filter(&"institutions".to_owned());
-    let page = gateway.page::<u64>(call, &input.page_token, filter, input.consistency);
+    let filter = pagination::filter_fingerprint(&"institutions".to_owned());
+    let page =
+        gateway.page_view_and_start::<u64>(call, &input.page_token, filter, input.consistency);
     let (view, from) = page.await?;
     let key = |code: InstitutionCode| {
         code.as_str().bytes().fold(0, |number, letter| number << 8 | u64::from(letter))
@@ -277,14 +282,14 @@ async fn list_institutions(
         .take(size)
         .map(|(code, institution)| catalogue::institution_message(code, institution))
         .collect();
-    let next_page_token = next_page(&view, rest.next().map(|(code, _)| key(code)), filter);
+    let next_page_token = encode_page_token(&view, rest.next().map(|(code, _)| key(code)), filter);
     Ok(v1::ListInstitutionsResponse { institutions, next_page_token, revision: view.revision().0 })
 }
 
 impl GatewayState {
     /// Returns the view and start key of a page. For the first page, the view has the requested
     /// consistency. For a later page, it is at least as new as the previous page's view.
-    pub(super) async fn page<K: PageKey>(
+    pub(super) async fn page_view_and_start<K: PageKey>(
         &self,
         call: &CallContext,
         token: &str,
@@ -300,6 +305,6 @@ impl GatewayState {
 }
 
 /// Returns the token of the page that starts at this key; empty if there is none.
-pub(super) fn next_page(view: &View, next: Option<impl PageKey>, filter: u64) -> String {
+pub(super) fn encode_page_token(view: &View, next: Option<impl PageKey>, filter: u64) -> String {
     next.map_or_else(String::new, |key| PageToken::new(view.revision(), key, filter).text())
 }

@@ -31,7 +31,7 @@ impl ClusterService for Cluster {
         request: Request<v1::GetStatusRequest>,
     ) -> Result<Response<v1::GetStatusResponse>, Status> {
         let (call, _) = self.0.begin(request)?;
-        call.respond(Ok(status(&self.0)))
+        call.respond(Ok(status_response(&self.0)))
     }
 
     async fn list_members(
@@ -48,7 +48,7 @@ impl ClusterService for Cluster {
     ) -> Result<Response<v1::MembershipResponse>, Status> {
         let (call, input) = self.0.begin(request)?;
         let read = |(index, member)| {
-            read_member(Some(member)).map_err(|error| error.item("members", index))
+            read_member(Some(member)).map_err(|error| error.within_item("members", index))
         };
         let members: Result<Vec<_>, _> = input.members.iter().enumerate().map(read).collect();
         let change = async { Ok(self.0.replica.initialize(members?).await?) };
@@ -101,10 +101,10 @@ impl ClusterService for Cluster {
             let replica = &self.0.replica;
             let mut level = replica.status().level;
             if !input.validate_only {
-                let author = call.caller.author(input.author.as_ref())?;
+                let author = call.caller.parse_author_header(input.author.as_ref())?;
                 level = replica.raise_level(author, call.deadline).await?;
             }
-            Ok(upgrade(level, &replica.member_levels().await))
+            Ok(upgrade_response(level, &replica.member_levels().await))
         };
         let upgraded = tokio::time::timeout_at(call.deadline, upgraded).await;
         call.respond(upgraded.unwrap_or(Err(ErrorReason::OutcomeUnknown.into())))
@@ -117,9 +117,15 @@ impl ClusterService for Cluster {
         let (call, _) = self.0.begin(request)?;
         let saved = async {
             let view = self.0.replica.view();
-            let problem = |problem: String| ApiError::failed(ErrorReason::SnapshotFailed, problem);
-            let timed_out =
-                || ApiError::failed(ErrorReason::SnapshotFailed, "it is still in progress");
+            let problem = |problem: String| {
+                ApiError::lower_layer_failure(ErrorReason::SnapshotFailed, problem)
+            };
+            let timed_out = || {
+                ApiError::lower_layer_failure(
+                    ErrorReason::SnapshotFailed,
+                    "it is still in progress",
+                )
+            };
             let written = tokio::time::timeout_at(call.deadline, self.0.replica.checkpoint_now());
             written.await.map_err(|_| timed_out())??;
             // Report the newest checkpoint, which may be newer than the view read above. Before the
@@ -153,8 +159,8 @@ impl ClusterService for Cluster {
         call.respond(report.map(|report| v1::VerifySnapshotResponse {
             revision: report.revision.0,
             digest: hexadecimal(report.digest),
-            recomputed_digest: hexadecimal(report.recomputed),
-            equal: report.digest == report.recomputed,
+            recomputed_digest: hexadecimal(report.recomputed_digest),
+            equal: report.digest == report.recomputed_digest,
             checkpoint_bytes: report.checkpoint_bytes,
             journal_revision: report.journal_revision.0,
             damage: report.corruption.unwrap_or_default(),
@@ -181,7 +187,7 @@ impl Cluster {
         let changed = tokio::time::timeout_at(call.deadline, change);
         changed.await.map_err(|_| ErrorReason::OutcomeUnknown)??;
         let members = self.0.replica.status().members;
-        Ok(v1::MembershipResponse { members: members.iter().map(member).collect() })
+        Ok(v1::MembershipResponse { members: members.iter().map(member_message).collect() })
     }
 }
 
@@ -189,14 +195,17 @@ impl Cluster {
 /// while the dead node still is one.
 fn check_replacement(members: &[MemberStatus], dead: NodeId, new: &Member) -> Result<(), ApiError> {
     if dead == new.id {
-        return Err(ApiError::membership(Code::InvalidArgument, t!("api-new-node-needs-id", dead)));
+        return Err(ApiError::invalid_membership(
+            Code::InvalidArgument,
+            t!("api-new-node-needs-id", dead),
+        ));
     }
     let find_voter =
         |id: NodeId| members.iter().find(|entry| entry.member.id == id && entry.is_voter);
     match (find_voter(dead), find_voter(new.id)) {
         (Some(_), Some(existing)) => {
             let existing = existing.member.clone();
-            Err(MembershipError::Duplicate { existing }.into())
+            Err(MembershipError::DuplicateMember { existing }.into())
         }
         _ => Ok(()),
     }
@@ -209,7 +218,7 @@ fn check_removal(members: &[MemberStatus], id: NodeId) -> Result<(), ApiError> {
     if !last {
         return Ok(());
     }
-    Err(ApiError::membership(Code::FailedPrecondition, t!("api-node-only-voter", id)))
+    Err(ApiError::invalid_membership(Code::FailedPrecondition, t!("api-node-only-voter", id)))
 }
 
 fn read_member(member_input: Option<&v1::Member>) -> Result<Member, FieldError> {
@@ -224,12 +233,12 @@ fn read_member(member_input: Option<&v1::Member>) -> Result<Member, FieldError> 
     Ok(Member { id: NodeId(member_input.id), address: member_input.address.clone() })
 }
 
-fn member(entry: &MemberStatus) -> v1::Member {
+fn member_message(entry: &MemberStatus) -> v1::Member {
     let Member { id, address } = &entry.member;
     v1::Member { id: id.0, address: address.clone(), voter: entry.is_voter }
 }
 
-fn upgrade(level: FeatureLevel, members: &[MemberLevel]) -> v1::UpgradeResponse {
+fn upgrade_response(level: FeatureLevel, members: &[MemberLevel]) -> v1::UpgradeResponse {
     let newest = members.iter().filter_map(|item| item.supported.as_ref().ok()).max();
     let levels = members.iter().map(|MemberLevel { member, supported }| v1::MemberLevel {
         id: member.id.0,
@@ -255,7 +264,7 @@ fn list_members(
     let from = token.map_or(0, |token| usize::try_from(token.key).unwrap_or(usize::MAX));
     let size = pagination::page_size(input.page_size, PAGE_SIZE_MAX)?;
     let mut rest = status.members.iter().skip(from);
-    let members: Vec<_> = rest.by_ref().take(size).map(member).collect();
+    let members: Vec<_> = rest.by_ref().take(size).map(member_message).collect();
     let next = rest.next().map(|_| (from + members.len()) as u64);
     let token = next.map(|from| pagination::PageToken::new(status.revision, from, 0).text());
     Ok(v1::ListMembersResponse {
@@ -265,17 +274,18 @@ fn list_members(
     })
 }
 
-fn status(gateway: &GatewayState) -> v1::GetStatusResponse {
+fn status_response(gateway: &GatewayState) -> v1::GetStatusResponse {
     let (status, view) = (gateway.replica.status(), gateway.replica.view());
     let leader = status.leader.as_ref();
-    let age = status.age.map_or_else(|| "never".to_owned(), |age| age.as_millis().to_string());
+    let age =
+        status.staleness.map_or_else(|| "never".to_owned(), |age| age.as_millis().to_string());
     let metrics = [
         ("log.last", status.log.last.to_string()),
         ("log.applied", status.log.applied.to_string()),
         ("log.covered", status.log.checkpointed.to_string()),
         ("log.purged", status.log.purged.to_string()),
         ("age.millis", age),
-        ("commands.waiting", status.queued.to_string()),
+        ("commands.waiting", status.queued_commands.to_string()),
         ("disk.full", status.disk_full.to_string()),
         ("clock.off", status.clock_skewed.to_string()),
         ("state.diverged", status.diverged.to_string()),
@@ -284,17 +294,17 @@ fn status(gateway: &GatewayState) -> v1::GetStatusResponse {
     let mut metrics: BTreeMap<String, String> =
         metrics.map(|(name, value)| (name.to_owned(), value)).into();
     if let Some(attestation) = &gateway.settings.attestation {
-        let key = audit::to_hex(&attestation.signer.key());
+        let key = audit::to_hex(&attestation.signer.public_key());
         metrics.insert("signing.key".to_owned(), key);
         metrics.insert("jurisdiction".to_owned(), attestation.jurisdiction.to_string());
     }
     v1::GetStatusResponse {
         node_id: status.node.0,
-        role: role(status.role).into(),
+        role: node_role_message(status.role).into(),
         leader_id: leader.map(|leader| leader.id.0),
         leader_address: leader.map_or_else(String::new, |leader| leader.address.clone()),
         term: status.term,
-        members: status.members.iter().map(member).collect(),
+        members: status.members.iter().map(member_message).collect(),
         silent_member_ids: status
             .members
             .iter()
@@ -326,7 +336,7 @@ fn hexadecimal(digest: Digest) -> String {
     format!("{:016x}", digest.0)
 }
 
-const fn role(role: Role) -> v1::NodeRole {
+const fn node_role_message(role: Role) -> v1::NodeRole {
     match role {
         Role::Leader => v1::NodeRole::Leader,
         Role::Follower => v1::NodeRole::Follower,
@@ -340,13 +350,13 @@ const fn role(role: Role) -> v1::NodeRole {
 mod tests {
     use super::*;
 
-    fn member(id: u64) -> Member {
+    fn member_message(id: u64) -> Member {
         Member { id: NodeId(id), address: format!("h:{id}") }
     }
 
     fn members(voters: &[u64], learner: u64) -> Vec<MemberStatus> {
         let entry = |id: &u64| MemberStatus {
-            member: member(*id),
+            member: member_message(*id),
             is_voter: *id != learner,
             is_silent: false,
             revision: None,
@@ -358,11 +368,11 @@ mod tests {
     #[test]
     fn replacement_needs_an_unused_id() {
         let all = members(&[1, 2, 3], 4);
-        let check = |dead, new| check_replacement(&all, NodeId(dead), &member(new));
+        let check = |dead, new| check_replacement(&all, NodeId(dead), &member_message(new));
         let reused = check(2, 2).expect_err("a voter's id cannot be reused");
         assert_eq!(reused.code(), Code::InvalidArgument);
-        let existing = member(3);
-        assert_eq!(check(2, 3), Err(MembershipError::Duplicate { existing }.into()));
+        let existing = member_message(3);
+        assert_eq!(check(2, 3), Err(MembershipError::DuplicateMember { existing }.into()));
         // All three are allowed: a new node, a learner that is catching up, and the retry of a
         // replacement that was interrupted half-way.
         for (dead, new) in [(2, 5), (2, 4), (9, 3)] {

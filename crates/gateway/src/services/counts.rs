@@ -2,7 +2,7 @@
 
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::limits::COUNTS_MAX;
+use crate::limits::WARD_COUNTS_MAX;
 use crate::state::GatewayState;
 use ledger::model::RequestId;
 use ledger::{Command, Operation};
@@ -22,17 +22,17 @@ pub(super) async fn report(
         "" => None,
         id => Some(request::uuid("request_id", id)?),
     };
-    let author = call.caller.author(input.author.as_ref())?;
+    let author = call.caller.parse_author_header(input.author.as_ref())?;
     let caller = gateway.caller_context(call)?;
-    let policy = request::policy(input.policy_version);
-    if input.counts.len() > COUNTS_MAX {
-        return Err(ApiError::batch_too_large(input.counts.len(), COUNTS_MAX));
+    let policy = request::expected_policy_version(input.policy_version);
+    if input.counts.len() > WARD_COUNTS_MAX {
+        return Err(ApiError::batch_too_large(input.counts.len(), WARD_COUNTS_MAX));
     }
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
     let counts: Vec<_> =
-        input.counts.iter().flat_map(|count| capacity::counts(&view, count)).collect();
-    if counts.len() > COUNTS_MAX {
-        return Err(ApiError::batch_too_large(counts.len(), COUNTS_MAX));
+        input.counts.iter().flat_map(|count| capacity::count_commands(&view, count)).collect();
+    if counts.len() > WARD_COUNTS_MAX {
+        return Err(ApiError::batch_too_large(counts.len(), WARD_COUNTS_MAX));
     }
     let (mut wards, mut commands, mut proposed_rows) = (Vec::new(), Vec::new(), Vec::new());
     for ((name, count), sequence) in counts.into_iter().zip(1_u32..) {

@@ -17,7 +17,7 @@ use wire::{FieldError, InputError, Problem, names, v1};
 
 /// Builds the operation that publishes the public key to which a facility's envelopes are
 /// encrypted. The key is tied to the CLUES facility code given in the request.
-pub(super) fn publish(
+pub(super) fn publish_key_operation(
     view: &View,
     input: &v1::PublishEnvelopeKeyRequest,
 ) -> Result<Operation, InputError> {
@@ -25,7 +25,10 @@ pub(super) fn publish(
     let clues = names::clues("name", &input.name)?;
     let public = <[u8; KEY_BYTES]>::try_from(&input.public_key[..]).ok();
     let key = public.and_then(|public| FacilityPublicKey::new(clues, public)).ok_or_else(|| {
-        FieldError::new("public_key", Problem::Identifier(t!("api-not-32-byte-x25519").into()))
+        FieldError::new(
+            "public_key",
+            Problem::InvalidIdentifier(t!("api-not-32-byte-x25519").into()),
+        )
     })?;
     let (public, fingerprint) = (*key.as_bytes(), key.fingerprint());
     Ok(Operation::PublishEnvelopeKey(PublishEnvelopeKey { facility, clues, public, fingerprint }))
@@ -38,7 +41,7 @@ pub(super) async fn attach(
     call: &CallContext,
     input: &v1::AttachEnvelopeRequest,
 ) -> Result<v1::ChangeResponse, ApiError> {
-    let (sealed, envelope) = read(&input.sealed)?;
+    let (sealed, envelope) = parse_envelope(&input.sealed)?;
     let (hash, sealed_to) = (envelope.hash(), AddedField(Some(envelope.sealed_to())));
     let operation = |_: &View, input: &v1::AttachEnvelopeRequest| {
         let (commitment, sealed) = (names::commitment("name", &input.name)?, sealed.clone());
@@ -47,7 +50,7 @@ pub(super) async fn attach(
     gateway.change_without_result(call, input, operation).await
 }
 
-fn read(bytes: &[u8]) -> Result<(Sealed, Envelope), FieldError> {
+fn parse_envelope(bytes: &[u8]) -> Result<(Sealed, Envelope), FieldError> {
     let invalid = |problem| FieldError::new("sealed", problem);
     let actual = bytes.len();
     if actual == 0 {
@@ -55,9 +58,9 @@ fn read(bytes: &[u8]) -> Result<(Sealed, Envelope), FieldError> {
     }
     let sealed = Sealed::new(bytes);
     let sealed =
-        sealed.ok_or_else(|| invalid(Problem::Count { actual, max: ENVELOPE_BYTES_MAX }))?;
+        sealed.ok_or_else(|| invalid(Problem::TooManyItems { actual, max: ENVELOPE_BYTES_MAX }))?;
     let envelope = Envelope::from_bytes(bytes)
-        .map_err(|_| invalid(Problem::Identifier(t!("api-not-sealed-envelope").into())))?;
+        .map_err(|_| invalid(Problem::InvalidIdentifier(t!("api-not-sealed-envelope").into())))?;
     Ok((sealed, envelope))
 }
 
@@ -71,7 +74,7 @@ pub(super) async fn release(
 ) -> Result<v1::ReleaseEnvelopeResponse, ApiError> {
     let commitment = names::commitment("name", &input.name)?;
     request::uuid("request_id", &input.request_id)?;
-    let author = call.caller.author(input.author.as_ref())?;
+    let author = call.caller.parse_author_header(input.author.as_ref())?;
     loop {
         let operation = Operation::ReleaseEnvelope(ReleaseEnvelope { commitment });
         let revision = gateway.record_reads(call, author, vec![operation]).await?;

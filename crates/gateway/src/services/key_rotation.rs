@@ -2,7 +2,7 @@
 
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::identify::Identified;
+use crate::identify::IdentifierTokens;
 use crate::state::GatewayState;
 use ledger::model::{Author, Link, PersonId, RequestId};
 use ledger::operations::{LinkPerson, UnlinkPerson};
@@ -18,18 +18,18 @@ impl GatewayState {
         &self,
         call: &CallContext,
         author: Option<&v1::Author>,
-        identities: impl IntoIterator<Item = &'a Identified>,
+        identities: impl IntoIterator<Item = &'a IdentifierTokens>,
     ) -> Result<(), ApiError> {
         let view = self.replica.view();
         let outdated = identities.into_iter().filter_map(|identity| {
             let (person, older) = identity.outdated_links(&view)?;
-            Some((person, identity.current, older))
+            Some((person, identity.current_link, older))
         });
         let outdated: Vec<_> = outdated.collect();
         if outdated.is_empty() {
             return Ok(());
         }
-        let author = call.caller.author(author)?.ok_or(Rejection::RoleMissing)?;
+        let author = call.caller.parse_author_header(author)?.ok_or(Rejection::RoleMissing)?;
         let link = |(person, link, _): &(PersonId, Link, Vec<Link>)| {
             Operation::LinkPerson(LinkPerson { person: *person, link: *link })
         };

@@ -1,11 +1,11 @@
 //! The people service: the patient registry.
 
-use super::catalogue::next_page;
+use super::catalogue::encode_page_token;
 use super::{representatives, verify};
 use crate::admission::CallContext;
 use crate::disclosure::Reader;
 use crate::errors::ApiError;
-use crate::identify::{Identified, PersonRef, parse_reference};
+use crate::identify::{IdentifierTokens, PersonRef, parse_reference};
 use crate::limits::PAGE_SIZE_MAX;
 use crate::pagination;
 use crate::state::{AppliedChange, GatewayState};
@@ -48,10 +48,11 @@ impl PeopleService for People {
             self.0.migrate_tokens(&call, input.author.as_ref(), [&identity]).await?;
             let operation = |view: &View, input: &v1::RegisterPersonRequest| {
                 let request = request::uuid("request_id", &input.request_id)?;
-                let (person, link) = (identity.person_id(view, request), Some(identity.link(view)));
+                let (person, link) =
+                    (identity.person_id(view, request), Some(identity.token_to_link(view)));
                 Ok(Operation::RegisterPerson(RegisterPerson {
                     person,
-                    status: identity.status,
+                    status: identity.status_for_kind,
                     link,
                 }))
             };
@@ -75,7 +76,7 @@ impl PeopleService for People {
             self.0.migrate_tokens(&call, input.author.as_ref(), [&identity]).await?;
             let operation = |view: &View, _: &v1::LinkPersonRequest| {
                 let person = subject.find("person", view)?;
-                Ok(Operation::LinkPerson(LinkPerson { person, link: identity.link(view) }))
+                Ok(Operation::LinkPerson(LinkPerson { person, link: identity.token_to_link(view) }))
             };
             self.0
                 .change_registry(&call, &input, operation)
@@ -197,7 +198,8 @@ impl PeopleService for People {
             let subject = self.0.person_ref("person", input.person.as_ref())?;
             let (author, institution_code) = (input.author.as_ref(), &input.institution_code);
             let reader = Reader { author, institution_code };
-            let view = self.0.disclose(&call, &subject, reader, Purpose::Availability).await?;
+            let view =
+                self.0.record_read_and_view(&call, &subject, reader, Purpose::Availability).await?;
             let id = subject.find("person", &view)?;
             let person = person::message(&view, id, self.0.now(&view))?;
             Ok(v1::GetPersonResponse { person: Some(person), revision: view.revision().0 })
@@ -213,7 +215,7 @@ impl PeopleService for People {
         let result = async {
             let view = self.0.read(&call, input.consistency.as_ref()).await?;
             let now = self.0.now(&view);
-            let feeds = view.feeds().map(|(code, feed)| v1::Feed {
+            let feeds = view.affiliation_feeds().map(|(code, feed)| v1::Feed {
                 institution_code: code.to_string(),
                 sequence: feed.sequence,
                 age_seconds: now.seconds_since(feed.received_at),
@@ -234,7 +236,7 @@ impl GatewayState {
         input: &T,
         operation: impl Fn(&View, &T) -> Result<Operation, InputError> + Sync,
     ) -> Result<AppliedChange, ApiError> {
-        call.caller.author(input.author())?.ok_or(Rejection::RoleMissing)?;
+        call.caller.parse_author_header(input.author())?.ok_or(Rejection::RoleMissing)?;
         self.change(call, input, operation).await
     }
 
@@ -253,9 +255,9 @@ impl GatewayState {
         &self,
         field: &str,
         value: Option<&v1::PersonReference>,
-    ) -> Result<Identified, ApiError> {
+    ) -> Result<IdentifierTokens, ApiError> {
         match self.person_ref(field, value)? {
-            PersonRef::Identified(identity) => Ok(identity),
+            PersonRef::IdentifierTokens(identity) => Ok(identity),
             PersonRef::Number(_) => {
                 Err(FieldError::new(field, Problem::Missing).within("curp").into())
             }
@@ -286,7 +288,7 @@ async fn feed(
     let lines = lines.map(|(index, count)| read_line(gateway, index, count));
     let lines: Vec<FeedLine> = lines.collect::<Result<_, _>>()?;
     let identity = lines.iter().filter_map(|line| match &line.subject {
-        PersonRef::Identified(identity) => Some(identity),
+        PersonRef::IdentifierTokens(identity) => Some(identity),
         PersonRef::Number(_) => None,
     });
     gateway.migrate_tokens(call, input.author.as_ref(), identity).await?;
@@ -324,18 +326,18 @@ fn read_line(
     index: usize,
     value: &v1::AffiliationLine,
 ) -> Result<FeedLine, ApiError> {
-    let item = |error: FieldError| ApiError::from(error.item("lines", index));
+    let item = |error: FieldError| ApiError::from(error.within_item("lines", index));
     let subject =
         gateway.person_ref("person", value.person.as_ref()).map_err(|error| match error {
-            ApiError::Input(InputError::Field(error)) => item(error),
+            ApiError::InvalidInput(InputError::Field(error)) => item(error),
             other => other,
         })?;
     if value.from_date.is_empty() {
         return Err(item(FieldError::new("from_date", Problem::Missing)));
     }
     let coverage = person::coverage("coverage", value.coverage).map_err(item)?;
-    let from = time::day("from_date", &value.from_date).map_err(item)?;
-    let until = time::day("until_date", &value.until_date).map_err(item)?;
+    let from = time::parse_day("from_date", &value.from_date).map_err(item)?;
+    let until = time::parse_day("until_date", &value.until_date).map_err(item)?;
     Ok(FeedLine { subject, coverage, from, until })
 }
 
@@ -345,8 +347,8 @@ impl FeedLine {
             PersonRef::Number(id) => (*id, None),
             // The person ID and token are the same whether or not the person is registered yet.
             // This matters because a part of a feed may be sent twice.
-            PersonRef::Identified(identity) => {
-                (identity.person_id(view, request), Some(identity.link(view)))
+            PersonRef::IdentifierTokens(identity) => {
+                (identity.person_id(view, request), Some(identity.token_to_link(view)))
             }
         };
         AffiliationLine {
@@ -397,7 +399,7 @@ async fn change_credential(
 fn birth_year(subject: &PersonRef, value: u32) -> Result<u16, ApiError> {
     let from_curp = subject.birth_month().map(|(year, _)| year);
     let year = u16::try_from(value).ok().filter(|year| *year > 0).or(from_curp);
-    let range = Problem::Range { actual: value.into(), min: 1_900, max: 2_179 };
+    let range = Problem::OutOfRange { actual: value.into(), min: 1_900, max: 2_179 };
     let year = year.ok_or_else(|| FieldError::new("birth_year", range.clone()))?;
     let contradicts = from_curp.is_some_and(|from_curp| from_curp != year);
     if contradicts || !(1_900..=2_179).contains(&year) {
@@ -412,8 +414,8 @@ async fn revoked_credentials(
     input: &v1::ListVoidCredentialsRequest,
 ) -> Result<v1::ListVoidCredentialsResponse, ApiError> {
     let size = pagination::page_size(input.page_size, PAGE_SIZE_MAX)?;
-    let filter = pagination::filter(&v1::ListVoidCredentialsRequest::default());
-    let (view, from) = gateway.page(call, &input.page_token, filter, None).await?;
+    let filter = pagination::filter_fingerprint(&v1::ListVoidCredentialsRequest::default());
+    let (view, from) = gateway.page_view_and_start(call, &input.page_token, filter, None).await?;
     let key = |(until, person, generation): &(Day, PersonId, u16)| -> [u64; 4] {
         let number = person.0.get();
         [until.0.into(), (number >> 64) as u64, number as u64, (*generation).into()]
@@ -428,7 +430,7 @@ async fn revoked_credentials(
             until_date: time::day_text(until),
         })
         .collect();
-    let next_page_token = next_page(&view, voided.next().map(|next| key(&next)), filter);
+    let next_page_token = encode_page_token(&view, voided.next().map(|next| key(&next)), filter);
     let revision = view.revision().0;
     Ok(v1::ListVoidCredentialsResponse { credentials: page, next_page_token, revision })
 }

@@ -1,7 +1,7 @@
 //! The policy service: the policy, judicial orders, and emergencies that still need a
 //! justification.
 
-use super::catalogue::next_page;
+use super::catalogue::encode_page_token;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::{PAGE_SCANNED_MAX, PAGE_SIZE_MAX};
@@ -61,7 +61,8 @@ impl PolicyService for Policies {
                 version => {
                     let result = view.policies().find(|(candidate, _)| candidate.0 == version);
                     let newest = view.policy().map_or(0, |(version, _)| version.0.into());
-                    let problem = Problem::Range { actual: version.into(), min: 0, max: newest };
+                    let problem =
+                        Problem::OutOfRange { actual: version.into(), min: 0, max: newest };
                     Some(result.ok_or_else(|| FieldError::new("version", problem))?)
                 }
             };
@@ -136,8 +137,10 @@ impl PolicyService for Policies {
                     page.map(|(id, order)| (Some(order.person), person::order_message(id, order)));
                 (page.collect(), result.next().map(|(id, _)| id.0))
             };
-            let author =
-                call.caller.author(input.author.as_ref())?.ok_or(Rejection::RoleMissing)?;
+            let author = call
+                .caller
+                .parse_author_header(input.author.as_ref())?
+                .ok_or(Rejection::RoleMissing)?;
             let (size, token) = (input.page_size, &input.page_token);
             let page = self.0.numbered_page(&call, author, size, token, "orders", orders).await?;
             let (orders, next_page_token, revision) = page;
@@ -165,8 +168,10 @@ impl PolicyService for Policies {
     ) -> Result<Response<v1::ListJustificationsResponse>, Status> {
         let (call, input) = self.0.begin(request)?;
         let result = async {
-            let author =
-                call.caller.author(input.author.as_ref())?.ok_or(Rejection::RoleMissing)?;
+            let author = call
+                .caller
+                .parse_author_header(input.author.as_ref())?
+                .ok_or(Rejection::RoleMissing)?;
             // Audit only reads of justifications owed by others. An author who owes a justification
             // for an emergency already knows the patient.
             let owed = |view: &View, from: u64, size: usize| {
@@ -211,11 +216,11 @@ impl GatewayState {
         read: impl Fn(&View, u64, usize) -> Page<T>,
     ) -> Result<(Vec<T>, String, u64), ApiError> {
         let size = pagination::page_size(size, PAGE_SIZE_MAX)?;
-        let filter = pagination::filter(&list.to_owned());
-        let (view, from) = self.page(call, token, filter, None).await?;
+        let filter = pagination::filter_fingerprint(&list.to_owned());
+        let (view, from) = self.page_view_and_start(call, token, filter, None).await?;
         let (page, next) = read(&view, from, size);
         let (disclosed, page): (Vec<_>, Vec<T>) = page.into_iter().unzip();
         self.record_people_read(call, disclosed.into_iter().flatten(), author).await?;
-        Ok((page, next_page(&view, next, filter), view.revision().0))
+        Ok((page, encode_page_token(&view, next, filter), view.revision().0))
     }
 }

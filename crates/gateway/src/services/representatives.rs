@@ -35,8 +35,12 @@ pub(super) async fn add(
         let texts = t!("api-minor-specify-adult");
         return Err(field_error("representative", texts).into());
     }
-    let until =
-        until(kind, subject.birth_month().and_then(adulthood_start), &input.until_date, today)?;
+    let until = representation_end(
+        kind,
+        subject.birth_month().and_then(adulthood_start),
+        &input.until_date,
+        today,
+    )?;
     let operation = |view: &View, _: &_| {
         let (person, representative) =
             (subject.find("person", view)?, agent.find("representative", view)?);
@@ -69,16 +73,16 @@ pub(super) async fn remove(
 /// because it would reveal their birthday in the log.
 fn adulthood_start((year, month): (u16, u8)) -> Option<Day> {
     let year = (i32::from(year) + ADULT_YEARS).max(2_000);
-    LocalDate::new(year, month.into(), 1).ok().map(LocalDate::day)
+    LocalDate::new(year, month.into(), 1).ok().map(LocalDate::day_number)
 }
 
-fn until(
+fn representation_end(
     kind: Kind,
     adulthood_start: Option<Day>,
     requested: &str,
     today: Day,
 ) -> Result<Day, FieldError> {
-    let requested_day = time::day("until_date", requested)?;
+    let requested_day = time::parse_day("until_date", requested)?;
     match adulthood_start.filter(|_| kind == Kind::Parent) {
         Some(adulthood_start) if adulthood_start <= today => {
             Err(field_error("person", t!("api-18-month")))
@@ -99,7 +103,7 @@ mod tests {
 
     #[test]
     fn parental_representation_ends_when_the_child_is_18() {
-        let today = time::day("", "2027-03-10").expect("a day");
+        let today = time::parse_day("", "2027-03-10").expect("a day");
         for (kind, born, requested, expected) in [
             (Kind::Parent, Some((2020, 7)), "", Ok("2038-07-01")),
             (Kind::Parent, Some((2020, 7)), "2040-01-01", Ok("2038-07-01")),
@@ -110,8 +114,8 @@ mod tests {
             (Kind::Helper, Some((1940, 1)), "", Ok("2028-03-09")),
             (Kind::Guardian, None, "soon", Err("until_date")),
         ] {
-            let result =
-                until(kind, born.and_then(adulthood_start), requested, today).map(time::day_text);
+            let result = representation_end(kind, born.and_then(adulthood_start), requested, today)
+                .map(time::day_text);
             assert_eq!(result.as_deref().map_err(|error| &*error.field), expected);
         }
     }

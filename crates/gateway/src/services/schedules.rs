@@ -3,12 +3,12 @@
 
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::limits::AFFECTED_MAX;
+use crate::limits::AFFECTED_APPOINTMENTS_MAX;
 use crate::ownership::check::Resource;
 use crate::search::slots::zone_of;
 use crate::state::GatewayState;
-use calendar::schedule::{Calendar, Layout, has_slots, overlap, practitioner_overlap};
-use calendar::{LocalDate, TZ_DATA_VERSION, Zone, holiday};
+use calendar::schedule::{Calendar, SlotLayout, find_overlap, has_slots, practitioner_overlap};
+use calendar::{LocalDate, TZ_DATA_VERSION, Zone, official_holiday_on};
 use i18n::t;
 use ledger::model::{
     AddedField, Closure, CommitmentId, Day, Feature, Moment, RequestId, Revision, Schedule,
@@ -27,7 +27,7 @@ use wire::{FieldError, Problem, names, time, v1};
 struct ChangeOptions<'a> {
     service: &'a str,
     preview: bool,
-    strand: bool,
+    allow_stranding: bool,
 }
 
 /// The state on which a schedule change is based.
@@ -37,7 +37,7 @@ struct EditContext {
     zone: Zone,
     /// Whether the cluster's feature level supports practitioners as resources. If so, the shifts
     /// of different practitioners may overlap.
-    is_staffed: bool,
+    supports_practitioners: bool,
     /// Whether this request was already applied.
     is_retry: bool,
 }
@@ -48,8 +48,11 @@ pub(super) async fn publish(
     call: &CallContext,
     input: &v1::PublishScheduleRequest,
 ) -> Result<v1::ScheduleResponse, ApiError> {
-    let options =
-        ChangeOptions { service: &input.service, preview: input.preview, strand: input.strand };
+    let options = ChangeOptions {
+        service: &input.service,
+        preview: input.preview,
+        allow_stranding: input.strand,
+    };
     let edit = |before: EditContext| {
         let schedule = schedule::apply_publish(input, before.schedule.clone())?;
         if !schedule.shifts.is_empty()
@@ -61,7 +64,7 @@ pub(super) async fn publish(
         check_no_overlap("shifts", &schedule.shifts, &before)?;
         Ok(schedule)
     };
-    change(gateway, call, input, options, edit).await
+    apply_schedule_change(gateway, call, input, options, edit).await
 }
 
 /// Adds a closure or an extra session, or removes one.
@@ -70,12 +73,15 @@ pub(super) async fn change_exception(
     call: &CallContext,
     input: &v1::ExceptScheduleRequest,
 ) -> Result<v1::ScheduleResponse, ApiError> {
-    let options =
-        ChangeOptions { service: &input.service, preview: input.preview, strand: input.strand };
+    let options = ChangeOptions {
+        service: &input.service,
+        preview: input.preview,
+        allow_stranding: input.strand,
+    };
     let edit = |before: EditContext| {
         let invalid = |problem| FieldError::new("exception", problem);
         let exception_input = input.exception.as_ref().ok_or_else(|| invalid(Problem::Missing))?;
-        let read = schedule::exception(exception_input, before.today);
+        let read = schedule::parse_exception(exception_input, before.today);
         let (when, extra) = read.map_err(|error| error.within("exception"))?;
         let current = before.schedule.clone().ok_or(Rejection::NoSchedule)?;
         let mut hours = current.clone();
@@ -107,7 +113,7 @@ pub(super) async fn change_exception(
         check_no_overlap("exception", &hours.extras, &before)?;
         Ok(hours)
     };
-    change(gateway, call, input, options, edit).await
+    apply_schedule_change(gateway, call, input, options, edit).await
 }
 
 /// Returns whether a closure applies to a shift's practitioner.
@@ -121,9 +127,12 @@ pub(super) async fn recompute(
     call: &CallContext,
     input: &v1::RecomputeScheduleRequest,
 ) -> Result<v1::ScheduleResponse, ApiError> {
-    let options =
-        ChangeOptions { service: &input.service, preview: input.preview, strand: input.strand };
-    change(gateway, call, input, options, |before| {
+    let options = ChangeOptions {
+        service: &input.service,
+        preview: input.preview,
+        allow_stranding: input.strand,
+    };
+    apply_schedule_change(gateway, call, input, options, |before| {
         Ok(before.schedule.ok_or(Rejection::NoSchedule)?)
     })
     .await
@@ -139,7 +148,7 @@ pub(super) async fn facility_schedules(
     let facility = view.facility(names::facility(&view, "parent", &input.parent)?);
     let services = facility.into_iter().flat_map(|facility| &facility.services);
     let schedules =
-        services.filter_map(|(_, id)| message(&view, *id, gateway.now(&view))).collect();
+        services.filter_map(|(_, id)| schedule_message(&view, *id, gateway.now(&view))).collect();
     Ok(v1::GetSchedulesResponse { schedules, revision: view.revision().0 })
 }
 
@@ -156,7 +165,7 @@ fn check_contact(schedule: &Schedule, kind: ServiceKind) -> Result<(), FieldErro
 
 /// Rejects overlapping shifts.
 fn check_no_overlap(field: &str, shifts: &[Shift], before: &EditContext) -> Result<(), FieldError> {
-    let overlap = if before.is_staffed { practitioner_overlap } else { overlap };
+    let overlap = if before.supports_practitioners { practitioner_overlap } else { find_overlap };
     let Some((both, date)) = overlap(shifts, before.today) else { return Ok(()) };
     let [first, second] = both
         .map(|at| shifts[at].from_minute)
@@ -165,7 +174,7 @@ fn check_no_overlap(field: &str, shifts: &[Shift], before: &EditContext) -> Resu
     Err(FieldError::new(field, Problem::Inconsistent(texts)))
 }
 
-async fn change(
+async fn apply_schedule_change(
     gateway: &GatewayState,
     call: &CallContext,
     input: &(impl MutatingRequest + Sync),
@@ -177,20 +186,21 @@ async fn change(
     let service = view.service(id).ok_or(Rejection::UnknownService)?;
     gateway.check_ownership(call, &view, &Resource::Facility(service.facility))?;
     let (zone, now) = (zone_of(&view, service)?, gateway.now(&view));
-    let today = zone.local(now).date.day();
+    let today = zone.to_local(now).date.day_number();
     let request = request::uuid("request_id", input.request_id()).map(RequestId::Unique);
     let is_retry = request.is_ok_and(|request| view.cached_outcome(&request).is_some());
     let existing = service.timetable.0.as_ref();
-    let is_staffed = view.level().supports(Feature::PractitionerResources);
+    let supports_practitioners = view.level().supports(Feature::PractitionerResources);
     let schedule = existing.map(|existing| existing.schedule.clone());
-    let mut schedule = edit(EditContext { schedule, today, zone, is_staffed, is_retry })?;
+    let mut schedule =
+        edit(EditContext { schedule, today, zone, supports_practitioners, is_retry })?;
     check_contact(&schedule, service.profile.kind)?;
     // Drop past closures and extra sessions, but keep yesterday's, which may extend past midnight.
     let yesterday = Day(today.0.saturating_sub(1));
     schedule.closures.retain(|closure| closure.last >= yesterday);
     schedule.extras.retain(|extra| extra.last >= yesterday);
 
-    let (snapshot, allow_stranding) = (Arc::clone(&view), options.strand);
+    let (snapshot, allow_stranding) = (Arc::clone(&view), options.allow_stranding);
     let tried = tokio::task::spawn_blocking(move || {
         let operation =
             put_schedule(&snapshot, id, schedule, zone, now).ok_or(Rejection::Internal)?;
@@ -213,11 +223,16 @@ async fn change(
     }
     let [slots_before, slots_after] =
         [&view, &after].map(|view| unblocked_future_slots(view, id, now));
-    let (affected, total) =
-        affected(gateway, call, &after, id, &shifted_appointments(&view, &after, id, zone, now));
+    let (affected, total) = affected_bookings(
+        gateway,
+        call,
+        &after,
+        id,
+        &shifted_appointments(&view, &after, id, zone, now),
+    );
     let counted = |count: usize| u32::try_from(count).unwrap_or(u32::MAX);
     Ok(v1::ScheduleResponse {
-        schedule: message(&after, id, now),
+        schedule: schedule_message(&after, id, now),
         opened: counted(slots_after.difference(&slots_before).count()),
         removed: counted(slots_before.difference(&slots_after).count()),
         affected,
@@ -241,9 +256,9 @@ fn put_schedule(
     let open = existing.map_or(Moment::ZERO, |existing| existing.horizon.until);
     let version = existing.map_or(Revision::ZERO, |existing| existing.version);
     let is_staffed = view.level().supports(Feature::PractitionerResources);
-    let layout = Layout::new(&schedule, calendar, now, open, is_staffed).ok()?;
+    let layout = SlotLayout::new(&schedule, calendar, now, open, is_staffed).ok()?;
     let sessions = AddedField(layout.sessions(&schedule, calendar, now).ok()?);
-    let Layout { horizon, shapes, practitioners } = layout;
+    let SlotLayout { horizon, shapes, practitioners } = layout;
     let (staffed, practitioners) =
         (AddedField(practitioners.as_ref().map(|_| true)), AddedField(practitioners));
     let (zone, zone_data) = (Text::new(zone.name()).ok()?, Text::new(TZ_DATA_VERSION).ok()?);
@@ -285,20 +300,20 @@ fn shifted_appointments(
     let shifted_appointments = live.filter_map(|id| {
         let start = view.start_of(view.commitment(id)?.place);
         let offset = existing?.horizon.offset_at(start)?;
-        if start <= now || offset == zone.local(start).offset_seconds {
+        if start <= now || offset == zone.to_local(start).offset_seconds {
             return None;
         }
         let original_local = Zone::UTC
-            .local(Moment::from_seconds(start.seconds().checked_add_signed(offset.into())?));
+            .to_local(Moment::from_seconds(start.seconds().checked_add_signed(offset.into())?));
         Some((id, zone.moment_or_next(original_local.date, original_local.time).ok()?))
     });
     shifted_appointments.collect()
 }
 
 /// Returns a service's bookings that are stranded or whose local time has shifted, so that their
-/// patients can be notified. The list is sorted by time and capped at `AFFECTED_MAX`; the second
+/// patients can be notified. The list is sorted by time and capped at `AFFECTED_APPOINTMENTS_MAX`; the second
 /// value is the uncapped count.
-fn affected(
+fn affected_bookings(
     gateway: &GatewayState,
     call: &CallContext,
     view: &View,
@@ -310,7 +325,7 @@ fn affected(
     items.retain(|(id, _)| shifted_appointments.contains_key(id) || view.is_stranded(*id));
     items.sort_by_key(|(id, existing)| (view.start_of(existing.place), *id));
     let total = items.len();
-    items.truncate(AFFECTED_MAX);
+    items.truncate(AFFECTED_APPOINTMENTS_MAX);
     gateway.record_listed_people(call, items.iter().filter_map(|(_, existing)| existing.person));
     let messages = items.iter().map(|(id, existing)| v1::AffectedBooking {
         booking: Some(commitment::message(view, *id, existing)),
@@ -328,17 +343,17 @@ fn lacks_practitioners(view: &View, existing: &Timetable) -> bool {
         && shifts.any(|shift| shift.practitioner.0.is_some())
 }
 
-fn message(view: &View, id: ServiceId, now: Moment) -> Option<v1::Schedule> {
+fn schedule_message(view: &View, id: ServiceId, now: Moment) -> Option<v1::Schedule> {
     let service = view.service(id)?;
     let (existing, zone) = (service.timetable.0.as_ref()?, zone_of(view, service).ok()?);
     // Find the last day that is open for booking. The booking horizon ends at the midnight after
     // that day, or near it if the time zone has changed, so twelve hours earlier is certain to fall
     // on that day.
     let noon = Moment::from_seconds(existing.horizon.until.seconds().saturating_sub(12 * 3_600));
-    let [today, last] = [now, noon].map(|moment| zone.local(moment).date);
-    let holidays = (today.day().0..=last.day().0).filter_map(|day| {
+    let [today, last] = [now, noon].map(|moment| zone.to_local(moment).date);
+    let holidays = (today.day_number().0..=last.day_number().0).filter_map(|day| {
         let date = LocalDate::from_day(Day(day));
-        let Some(items) = holiday(date) else {
+        let Some(items) = official_holiday_on(date) else {
             let own = view
                 .holidays_at(service.facility)
                 .iter()
@@ -348,7 +363,7 @@ fn message(view: &View, id: ServiceId, now: Moment) -> Option<v1::Schedule> {
         Some(v1::Holiday {
             date: date.to_string(),
             display_name: items.name.to_owned(),
-            source: items.source(),
+            source: items.legal_citation(),
         })
     });
     let (attendance, overbooking_max) =
@@ -363,7 +378,7 @@ fn message(view: &View, id: ServiceId, now: Moment) -> Option<v1::Schedule> {
             || lacks_practitioners(view, existing),
         blocked_times: crate::search::slots::blocked_times(view, service, zone, now),
         holidays: holidays.collect(),
-        overbooking_percent: attendance.overbooking(overbooking_max.unwrap_or(0)).into(),
+        overbooking_percent: attendance.overbooking_percent(overbooking_max.unwrap_or(0)).into(),
         fulfilled: attendance.fulfilled.into(),
         no_shows: attendance.no_shows.into(),
         ..schedule::message(&existing.schedule)

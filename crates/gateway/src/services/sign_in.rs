@@ -4,7 +4,7 @@
 
 use crate::admission::{Authentication, CallContext, CallerIdentity, unauthenticated};
 use crate::errors::ApiError;
-use crate::identify::{Identified, PersonRef, parse_reference};
+use crate::identify::{IdentifierTokens, PersonRef, parse_reference};
 use crate::state::GatewayState;
 use auth::{Binding, Caller, CitizenSignIn, CitizenSignInError, IssuerError};
 use i18n::t;
@@ -22,7 +22,7 @@ use wire::{FieldError, Problem, time, v1};
 
 /// The maximum length, in characters, of the OAuth `state` parameter that an app passes through
 /// sign-in.
-const STATE_MAX: usize = 256;
+const OAUTH_STATE_CHARS_MAX: usize = 256;
 
 /// Returns the sign-in URL.
 pub(super) fn page(
@@ -30,11 +30,12 @@ pub(super) fn page(
     input: &v1::GetSignInPageRequest,
 ) -> Result<v1::GetSignInPageResponse, ApiError> {
     let length = input.state.chars().count();
-    if !(1..=STATE_MAX).contains(&length) {
-        let (actual, max) = (length as i64, STATE_MAX as i64);
-        return Err(FieldError::new("state", Problem::Range { actual, min: 1, max }).into());
+    if !(1..=OAUTH_STATE_CHARS_MAX).contains(&length) {
+        let (actual, max) = (length as i64, OAUTH_STATE_CHARS_MAX as i64);
+        return Err(FieldError::new("state", Problem::OutOfRange { actual, min: 1, max }).into());
     }
-    let uri = citizens(gateway)?.sign_in_url(&input.state).ok_or(ErrorReason::SignInNotOffered)?;
+    let uri =
+        citizen_sign_in(gateway)?.sign_in_url(&input.state).ok_or(ErrorReason::SignInNotOffered)?;
     Ok(v1::GetSignInPageResponse { uri })
 }
 
@@ -44,7 +45,7 @@ pub(super) async fn sign_in(
     call: &CallContext,
     input: &v1::SignInRequest,
 ) -> Result<v1::SignInResponse, ApiError> {
-    let citizens = citizens(gateway)?;
+    let citizens = citizen_sign_in(gateway)?;
     let key = Binding::of_thumbprint(&input.dpop_jkt);
     if key.is_none() && !input.dpop_jkt.is_empty() {
         let texts = t!("api-must-key-sha-256").into();
@@ -53,23 +54,28 @@ pub(super) async fn sign_in(
     match &input.proof {
         None => Err(FieldError::new("proof", Problem::Missing).into()),
         Some(Shown::LlaveMxCode(code)) => {
-            let account = citizens.account(code.clone()).await?;
+            let account = citizens.fetch_account(code.clone()).await?;
             let (curp, verified) = (account.curp.as_str(), account.verified);
             let person = find_or_register(gateway, call, input, curp, verified).await?;
-            Ok(sign_in_response(gateway, citizens.token(person, &account, key)?, person, verified))
+            Ok(sign_in_response(
+                gateway,
+                citizens.issue_online_token(person, &account, key)?,
+                person,
+                verified,
+            ))
         }
         Some(Shown::Credential(credential_input)) => {
             let person = sign_in_at_counter(gateway, call, input, credential_input).await?;
-            let token = citizens.token_at_counter(person, key)?;
+            let token = citizens.issue_counter_token(person, key)?;
             Ok(sign_in_response(gateway, token, person, true))
         }
     }
 }
 
-fn citizens(gateway: &GatewayState) -> Result<Arc<CitizenSignIn>, ApiError> {
+fn citizen_sign_in(gateway: &GatewayState) -> Result<Arc<CitizenSignIn>, ApiError> {
     let authenticator = gateway.settings.authenticator.as_ref();
     Ok(authenticator
-        .and_then(|authenticator| authenticator.citizens())
+        .and_then(|authenticator| authenticator.citizen_sign_in())
         .ok_or(ErrorReason::SignInNotOffered)?)
 }
 
@@ -95,36 +101,45 @@ async fn find_or_register(
     let reference =
         v1::PersonReference { person: Some(Person::Curp(curp.to_owned())), ..Default::default() };
     let keys = gateway.settings.identity_keys.as_deref();
-    let PersonRef::Identified(identity) = parse_reference(keys, "person", Some(&reference))? else {
+    let PersonRef::IdentifierTokens(identity) = parse_reference(keys, "person", Some(&reference))?
+    else {
         return Err(Rejection::UnknownPerson.into());
     };
-    if let Some(person) = gateway.replica.look_up(|view| identity.find(view)) {
+    if let Some(person) = gateway.replica.with_latest_view(|view| identity.find(view)) {
         return Ok(person);
     }
     let request = request::uuid("request_id", &input.request_id)?;
-    let person = gateway.replica.look_up(|view| identity.person_id(view, request));
+    let person = gateway.replica.with_latest_view(|view| identity.person_id(view, request));
     let call = call.with_caller(citizen_context(person, verified, call.not_after));
-    let operation = |view: &View, _: &v1::SignInRequest| Ok(register(&identity, view, request));
+    let operation =
+        |view: &View, _: &v1::SignInRequest| Ok(register_operation(&identity, view, request));
     match gateway.change(&call, input, operation).await?.done {
         Done::Person(person) => Ok(person),
         _ => Err(ErrorReason::OutcomeUnknown.into()),
     }
 }
 
-fn register(identity: &Identified, view: &View, request: u128) -> Operation {
-    let (person, link) = (identity.person_id(view, request), Some(identity.link(view)));
-    Operation::RegisterPerson(RegisterPerson { person, status: identity.status, link })
+fn register_operation(identity: &IdentifierTokens, view: &View, request: u128) -> Operation {
+    let (person, link) = (identity.person_id(view, request), Some(identity.token_to_link(view)));
+    Operation::RegisterPerson(RegisterPerson { person, status: identity.status_for_kind, link })
 }
 
 /// Returns the caller context of a citizen who has just authenticated.
 fn citizen_context(person: PersonId, verified: bool, until: Moment) -> CallerIdentity {
-    let (author, expires_at) = (CitizenSignIn::author(person), until.seconds());
-    let (facility, institution, person) = (None, None, Some(person));
-    let caller =
-        Caller { author, facility, institution, person, verified, issued_at: 0, expires_at };
+    let (author, expires_at) = (CitizenSignIn::citizen_author(person), until.seconds());
+    let (facility, institution, parse_person_header) = (None, None, Some(person));
+    let caller = Caller {
+        author,
+        facility,
+        institution,
+        person: parse_person_header,
+        verified,
+        issued_at: 0,
+        expires_at,
+    };
     CallerIdentity {
-        author: Some(author),
-        person,
+        parse_author_header: Some(author),
+        parse_person_header,
         authentication: Authentication::Token(caller),
         ..CallerIdentity::default()
     }
@@ -140,15 +155,15 @@ async fn sign_in_at_counter(
 ) -> Result<PersonId, ApiError> {
     let call = call.with_author(input.author.as_ref())?;
     let is_staff = |role| matches!(role, Role::Desk | Role::Facility | Role::Operator);
-    let staff = call.caller.author.filter(|author| is_staff(author.role));
+    let staff = call.caller.parse_author_header.filter(|author| is_staff(author.role));
     let staff = staff.ok_or(ErrorReason::LoginMissing)?;
     let view = gateway.read(&call, None).await?;
     let person = if credential_input.code.is_empty() {
         let keys = gateway.settings.identity_keys.as_deref();
         let subject = parse_reference(keys, "credential.person", credential_input.person.as_ref())?;
         let person = subject.find("credential.person", &view)?;
-        if call.caller.authenticated().is_some() && staff.role != Role::Operator {
-            call.caller.covers(&view, staff, person)?;
+        if call.caller.authenticated_author().is_some() && staff.role != Role::Operator {
+            call.caller.check_coverage(&view, staff, person)?;
         }
         credential_holder(
             &view,
@@ -186,7 +201,8 @@ pub(super) fn scanned_holder(
     code: &str,
 ) -> Result<PersonId, ApiError> {
     let now = gateway.now(view);
-    let verifier = gateway.settings.credentials.as_ref().ok_or(ErrorReason::SignInNotOffered)?;
+    let verifier =
+        gateway.settings.credential_verifier.as_ref().ok_or(ErrorReason::SignInNotOffered)?;
     let presented = PresentationTime { day: Day::of(now).into(), at_seconds: now.seconds() };
     let card = SignedCredential::from_text(code).map_err(|_| unauthenticated("credential"))?;
     let claims =

@@ -30,14 +30,14 @@ pub(super) async fn set_modality(
 
 /// Returns the teleconsultation that a commitment is part of, with the details that the caller may
 /// see now.
-pub(super) fn message(
+pub(super) fn teleconsultation_message(
     view: &View,
     call: &CallContext,
     id: CommitmentId,
     now: Moment,
 ) -> Option<v1::Teleconsultation> {
     let (specialist, (modality, contact)) =
-        (view.specialist(id)?, commitment::teleconsultation(view, id)?);
+        (view.specialist_commitment(id)?, commitment::modality_and_contact(view, id)?);
     let booking = view.commitment(specialist)?;
     let Place::Slot(slot) = booking.place else { return None };
     let shape = view.agenda(slot.agenda)?.shape;
@@ -51,7 +51,7 @@ pub(super) fn message(
         && matches!(booking.status, Status::Booked | Status::Arrived)
         && booking.extras.as_ref().is_none_or(|extras| extras.decision_deadline.is_none())
         && !view.is_stranded(specialist)
-        && call.caller.author.is_none_or(|author| author.role != Role::Auditor);
+        && call.caller.parse_author_header.is_none_or(|author| author.role != Role::Auditor);
     let contact = contact.filter(|contact| match modality {
         Modality::Video => true,
         Modality::Telephone => !contact.telephone.is_empty(),
@@ -70,7 +70,7 @@ pub(super) fn message(
         bookings: all.iter().map(|(id, _)| names::booking_name(*id)).collect(),
         open_time: time::timestamp(opens),
         close_time: time::timestamp(closes),
-        video_link: video.map(|contact| link(contact, specialist)).unwrap_or_default(),
+        video_link: video.map(|contact| build_video_link(contact, specialist)).unwrap_or_default(),
         telephone: revealed.map(|contact| contact.telephone.to_string()).unwrap_or_default(),
         has_contact: contact.is_some(),
     })
@@ -78,7 +78,7 @@ pub(super) fn message(
 
 /// Returns a booking's video link. Its room name is a salted hash, so it reveals nothing about this
 /// or any other booking.
-fn link(contact: &Contact, booking: CommitmentId) -> String {
+fn build_video_link(contact: &Contact, booking: CommitmentId) -> String {
     let room = Sha256::digest([contact.salt, booking.0].map(u64::to_be_bytes).concat());
     contact.link.replace(schedule::ROOM_PLACEHOLDER, &audit::to_hex(&room[..12]))
 }

@@ -8,7 +8,7 @@ use crate::admission::CallContext;
 use crate::disclosure::Reader;
 use crate::errors::ApiError;
 use crate::identify::PersonRef;
-use crate::limits::VERIFY_MAX;
+use crate::limits::VERIFY_PEOPLE_MAX;
 use crate::state::GatewayState;
 use ledger::model::{
     Action, Affiliation, Basis, BasisKind, Consent, ConsentId, Day, InstitutionCode, Moment,
@@ -42,8 +42,8 @@ pub(super) async fn verify_many(
     input: &v1::VerifyManyRequest,
 ) -> Result<v1::VerifyManyResponse, ApiError> {
     let count = input.requests.len();
-    if count > VERIFY_MAX {
-        return Err(ApiError::batch_too_large(count, VERIFY_MAX));
+    if count > VERIFY_PEOPLE_MAX {
+        return Err(ApiError::batch_too_large(count, VERIFY_PEOPLE_MAX));
     }
     let view = gateway.read(call, input.consistency.as_ref()).await?;
     let (mut responses, mut denied) = (Vec::with_capacity(count), Vec::new());
@@ -62,8 +62,8 @@ pub(super) async fn verify_many(
 /// Returns the response for a batch item that failed.
 fn error_response(view: &View, index: usize, error: ApiError) -> v1::VerifyResponse {
     let (reason, metadata) = match error {
-        ApiError::Input(error) => {
-            let unfit = outcome::invalid_input(0, &error.item("requests", index));
+        ApiError::InvalidInput(error) => {
+            let unfit = outcome::invalid_input(0, &error.within_item("requests", index));
             (unfit.reason, unfit.metadata)
         }
         other => (other.reason().into(), other.metadata()),
@@ -126,7 +126,7 @@ impl EligibilityCheck {
                 denied.push(Command {
                     request: RequestId::Natural,
                     not_after: call.not_after,
-                    author: call.caller.author(author)?,
+                    author: call.caller.parse_author_header(author)?,
                     caller: gateway.caller_context(call)?,
                     policy: None,
                     operation: Operation::Disclose(Disclose { person, institution, purpose }),
@@ -135,12 +135,13 @@ impl EligibilityCheck {
             return Ok(result);
         }
         let reader = Reader { author, institution_code: self.institution.as_str() };
-        let audited_view = gateway.disclose(call, &self.subject, reader, self.purpose).await?;
+        let audited_view =
+            gateway.record_read_and_view(call, &self.subject, reader, self.purpose).await?;
         Ok(self.evaluate(gateway, &audited_view))
     }
 
     fn evaluate(&self, gateway: &GatewayState, view: &View) -> v1::VerifyResponse {
-        let staleness = gateway.replica.age().unwrap_or_default();
+        let staleness = gateway.replica.staleness().unwrap_or_default();
         let response = v1::VerifyResponse {
             revision: view.revision().0,
             staleness_milliseconds: u64::try_from(staleness.as_millis()).unwrap_or(u64::MAX),
@@ -179,7 +180,7 @@ impl EligibilityCheck {
         let is_statement = |basis: &Option<Basis>| {
             let consent = basis.filter(|basis| basis.kind == BasisKind::Consent);
             let consent = consent.and_then(|basis| view.consent(ConsentId(basis.reference)));
-            consent.is_some_and(Consent::is_lone_statement)
+            consent.is_some_and(Consent::is_lone_staff_statement)
         };
         // A consent backed only by one staff member's statement allows just one booking. If the
         // action is denied, still permit the patient to be received under such a consent, for the
@@ -221,13 +222,13 @@ impl EligibilityCheck {
 /// Returns the institution that the request is for; by default the caller's own.
 fn institution(call: &CallContext, view: &View, code: &str) -> Result<InstitutionCode, ApiError> {
     if code.is_empty()
-        && call.caller.authenticated().is_some()
-        && let Some(own) = call.caller.on_behalf_of(view, None)?
+        && call.caller.authenticated_author().is_some()
+        && let Some(own) = call.caller.acting_institution(view, None)?
     {
         return Ok(own);
     }
     let requested = person::institution("institution_code", code)?;
-    call.caller.on_behalf_of(view, Some(requested)).map(|_| requested)
+    call.caller.acting_institution(view, Some(requested)).map(|_| requested)
 }
 
 /// Returns the day on which the legal basis for access began. That is the start of the consent or

@@ -1,6 +1,6 @@
 //! Streams this node's newest checkpoint to a client, as a backup.
 
-use super::{ResponseStream, destination, until_closing};
+use super::{ResponseStream, parse_export_destination, until_closing};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
@@ -23,8 +23,9 @@ pub(crate) async fn open(
     input: &v1::CopySnapshotRequest,
 ) -> Result<SnapshotCopy, ApiError> {
     let permit = gateway.admission.stream_permit()?;
-    let to = destination(gateway, &input.jurisdiction)?;
-    let failed = |problem: String| ApiError::failed(ErrorReason::SnapshotFailed, problem);
+    let to = parse_export_destination(gateway, &input.jurisdiction)?;
+    let failed =
+        |problem: String| ApiError::lower_layer_failure(ErrorReason::SnapshotFailed, problem);
     let newest = gateway.replica.backup_checkpoint().await.map_err(failed)?;
     let checkpoint = newest.ok_or_else(|| failed("this node has no checkpoint yet".to_owned()))?;
     let (first, last, to) = (Revision::ZERO, checkpoint.revision(), Text::new(to.as_str()));
@@ -37,7 +38,8 @@ pub(crate) async fn open(
         let _permit = &permit;
         let checkpoint = Arc::clone(&checkpoint);
         async move {
-            let read = tokio::task::spawn_blocking(move || part(&checkpoint, index)).await;
+            let read =
+                tokio::task::spawn_blocking(move || read_checkpoint_part(&checkpoint, index)).await;
             let part = read.unwrap_or(Err(ErrorReason::Stopping.into()));
             let part = Some(part.map_err(|error| error.status(language))?);
             Ok(v1::CopySnapshotResponse { part })
@@ -47,7 +49,7 @@ pub(crate) async fn open(
 }
 
 /// Returns chunk `index`, or the end marker after the last chunk.
-fn part(checkpoint: &CheckpointBackup, index: usize) -> Result<Part, ApiError> {
+fn read_checkpoint_part(checkpoint: &CheckpointBackup, index: usize) -> Result<Part, ApiError> {
     let Some(chunk) = checkpoint.chunk(index) else {
         return Ok(Part::End(v1::SnapshotEnd {
             meta: checkpoint.meta().to_vec().into(),
@@ -55,8 +57,9 @@ fn part(checkpoint: &CheckpointBackup, index: usize) -> Result<Part, ApiError> {
             digest: format!("{:016x}", checkpoint.digest().0),
         }));
     };
-    let (name, content) =
-        chunk.map_err(|error| ApiError::failed(ErrorReason::SnapshotFailed, error.to_string()))?;
+    let (name, content) = chunk.map_err(|error| {
+        ApiError::lower_layer_failure(ErrorReason::SnapshotFailed, error.to_string())
+    })?;
     let remaining_count = checkpoint.chunk_count().saturating_sub(index + 1) as u64;
     Ok(Part::Chunk(v1::SnapshotChunk {
         name: name.to_owned(),

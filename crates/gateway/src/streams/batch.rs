@@ -67,7 +67,7 @@ impl Batch {
         let commands = std::mem::take(&mut self.commands);
         let count = commands.len();
         let confirmed: Vec<_> =
-            commands.iter().map(|command| confirmed(&command.operation)).collect();
+            commands.iter().map(|command| confirmed_hold(&command.operation)).collect();
         let proposed = match rejection {
             Some(error) => Err(error),
             None if count == 0 => Ok(Vec::new()),
@@ -108,7 +108,7 @@ impl Batch {
 }
 
 /// Returns the hold that an operation confirms, if any.
-const fn confirmed(operation: &Operation) -> Option<CommitmentId> {
+const fn confirmed_hold(operation: &Operation) -> Option<CommitmentId> {
     match operation {
         Operation::Confirm(confirm) => Some(confirm.commitment),
         _ => None,
@@ -128,5 +128,7 @@ fn conflicts(
         Outcome::Rejected(_) => None,
     };
     let Some(first) = first else { return Vec::new() };
-    gateway.replica.look_up(|view| view.conflicts_of(first).into_iter().map(|id| id.0).collect())
+    gateway
+        .replica
+        .with_latest_view(|view| view.conflicts_of(first).into_iter().map(|id| id.0).collect())
 }

@@ -62,14 +62,14 @@ struct BulkStream {
 /// The stream's parameters, from its first message.
 #[derive(Clone, Copy)]
 struct StreamParams {
-    stream: u128,
+    stream_id: u128,
     author: Option<Author>,
     caller_context: CallerContext,
     policy: Option<PolicyVersion>,
 }
 
 /// One message, ready to be proposed.
-struct Message {
+struct ParsedMessage {
     first_sequence: u64,
     batch: Batch,
     deadline: Instant,
@@ -79,7 +79,10 @@ struct Message {
 impl BulkStream {
     /// Parses a message. An invalid operation gets an error outcome; an invalid message ends the
     /// stream.
-    async fn read(&mut self, message: &v1::StreamBookingsRequest) -> Result<Message, ApiError> {
+    async fn read(
+        &mut self,
+        message: &v1::StreamBookingsRequest,
+    ) -> Result<ParsedMessage, ApiError> {
         let params = self.params(message)?;
         let count = message.operations.len();
         if count > BATCH_MAX {
@@ -95,17 +98,17 @@ impl BulkStream {
         let micros = u64::try_from(timeout.as_micros()).unwrap_or(u64::MAX);
         let not_after =
             Moment::from_micros(self.gateway.clock.now().micros().saturating_add(micros));
-        let StreamParams { stream, author, caller_context: caller, policy } = params;
+        let StreamParams { stream_id, author, caller_context: caller, policy } = params;
         let mut batch = Batch::with_capacity(self.call.caller, count);
         for (operation, index) in message.operations.iter().zip(0_u64..) {
             let sequence = first_sequence.saturating_add(index);
-            let request = RequestId::Stream { stream, sequence };
+            let request = RequestId::Stream { stream: stream_id, sequence };
             let command = bulk::operation(operation)
                 .map(|operation| Command { request, not_after, author, caller, policy, operation })
                 .map_err(InputError::from);
             batch.push(command);
         }
-        Ok(Message { first_sequence, batch, deadline: Instant::now() + timeout, rejection })
+        Ok(ParsedMessage { first_sequence, batch, deadline: Instant::now() + timeout, rejection })
     }
 
     fn params(&mut self, message: &v1::StreamBookingsRequest) -> Result<StreamParams, ApiError> {
@@ -113,10 +116,10 @@ impl BulkStream {
             return Ok(params);
         }
         let params = StreamParams {
-            stream: request::uuid("stream_id", &message.stream_id)?,
-            author: self.call.caller.author(message.author.as_ref())?,
+            stream_id: request::uuid("stream_id", &message.stream_id)?,
+            author: self.call.caller.parse_author_header(message.author.as_ref())?,
             caller_context: self.gateway.caller_context(&self.call)?,
-            policy: request::policy(message.policy_version),
+            policy: request::expected_policy_version(message.policy_version),
         };
         Ok(*self.params.insert(params))
     }
@@ -129,13 +132,13 @@ fn timeout(millis: u32) -> Result<Duration, FieldError> {
     }
     if requested > BULK_TIMEOUT_MAX {
         let max = i64::try_from(BULK_TIMEOUT_MAX.as_millis()).unwrap_or(i64::MAX);
-        let problem = Problem::Range { actual: millis.into(), min: 0, max };
+        let problem = Problem::OutOfRange { actual: millis.into(), min: 0, max };
         return Err(FieldError::new("timeout_millis", problem));
     }
     Ok(requested)
 }
 
-impl Message {
+impl ParsedMessage {
     async fn propose(self, gateway: &GatewayState) -> v1::StreamBookingsResponse {
         let result = self.batch.propose(gateway, self.deadline, self.rejection).await;
         v1::StreamBookingsResponse {

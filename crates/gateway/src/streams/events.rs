@@ -27,11 +27,11 @@ pub(super) struct EventFilter {
     /// If set, only this facility's events.
     pub facility: Option<FacilityId>,
     /// Converts an event to its message, or returns `None` to skip it.
-    pub message: fn(&View, &Event) -> Option<v1::Event>,
+    pub to_message: fn(&View, &Event) -> Option<v1::Event>,
 }
 
 /// Converts any event to its message.
-pub(super) fn any_event(view: &View, event: &Event) -> Option<v1::Event> {
+pub(super) fn any_event_message(view: &View, event: &Event) -> Option<v1::Event> {
     Some(event::message(view, event))
 }
 
@@ -43,7 +43,7 @@ impl GatewayState {
         deadline: Instant,
     ) -> Result<Watch, ApiError> {
         match self.replica.watch(revision) {
-            Err(WatchError::Ahead { .. }) => {
+            Err(WatchError::RevisionNotReached { .. }) => {
                 self.replica.read(Consistency::AtLeast(revision), deadline).await?;
                 Ok(self.replica.watch(revision)?)
             }
@@ -53,7 +53,7 @@ impl GatewayState {
 }
 
 /// Streams the events after `last_revision` until the watch fails.
-pub(super) fn updates(
+pub(super) fn watch_updates(
     gateway: Arc<GatewayState>,
     watch: Watch,
     last_revision: Revision,
@@ -98,7 +98,7 @@ struct PendingEvents {
 impl Watcher {
     async fn next(&mut self) -> Result<WatchUpdate, ApiError> {
         loop {
-            if let Some(events) = self.part() {
+            if let Some(events) = self.next_pending_message() {
                 self.bookmark_due = Instant::now() + BOOKMARK_INTERVAL;
                 return Ok(WatchUpdate::Events(events));
             }
@@ -107,7 +107,7 @@ impl Watcher {
             if Instant::now() < self.bookmark_due
                 && let Ok(batch) = timeout_at(self.bookmark_due, self.watch.next()).await
             {
-                self.take(batch?);
+                self.queue_batch(batch?);
                 continue;
             }
             self.bookmark_due = Instant::now() + BOOKMARK_INTERVAL;
@@ -119,8 +119,8 @@ impl Watcher {
         }
     }
 
-    fn take(&mut self, batch: EventBatch) {
-        self.last_revision = batch.through;
+    fn queue_batch(&mut self, batch: EventBatch) {
+        self.last_revision = batch.last_revision;
         // Never move the timestamp backwards, because a batch read from the journal has no
         // timestamp if it has no events.
         self.moment = self.moment.max(batch.moment);
@@ -128,16 +128,16 @@ impl Watcher {
     }
 
     /// Returns the next message from the unsent events; `None` if none matches.
-    fn part(&mut self) -> Option<v1::Events> {
+    fn next_pending_message(&mut self) -> Option<v1::Events> {
         let PendingEvents { events, mut next } = self.pending.take()?;
-        let EventFilter { facility, message } = self.filter;
+        let EventFilter { facility, to_message } = self.filter;
         // Create the view lazily, because while a view exists, every write must copy the records
         // that it changes.
         let view = LazyCell::new(|| self.gateway.replica.view());
         let message_at = |index: usize| {
             let event = events.get(index)?;
             let is_match = facility.is_none() || event.facility == facility;
-            is_match.then(|| message(&view, event)).flatten()
+            is_match.then(|| to_message(&view, event)).flatten()
         };
         let mut part = Vec::new();
         while next < events.len() && part.len() < EVENTS_PER_MESSAGE_MAX {

@@ -40,16 +40,19 @@ fn is_operator_or_auditor(
     call: &CallContext,
     author: Option<&v1::Author>,
 ) -> Result<bool, ApiError> {
-    let author = call.caller.author(author)?;
+    let author = call.caller.parse_author_header(author)?;
     Ok(author.is_some_and(|author| matches!(author.role, Role::Operator | Role::Auditor)))
 }
 
 /// Parses an export's destination, which must be an allowed jurisdiction.
-fn destination(gateway: &GatewayState, requested: &str) -> Result<Jurisdiction, ApiError> {
+fn parse_export_destination(
+    gateway: &GatewayState,
+    requested: &str,
+) -> Result<Jurisdiction, ApiError> {
     if requested.is_empty() {
         return Err(FieldError::new("jurisdiction", Problem::Missing).into());
     }
-    let allowed = &gateway.attestation()?.allowed;
+    let allowed = &gateway.attestation()?.allowed_jurisdictions;
     match requested.parse() {
         Ok(jurisdiction) if allowed.contains(&jurisdiction) => Ok(jurisdiction),
         _ => {
@@ -57,7 +60,7 @@ fn destination(gateway: &GatewayState, requested: &str) -> Result<Jurisdiction, 
             let jurisdiction: String = requested.chars().take(8).collect();
             let facts: [(&str, &dyn Display); 2] =
                 [("jurisdiction", &jurisdiction), ("allowed", &names.join(", "))];
-            Err(ApiError::with(ErrorReason::JurisdictionRefused, &facts))
+            Err(ApiError::with_metadata(ErrorReason::JurisdictionRefused, &facts))
         }
     }
 }
@@ -82,7 +85,7 @@ fn until_closing<T: Send + 'static>(
     let stop = Box::pin(async move {
         // A dropped sender also means that the node has stopped.
         let closed = closing.wait_for(|closing| *closing);
-        if caller.authenticated().is_none() {
+        if caller.authenticated_author().is_none() {
             drop(closed.await);
             return;
         }

@@ -33,18 +33,19 @@ pub(crate) async fn open_capacity(
     let facility = read_facility(&view, &input.facility)?;
     let (from, current) = match input.resume_after_revision {
         Some(revision) => (Revision(revision), Vec::new()),
-        None => (view.revision(), current(&view, facility, gateway.now(&view))),
+        None => (view.revision(), current_capacities(&view, facility, gateway.now(&view))),
     };
     let watch = gateway.watch_after(from, call.deadline).await?;
-    let filter = EventFilter { facility, message: beds_and_slots };
+    let filter = EventFilter { facility, to_message: capacity_event_message };
     let language = call.language;
-    let changes = events::updates(Arc::clone(gateway), watch, from, filter).map(move |update| {
-        let _permit = &permit;
-        update.map_err(|error| error.status(language)).map(|update| match update {
-            WatchUpdate::Events(events) => Capacity::Events(events),
-            WatchUpdate::Bookmark(bookmark) => Capacity::Bookmark(bookmark),
-        })
-    });
+    let changes =
+        events::watch_updates(Arc::clone(gateway), watch, from, filter).map(move |update| {
+            let _permit = &permit;
+            update.map_err(|error| error.status(language)).map(|update| match update {
+                WatchUpdate::Events(events) => Capacity::Events(events),
+                WatchUpdate::Bookmark(bookmark) => Capacity::Bookmark(bookmark),
+            })
+        });
     let current =
         futures::stream::iter(current.into_iter().map(|part| Ok(Capacity::Current(part))));
     let messages = current
@@ -63,8 +64,8 @@ pub(crate) async fn open(
     let view = gateway.replica.view();
     // If the request names no facility, default to the caller's own facility when the caller is
     // restricted to it.
-    let own = call.caller.facility.filter(|_| call.caller.own_only);
-    let own = own.and_then(|code| view.resolve(&code));
+    let own = call.caller.facility.filter(|_| call.caller.own_resources_only);
+    let own = own.and_then(|code| view.resolve_clues(&code));
     let facility = read_facility(&view, &input.facility)?.or(own);
     let from = input.resume_after_revision.map_or(view.revision(), Revision);
     let watch = gateway.watch_after(from, call.deadline).await?;
@@ -76,16 +77,17 @@ pub(crate) async fn open(
         let (kind, last, to) = (ExportKind::Watch, view.revision(), Text::default());
         gateway.record_export(call, None, RecordExport { kind, first: from, last, to }).await?;
     }
-    let filter = EventFilter { facility, message: events::any_event };
+    let filter = EventFilter { facility, to_message: events::any_event_message };
     let language = call.language;
-    let messages = events::updates(Arc::clone(gateway), watch, from, filter).map(move |update| {
-        let _permit = &permit;
-        let message = match update.map_err(|error| error.status(language))? {
-            WatchUpdate::Events(events) => Anything::Events(events),
-            WatchUpdate::Bookmark(bookmark) => Anything::Bookmark(bookmark),
-        };
-        Ok(v1::WatchResponse { message: Some(message) })
-    });
+    let messages =
+        events::watch_updates(Arc::clone(gateway), watch, from, filter).map(move |update| {
+            let _permit = &permit;
+            let message = match update.map_err(|error| error.status(language))? {
+                WatchUpdate::Events(events) => Anything::Events(events),
+                WatchUpdate::Bookmark(bookmark) => Anything::Bookmark(bookmark),
+            };
+            Ok(v1::WatchResponse { message: Some(message) })
+        });
     Ok(until_closing(gateway, call, messages))
 }
 
@@ -97,7 +99,11 @@ fn read_facility(view: &View, name: &str) -> Result<Option<FacilityId>, ApiError
 }
 
 /// Returns the current bed capacities, split into messages.
-fn current(view: &View, facility: Option<FacilityId>, now: Moment) -> Vec<v1::CurrentCapacities> {
+fn current_capacities(
+    view: &View,
+    facility: Option<FacilityId>,
+    now: Moment,
+) -> Vec<v1::CurrentCapacities> {
     let services = view.services_from(ServiceId(0));
     let selected = services.filter(|(_, record)| facility.is_none_or(|id| id == record.facility));
     let capacities: Vec<_> =
@@ -120,7 +126,7 @@ fn current(view: &View, facility: Option<FacilityId>, now: Moment) -> Vec<v1::Cu
 
 /// Converts an event that changes bed or slot capacity to a message, with its personal data
 /// removed. Returns `None` for all other events.
-fn beds_and_slots(view: &View, event_record: &Event) -> Option<v1::Event> {
+fn capacity_event_message(view: &View, event_record: &Event) -> Option<v1::Event> {
     let changes_capacity = matches!(
         event_record.kind,
         EventKind::CapacityProposed { .. }

@@ -1,8 +1,8 @@
 //! The audit service: tree heads, proofs, exports and event streams.
 
 use crate::world::{World, book, reason, ward};
-use audit::{Inclusion, Jurisdiction, SignedHead, Signer, leaf, verify};
-use gateway::{Attestation, Settings};
+use audit::{InclusionProof, Jurisdiction, SignedHead, Signer, leaf_hash, verify};
+use gateway::{Settings, SigningIdentity};
 use std::time::Duration;
 use tonic::Code;
 use tonic::transport::Channel;
@@ -18,11 +18,11 @@ fn signer() -> Signer {
 
 /// Returns settings with a signing key and Mexico as the only jurisdiction.
 pub fn signing() -> Settings {
-    let attestation = Attestation {
+    let attestation = SigningIdentity {
         cluster: "three".to_owned(),
         node: 1,
         jurisdiction: Jurisdiction::MEXICO,
-        allowed: [Jurisdiction::MEXICO].into(),
+        allowed_jurisdictions: [Jurisdiction::MEXICO].into(),
         signer: signer(),
     };
     Settings { attestation: Some(attestation), ..Settings::default() }
@@ -67,15 +67,16 @@ async fn signed_head_and_inclusion_proof_verify() {
     let received = head(&mut auditor, revision).await;
     let signed = SignedHead::parse(&received.text).expect("parse the signed head");
     assert!(signed.is_valid());
-    assert_eq!((signed.key, signed.head.revision), (signer().key(), received.revision));
+    assert_eq!((signed.key, signed.head.revision), (signer().public_key(), received.revision));
     let request = v1::ProveRequest { revision, since_revision: Some(1) };
     let proof = auditor.prove(request).await.expect("the revision is in the tree").into_inner();
     let newest =
         SignedHead::parse(&proof.head.expect("a head").text).expect("parse the signed head");
     let path = proof.inclusion.iter().map(|hash| hash[..].try_into().expect("32 bytes"));
     let (index, size) = (proof.leaf, newest.head.batches);
-    let inclusion = Inclusion { index, size, path: path.collect() };
-    let leaf_hash = leaf(proof.first, proof.last, &proof.chain[..].try_into().expect("32 bytes"));
+    let inclusion = InclusionProof { index, size, path: path.collect() };
+    let leaf_hash =
+        leaf_hash(proof.first, proof.last, &proof.chain[..].try_into().expect("32 bytes"));
     assert_eq!(inclusion.root(&leaf_hash), Some(newest.head.root));
     assert!(newest.is_valid() && (proof.first..=proof.last).contains(&revision));
 }
@@ -92,7 +93,7 @@ async fn export_verifies_and_is_limited_to_allowed_jurisdictions() {
         while let Some(chunk) = chunks.message().await.expect("the stream has no error") {
             file.extend_from_slice(&chunk.content);
         }
-        let report = verify(&file[..], &[signer().key()]).expect("the export verifies");
+        let report = verify(&file[..], &[signer().public_key()]).expect("the export verifies");
         assert_eq!(report.head.head.revision, revision);
         assert_eq!(report.header.base.revision + 1, first.max(1));
     }

@@ -124,7 +124,7 @@ async fn only_the_clinic_itself_may_overbook_a_slot() {
     let node = with_beds(1).await;
     let now = node.world.nodes[0].replica.view().moment();
     let (start, end) = (now.plus_seconds(3_600), now.plus_seconds(4_200));
-    let shape = AgendaShape::from_openings([PlannedSlot { start, end, capacity: 1 }])[0];
+    let shape = AgendaShape::from_planned_slots([PlannedSlot { start, end, capacity: 1 }])[0];
     let room = format!("facilities/{LARGE}/services/room");
     let publish = v1::PublishAgendaRequest {
         service: room,

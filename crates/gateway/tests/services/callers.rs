@@ -68,12 +68,12 @@ impl AuthenticatedNode {
         file += &citizens(folder.path(), llave_mx);
         std::fs::write(&callers, file).expect("write the callers file");
         let authenticator = Authenticator::open(&callers, "three").expect("a valid callers file");
-        let (authenticator, credentials) =
+        let (authenticator, credential_verifier) =
             (Some(Arc::new(authenticator)), Some(crate::people::citizens::verifier()));
         let settings = Settings {
             authenticator,
-            credentials,
-            dispatch: false,
+            credential_verifier,
+            runs_dispatcher: false,
             ..crate::people::registry::keys(1)
         };
         let (replica, clock) = (world.nodes[0].replica.clone(), Arc::new(SystemClock::default()));

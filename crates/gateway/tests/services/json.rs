@@ -83,7 +83,7 @@ async fn send_json(world: &World, line: &str, body: &Value) -> HttpResponse {
 }
 
 async fn with_beds(settings: Settings) -> World {
-    let world = World::with_settings(1, Settings { dispatch: false, ..settings }).await;
+    let world = World::with_settings(1, Settings { runs_dispatcher: false, ..settings }).await;
     world.hospital(CLUES, 2).await;
     world.report(CLUES, 1, 2).await;
     world
@@ -228,8 +228,8 @@ async fn watch_streams_resumable_server_sent_events() {
 #[tokio::test]
 async fn cors_allows_only_configured_origins() {
     let site = "https://citas.example.mx";
-    let settings = Settings { origins: vec![site.to_owned()], ..Settings::default() };
-    let world = World::with_settings(1, Settings { dispatch: false, ..settings }).await;
+    let settings = Settings { allowed_origins: vec![site.to_owned()], ..Settings::default() };
+    let world = World::with_settings(1, Settings { runs_dispatcher: false, ..settings }).await;
     let origin_header = format!("origin: {site}\r\n");
     let preflight_headers = format!(
         "{origin_header}access-control-request-method: POST\r\naccess-control-request-headers: x-grpc-web\r\n"

@@ -113,7 +113,8 @@ async fn remote() -> (World, v1::PublishScheduleRequest) {
     let kind = Some(v1::service_kind::Kind::Teleconsultation(8));
     record.services[1].kind = Some(v1::ServiceKind { kind });
     world.import(vec![record]).await;
-    let begins = Zone::CAPITAL.local(world.nodes[0].replica.view().moment().plus_seconds(600));
+    let begins =
+        Zone::MEXICO_CITY.to_local(world.nodes[0].replica.view().moment().plus_seconds(600));
     let minute = begins.time.second_of_day() / 60;
     let shift = v1::Shift {
         weekdays: (1..=7).collect(),

@@ -66,7 +66,7 @@ async fn read_without_quorum_is_journalled_once_after_recovery() {
     assert_eq!(readers(&world, 1).await, [1]);
 
     (1..=3).for_each(|node| world.disconnect(node));
-    let is_alone = || world.nodes[0].replica.age().is_none_or(|age| age > staleness_default);
+    let is_alone = || world.nodes[0].replica.staleness().is_none_or(|age| age > staleness_default);
     eventually(async || is_alone().then_some(())).await;
     for author in ["facility:1", "facility:2", "facility:2", "desk:3"] {
         list(author).await;

@@ -127,7 +127,7 @@ fn service_of(world: &World, clues: &str) -> ServiceId {
     let clues = Clues::parse(clues).expect("a valid CLUES code");
     let code = ServiceCode::parse("ward").expect("a valid service code");
     let facility =
-        view.resolve(&clues).and_then(|id| view.facility(id)).expect("the facility exists");
+        view.resolve_clues(&clues).and_then(|id| view.facility(id)).expect("the facility exists");
     facility.service(&code).expect("the facility has a ward")
 }
 
@@ -170,7 +170,7 @@ async fn offer(world: &World, id: u64, round: u32, mode: OfferMode, clues: &str)
         },
     });
     let request = RequestId::Unique(uuid::Uuid::now_v7().as_u128());
-    let command = Command { request, ..Command::unkeyed(operation) };
+    let command = Command { request, ..Command::without_request_id(operation) };
     let until = tokio::time::Instant::now() + Duration::from_secs(5);
     let applied =
         world.nodes[0].replica.propose(vec![command], until).await.expect("propose the offer");

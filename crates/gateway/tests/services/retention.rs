@@ -2,7 +2,7 @@
 
 use crate::world::{World, member, reason, serve, settings};
 use audit::{Jurisdiction, Signer, verify};
-use gateway::{Attestation, Settings};
+use gateway::{Settings, SigningIdentity};
 use ledger::model::{
     AddedField, Author, Disposition, Institution, InstitutionCode, JournalDays, Moment, Policy,
     ReferralTimes, Role, Roles, Routing, Text, Triage,
@@ -49,10 +49,10 @@ async fn start_replica(disk: &MemoryDisk, lag: Duration) -> Replica {
 
 async fn apply(replica: &Replica, author: Option<Author>, operation: Operation) {
     // Wait for a leader, because there is none immediately after a start.
-    while replica.age().is_none() {
+    while replica.staleness().is_none() {
         tokio::time::sleep(Duration::from_millis(5)).await;
     }
-    let command = Command { author, ..Command::unkeyed(operation) };
+    let command = Command { author, ..Command::without_request_id(operation) };
     let deadline = Instant::now() + Duration::from_secs(10);
     let applied = replica.propose(vec![command], deadline).await.expect("the proposal succeeds");
     assert!(matches!(applied[0].outcome, Outcome::Done(_)), "{applied:?}");
@@ -118,11 +118,11 @@ async fn pruned_node() -> (World, u64) {
         first_retained = replica.first_retained().0;
         tokio::time::sleep(Duration::from_secs(1)).await;
     }
-    let attestation = Attestation {
+    let attestation = SigningIdentity {
         cluster: "one".to_owned(),
         node: 1,
         jurisdiction: Jurisdiction::MEXICO,
-        allowed: [Jurisdiction::MEXICO].into(),
+        allowed_jurisdictions: [Jurisdiction::MEXICO].into(),
         signer: Signer::new(&[4; 32]),
     };
     let settings = Settings { attestation: Some(attestation), ..Settings::default() };

@@ -42,7 +42,7 @@ pub fn accepting(issuer: &BuiltInIssuer) -> Settings {
     let authenticator = Authenticator::open(&callers, "three").expect("valid files");
     Settings {
         authenticator: Some(Arc::new(authenticator)),
-        dispatch: false,
+        runs_dispatcher: false,
         ..Settings::default()
     }
 }

@@ -81,7 +81,8 @@ async fn skipped_item_shows_on_every_node_and_keeps_it_ready() {
     let leader = world.nodes.iter().position(|node| node.replica.status().role == Role::Leader);
     let failing = leader.unwrap_or_default();
     let failures = world.nodes[failing].replica.failures();
-    let result = failures.catch::<()>("review", || "bookings/7".into(), || panic!("injected"));
+    let result =
+        failures.catch_panic::<()>("review", || "bookings/7".into(), || panic!("injected"));
     assert_eq!(result, None);
 
     for node in 0..3 {

@@ -1,6 +1,6 @@
 //! The signer of credentials and revocation lists.
 
-use super::{ContentKind, Credential, Midnight, SignedCredential, SignedMessage};
+use super::{ContentKind, Credential, ExpiryMidnight, SignedCredential, SignedMessage};
 use crate::error::{IssueError, SigningKeyError};
 use crate::key_id::KeyId;
 use crate::key_text::{SecretText, error_line, to_hex};
@@ -18,7 +18,7 @@ pub struct Issuer {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct File {
+struct SigningKeyFile {
     secret: SecretText,
 }
 
@@ -37,9 +37,9 @@ impl Issuer {
         if text.len() > KEY_FILE_BYTES_MAX {
             return Err(SigningKeyError::TooLarge { bytes: text.len() });
         }
-        let file: File = toml::from_str(text)
+        let file: SigningKeyFile = toml::from_str(text)
             .map_err(|error| SigningKeyError::Malformed { line: error_line(text, &error) })?;
-        let secret = file.secret.key().ok_or(SigningKeyError::Secret)?;
+        let secret = file.secret.key().ok_or(SigningKeyError::InvalidSecret)?;
         Ok(Self { key: SigningKey::from_bytes(&secret) })
     }
 
@@ -62,7 +62,7 @@ impl Issuer {
     /// # Errors
     /// If it would end before it starts, start before 1970, or last more than ten years.
     pub fn issue(&self, credential: Credential) -> Result<SignedCredential, IssueError> {
-        self.issue_until(credential, Midnight::Utc)
+        self.issue_until(credential, ExpiryMidnight::Utc)
     }
 
     /// Signs a credential that expires at the end of its last day, in the time zone that `expiry`
@@ -73,7 +73,7 @@ impl Issuer {
     pub fn issue_until(
         &self,
         credential: Credential,
-        expiry: Midnight,
+        expiry: ExpiryMidnight,
     ) -> Result<SignedCredential, IssueError> {
         if !credential.has_valid_dates() {
             let Credential { issued, expires, .. } = credential;
@@ -87,7 +87,7 @@ impl Issuer {
         SignedMessage::sign(content, &self.key, payload)
     }
 
-    pub(crate) fn public(&self) -> VerifyingKey {
+    pub(crate) fn public_key(&self) -> VerifyingKey {
         self.key.verifying_key()
     }
 }

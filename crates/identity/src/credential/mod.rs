@@ -10,7 +10,7 @@ mod verifier;
 
 pub use issuer::Issuer;
 pub use published::{PublishedKey, PublishedKeys};
-pub use verifier::{PresentationTime, RevocationStatus, Verified, Verifier};
+pub use verifier::{PresentationTime, RevocationStatus, VerifiedCredential, Verifier};
 
 pub(crate) use signed::{ContentKind, SignedMessage, claims, integer};
 
@@ -49,7 +49,7 @@ pub struct Credential {
 /// Only third-party verifiers use that exact time; cupo compares the last valid day with the local
 /// date where the credential is presented.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Midnight {
+pub enum ExpiryMidnight {
     /// Midnight UTC, which is afternoon or evening in Mexico. Every cupo release accepts this
     /// expiry.
     Utc,
@@ -58,7 +58,7 @@ pub enum Midnight {
     Mexico,
 }
 
-impl Midnight {
+impl ExpiryMidnight {
     const fn seconds_after_utc(self) -> i64 {
         match self {
             Self::Utc => 0,
@@ -99,16 +99,16 @@ impl SignedCredential {
     /// # Errors
     /// If it does not start with `CUPO1:`, is too long, or is not Base45.
     pub fn from_text(text: &str) -> Result<Self, CredentialError> {
-        let body = text.strip_prefix(PREFIX).ok_or(CredentialError::Prefix)?;
+        let body = text.strip_prefix(PREFIX).ok_or(CredentialError::WrongPrefix)?;
         if text.len() > CREDENTIAL_TEXT_CHARACTERS_MAX {
-            return Err(CredentialError::Length { bytes: text.len() });
+            return Err(CredentialError::TooLong { bytes: text.len() });
         }
-        base45::decode(body).map(Self).ok_or(CredentialError::Text)
+        base45::decode(body).map(Self).ok_or(CredentialError::NotBase45)
     }
 
     /// Returns the claims and the key id, without verifying the signature.
     #[must_use]
-    pub fn read(&self) -> Option<(Credential, KeyId)> {
+    pub fn unverified_claims(&self) -> Option<(Credential, KeyId)> {
         if self.0.len() > CREDENTIAL_BYTES_MAX {
             return None;
         }
@@ -142,15 +142,15 @@ impl Credential {
     /// Encodes the CBOR Web Token (CWT) claims. `exp` is the midnight that ends the last valid day,
     /// `iat` is the midnight that starts the first valid day, and `cti` (the token ID) holds the
     /// person ID and the generation.
-    pub(crate) fn to_claims(self, expiry: Midnight) -> Vec<u8> {
-        let midnight = |day: i64, midnight_kind: Midnight| {
+    pub(crate) fn to_claims(self, expiry: ExpiryMidnight) -> Vec<u8> {
+        let midnight = |day: i64, midnight_kind: ExpiryMidnight| {
             Value::from(day * DAY_SECONDS + midnight_kind.seconds_after_utc())
         };
         let mut token_id = self.person.0.get().to_be_bytes().to_vec();
         token_id.extend(self.generation.to_be_bytes());
         let claims = [
             (CwtClaimName::Exp, midnight(i64::from(self.expires.0) + 1, expiry)),
-            (CwtClaimName::Iat, midnight(i64::from(self.issued.0), Midnight::Utc)),
+            (CwtClaimName::Iat, midnight(i64::from(self.issued.0), ExpiryMidnight::Utc)),
             (CwtClaimName::Cti, Value::Bytes(token_id)),
         ];
         let claims = claims.map(|(label, value)| (Value::from(label.to_i64()), value));
@@ -164,19 +164,20 @@ impl Credential {
         if [exp, iat, cti] != expected.map(|claim| claim.to_i64()) {
             return None;
         }
-        let day = |value: &Value, midnight_kind: Midnight| {
+        let day = |value: &Value, midnight_kind: ExpiryMidnight| {
             let seconds = integer(value)?;
             let is_midnight = seconds % DAY_SECONDS == midnight_kind.seconds_after_utc();
             is_midnight.then_some(seconds / DAY_SECONDS)
         };
-        let expiry = day(&last, Midnight::Utc).or_else(|| day(&last, Midnight::Mexico))?;
+        let expiry =
+            day(&last, ExpiryMidnight::Utc).or_else(|| day(&last, ExpiryMidnight::Mexico))?;
         let token_id: [u8; 18] = token_id.as_bytes()?.as_slice().try_into().ok()?;
         let (person, generation) = token_id.split_at(16);
         let person = u128::from_be_bytes(person.try_into().ok()?);
         Some(Self {
             person: PersonId(NonZeroU128::new(person)?),
             generation: u16::from_be_bytes(generation.try_into().ok()?),
-            issued: Day(i32::try_from(day(&first, Midnight::Utc)?).ok()?),
+            issued: Day(i32::try_from(day(&first, ExpiryMidnight::Utc)?).ok()?),
             expires: Day(i32::try_from(expiry.checked_sub(1)?).ok()?),
         })
     }

@@ -14,8 +14,8 @@ use std::fmt::Write as _;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PublishedKey {
     key: VerifyingKey,
-    from: Day,
-    until: Day,
+    signs_from: Day,
+    signs_until: Day,
     honoured_until: Day,
 }
 
@@ -28,7 +28,7 @@ pub struct PublishedKeys {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct File {
+struct PublishedKeysFile {
     #[serde(default)]
     key: Vec<KeyEntry>,
 }
@@ -54,7 +54,7 @@ impl PublishedKey {
         until: Day,
         honoured_until: Day,
     ) -> Result<Self, PublishedKeysError> {
-        Self::new(issuer.public(), from, until, honoured_until)
+        Self::new(issuer.public_key(), from, until, honoured_until)
     }
 
     /// Returns the key id.
@@ -65,14 +65,14 @@ impl PublishedKey {
 
     /// Returns the first issue date for which the key may sign.
     #[must_use]
-    pub fn from(&self) -> Day {
-        self.from
+    pub fn signs_from(&self) -> Day {
+        self.signs_from
     }
 
     /// Returns the last issue date for which the key may sign.
     #[must_use]
-    pub fn until(&self) -> Day {
-        self.until
+    pub fn signs_until(&self) -> Day {
+        self.signs_until
     }
 
     /// Returns the last day on which the key's signatures are accepted.
@@ -87,14 +87,14 @@ impl PublishedKey {
 
     fn new(
         key: VerifyingKey,
-        from: Day,
-        until: Day,
+        signs_from: Day,
+        signs_until: Day,
         honoured_until: Day,
     ) -> Result<Self, PublishedKeysError> {
-        if from > until || until > honoured_until {
-            return Err(PublishedKeysError::DateOrder { id: KeyId::of(&key) });
+        if signs_from > signs_until || signs_until > honoured_until {
+            return Err(PublishedKeysError::DatesOutOfOrder { id: KeyId::of(&key) });
         }
-        Ok(Self { key, from, until, honoured_until })
+        Ok(Self { key, signs_from, signs_until, honoured_until })
     }
 }
 
@@ -105,13 +105,13 @@ impl PublishedKeys {
     /// If there are more than 64 keys, or two share an id.
     pub fn new(keys: Vec<PublishedKey>) -> Result<Self, PublishedKeysError> {
         if keys.len() > PUBLISHED_KEYS_MAX {
-            return Err(PublishedKeysError::Count { count: keys.len() });
+            return Err(PublishedKeysError::TooManyKeys { count: keys.len() });
         }
         let mut with_ids: Vec<_> = keys.into_iter().map(|key| (key.id(), key)).collect();
-        with_ids.sort_by_key(|(id, key)| (key.from, *id));
+        with_ids.sort_by_key(|(id, key)| (key.signs_from, *id));
         for (index, (id, _)) in with_ids.iter().enumerate() {
             if with_ids[..index].iter().any(|(other, _)| other == id) {
-                return Err(PublishedKeysError::Duplicate { id: *id });
+                return Err(PublishedKeysError::DuplicateKeyId { id: *id });
             }
         }
         Ok(Self { keys: with_ids })
@@ -126,7 +126,7 @@ impl PublishedKeys {
         if text.len() > KEY_FILE_BYTES_MAX {
             return Err(PublishedKeysError::TooLarge { bytes: text.len() });
         }
-        let file: File = toml::from_str(text)
+        let file: PublishedKeysFile = toml::from_str(text)
             .map_err(|error| PublishedKeysError::Malformed { line: error_line(text, &error) })?;
         let lines = file.key.iter().zip(1..);
         let keys: Result<_, _> = lines.map(|(line, place)| line.key(place)).collect();
@@ -137,11 +137,11 @@ impl PublishedKeys {
     #[must_use]
     pub fn to_text(&self) -> String {
         let mut text = String::new();
-        for (id, PublishedKey { key, from, until, honoured_until }) in &self.keys {
+        for (id, PublishedKey { key, signs_from, signs_until, honoured_until }) in &self.keys {
             let public = to_hex(key.as_bytes());
             write!(
                 text,
-                "# {id}\n[[key]]\npublic = \"{public}\"\nfrom = \"{from}\"\nuntil = \"{until}\"\n\
+                "# {id}\n[[key]]\npublic = \"{public}\"\nfrom = \"{signs_from}\"\nuntil = \"{signs_until}\"\n\
                  honoured_until = \"{honoured_until}\"\n\n"
             )
             .expect("writing to a String cannot fail");
@@ -163,11 +163,11 @@ impl PublishedKeys {
 
 impl KeyEntry {
     fn key(&self, position: usize) -> Result<PublishedKey, PublishedKeysError> {
-        let day = |text: &str| Day::parse(text).ok_or(PublishedKeysError::Day { position });
+        let day = |text: &str| Day::parse(text).ok_or(PublishedKeysError::InvalidDate { position });
         let key = decode_key(&self.public)
             .and_then(|bytes| VerifyingKey::from_bytes(&bytes).ok())
             .filter(|key| !key.is_weak())
-            .ok_or(PublishedKeysError::Key { position })?;
+            .ok_or(PublishedKeysError::InvalidKey { position })?;
         PublishedKey::new(key, day(&self.from)?, day(&self.until)?, day(&self.honoured_until)?)
     }
 }

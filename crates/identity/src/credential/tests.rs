@@ -64,11 +64,12 @@ fn signed() -> SignedCredential {
 #[test]
 fn mexico_expiry_covers_the_last_evening_in_tijuana() {
     let card = Credential { expires: day("2027-01-15"), ..credential() };
-    let decoded = claims(&card.to_claims(Midnight::Mexico)).expect("valid claims");
+    let decoded = claims(&card.to_claims(ExpiryMidnight::Mexico)).expect("valid claims");
     // The `exp` claim is 2027-01-16T00:00:00-08:00, the midnight that ends the last valid day in
     // Tijuana.
     assert_eq!(integer(&decoded[0].1), Some(1_800_086_400));
-    let signed = issuer(1).issue_until(card, Midnight::Mexico).expect("the dates are in order");
+    let signed =
+        issuer(1).issue_until(card, ExpiryMidnight::Mexico).expect("the dates are in order");
     let verify_on = |day| verifier().verify(&signed, on(day)).map(|verified| verified.credential);
     assert_eq!(verify_on("2027-01-15"), Ok(card));
     assert_eq!(verify_on("2027-01-16"), Err(VerifyError::Expired { on: card.expires }));
@@ -114,7 +115,7 @@ fn credential_is_valid_from_first_through_last_day() {
     #[track_caller]
     fn check(when: &str, expected: Result<(), VerifyError>) {
         let result = verifier().verify(&signed(), on(when));
-        let expected = expected.map(|()| Verified {
+        let expected = expected.map(|()| VerifiedCredential {
             credential: credential(),
             key: issuer(1).key_id(),
             revocations: RevocationStatus::NoList,
@@ -150,7 +151,7 @@ fn each_verification_failure_has_its_own_error() {
     let other = issuer(2).issue(credential()).expect("the dates are in order");
     let from = spliced.len() - 64;
     spliced[from..].copy_from_slice(&other.as_bytes()[from..]);
-    assert_eq!(verify(&spliced.into()), Err(VerifyError::Signature { id }));
+    assert_eq!(verify(&spliced.into()), Err(VerifyError::InvalidSignature { id }));
 
     let early = Credential { issued: day("2025-12-31"), ..credential() };
     let early = Credential { expires: day("2030-01-01"), ..early };
@@ -200,7 +201,7 @@ fn revoked_generation_is_rejected_and_the_next_is_valid() {
     let next = Credential { generation: 2, ..credential() };
     let next = issuer(1).issue(next).expect("the dates are in order");
     #[track_caller]
-    fn check(result: Result<Verified, VerifyError>, age_seconds: u64, overdue: bool) {
+    fn check(result: Result<VerifiedCredential, VerifyError>, age_seconds: u64, overdue: bool) {
         let expected = RevocationStatus::List { age_seconds, overdue };
         assert_eq!(result.map(|verified| verified.revocations), Ok(expected));
     }
@@ -255,12 +256,15 @@ fn published_keys_are_parsed_and_validated() {
     let id = verifier().keys().iter().map(PublishedKey::id).next().expect("there are two keys");
     check(
         &text.replacen("public = \"", "public = \"0", 1),
-        PublishedKeysError::Key { position: 1 },
+        PublishedKeysError::InvalidKey { position: 1 },
     );
-    check(&text.replace("2027-12-31", "2027-12-32"), PublishedKeysError::Day { position: 1 });
-    check(&text.replace("2027-12-31", "2025-12-31"), PublishedKeysError::DateOrder { id });
-    check(&text.replace("2027-12-31", "2035-12-31"), PublishedKeysError::DateOrder { id });
-    check(&(text.clone() + &text), PublishedKeysError::Duplicate { id });
+    check(
+        &text.replace("2027-12-31", "2027-12-32"),
+        PublishedKeysError::InvalidDate { position: 1 },
+    );
+    check(&text.replace("2027-12-31", "2025-12-31"), PublishedKeysError::DatesOutOfOrder { id });
+    check(&text.replace("2027-12-31", "2035-12-31"), PublishedKeysError::DatesOutOfOrder { id });
+    check(&(text.clone() + &text), PublishedKeysError::DuplicateKeyId { id });
     check(&text.replace("until", "untill"), PublishedKeysError::Malformed { line: 6 });
     // A weak public key must be rejected. This one is a small-order curve point, for which one
     // signature is valid for every message.
@@ -270,7 +274,7 @@ fn published_keys_are_parsed_and_validated() {
         .find(|line| line.starts_with("public"))
         .expect("the file has a public key line");
     let weak = text.replace(line, &format!("public = \"{weak}\""));
-    check(&weak, PublishedKeysError::Key { position: 1 });
+    check(&weak, PublishedKeysError::InvalidKey { position: 1 });
 }
 
 #[track_caller]
@@ -354,7 +358,7 @@ proptest! {
         let person = PersonId(NonZeroU128::new(person).expect("the person id is not zero"));
         let (issued, expires) = (Day(from), Day(from + days));
         let credential = Credential { person, generation, issued, expires };
-        for ends in [Midnight::Utc, Midnight::Mexico] {
+        for ends in [ExpiryMidnight::Utc, ExpiryMidnight::Mexico] {
             prop_assert_eq!(Credential::from_claims(&credential.to_claims(ends)), Some(credential));
         }
     }

@@ -3,7 +3,7 @@
 use super::{ContentKind, Credential, PublishedKeys, SignedCredential, SignedMessage};
 use crate::credential::revocation::RevocationList;
 use crate::day::Day;
-use crate::error::{ListError, VerifyError};
+use crate::error::{RevocationListError, VerifyError};
 use crate::key_id::KeyId;
 use crate::limits::CREDENTIAL_BYTES_MAX;
 
@@ -18,7 +18,7 @@ pub struct PresentationTime {
 
 /// A successfully verified credential.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Verified {
+pub struct VerifiedCredential {
     /// The credential's claims.
     pub credential: Credential,
     /// The key that signed it.
@@ -46,14 +46,14 @@ pub enum RevocationStatus {
 #[derive(Clone, Debug, Default)]
 pub struct Verifier {
     keys: PublishedKeys,
-    list: Option<RevocationList>,
+    revocation_list: Option<RevocationList>,
 }
 
 impl Verifier {
     /// Creates a verifier that trusts these keys and has no revocation list.
     #[must_use]
     pub fn new(keys: PublishedKeys) -> Self {
-        Self { keys, list: None }
+        Self { keys, revocation_list: None }
     }
 
     /// Returns the trusted keys.
@@ -68,23 +68,26 @@ impl Verifier {
     /// If the new list is malformed, is not signed by a published key within that key's dates, or
     /// is older than the current list. Older lists are rejected because an attacker could replay
     /// one from before a stolen card was revoked.
-    pub fn set_revocation_list(&mut self, bytes: &[u8]) -> Result<&RevocationList, ListError> {
+    pub fn set_revocation_list(
+        &mut self,
+        bytes: &[u8],
+    ) -> Result<&RevocationList, RevocationListError> {
         let list = RevocationList::read(bytes, &self.keys)?;
-        if let Some(current) = &self.list
+        if let Some(current) = &self.revocation_list
             && list.issued_at_seconds() < current.issued_at_seconds()
         {
-            return Err(ListError::OlderThanCurrent {
+            return Err(RevocationListError::OlderThanCurrent {
                 issued_at_seconds: list.issued_at_seconds(),
                 current_issued_seconds: current.issued_at_seconds(),
             });
         }
-        Ok(self.list.insert(list))
+        Ok(self.revocation_list.insert(list))
     }
 
     /// Returns the current revocation list.
     #[must_use]
-    pub fn list(&self) -> Option<&RevocationList> {
-        self.list.as_ref()
+    pub fn revocation_list(&self) -> Option<&RevocationList> {
+        self.revocation_list.as_ref()
     }
 
     /// Verifies a credential and returns its claims.
@@ -97,7 +100,7 @@ impl Verifier {
         &self,
         signed: &SignedCredential,
         presented: PresentationTime,
-    ) -> Result<Verified, VerifyError> {
+    ) -> Result<VerifiedCredential, VerifyError> {
         let bytes = signed.as_bytes();
         if bytes.len() > CREDENTIAL_BYTES_MAX {
             return Err(VerifyError::Malformed { bytes: bytes.len() });
@@ -107,13 +110,13 @@ impl Verifier {
         let id = message.key();
         let published = self.keys.key(id).ok_or(VerifyError::UnknownKey { id })?;
         if !message.is_signed_by(published.key()) {
-            return Err(VerifyError::Signature { id });
+            return Err(VerifyError::InvalidSignature { id });
         }
         let credential = Credential::from_claims(message.payload())
             .filter(Credential::has_valid_dates)
             .ok_or(malformed)?;
         let Credential { issued, expires, .. } = credential;
-        let (from, until) = (published.from(), published.until());
+        let (from, until) = (published.signs_from(), published.signs_until());
         if !(from..=until).contains(&issued) {
             return Err(VerifyError::KeyNotInUse { id, issued, from, until });
         }
@@ -126,13 +129,13 @@ impl Verifier {
         if presented.day > expires {
             return Err(VerifyError::Expired { on: expires });
         }
-        if let Some(list) = &self.list
+        if let Some(list) = &self.revocation_list
             && list.contains(credential.person, credential.generation)
         {
             let as_of_seconds = list.issued_at_seconds();
             return Err(VerifyError::Revoked { as_of_seconds });
         }
-        Ok(Verified {
+        Ok(VerifiedCredential {
             credential,
             key: id,
             revocations: self.revocation_status(presented.at_seconds),
@@ -140,7 +143,7 @@ impl Verifier {
     }
 
     fn revocation_status(&self, at_seconds: u64) -> RevocationStatus {
-        match &self.list {
+        match &self.revocation_list {
             None => RevocationStatus::NoList,
             Some(list) => RevocationStatus::List {
                 age_seconds: at_seconds.saturating_sub(list.issued_at_seconds()),

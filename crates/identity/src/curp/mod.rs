@@ -8,7 +8,7 @@ use subtle::ConstantTimeEq;
 use zeroize::{Zeroize, ZeroizeOnDrop, Zeroizing};
 
 /// Ñ in ISO 8859-1, so that every character of a CURP is one byte.
-const ENYE: u8 = 0xD1;
+const N_TILDE_LATIN1: u8 = 0xD1;
 
 /// The registry's codes for the 32 states, and NE for people born abroad.
 const STATES: [&[u8; 2]; 33] = [
@@ -29,24 +29,25 @@ impl Curp {
     /// Names the invalid part: length, initials, date of birth, sex, state, consonants, homonym
     /// character or check digit. The error does not include the text.
     pub fn parse(text: &str) -> Result<Self, CurpError> {
-        let code = characters(text)?;
+        let code = to_uppercase_bytes(text)?;
         check_initials(&code)?;
-        birth(&code).ok_or(CurpError::Date)?;
+        parse_birth_date(&code).ok_or(CurpError::InvalidBirthDate)?;
         if !b"HMX".contains(&code[10]) {
-            return Err(CurpError::Sex);
+            return Err(CurpError::InvalidSex);
         }
         if !STATES.iter().any(|state| code[11..13] == state[..]) {
-            return Err(CurpError::State);
+            return Err(CurpError::InvalidState);
         }
-        let is_consonant = |b: &u8| *b == ENYE || (b.is_ascii_uppercase() && !b"AEIOU".contains(b));
+        let is_consonant =
+            |b: &u8| *b == N_TILDE_LATIN1 || (b.is_ascii_uppercase() && !b"AEIOU".contains(b));
         if !code[13..16].iter().all(is_consonant) {
-            return Err(CurpError::Consonants);
+            return Err(CurpError::InvalidConsonants);
         }
         if !code[16].is_ascii_alphanumeric() {
-            return Err(CurpError::Homonym);
+            return Err(CurpError::InvalidHomonymCode);
         }
         if code[17] != check_digit(&code) {
-            return Err(CurpError::CheckDigit);
+            return Err(CurpError::WrongCheckDigit);
         }
         Ok(Self(*code))
     }
@@ -54,8 +55,8 @@ impl Curp {
     /// Returns the date of birth. The year is in the 1900s if the 17th character (which
     /// distinguishes homonyms) is a digit, and in the 2000s if it is a letter.
     #[must_use]
-    pub fn birth(&self) -> Day {
-        birth(&self.0).expect("the date was validated by parsing")
+    pub fn birth_date(&self) -> Day {
+        parse_birth_date(&self.0).expect("the date was validated by parsing")
     }
 
     pub(crate) fn as_bytes(&self) -> &[u8; CURP_CHARACTERS] {
@@ -84,15 +85,15 @@ impl fmt::Display for Curp {
 }
 
 /// Converts the text to 18 upper-case bytes, one per character.
-fn characters(text: &str) -> Result<Zeroizing<[u8; CURP_CHARACTERS]>, CurpError> {
+fn to_uppercase_bytes(text: &str) -> Result<Zeroizing<[u8; CURP_CHARACTERS]>, CurpError> {
     let count = text.chars().count();
     if count != CURP_CHARACTERS {
-        return Err(CurpError::Length { characters: count });
+        return Err(CurpError::WrongLength { characters: count });
     }
     let mut code = Zeroizing::new([0; CURP_CHARACTERS]);
     for (byte, character) in code.iter_mut().zip(text.chars()) {
         *byte = match character {
-            'Ñ' | 'ñ' => ENYE,
+            'Ñ' | 'ñ' => N_TILDE_LATIN1,
             // Characters that are not ASCII letters or digits become byte 0, which is invalid in
             // every position, so a later check rejects them.
             other if other.is_ascii_alphanumeric() => {
@@ -108,16 +109,16 @@ fn characters(text: &str) -> Result<Zeroizing<[u8; CURP_CHARACTERS]>, CurpError>
 /// and the initials of the second surname and the given name. `X` stands in for a missing letter or
 /// an Ñ, and replaces the vowel if the four characters would spell an offensive word.
 fn check_initials(code: &[u8; CURP_CHARACTERS]) -> Result<(), CurpError> {
-    let is_letter = |b: u8| b == ENYE || b.is_ascii_uppercase();
+    let is_letter = |b: u8| b == N_TILDE_LATIN1 || b.is_ascii_uppercase();
     let is_valid = is_letter(code[0])
         && b"AEIOUX".contains(&code[1])
         && is_letter(code[2])
         && is_letter(code[3]);
-    if is_valid { Ok(()) } else { Err(CurpError::Initials) }
+    if is_valid { Ok(()) } else { Err(CurpError::InvalidInitials) }
 }
 
 /// Returns the date of birth, with the century taken from the 17th character.
-fn birth(code: &[u8; CURP_CHARACTERS]) -> Option<Day> {
+fn parse_birth_date(code: &[u8; CURP_CHARACTERS]) -> Option<Day> {
     let number = |index: usize| {
         let (tens, ones) = (code[index], code[index + 1]);
         let is_number = tens.is_ascii_digit() && ones.is_ascii_digit();
@@ -134,7 +135,7 @@ fn check_digit(code: &[u8; CURP_CHARACTERS]) -> u8 {
     let value = |b: u8| match b {
         b'0'..=b'9' => u32::from(b - b'0'),
         b'A'..=b'N' => u32::from(b - b'A') + 10,
-        ENYE => 24,
+        N_TILDE_LATIN1 => 24,
         b'O'..=b'Z' => u32::from(b - b'O') + 25,
         _ => 0,
     };

@@ -7,10 +7,10 @@ use proptest::prelude::*;
 fn curps_are_parsed_and_validated() {
     #[track_caller]
     fn check(text: &str, expected: Result<&str, CurpError>) {
-        let result = Curp::parse(text).map(|curp| curp.birth().to_string());
+        let result = Curp::parse(text).map(|curp| curp.birth_date().to_string());
         assert_eq!(result, expected.map(str::to_owned), "{text}");
     }
-    check("ZZXA400101HDFBBB01", Err(CurpError::Initials));
+    check("ZZXA400101HDFBBB01", Err(CurpError::InvalidInitials));
     check("ZAXA400101HDFBBB03", Ok("1940-01-01"));
     check("zaxa400101hdfbbb03", Ok("1940-01-01"));
     check("PEXX260413MNEZZZA0", Ok("2026-04-13"));
@@ -18,23 +18,23 @@ fn curps_are_parsed_and_validated() {
     check("ñuxx000229xocrrrb7", Ok("2000-02-29"));
     check("XOXÑ851130MJCÑNX70", Ok("1985-11-30"));
     // The 17th character is a digit, so the year is 1900, which had no 29 February.
-    check("ÑUXX000229XOCRRR09", Err(CurpError::Date));
+    check("ÑUXX000229XOCRRR09", Err(CurpError::InvalidBirthDate));
     check("AAAA991231HASBBB94", Ok("1999-12-31"));
-    check("", Err(CurpError::Length { characters: 0 }));
-    check("AAAA991231HASBBB9", Err(CurpError::Length { characters: 17 }));
-    check("AAAA991231HASBBB944", Err(CurpError::Length { characters: 19 }));
-    check("1AAA991231HASBBB94", Err(CurpError::Initials));
-    check("ABAA991231HASBBB94", Err(CurpError::Initials));
-    check("AA A991231HASBBB94", Err(CurpError::Initials));
-    check("AAAA991331HASBBB94", Err(CurpError::Date));
-    check("AAAA9912A1HASBBB94", Err(CurpError::Date));
-    check("AAAA991231ZASBBB94", Err(CurpError::Sex));
-    check("AAAA991231HXXBBB94", Err(CurpError::State));
-    check("AAAA991231HASBAB94", Err(CurpError::Consonants));
-    check("AAAA991231HASBBB-4", Err(CurpError::Homonym));
-    check("AAAA991231HASBBBÑ4", Err(CurpError::Homonym));
-    check("AAAA991231HASBBB95", Err(CurpError::CheckDigit));
-    check("AAAA991231HASBBB9A", Err(CurpError::CheckDigit));
+    check("", Err(CurpError::WrongLength { characters: 0 }));
+    check("AAAA991231HASBBB9", Err(CurpError::WrongLength { characters: 17 }));
+    check("AAAA991231HASBBB944", Err(CurpError::WrongLength { characters: 19 }));
+    check("1AAA991231HASBBB94", Err(CurpError::InvalidInitials));
+    check("ABAA991231HASBBB94", Err(CurpError::InvalidInitials));
+    check("AA A991231HASBBB94", Err(CurpError::InvalidInitials));
+    check("AAAA991331HASBBB94", Err(CurpError::InvalidBirthDate));
+    check("AAAA9912A1HASBBB94", Err(CurpError::InvalidBirthDate));
+    check("AAAA991231ZASBBB94", Err(CurpError::InvalidSex));
+    check("AAAA991231HXXBBB94", Err(CurpError::InvalidState));
+    check("AAAA991231HASBAB94", Err(CurpError::InvalidConsonants));
+    check("AAAA991231HASBBB-4", Err(CurpError::InvalidHomonymCode));
+    check("AAAA991231HASBBBÑ4", Err(CurpError::InvalidHomonymCode));
+    check("AAAA991231HASBBB95", Err(CurpError::WrongCheckDigit));
+    check("AAAA991231HASBBB9A", Err(CurpError::WrongCheckDigit));
 }
 
 #[test]

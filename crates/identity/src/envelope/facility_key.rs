@@ -53,10 +53,13 @@ impl FacilityKey {
     /// # Errors
     /// If the file is malformed or has invalid values. The error includes no part of the secret.
     pub fn parse(text: &str) -> Result<Self, FacilityKeyError> {
-        let file: SecretFile = read(text)?;
-        let secret = file.secret.key().ok_or(FacilityKeyError::Key)?;
-        let key = suite::derive_public_key(&secret).ok_or(FacilityKeyError::Key)?;
-        Ok(Self { secret, public: FacilityPublicKey { facility: clues(&file.facility)?, key } })
+        let file: SecretFile = parse_key_file(text)?;
+        let secret = file.secret.key().ok_or(FacilityKeyError::InvalidKey)?;
+        let key = suite::derive_public_key(&secret).ok_or(FacilityKeyError::InvalidKey)?;
+        Ok(Self {
+            secret,
+            public: FacilityPublicKey { facility: parse_clues(&file.facility)?, key },
+        })
     }
 
     /// Returns the contents of the secret key file.
@@ -90,11 +93,11 @@ impl FacilityPublicKey {
     /// # Errors
     /// If the file is malformed, has invalid values, or its fingerprint does not match.
     pub fn parse(text: &str) -> Result<Self, FacilityKeyError> {
-        let file: PublicFile = read(text)?;
-        let key = *decode_key(&file.public).ok_or(FacilityKeyError::Key)?;
-        let parsed = Self { facility: clues(&file.facility)?, key };
+        let file: PublicFile = parse_key_file(text)?;
+        let key = *decode_key(&file.public).ok_or(FacilityKeyError::InvalidKey)?;
+        let parsed = Self { facility: parse_clues(&file.facility)?, key };
         if file.fingerprint != parsed.fingerprint().to_string() {
-            return Err(FacilityKeyError::Fingerprint { computed: parsed.fingerprint() });
+            return Err(FacilityKeyError::FingerprintMismatch { computed: parsed.fingerprint() });
         }
         Ok(parsed)
     }
@@ -146,7 +149,7 @@ impl fmt::Debug for FacilityPublicKey {
     }
 }
 
-fn read<'a, File: Deserialize<'a>>(text: &'a str) -> Result<File, FacilityKeyError> {
+fn parse_key_file<'a, File: Deserialize<'a>>(text: &'a str) -> Result<File, FacilityKeyError> {
     if text.len() > KEY_FILE_BYTES_MAX {
         return Err(FacilityKeyError::TooLarge { bytes: text.len() });
     }
@@ -154,6 +157,6 @@ fn read<'a, File: Deserialize<'a>>(text: &'a str) -> Result<File, FacilityKeyErr
         .map_err(|error| FacilityKeyError::Malformed { line: error_line(text, &error) })
 }
 
-fn clues(text: &str) -> Result<Clues, FacilityKeyError> {
-    Clues::parse(text).map_err(FacilityKeyError::Facility)
+fn parse_clues(text: &str) -> Result<Clues, FacilityKeyError> {
+    Clues::parse(text).map_err(FacilityKeyError::InvalidFacilityCode)
 }

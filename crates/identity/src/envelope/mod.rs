@@ -64,18 +64,18 @@ pub fn seal(
     fresh: RandomBytes<64>,
 ) -> Result<Envelope, SealError> {
     if plaintext.len() > ENVELOPE_PLAINTEXT_BYTES_MAX {
-        return Err(SealError::Bytes { bytes: plaintext.len() });
+        return Err(SealError::PlaintextTooLarge { bytes: plaintext.len() });
     }
     if to.facility() != destination.facility {
         let (key, destination) = (to.facility(), destination.facility);
-        return Err(SealError::Facility { key, destination });
+        return Err(SealError::WrongFacility { key, destination });
     }
     let (content_key, ephemeral) = fresh.split::<32, 32>();
-    let context = destination.context();
+    let context = destination.associated_data();
     let content = suite::encrypt(content_key.as_bytes(), &context, plaintext);
     let (encapsulated, wrapped) =
         suite::wrap(to.as_bytes(), &context, &context, content_key.as_bytes(), ephemeral)
-            .ok_or(SealError::Key)?;
+            .ok_or(SealError::UnusableKey)?;
     let wrapped = wrapped.try_into().expect("a 32-byte key and a 16-byte tag are 48 bytes");
     let key = WrappedKey { facility_key: to.fingerprint(), encapsulated, wrapped };
     Ok(Envelope { key, content })
@@ -84,7 +84,7 @@ pub fn seal(
 /// Opens an envelope and returns its plaintext, which is zeroed on drop.
 ///
 /// # Errors
-/// [`OpenError::Key`] if the envelope was sealed to another key. A decryption error if it was
+/// [`OpenError::WrongKey`] if the envelope was sealed to another key. A decryption error if it was
 /// modified, or was sealed for another commitment, facility or person; these causes cannot be told
 /// apart.
 pub fn open(
@@ -95,9 +95,9 @@ pub fn open(
     let WrappedKey { facility_key, encapsulated, wrapped } = &envelope.key;
     let tried = key.public().fingerprint();
     if *facility_key != tried {
-        return Err(OpenError::Key { sealed_to: *facility_key, tried });
+        return Err(OpenError::WrongKey { sealed_to: *facility_key, tried });
     }
-    let context = destination.context();
+    let context = destination.associated_data();
     let content_key = suite::unwrap(key.as_bytes(), encapsulated, &context, &context, wrapped)
         .ok_or(OpenError::DecryptionFailed)?;
     let content_key = content_key.as_slice().try_into().map_err(|_| OpenError::DecryptionFailed)?;
@@ -107,7 +107,7 @@ pub fn open(
 impl Destination {
     /// Returns the associated data that binds an envelope's encryption to this destination. Every
     /// part has a fixed length, so the concatenation is unambiguous.
-    fn context(&self) -> Vec<u8> {
+    fn associated_data(&self) -> Vec<u8> {
         let mut context = b"cupo envelope 1\0".to_vec();
         context.extend(self.commitment.0.to_be_bytes());
         context.extend(self.facility.as_str().as_bytes());
@@ -134,7 +134,7 @@ impl Envelope {
     /// content.
     #[must_use]
     pub fn to_bytes(&self) -> Vec<u8> {
-        let mut parts = self.key.parts();
+        let mut parts = self.key.decode_array();
         parts.push(Value::Bytes(self.content.clone()));
         encode_array(parts)
     }
@@ -146,7 +146,7 @@ impl Envelope {
     pub fn from_bytes(bytes: &[u8]) -> Result<Self, OpenError> {
         let malformed = OpenError::Malformed { bytes: bytes.len() };
         let [version, facility_key, encapsulated, wrapped, content] =
-            parts(bytes).ok_or(malformed.clone())?;
+            decode_array(bytes).ok_or(malformed.clone())?;
         let key = WrappedKey::of(&version, &facility_key, &encapsulated, &wrapped);
         let envelope = Self {
             key: key.ok_or(malformed.clone())?,
@@ -158,7 +158,7 @@ impl Envelope {
 }
 
 impl WrappedKey {
-    fn parts(&self) -> Vec<Value> {
+    fn decode_array(&self) -> Vec<Value> {
         vec![
             Value::from(VERSION),
             Value::Bytes(self.facility_key.0.to_vec()),
@@ -194,7 +194,7 @@ fn encode_array(parts: Vec<Value>) -> Vec<u8> {
     Value::Array(parts).to_vec().expect("integers and bytes always encode as CBOR")
 }
 
-fn parts<const COUNT: usize>(bytes: &[u8]) -> Option<[Value; COUNT]> {
+fn decode_array<const COUNT: usize>(bytes: &[u8]) -> Option<[Value; COUNT]> {
     if bytes.len() > ENVELOPE_BYTES_MAX {
         return None;
     }

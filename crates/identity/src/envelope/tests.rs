@@ -74,7 +74,7 @@ fn envelope_does_not_open_for_another_destination_or_key() {
     check(&Destination { person, ..correct }, &key(1), OpenError::DecryptionFailed);
     let sealed_to = key(1).public().fingerprint();
     let tried = key(2).public().fingerprint();
-    check(&correct, &key(2), OpenError::Key { sealed_to, tried });
+    check(&correct, &key(2), OpenError::WrongKey { sealed_to, tried });
 }
 
 #[test]
@@ -88,11 +88,11 @@ fn sealing_rejects_oversized_input_and_a_foreign_key() {
     assert!(bytes.len() <= ENVELOPE_BYTES_MAX, "{}", bytes.len());
     assert_eq!(Envelope::from_bytes(&bytes).as_ref(), Ok(&largest));
     let bytes = ENVELOPE_PLAINTEXT_BYTES_MAX + 1;
-    assert_eq!(seal(bytes, &destination()), Err(SealError::Bytes { bytes }));
+    assert_eq!(seal(bytes, &destination()), Err(SealError::PlaintextTooLarge { bytes }));
     let elsewhere = clues("OCIMB001235");
     let result = seal(1, &Destination { facility: elsewhere, ..destination() });
     let own = destination().facility;
-    assert_eq!(result, Err(SealError::Facility { key: own, destination: elsewhere }));
+    assert_eq!(result, Err(SealError::WrongFacility { key: own, destination: elsewhere }));
 }
 
 #[test]
@@ -132,13 +132,13 @@ fn facility_keys_are_parsed_and_validated() {
     let moved = FacilityKey::generate(facility, &RandomBytes::new(seed)).public();
     check(
         &public.replace("001234", "001235"),
-        FacilityKeyError::Fingerprint { computed: moved.fingerprint() },
+        FacilityKeyError::FingerprintMismatch { computed: moved.fingerprint() },
     );
-    check(&public.replace("public = \"", "public = \"0"), FacilityKeyError::Key);
+    check(&public.replace("public = \"", "public = \"0"), FacilityKeyError::InvalidKey);
     let error = ledger::model::CluesError::Length { bytes: 10 };
-    check(&public.replace("001234", "00123"), FacilityKeyError::Facility(error));
+    check(&public.replace("001234", "00123"), FacilityKeyError::InvalidFacilityCode(error));
     let secret = key.to_text().replace("secret = \"", "secret = \"0");
-    assert_eq!(FacilityKey::parse(&secret).map(drop), Err(FacilityKeyError::Key));
+    assert_eq!(FacilityKey::parse(&secret).map(drop), Err(FacilityKeyError::InvalidKey));
 }
 
 /// An envelope and its key, created once because that takes milliseconds in unoptimised builds.

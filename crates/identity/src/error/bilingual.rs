@@ -1,8 +1,8 @@
 //! Spanish messages for key, credential and envelope errors.
 
 use super::{
-    CredentialError, FacilityKeyError, IssueError, KeysError, ListError, OpenError,
-    PublishedKeysError, SealError, SigningKeyError, VerifyError,
+    CredentialError, FacilityKeyError, IssueError, KeysError, OpenError, PublishedKeysError,
+    RevocationListError, SealError, SigningKeyError, VerifyError,
 };
 use crate::day::date_and_time;
 use crate::limits::{
@@ -22,13 +22,13 @@ pub trait Bilingual: Display {
 impl Bilingual for CredentialError {
     fn texts(&self) -> Texts<String> {
         match self {
-            Self::Prefix => t!("identity-credential-text-must-start").into(),
-            Self::Length { bytes } => t!(
+            Self::WrongPrefix => t!("identity-credential-text-must-start").into(),
+            Self::TooLong { bytes } => t!(
                 "identity-credential-text-most",
                 credential_text_characters_max = CREDENTIAL_TEXT_CHARACTERS_MAX,
                 bytes
             ),
-            Self::Text => t!("identity-text-after-cupo1").into(),
+            Self::NotBase45 => t!("identity-text-after-cupo1").into(),
         }
     }
 }
@@ -55,7 +55,7 @@ impl Bilingual for VerifyError {
                 credential_bytes_max = CREDENTIAL_BYTES_MAX
             ),
             Self::UnknownKey { id } => t!("identity-key-not-among-published", id),
-            Self::Signature { id } => t!("identity-signature-not-match-key", id),
+            Self::InvalidSignature { id } => t!("identity-signature-not-match-key", id),
             Self::KeyNotInUse { id, issued, from, until } => {
                 t!("identity-issued-when-key-not", issued, id, from, until)
             }
@@ -69,7 +69,7 @@ impl Bilingual for VerifyError {
     }
 }
 
-impl Bilingual for ListError {
+impl Bilingual for RevocationListError {
     fn texts(&self) -> Texts<String> {
         match self {
             Self::TimesOutOfOrder { issued_at_seconds, next_update_seconds } => t!(
@@ -77,7 +77,7 @@ impl Bilingual for ListError {
                 issued = date_and_time(*issued_at_seconds),
                 next_update = date_and_time(*next_update_seconds)
             ),
-            Self::Count { at_least } => {
+            Self::TooManyEntries { at_least } => {
                 t!("identity-list-revoke-most", revocations_max = REVOCATIONS_MAX, at_least)
             }
             Self::Malformed { bytes } => t!(
@@ -86,7 +86,7 @@ impl Bilingual for ListError {
                 revocation_list_bytes_max = REVOCATION_LIST_BYTES_MAX
             ),
             Self::UnknownKey { id } => t!("identity-key-not-among-published-keys", id),
-            Self::Signature { id } => t!("identity-signature-not-match-key-list", id),
+            Self::InvalidSignature { id } => t!("identity-signature-not-match-key-list", id),
             Self::KeyNotInUse { id, issued } => t!("identity-issued-when-key-not-use", issued, id),
             Self::OlderThanCurrent { issued_at_seconds, current_issued_seconds } => t!(
                 "identity-list-issued-before-current",
@@ -100,15 +100,15 @@ impl Bilingual for ListError {
 impl Bilingual for SealError {
     fn texts(&self) -> Texts<String> {
         match self {
-            Self::Bytes { bytes } => t!(
+            Self::PlaintextTooLarge { bytes } => t!(
                 "identity-envelope-holds-most-bytes",
                 envelope_plaintext_bytes_max = ENVELOPE_PLAINTEXT_BYTES_MAX,
                 bytes
             ),
-            Self::Facility { key, destination } => {
+            Self::WrongFacility { key, destination } => {
                 t!("identity-key-belongs-but-booking", key, destination)
             }
-            Self::Key => t!("identity-cannot-seal-key-because").into(),
+            Self::UnusableKey => t!("identity-cannot-seal-key-because").into(),
         }
     }
 }
@@ -119,7 +119,7 @@ impl Bilingual for OpenError {
             Self::Malformed { bytes } => {
                 t!("identity-bytes-not-version-1", bytes, envelope_bytes_max = ENVELOPE_BYTES_MAX)
             }
-            Self::Key { sealed_to, tried } => {
+            Self::WrongKey { sealed_to, tried } => {
                 t!("identity-envelope-sealed-key-not", sealed_to, held = tried)
             }
             Self::DecryptionFailed => t!("identity-envelope-sealed-another").into(),
@@ -134,14 +134,14 @@ impl Bilingual for KeysError {
                 t!("identity-key-file-most-bytes", key_file_bytes_max = KEY_FILE_BYTES_MAX, bytes)
             }
             Self::Malformed { line } => t!("identity-cannot-parse-line-key", line),
-            Self::Count { count } => {
+            Self::InvalidKeyCount { count } => {
                 t!("identity-key-file-1-keys", key_versions_max = KEY_VERSIONS_MAX, count)
             }
             Self::ZeroVersion => t!("identity-key-versions-range-1").into(),
-            Self::Duplicate { version } => t!("identity-version-appears-twice", version),
+            Self::DuplicateVersion { version } => t!("identity-version-appears-twice", version),
             Self::DuplicateSecret { one, other } => t!("identity-versions-same-secret", one, other),
-            Self::Secret { version } => t!("identity-secret-version-not-32", version),
-            Self::NoCurrent { version } => t!("identity-current-version-no-key", version),
+            Self::InvalidSecret { version } => t!("identity-secret-version-not-32", version),
+            Self::NoCurrentKey { version } => t!("identity-current-version-no-key", version),
         }
     }
 }
@@ -153,7 +153,7 @@ impl Bilingual for SigningKeyError {
                 t!("identity-key-file-most-bytes", key_file_bytes_max = KEY_FILE_BYTES_MAX, bytes)
             }
             Self::Malformed { line } => t!("identity-cannot-parse-line-signing", line),
-            Self::Secret => t!("identity-secret-not-32-random").into(),
+            Self::InvalidSecret => t!("identity-secret-not-32-random").into(),
         }
     }
 }
@@ -165,15 +165,15 @@ impl Bilingual for PublishedKeysError {
                 t!("identity-key-file-most-bytes", key_file_bytes_max = KEY_FILE_BYTES_MAX, bytes)
             }
             Self::Malformed { line } => t!("identity-cannot-parse-line", line),
-            Self::Count { count } => t!(
+            Self::TooManyKeys { count } => t!(
                 "identity-most-keys-published-not",
                 published_keys_max = PUBLISHED_KEYS_MAX,
                 count
             ),
-            Self::Key { position } => t!("identity-public-key-not-32", place = position),
-            Self::Day { position } => t!("identity-date-key-not-format", place = position),
-            Self::DateOrder { id } => t!("identity-until-honoured-key-must", id),
-            Self::Duplicate { id } => t!("identity-key-published-twice", id),
+            Self::InvalidKey { position } => t!("identity-public-key-not-32", place = position),
+            Self::InvalidDate { position } => t!("identity-date-key-not-format", place = position),
+            Self::DatesOutOfOrder { id } => t!("identity-until-honoured-key-must", id),
+            Self::DuplicateKeyId { id } => t!("identity-key-published-twice", id),
         }
     }
 }
@@ -185,9 +185,9 @@ impl Bilingual for FacilityKeyError {
                 t!("identity-key-file-most-bytes", key_file_bytes_max = KEY_FILE_BYTES_MAX, bytes)
             }
             Self::Malformed { line } => t!("identity-cannot-parse-line-facility", line),
-            Self::Facility(error) => t!("identity-facility-key-file-not", error),
-            Self::Key => t!("identity-key-not-32-random").into(),
-            Self::Fingerprint { computed } => {
+            Self::InvalidFacilityCode(error) => t!("identity-facility-key-file-not", error),
+            Self::InvalidKey => t!("identity-key-not-32-random").into(),
+            Self::FingerprintMismatch { computed } => {
                 t!("identity-key-fingerprint-differs", of_the_key = computed)
             }
         }

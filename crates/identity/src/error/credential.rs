@@ -10,14 +10,14 @@ use thiserror::Error;
 #[error("{}", self.texts().en)]
 pub enum CredentialError {
     /// The prefix is wrong.
-    Prefix,
+    WrongPrefix,
     /// The text is too long.
-    Length {
+    TooLong {
         /// The actual length in bytes.
         bytes: usize,
     },
     /// The text is not Base45.
-    Text,
+    NotBase45,
 }
 
 /// An error in issuing a credential.
@@ -48,7 +48,7 @@ pub enum VerifyError {
         id: KeyId,
     },
     /// The signature does not match the claimed key, or the content was modified.
-    Signature {
+    InvalidSignature {
         /// The claimed key id.
         id: KeyId,
     },
@@ -90,7 +90,7 @@ pub enum VerifyError {
 /// An error in creating or accepting a revocation list.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{}", self.texts().en)]
-pub enum ListError {
+pub enum RevocationListError {
     /// The issue and next-update times are not in order.
     TimesOutOfOrder {
         /// The issue time in Unix seconds.
@@ -99,7 +99,7 @@ pub enum ListError {
         next_update_seconds: u64,
     },
     /// The list has too many entries.
-    Count {
+    TooManyEntries {
         /// The number of entries read before stopping. The input may have more.
         at_least: usize,
     },
@@ -114,7 +114,7 @@ pub enum ListError {
         id: KeyId,
     },
     /// The signature does not match the claimed key, or the content was modified.
-    Signature {
+    InvalidSignature {
         /// The claimed key id.
         id: KeyId,
     },

@@ -10,19 +10,19 @@ use thiserror::Error;
 #[error("{}", self.texts().en)]
 pub enum SealError {
     /// The plaintext is too large.
-    Bytes {
+    PlaintextTooLarge {
         /// The actual length in bytes.
         bytes: usize,
     },
     /// The key belongs to another facility.
-    Facility {
+    WrongFacility {
         /// The key's facility.
         key: Clues,
         /// The booking's facility.
         destination: Clues,
     },
     /// The key is unusable for sealing.
-    Key,
+    UnusableKey,
 }
 
 /// An error in opening an envelope.
@@ -35,7 +35,7 @@ pub enum OpenError {
         bytes: usize,
     },
     /// The envelope is sealed to another key.
-    Key {
+    WrongKey {
         /// The fingerprint of the recipient key.
         sealed_to: Fingerprint,
         /// The fingerprint of the key that was tried.

@@ -10,37 +10,37 @@ use thiserror::Error;
 #[error("{}", self.texts().en)]
 pub enum CurpError {
     /// The length is wrong.
-    Length {
+    WrongLength {
         /// Actual length in characters.
         characters: usize,
     },
     /// Characters 1 to 4 (initials) are invalid.
-    Initials,
+    InvalidInitials,
     /// Characters 5 to 10 (date of birth) are invalid.
-    Date,
+    InvalidBirthDate,
     /// Character 11 (sex) is invalid.
-    Sex,
+    InvalidSex,
     /// Characters 12 and 13 (state of birth) are invalid.
-    State,
+    InvalidState,
     /// Characters 14 to 16 (consonants) are invalid.
-    Consonants,
+    InvalidConsonants,
     /// Character 17 (homonym differentiator) is invalid.
-    Homonym,
+    InvalidHomonymCode,
     /// Character 18 (check digit) does not match.
-    CheckDigit,
+    WrongCheckDigit,
 }
 
 impl Bilingual for CurpError {
     fn texts(&self) -> Texts<String> {
         match self {
-            Self::Length { characters } => t!("identity-curp-18-characters-not", characters),
-            Self::Initials => t!("identity-curp-begins-letter-vowel").into(),
-            Self::Date => t!("identity-characters-5-10-curp").into(),
-            Self::Sex => t!("identity-character-11-curp-must").into(),
-            Self::State => t!("identity-characters-12-13-curp").into(),
-            Self::Consonants => t!("identity-characters-14-16-curp").into(),
-            Self::Homonym => t!("identity-character-17-curp-must").into(),
-            Self::CheckDigit => t!("identity-check-digit-curp-not").into(),
+            Self::WrongLength { characters } => t!("identity-curp-18-characters-not", characters),
+            Self::InvalidInitials => t!("identity-curp-begins-letter-vowel").into(),
+            Self::InvalidBirthDate => t!("identity-characters-5-10-curp").into(),
+            Self::InvalidSex => t!("identity-character-11-curp-must").into(),
+            Self::InvalidState => t!("identity-characters-12-13-curp").into(),
+            Self::InvalidConsonants => t!("identity-characters-14-16-curp").into(),
+            Self::InvalidHomonymCode => t!("identity-character-17-curp-must").into(),
+            Self::WrongCheckDigit => t!("identity-check-digit-curp-not").into(),
         }
     }
 }
@@ -50,55 +50,57 @@ impl Bilingual for CurpError {
 pub enum NssError {
     /// The length is wrong.
     #[error("an NSS has 11 digits, not {characters} characters; enter all of it, without hyphens")]
-    Length {
+    WrongLength {
         /// Actual length in characters.
         characters: usize,
     },
     /// A character is not a digit.
     #[error("character {position} of an NSS must be a digit 0-9; check it")]
-    Digit {
+    NotADigit {
         /// One-based position of the character.
         position: usize,
     },
     /// All digits are zero.
     #[error("an NSS cannot be all zeros; omit it if the person has none")]
-    Zeros,
+    AllZeros,
     /// The Luhn check failed.
     #[error(
         "the check digit of this NSS does not match its first ten digits; check for a typo \
          and enter it again"
     )]
-    CheckDigit,
+    WrongCheckDigit,
 }
 
 /// A validation error in the label of a temporary identifier.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{}", self.texts().en)]
-pub enum TemporaryError {
+pub enum TemporaryIdError {
     /// The label is empty or too long.
-    Length {
+    InvalidLength {
         /// Actual length in characters.
         characters: usize,
     },
     /// The label contains an invalid character.
-    Character {
+    InvalidCharacter {
         /// One-based position of the character.
         position: usize,
     },
     /// The label is a permanent identifier (CURP or NSS).
-    Permanent,
+    IsPermanentId,
 }
 
-impl Bilingual for TemporaryError {
+impl Bilingual for TemporaryIdError {
     fn texts(&self) -> Texts<String> {
         match self {
-            Self::Length { characters } => t!(
+            Self::InvalidLength { characters } => t!(
                 "identity-temporary-identifier-1",
                 temporary_characters_max = TEMPORARY_CHARACTERS_MAX,
                 characters
             ),
-            Self::Character { position } => t!("identity-character-temporary-identifier", position),
-            Self::Permanent => t!("identity-curp-nss-not-temporary").into(),
+            Self::InvalidCharacter { position } => {
+                t!("identity-character-temporary-identifier", position)
+            }
+            Self::IsPermanentId => t!("identity-curp-nss-not-temporary").into(),
         }
     }
 }

@@ -21,14 +21,14 @@ pub enum KeysError {
         line: usize,
     },
     /// The file has no keys, or too many.
-    Count {
+    InvalidKeyCount {
         /// Actual number of keys.
         count: usize,
     },
     /// A version is zero.
     ZeroVersion,
     /// A version appears twice.
-    Duplicate {
+    DuplicateVersion {
         /// The duplicated version.
         version: u8,
     },
@@ -40,12 +40,12 @@ pub enum KeysError {
         other: u8,
     },
     /// A secret is not a valid key.
-    Secret {
+    InvalidSecret {
         /// The version with the invalid secret.
         version: u8,
     },
     /// The current version has no key.
-    NoCurrent {
+    NoCurrentKey {
         /// The version named by `current`.
         version: u8,
     },
@@ -66,7 +66,7 @@ pub enum SigningKeyError {
         line: usize,
     },
     /// The secret is not a valid key.
-    Secret,
+    InvalidSecret,
 }
 
 /// An error in a file of published keys.
@@ -84,27 +84,27 @@ pub enum PublishedKeysError {
         line: usize,
     },
     /// The file has too many keys.
-    Count {
+    TooManyKeys {
         /// Actual number of keys.
         count: usize,
     },
     /// A public key is invalid.
-    Key {
+    InvalidKey {
         /// One-based position of the key in the file.
         position: usize,
     },
     /// A date is invalid.
-    Day {
+    InvalidDate {
         /// One-based position of the key in the file.
         position: usize,
     },
     /// The dates of a key are out of order.
-    DateOrder {
+    DatesOutOfOrder {
         /// The ID of the key.
         id: KeyId,
     },
     /// Two keys have the same ID.
-    Duplicate {
+    DuplicateKeyId {
         /// The duplicated ID.
         id: KeyId,
     },
@@ -125,11 +125,11 @@ pub enum FacilityKeyError {
         line: usize,
     },
     /// The facility code is invalid.
-    Facility(CluesError),
+    InvalidFacilityCode(CluesError),
     /// The key is invalid.
-    Key,
+    InvalidKey,
     /// The fingerprint in the file does not match the key.
-    Fingerprint {
+    FingerprintMismatch {
         /// The fingerprint computed from the key.
         computed: Fingerprint,
     },

@@ -7,7 +7,7 @@ mod identifier;
 mod keys;
 
 pub use bilingual::Bilingual;
-pub use credential::{CredentialError, IssueError, ListError, VerifyError};
+pub use credential::{CredentialError, IssueError, RevocationListError, VerifyError};
 pub use envelope::{OpenError, SealError};
-pub use identifier::{CurpError, NssError, TemporaryError};
+pub use identifier::{CurpError, NssError, TemporaryIdError};
 pub use keys::{FacilityKeyError, KeysError, PublishedKeysError, SigningKeyError};

@@ -16,7 +16,7 @@ use zeroize::Zeroizing;
 
 /// Domain separator for identifier tokens, so that other uses of the same key give different
 /// output.
-const DOMAIN: &[u8] = b"cupo identifier token\0";
+const TOKEN_DOMAIN: &[u8] = b"cupo identifier token\0";
 
 /// Domain separator for deriving a person ID from a token.
 const PERSON_DOMAIN: &[u8] = b"cupo person number\0";
@@ -66,7 +66,7 @@ pub struct Keys {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct File {
+struct TokenKeysFile {
     current: u8,
     key: Vec<Key>,
 }
@@ -90,20 +90,20 @@ impl Keys {
         if text.len() > KEY_FILE_BYTES_MAX {
             return Err(KeysError::TooLarge { bytes: text.len() });
         }
-        let file: File = toml::from_str(text)
+        let file: TokenKeysFile = toml::from_str(text)
             .map_err(|error| KeysError::Malformed { line: error_line(text, &error) })?;
         if file.key.is_empty() || file.key.len() > KEY_VERSIONS_MAX {
-            return Err(KeysError::Count { count: file.key.len() });
+            return Err(KeysError::InvalidKeyCount { count: file.key.len() });
         }
         let mut secrets: Vec<(u8, Zeroizing<[u8; KEY_BYTES]>)> = Vec::with_capacity(file.key.len());
         for Key { version, secret } in &file.key {
             if *version == 0 {
                 return Err(KeysError::ZeroVersion);
             }
-            let secret = secret.key().ok_or(KeysError::Secret { version: *version })?;
+            let secret = secret.key().ok_or(KeysError::InvalidSecret { version: *version })?;
             for (seen_version, other) in &secrets {
                 if seen_version == version {
-                    return Err(KeysError::Duplicate { version: *version });
+                    return Err(KeysError::DuplicateVersion { version: *version });
                 }
                 if bool::from(secret.ct_eq(&other[..])) {
                     return Err(KeysError::DuplicateSecret { one: *seen_version, other: *version });
@@ -112,7 +112,7 @@ impl Keys {
             secrets.push((*version, secret));
         }
         if !secrets.iter().any(|(version, _)| *version == file.current) {
-            return Err(KeysError::NoCurrent { version: file.current });
+            return Err(KeysError::NoCurrentKey { version: file.current });
         }
         secrets.sort_by_key(|(version, _)| std::cmp::Reverse(*version));
         let keyed = |secret: &[u8]| {
@@ -125,14 +125,14 @@ impl Keys {
     /// Returns the identifier's token under the current key, which is the one to store.
     #[must_use]
     pub fn current(&self, identifier: &Identifier) -> Token {
-        token(self.current, self.current_key(), identifier)
+        derive_token(self.current, self.current_key(), identifier)
     }
 
     /// Returns the identifier's token under every key, newest first, for lookups during key
     /// rotation.
     #[must_use]
-    pub fn all(&self, identifier: &Identifier) -> Vec<Token> {
-        self.keys.iter().map(|(version, key)| token(*version, key, identifier)).collect()
+    pub fn all_tokens(&self, identifier: &Identifier) -> Vec<Token> {
+        self.keys.iter().map(|(version, key)| derive_token(*version, key, identifier)).collect()
     }
 
     /// Derives the secret of a calendar URL. It cannot be guessed without the keys, and a retried
@@ -178,9 +178,9 @@ impl fmt::Debug for Keys {
     }
 }
 
-fn token(version: u8, key: &Hmac<Sha256>, identifier: &Identifier) -> Token {
+fn derive_token(version: u8, key: &Hmac<Sha256>, identifier: &Identifier) -> Token {
     let mut mac = key.clone();
-    mac.update(DOMAIN);
+    mac.update(TOKEN_DOMAIN);
     for piece in identifier.token_input() {
         mac.update(piece);
     }

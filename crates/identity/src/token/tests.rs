@@ -4,7 +4,7 @@ use super::*;
 use crate::curp::Curp;
 use crate::key_text::to_hex;
 use crate::nss::Nss;
-use crate::temporary::{Temporary, TemporaryKind};
+use crate::temporary::{TemporaryId, TemporaryKind};
 use ledger::model::Clues;
 use proptest::prelude::*;
 use std::collections::BTreeSet;
@@ -23,7 +23,7 @@ fn file(current: u8, keys: &[(u8, &str)]) -> String {
 fn identifiers() -> Vec<Identifier> {
     let facility = |code| Clues::parse(code).expect("valid CLUES");
     let temporary = |kind, code, label| {
-        Temporary::new(kind, facility(code), label).expect("valid label").into()
+        TemporaryId::new(kind, facility(code), label).expect("valid label").into()
     };
     vec![
         Curp::parse("AAAA991231HASBBB94").expect("valid check digit").into(),
@@ -47,15 +47,15 @@ fn parse_validates_key_files() {
     check(&file(2, &[(1, ONE), (2, TWO)]), Ok(&[2, 1]));
     check(&file(1, &[(1, ONE), (2, TWO)]), Ok(&[2, 1]));
     check(&file(1, &[(1, &ONE.to_uppercase())]), Ok(&[1]));
-    check(&file(3, &[(1, ONE), (2, TWO)]), Err(KeysError::NoCurrent { version: 3 }));
-    check(&file(1, &[(1, ONE), (1, TWO)]), Err(KeysError::Duplicate { version: 1 }));
+    check(&file(3, &[(1, ONE), (2, TWO)]), Err(KeysError::NoCurrentKey { version: 3 }));
+    check(&file(1, &[(1, ONE), (1, TWO)]), Err(KeysError::DuplicateVersion { version: 1 }));
     check(&file(1, &[(1, ONE), (2, ONE)]), Err(KeysError::DuplicateSecret { one: 1, other: 2 }));
     check(&file(0, &[(0, ONE)]), Err(KeysError::ZeroVersion));
-    check(&file(1, &[(1, &ONE[2..])]), Err(KeysError::Secret { version: 1 }));
-    check(&file(1, &[(1, &"00".repeat(32))]), Err(KeysError::Secret { version: 1 }));
-    check(&file(1, &[(1, &TWO[4..])]), Err(KeysError::Secret { version: 1 }));
-    check(&file(1, &[(1, &"-".repeat(64))]), Err(KeysError::Secret { version: 1 }));
-    check("current = 1\nkey = []\n", Err(KeysError::Count { count: 0 }));
+    check(&file(1, &[(1, &ONE[2..])]), Err(KeysError::InvalidSecret { version: 1 }));
+    check(&file(1, &[(1, &"00".repeat(32))]), Err(KeysError::InvalidSecret { version: 1 }));
+    check(&file(1, &[(1, &TWO[4..])]), Err(KeysError::InvalidSecret { version: 1 }));
+    check(&file(1, &[(1, &"-".repeat(64))]), Err(KeysError::InvalidSecret { version: 1 }));
+    check("current = 1\nkey = []\n", Err(KeysError::InvalidKeyCount { count: 0 }));
     check("current = 1\n[[key]]\nversion = 300\n", Err(KeysError::Malformed { line: 3 }));
     check("current = 1\n\nkey = \"x\"", Err(KeysError::Malformed { line: 3 }));
     check(&file(1, &[(1, ONE)]).replace("secret", "sekret"), Err(KeysError::Malformed { line: 4 }));
@@ -63,7 +63,7 @@ fn parse_validates_key_files() {
     let many: Vec<String> = (1..10).map(|n| format!("{n:02x}").repeat(16) + &ONE[..32]).collect();
     let many: Vec<(u8, &str)> =
         many.iter().map(String::as_str).zip(1..).map(|(s, v)| (v, s)).collect();
-    check(&file(1, &many), Err(KeysError::Count { count: 9 }));
+    check(&file(1, &many), Err(KeysError::InvalidKeyCount { count: 9 }));
 }
 
 #[test]
@@ -96,7 +96,7 @@ fn tokens_match_reference_vectors() {
         ("869addcd976de1fba78b736b6af4ae2d", "77229b55c843c361083bcb054eb584dd"),
     ];
     for (identifier, (one, two)) in identifiers().iter().zip(expected) {
-        let all = keys.all(identifier);
+        let all = keys.all_tokens(identifier);
         let shown: Vec<_> = all.iter().map(|t| (t.version, to_hex(&t.bytes))).collect();
         assert_eq!(shown, [(2, two.to_string()), (1, one.to_string())], "{identifier:?}");
         assert_eq!(keys.current(identifier), all[1]);
@@ -108,7 +108,7 @@ fn tokens_differ_across_identifiers_and_keys() {
     let keys = Keys::parse(&file(1, &[(1, ONE), (2, TWO)])).expect("valid key file");
     let identifiers = identifiers();
     let tokens: BTreeSet<_> =
-        identifiers.iter().flat_map(|i| keys.all(i)).map(|token| token.bytes).collect();
+        identifiers.iter().flat_map(|i| keys.all_tokens(i)).map(|token| token.bytes).collect();
     assert_eq!(tokens.len(), 2 * identifiers.len());
 }
 

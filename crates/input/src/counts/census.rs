@@ -56,7 +56,7 @@ impl Census {
             others < 0 || inside < 0 || available.is_some_and(too_many)
         });
         let warning = match contradicts_total {
-            true => Some(mismatch()),
+            true => Some(total_mismatch_warning()),
             false => {
                 (usable < vacant).then(|| reduced_warning(vacant, usable, self.total.is_some()))
             }
@@ -79,7 +79,7 @@ impl Census {
     }
 }
 
-fn mismatch() -> Texts<String> {
+fn total_mismatch_warning() -> Texts<String> {
     t!("input-counts-not-add-up").into()
 }
 
@@ -98,7 +98,7 @@ pub type RawCounts = [Option<u32>; 10];
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::counts::count;
+    use crate::counts::build_ward_count;
     use proptest::prelude::*;
 
     proptest! {
@@ -117,7 +117,7 @@ mod tests {
             let mut numbers = RawCounts::default();
             (numbers[0], numbers[1], numbers[6]) = (Some(vacant), Some(occupied), Some(blocked));
             let census = Census { numbers, out_of_service, total: has_total.then_some(total) };
-            let ward = count(String::new(), census.reconcile().0).expect("consistent counts");
+            let ward = build_ward_count(String::new(), census.reconcile().0).expect("consistent counts");
             let available = ward.available.expect("availability is always computed");
             prop_assert!(available <= usable);
             if has_total {

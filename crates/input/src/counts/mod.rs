@@ -93,7 +93,7 @@ impl table::Column for Column {
 }
 
 /// The numeric columns, in the order of [`RawCounts`].
-const NUMBERS: [Column; 10] = [
+const NUMERIC_COLUMNS: [Column; 10] = [
     Column::Free,
     Column::Occupied,
     Column::Dirty,
@@ -113,7 +113,7 @@ type Row<'a> = table::Row<'a, Column>;
 
 /// One ward's parsed count.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Count {
+pub struct ParsedWardCount {
     /// The line number in the file, or 0 if the count came from command arguments.
     pub line: u64,
     /// The facility.
@@ -121,16 +121,16 @@ pub struct Count {
     /// The count message, without its count time.
     pub message: WardCount,
     /// When the beds were counted. `None` means the current time.
-    pub counted: Option<TimeInput>,
+    pub counted_at: Option<TimeInput>,
     /// Whether the row came from a ward list that cupo itself printed, which includes the time of
     /// the previous count.
-    pub is_saved: bool,
+    pub from_printed_list: bool,
 }
 
 /// Returns whether the text is the keyword, in English or Spanish, that marks a ward's counts as
 /// unchanged since its last report.
 #[must_use]
-pub fn is_as_before(text: &str) -> bool {
+pub fn is_unchanged_keyword(text: &str) -> bool {
     ["AS BEFORE", "IGUAL"].contains(&normalize(text).as_str())
 }
 
@@ -138,9 +138,11 @@ pub fn is_as_before(text: &str) -> bool {
 ///
 /// # Errors
 /// Fails if a number is missing or the numbers are inconsistent.
-pub fn count(name: String, numbers: RawCounts) -> Result<WardCount, Texts<String>> {
+pub fn build_ward_count(name: String, numbers: RawCounts) -> Result<WardCount, Texts<String>> {
     let [free, occupied, ..] = numbers;
-    if let Some((column, _)) = NUMBERS.iter().zip([free, occupied]).find(|(_, n)| n.is_none()) {
+    if let Some((column, _)) =
+        NUMERIC_COLUMNS.iter().zip([free, occupied]).find(|(_, n)| n.is_none())
+    {
         let problem = invalid(t!("input-missing-enter-0"));
         return Err(column_error(*column, &problem));
     }
@@ -179,7 +181,7 @@ pub fn read_counts(
     bytes: &[u8],
     facility: Option<Clues>,
     warnings: &mut Warnings,
-) -> Result<Vec<Count>, TableError> {
+) -> Result<Vec<ParsedWardCount>, TableError> {
     let (mut counts, mut errors) = (Vec::new(), LineErrors::default());
     let mut lines = BTreeMap::new();
     let skipped = table::read(bytes, |line, row| {
@@ -209,25 +211,37 @@ fn parse_row(
     row: &Row<'_>,
     facility: Option<Clues>,
     warnings: &mut Warnings,
-) -> Result<Option<Count>, Texts<String>> {
-    let cells = || NUMBERS.iter().chain(&OUT_OF_SERVICE).map(|column| cell(row, *column));
+) -> Result<Option<ParsedWardCount>, Texts<String>> {
+    let cells = || NUMERIC_COLUMNS.iter().chain(&OUT_OF_SERVICE).map(|column| cell(row, *column));
     if cells().all(str::is_empty) {
         return Ok(None);
     }
-    let (clues, name) = service(row, [Column::Clues, Column::Service], facility)?;
-    let counted = counted(row, warnings)?;
-    if cells().any(is_as_before) {
-        if !cells().all(|cell| cell.is_empty() || is_as_before(cell)) {
+    let (clues, name) = parse_service_columns(row, [Column::Clues, Column::Service], facility)?;
+    let counted_at = parse_count_time(row, warnings)?;
+    if cells().any(is_unchanged_keyword) {
+        if !cells().all(|cell| cell.is_empty() || is_unchanged_keyword(cell)) {
             let problem = invalid(t!("input-before-cannot-combined"));
             return Err(problem.texts());
         }
         let message = WardCount { name, as_before: true, ..Default::default() };
-        return Ok(Some(Count { line, clues, message, counted, is_saved: false }));
+        return Ok(Some(ParsedWardCount {
+            line,
+            clues,
+            message,
+            counted_at,
+            from_printed_list: false,
+        }));
     }
-    let (numbers, warning) = census(row)?.reconcile();
+    let (numbers, warning) = parse_census(row)?.reconcile();
     warning.into_iter().for_each(|warning| warnings.add_at(line, warning));
-    let is_saved = !row.get(Column::LastCounted).is_empty();
-    Ok(Some(Count { line, clues, message: count(name, numbers)?, counted, is_saved }))
+    let from_printed_list = !row.get(Column::LastCounted).is_empty();
+    Ok(Some(ParsedWardCount {
+        line,
+        clues,
+        message: build_ward_count(name, numbers)?,
+        counted_at,
+        from_printed_list,
+    }))
 }
 
 /// Returns the text of a cell. A dash counts as empty.
@@ -235,28 +249,31 @@ fn cell<'a>(row: &'a Row<'_>, column: Column) -> &'a str {
     Some(row.get(column)).filter(|text| !["-", "–", "—"].contains(text)).unwrap_or_default()
 }
 
-fn number(row: &Row<'_>, column: Column) -> Result<Option<u32>, Texts<String>> {
+fn parse_number_cell(row: &Row<'_>, column: Column) -> Result<Option<u32>, Texts<String>> {
     const NOT_A_NUMBER: ValueError = invalid(t!("input-must-number-beds-before"));
     const MERGED: ValueError = invalid(t!("input-merged-row-above"));
     match cell(row, column) {
         "" => Ok(None),
         _ if row.is_merged(column) => Err(column_error(column, &MERGED)),
-        text => units::count(text).map(Some).ok_or_else(|| column_error(column, &NOT_A_NUMBER)),
+        text => {
+            units::parse_count(text).map(Some).ok_or_else(|| column_error(column, &NOT_A_NUMBER))
+        }
     }
 }
 
 /// Parses the bed counts of a row. If the table has no column for free beds or for occupied beds,
 /// the missing count is derived from the other columns.
-fn census(row: &Row<'_>) -> Result<Census, Texts<String>> {
+fn parse_census(row: &Row<'_>) -> Result<Census, Texts<String>> {
     let mut numbers = RawCounts::default();
-    for (slot, column) in numbers.iter_mut().zip(NUMBERS) {
-        *slot = number(row, column)?;
+    for (slot, column) in numbers.iter_mut().zip(NUMERIC_COLUMNS) {
+        *slot = parse_number_cell(row, column)?;
     }
     let mut out_of_service = 0_u32;
     for column in OUT_OF_SERVICE {
-        out_of_service = out_of_service.saturating_add(number(row, column)?.unwrap_or(0));
+        out_of_service =
+            out_of_service.saturating_add(parse_number_cell(row, column)?.unwrap_or(0));
     }
-    let total = number(row, Column::Total)?;
+    let total = parse_number_cell(row, Column::Total)?;
     let rest = |part: Option<u32>| Some(total?.saturating_sub(part?));
     let [free, occupied, .., available] = &mut numbers;
     if !row.has(Column::Free) {
@@ -271,7 +288,10 @@ fn census(row: &Row<'_>) -> Result<Census, Texts<String>> {
 }
 
 /// Returns when a row's beds were counted. `None` means that the current time applies.
-fn counted(row: &Row<'_>, warnings: &mut Warnings) -> Result<Option<TimeInput>, Texts<String>> {
+fn parse_count_time(
+    row: &Row<'_>,
+    warnings: &mut Warnings,
+) -> Result<Option<TimeInput>, Texts<String>> {
     let (date, hour) = (cell(row, Column::CountedDate), cell(row, Column::Counted));
     let (column, text) = match hour {
         "" if date.contains(':') => (Column::CountedDate, date),
@@ -284,12 +304,15 @@ fn counted(row: &Row<'_>, warnings: &mut Warnings) -> Result<Option<TimeInput>, 
     };
     // Fallback parser for a time without minutes, such as `7 hrs`.
     let clock = |error| {
-        let minute = values::shift_hours::minute(text).map_err(|_| error)?;
-        time::past_time(&format!("{}:{:02}", minute / 60, minute % 60))
+        let minute = values::shift_hours::parse_minute_of_day(text).map_err(|_| error)?;
+        time::parse_past_time(&format!("{}:{:02}", minute / 60, minute % 60))
     };
-    match time::past_time(text).or_else(clock).map_err(|error| column_error(column, &error))? {
+    match time::parse_past_time(text)
+        .or_else(clock)
+        .map_err(|error| column_error(column, &error))?
+    {
         TimeInput::Last(time) if !date.is_empty() => {
-            let day = recent_day(date, Zone::CAPITAL.local(tables::now()).date);
+            let day = parse_census_date(date, Zone::MEXICO_CITY.to_local(tables::now()).date);
             Ok(Some(TimeInput::Local(
                 day.map_err(|error| column_error(Column::CountedDate, &error))?,
                 time,
@@ -301,14 +324,14 @@ fn counted(row: &Row<'_>, warnings: &mut Warnings) -> Result<Option<TimeInput>, 
 
 /// Parses the date of a bed census. If the date is ambiguous (day and month could be swapped), the
 /// interpretation within a week of today is used.
-fn recent_day(text: &str, today: LocalDate) -> Result<LocalDate, ValueError> {
-    let is_recent = |day: &LocalDate| day.day().0.abs_diff(today.day().0) <= 7;
+fn parse_census_date(text: &str, today: LocalDate) -> Result<LocalDate, ValueError> {
+    let is_recent = |day: &LocalDate| day.day_number().0.abs_diff(today.day_number().0) <= 7;
     let recent = date::interpretations(text).into_iter().flatten().find(is_recent);
-    recent.map_or_else(|| DateOrder::default().day(text), Ok)
+    recent.map_or_else(|| DateOrder::default().parse_date(text), Ok)
 }
 
 /// Parses the facility and the service's resource name from two columns of a row.
-pub(crate) fn service<C: table::Column>(
+pub(crate) fn parse_service_columns<C: table::Column>(
     row: &table::Row<'_, C>,
     [clues_column, code_column]: [C; 2],
     facility: Option<Clues>,
@@ -321,7 +344,7 @@ pub(crate) fn service<C: table::Column>(
         }
         (text, _) => values::clues(text).map_err(|error| column_error(clues_column, &error))?,
     };
-    let code = crate::service::code(row.get(code_column)).ok_or_else(|| {
+    let code = crate::service::code_from_name(row.get(code_column)).ok_or_else(|| {
         let problem = invalid(t!("input-must-service-code-name"));
         column_error(code_column, &problem)
     })?;
@@ -336,10 +359,10 @@ pub(crate) fn service<C: table::Column>(
 /// # Errors
 /// Returns all lines whose ward does not exist.
 pub fn match_wards(
-    mut counts: Vec<Count>,
+    mut counts: Vec<ParsedWardCount>,
     wards: &BTreeMap<String, Capacity>,
     warnings: &mut Warnings,
-) -> Result<Vec<Count>, TableError> {
+) -> Result<Vec<ParsedWardCount>, TableError> {
     let (mut errors, mut lines) = (LineErrors::default(), BTreeMap::new());
     for count in &mut counts {
         let name = &count.message.name;
@@ -357,13 +380,13 @@ pub fn match_wards(
         count.message.name.clone_from(name);
         let last =
             WardCount { beds: ward.beds, available: ward.reported_available, ..Default::default() };
-        if count.is_saved
+        if count.from_printed_list
             && capacity::parse_ward_count(&last) == capacity::parse_ward_count(&count.message)
         {
             let previous_time = ward.counted_time.or(ward.heard_time);
             let previous_time =
                 previous_time.and_then(|previous_time| wire::time::moment("", &previous_time).ok());
-            count.counted = count.counted.or(previous_time.map(TimeInput::Moment));
+            count.counted_at = count.counted_at.or(previous_time.map(TimeInput::Moment));
         }
     }
     errors.into_result(counts)
@@ -371,9 +394,10 @@ pub fn match_wards(
 
 /// Returns the facilities whose time zones are needed to resolve local count times.
 #[must_use]
-pub fn facilities_needing_zone(counts: &[Count]) -> BTreeSet<Clues> {
-    let is_local =
-        |count: &&Count| matches!(count.counted, Some(TimeInput::Local(..) | TimeInput::Last(_)));
+pub fn facilities_needing_zone(counts: &[ParsedWardCount]) -> BTreeSet<Clues> {
+    let is_local = |count: &&ParsedWardCount| {
+        matches!(count.counted_at, Some(TimeInput::Local(..) | TimeInput::Last(_)))
+    };
     counts.iter().filter(is_local).map(|count| count.clues).collect()
 }
 
@@ -383,13 +407,13 @@ pub fn facilities_needing_zone(counts: &[Count]) -> BTreeSet<Clues> {
 /// Returns all lines whose local time does not exist or occurs twice in that zone, because of a
 /// clock change.
 pub fn resolve_times(
-    counts: Vec<Count>,
+    counts: Vec<ParsedWardCount>,
     zones: &BTreeMap<Clues, Zone>,
 ) -> Result<Vec<WardCount>, TableError> {
     let (mut messages, mut errors) = (Vec::with_capacity(counts.len()), LineErrors::default());
     for count in counts {
         let zone = zones.get(&count.clues).copied().unwrap_or(Zone::UTC);
-        match count.counted.map(|counted| counted.resolve_in(zone)).transpose() {
+        match count.counted_at.map(|counted| counted.resolve_in(zone)).transpose() {
             Ok(counted) => {
                 let counted_time = counted.and_then(wire::time::timestamp);
                 messages.push(WardCount { counted_time, ..count.message });
@@ -405,24 +429,27 @@ mod tests {
     use super::*;
     use crate::table::sheet::tests::{Value, xlsx};
 
-    fn read_counts(bytes: &[u8], facility: Option<Clues>) -> Result<Vec<Count>, TableError> {
+    fn read_counts(
+        bytes: &[u8],
+        facility: Option<Clues>,
+    ) -> Result<Vec<ParsedWardCount>, TableError> {
         super::read_counts(bytes, facility, &mut Warnings::default())
     }
 
     /// Returns the free, out-of-order, blocked and available beds of a table's first ward, and the
     /// warnings.
-    fn census(text: &str) -> ([u32; 4], String) {
+    fn parse_census(text: &str) -> ([u32; 4], String) {
         let mut warnings = Warnings::default();
         let counts = super::read_counts(text.as_bytes(), Clues::parse(WARD).ok(), &mut warnings);
         let counted = capacity::parse_ward_count(&counts.expect(text)[0].message);
         let (beds, available) = counted.ok().flatten().expect("the row has counts");
-        ([beds.free, beds.out_of_order, beds.blocked, available], warnings.english())
+        ([beds.free, beds.out_of_order, beds.blocked, available], warnings.to_english_text())
     }
 
     #[test]
     fn blocked_and_out_of_service_beds_are_not_available() {
         let heading = "Servicio,Total de camas,Ocupadas,Libres,Camas bloqueadas,Fuera de servicio";
-        let row = |row| census(&format!("{heading}\nCirugía,{row}\n"));
+        let row = |row| parse_census(&format!("{heading}\nCirugía,{row}\n"));
         let (beds, warnings) = row("24,14,10,3,1");
         assert_eq!(beds, [9, 1, 3, 6], "the total shows that the free beds include them");
         assert!(warnings.starts_with("line 2: 6 of 10 free beds are offered"), "{warnings}");
@@ -440,10 +467,13 @@ mod tests {
         let text = "CENSO,,,,\nÁREA,CAMAS CENSABLES,% OCUPADAS,OCUPADAS,DISPONIBLES\n\
                     Urgencias,12,75%,9 camas,3\nTOTAL GENERAL,12,75%,9,3\n";
         let unread = r#"the columns ["% OCUPADAS"] are not read; check their names"#;
-        assert_eq!(census(text), ([3, 0, 0, 3], unread.to_owned()));
-        assert_eq!(census("servicio,camas,ocupadas\nicu,12,9").0, [3, 0, 0, 3]);
-        assert_eq!(census("servicio,camas,No. de camas libres\nicu,12,3").0, [3, 0, 0, 3]);
-        assert_eq!(census("service,free,occupied,blocked,available\nicu,5,1,2,4").0, [5, 0, 2, 4]);
+        assert_eq!(parse_census(text), ([3, 0, 0, 3], unread.to_owned()));
+        assert_eq!(parse_census("servicio,camas,ocupadas\nicu,12,9").0, [3, 0, 0, 3]);
+        assert_eq!(parse_census("servicio,camas,No. de camas libres\nicu,12,3").0, [3, 0, 0, 3]);
+        assert_eq!(
+            parse_census("service,free,occupied,blocked,available\nicu,5,1,2,4").0,
+            [5, 0, 2, 4]
+        );
     }
 
     #[test]
@@ -453,7 +483,7 @@ mod tests {
         assert!(error.to_string().contains("no column `occupied`"), "{error}");
         let row = |available| {
             let heading = "servicio,total,ocupadas,libres,bloqueadas,disponibles";
-            census(&format!("{heading}\nicu,12,7,5,2,{available}")).1
+            parse_census(&format!("{heading}\nicu,12,7,5,2,{available}")).1
         };
         assert_eq!(row(3), "");
         assert!(row(5).contains("do not add up to the total"), "{}", row(5));
@@ -462,26 +492,29 @@ mod tests {
     #[test]
     fn saved_list_extra_columns_cause_no_warning() {
         let text = "service,free,occupied,bookable,last_counted_time_local\nicu,1,2,1,x";
-        assert_eq!(census(text).1, "");
+        assert_eq!(parse_census(text).1, "");
     }
 
     #[test]
     fn cut_off_time_dates_the_count() {
         let counted = |columns: &str, cells: &str| {
             let text = format!("servicio,libres,ocupadas,{columns}\nicu,1,2,{cells}");
-            read_counts(text.as_bytes(), Clues::parse(WARD).ok()).expect(cells)[0].counted
+            read_counts(text.as_bytes(), Clues::parse(WARD).ok()).expect(cells)[0].counted_at
         };
-        assert_eq!(counted("Hora de corte", "07:00 hrs."), time::past_time("7:00").ok());
-        assert_eq!(counted("Fecha,Hora", "13/01/2027,7:00"), time::time("2027-01-13 7:00").ok());
-        let (_, warnings) = census("servicio,libres,ocupadas,fecha\nicu,1,2,2027-01-13");
+        assert_eq!(counted("Hora de corte", "07:00 hrs."), time::parse_past_time("7:00").ok());
+        assert_eq!(
+            counted("Fecha,Hora", "13/01/2027,7:00"),
+            time::parse_time("2027-01-13 7:00").ok()
+        );
+        let (_, warnings) = parse_census("servicio,libres,ocupadas,fecha\nicu,1,2,2027-01-13");
         assert!(warnings.contains("has a date but no time"), "{warnings}");
         let today = LocalDate::parse("2027-02-04").expect("valid date");
         assert_eq!(
-            recent_day("03/02/2027", today),
+            parse_census_date("03/02/2027", today),
             LocalDate::parse("2027-02-03").map_err(|_| date::NOT_A_DATE)
         );
-        assert_eq!(recent_day("2/3/2027", today), recent_day("03/02/2027", today));
-        assert!(recent_day("05/06/2027", today).is_err());
+        assert_eq!(parse_census_date("2/3/2027", today), parse_census_date("03/02/2027", today));
+        assert!(parse_census_date("05/06/2027", today).is_err());
     }
 
     #[test]
@@ -523,7 +556,7 @@ mod tests {
             let text = format!("service,free,occupied,last_counted_time\n{row}\n");
             let counts = read_counts(text.as_bytes(), Clues::parse("OCIMB000011").ok())?;
             match_wards(counts, &wards, &mut Warnings::default())
-                .map(|counts| counts[0].counted.is_some())
+                .map(|counts| counts[0].counted_at.is_some())
         };
         let rows = ["icu,3,7,10:45", "icu,2,8,10:45", "icu,igual,,10:45", "icu,3,7,"];
         assert_eq!(rows.map(|row| keeps_old_time(row).ok()), [true, false, false, false].map(Some));
@@ -534,7 +567,7 @@ mod tests {
 
     const WARD: &str = "OCIMS000894";
 
-    fn names(counts: &[Count]) -> Vec<&str> {
+    fn names(counts: &[ParsedWardCount]) -> Vec<&str> {
         counts.iter().filter_map(|count| count.message.name.rsplit('/').next()).collect()
     }
 

@@ -2,7 +2,7 @@
 //!
 //! Start at [`read`]; [`SAMPLE`] is an example with every field.
 
-use errors::problem;
+use errors::file_problem_message;
 use i18n::Texts;
 use serde::Deserialize;
 use wire::v1;
@@ -14,7 +14,7 @@ pub const SAMPLE: &str = include_str!("sample.toml");
 pub const BYTES_MAX: usize = 16 * 1_024;
 
 /// Maximum characters of an invalid line to show in an error.
-const SHOWN_MAX: usize = 80;
+const ERROR_LINE_CHARS_MAX: usize = 80;
 
 /// An error in a findings file.
 #[derive(Debug, thiserror::Error)]
@@ -46,10 +46,13 @@ impl FindingsError {
         match self {
             Self::Malformed { line, text, message } => {
                 let line = line.to_string();
-                problem("findings.line", &[("line", &line), ("text", text), ("said", message)])
+                file_problem_message(
+                    "findings.line",
+                    &[("line", &line), ("text", text), ("said", message)],
+                )
             }
             Self::UnknownValue { key, given } => {
-                problem("findings.word", &[("key", key), ("given", given)])
+                file_problem_message("findings.word", &[("key", key), ("given", given)])
             }
         }
     }
@@ -57,7 +60,7 @@ impl FindingsError {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct File {
+struct FindingsFile {
     age_months: Option<u32>,
     respiratory_rate: Option<u32>,
     oxygen_saturation: Option<u32>,
@@ -80,11 +83,11 @@ struct File {
 /// # Errors
 /// Fails if the file is malformed or has an unknown value.
 pub fn read(text: &str) -> Result<v1::Findings, FindingsError> {
-    let file: File = toml::from_str(text).map_err(|error| {
+    let file: FindingsFile = toml::from_str(text).map_err(|error| {
         let from = error.span().map_or(0, |span| span.start);
         let before = text.bytes().take(from).filter(|byte| *byte == b'\n').count();
         let line_text = text.lines().nth(before).unwrap_or_default().trim();
-        let line_text = line_text.chars().take(SHOWN_MAX).collect();
+        let line_text = line_text.chars().take(ERROR_LINE_CHARS_MAX).collect();
         let message = error.message().to_owned();
         FindingsError::Malformed { line: before + 1, text: line_text, message }
     })?;

@@ -1,7 +1,7 @@
 //! Parses a whole catalogue file and resolves conflicts between its rows.
 
-use super::diagnostic::{Problem, RowRejection, Skip, Warning};
-use super::row::{ParsedRow, lacks_types, read};
+use super::diagnostic::{Problem, RowRejection, SkipReason, Warning};
+use super::row::{ParsedRow, lacks_type_columns, read};
 use crate::table::{self, Line, TableError, Warnings};
 use ledger::model::{Clues, InstitutionCode, Moment};
 use ledger::operations::PutFacility;
@@ -14,11 +14,11 @@ pub struct Catalogue {
     pub facilities: Vec<(u64, PutFacility)>,
     /// The number of `facilities` that the cluster already had with the same data. It is 0 until
     /// the facilities are sent to the cluster.
-    pub unchanged: u64,
+    pub unchanged_count: u64,
     /// The warnings, skips and rejections, ordered by line.
     pub diagnostics: Vec<Diagnostic>,
     /// The total number of rows.
-    pub rows: u64,
+    pub row_count: u64,
     /// Whether the file has no columns for the facility type or level, as is the case in plain
     /// lists of hospitals. If so, the cluster's existing data takes precedence.
     pub lacks_types: bool,
@@ -43,7 +43,7 @@ pub enum DiagnosticKind {
     /// The row is imported with a warning.
     Warned(Warning),
     /// The row is skipped, for example because the facility provides no care.
-    Skipped(Skip),
+    Skipped(SkipReason),
     /// The row cannot be imported.
     Rejected(RowRejection),
 }
@@ -57,15 +57,15 @@ impl Catalogue {
     pub fn read(bytes: &[u8], since: Moment) -> Result<Self, TableError> {
         let mut catalogue = Self::default();
         let warnings = table::read(bytes, |line, row| {
-            catalogue.rows += 1;
+            catalogue.row_count += 1;
             let reading = match row {
                 Ok(row) => {
-                    catalogue.lacks_types = lacks_types(&row);
+                    catalogue.lacks_types = lacks_type_columns(&row);
                     read(&row, since)
                 }
                 Err(broken) => ParsedRow::Rejected(RowRejection {
                     column: None,
-                    problem: Problem::Line(broken),
+                    problem: Problem::MalformedLine(broken),
                 }),
             };
             catalogue.add_row(line, reading);
@@ -77,7 +77,7 @@ impl Catalogue {
 
     /// Returns the number of facilities accepted.
     #[must_use]
-    pub fn accepted(&self) -> u64 {
+    pub fn accepted_count(&self) -> u64 {
         u64::try_from(self.facilities.len()).unwrap_or(u64::MAX)
     }
 

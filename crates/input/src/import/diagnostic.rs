@@ -81,7 +81,7 @@ pub enum Warning {
 /// The reason why a row was skipped: the facility provides no care, or the cluster's data takes
 /// precedence.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Skip {
+pub enum SkipReason {
     /// The facility is out of operation.
     OutOfOperation,
     /// The facility is not operating yet.
@@ -113,9 +113,9 @@ pub struct RowRejection {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Problem {
     /// The line cannot be parsed as a row.
-    Line(RowError),
+    MalformedLine(RowError),
     /// A required cell is empty.
-    Missing,
+    MissingValue,
     /// The cell is not a valid CLUES.
     BadClues(CluesError),
     /// The cell is not a number.
@@ -145,7 +145,7 @@ pub enum Problem {
         line: u64,
     },
     /// The cluster rejected the row.
-    Cluster {
+    RejectedByCluster {
         /// The error reason.
         reason: ErrorReason,
         /// The error metadata, such as the conflicting codes.
@@ -205,7 +205,7 @@ impl Warning {
     }
 }
 
-impl Skip {
+impl SkipReason {
     /// Returns a stable, machine-readable code.
     #[must_use]
     pub const fn code(&self) -> &'static str {
@@ -242,7 +242,7 @@ impl RowRejection {
     #[must_use]
     pub fn heading(&self) -> Option<&'static str> {
         match self.problem {
-            Problem::Line(RowError::Corrupt { column, .. }) => Some(column),
+            Problem::MalformedLine(RowError::UndecodableCell { column, .. }) => Some(column),
             _ => self.column.map(table::Column::heading),
         }
     }
@@ -251,11 +251,11 @@ impl RowRejection {
     #[must_use]
     pub const fn code(&self) -> &'static str {
         match self.problem {
-            Problem::Line(RowError::FieldCount { .. }) => "field-count",
-            Problem::Line(RowError::OpenQuote { .. }) => "open-quote",
-            Problem::Line(RowError::Corrupt { .. }) => "damaged",
-            Problem::Line(RowError::Formula { .. }) => "formula-error",
-            Problem::Missing => "missing",
+            Problem::MalformedLine(RowError::WrongFieldCount { .. }) => "field-count",
+            Problem::MalformedLine(RowError::UnclosedQuote { .. }) => "open-quote",
+            Problem::MalformedLine(RowError::UndecodableCell { .. }) => "damaged",
+            Problem::MalformedLine(RowError::FailedFormula { .. }) => "formula-error",
+            Problem::MissingValue => "missing",
             Problem::BadClues(_) => "bad-clues",
             Problem::NotANumber { .. } => "not-a-number",
             Problem::UnknownState { .. } => "unknown-state",
@@ -263,7 +263,7 @@ impl RowRejection {
             Problem::OutsideMexico => "outside-mexico",
             Problem::BadText(_) => "bad-text",
             Problem::Duplicate { .. } => "duplicate",
-            Problem::Cluster { .. } => "cluster",
+            Problem::RejectedByCluster { .. } => "cluster",
         }
     }
 
@@ -271,8 +271,8 @@ impl RowRejection {
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match &self.problem {
-            Problem::Line(broken) => broken.texts(),
-            Problem::Missing => t!("import-empty").into(),
+            Problem::MalformedLine(broken) => broken.texts(),
+            Problem::MissingValue => t!("import-empty").into(),
             Problem::BadClues(error) => bad_clues(*error),
             Problem::NotANumber { text } => {
                 t!("import-not-number", text)
@@ -286,7 +286,7 @@ impl RowRejection {
             Problem::OutsideMexico => t!("import-coordinates-not-mexico").into(),
             Problem::BadText(error) => bad_text(*error),
             Problem::Duplicate { line } => t!("import-same-code-line", line),
-            Problem::Cluster { reason, details } => cluster_rejection(*reason, details),
+            Problem::RejectedByCluster { reason, details } => cluster_rejection(*reason, details),
         }
     }
 }
@@ -325,7 +325,7 @@ mod tests {
     fn cluster_rejection_is_explained() {
         let rejection = |reason, details: &[(&str, &str)]| RowRejection {
             column: None,
-            problem: Problem::Cluster {
+            problem: Problem::RejectedByCluster {
                 reason,
                 details: details.iter().map(|(k, v)| ((*k).to_owned(), (*v).to_owned())).collect(),
             },

@@ -2,7 +2,7 @@
 //! unchanged and those that an operator's decision overrides.
 
 use super::catalogue::{Catalogue, Diagnostic, DiagnosticKind};
-use super::diagnostic::{Skip, Warning};
+use super::diagnostic::{SkipReason, Warning};
 use client::limits::PAGE_SIZE_MAX;
 use client::{ClientError, Session, call};
 use ledger::model::{Alias, Clues, FacilityProfile};
@@ -80,11 +80,11 @@ impl Catalogue {
             let mut add_diagnostic = |kind| {
                 diagnostics.push(Diagnostic { line: *line, clues: row.clues.to_string(), kind });
             };
-            if let Some(skip) = skip(row, facility) {
+            if let Some(skip) = skip_reason(row, facility) {
                 add_diagnostic(DiagnosticKind::Skipped(skip));
                 return false;
             }
-            for service in services(row, facility).flatten() {
+            for service in matching_services(row, facility).flatten() {
                 if service.status() == ServiceStatus::Closed {
                     let name = service.name.clone();
                     add_diagnostic(DiagnosticKind::Warned(Warning::ServiceClosed { name }));
@@ -103,20 +103,20 @@ impl Catalogue {
 
 /// Returns why the row must be skipped, if at all: the facility is closed, or the row identifies it
 /// by a former code.
-fn skip(row: &PutFacility, existing: &Facility) -> Option<Skip> {
+fn skip_reason(row: &PutFacility, existing: &Facility) -> Option<SkipReason> {
     let current = current_code(existing);
     let is_former_code = existing.aliases.iter().any(|alias| alias.clues == row.clues.as_str())
         && row.aliases.iter().all(|alias| alias.clues.as_str() != current);
     match existing.status() {
-        FacilityStatus::Closed => Some(Skip::Closed),
-        _ if is_former_code => Some(Skip::FormerCode { present: current.to_owned() }),
+        FacilityStatus::Closed => Some(SkipReason::Closed),
+        _ if is_former_code => Some(SkipReason::FormerCode { present: current.to_owned() }),
         _ => None,
     }
 }
 
 /// For each service in `row`, yields the matching service of the `existing` facility, or `None` if
 /// the service is new.
-fn services<'a>(
+fn matching_services<'a>(
     row: &'a PutFacility,
     existing: &'a Facility,
 ) -> impl Iterator<Item = Option<&'a Service>> {
@@ -134,11 +134,11 @@ fn is_unchanged(row: &PutFacility, existing: &Facility) -> bool {
     };
     current_code(existing) == row.clues.as_str()
         && facility_profile(existing)
-            .is_ok_and(|existing| existing.updated(&row.profile) == existing)
+            .is_ok_and(|existing| existing.with_update(&row.profile) == existing)
         && row.aliases.iter().all(alias)
-        && row.services.iter().zip(services(row, existing)).all(|(row, existing)| {
+        && row.services.iter().zip(matching_services(row, existing)).all(|(row, existing)| {
             let existing = existing.and_then(|existing| service_profile(existing).ok());
-            existing.is_some_and(|existing| existing.updated(&row.profile) == existing)
+            existing.is_some_and(|existing| existing.with_update(&row.profile) == existing)
         })
 }
 
@@ -235,7 +235,7 @@ mod tests {
         assert_eq!(compare(&row, &[existing.clone()]), (vec![warned], 1, 1));
 
         existing.status = FacilityStatus::Closed.into();
-        let skipped = DiagnosticKind::Skipped(Skip::Closed);
+        let skipped = DiagnosticKind::Skipped(SkipReason::Closed);
         assert_eq!(compare(&row, &[existing]), (vec![skipped], 0, 0));
 
         // The facility was merged into another, which now has its code as an alias.
@@ -244,7 +244,7 @@ mod tests {
         let mut survivor = facility_message(&other);
         survivor.aliases = vec![wire::v1::Alias { clues: row.clues.to_string(), since_time: None }];
         let current_code = other.clues.to_string();
-        let skipped = DiagnosticKind::Skipped(Skip::FormerCode { present: current_code });
+        let skipped = DiagnosticKind::Skipped(SkipReason::FormerCode { present: current_code });
         let existing = [survivor, duplicate];
         assert_eq!(compare(&row, &existing), (vec![skipped], 0, 0));
         // The row is not skipped if it lists the code of the facility that survived the merge as a

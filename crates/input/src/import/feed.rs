@@ -78,10 +78,10 @@ pub fn read_feed(
     bytes: &[u8],
     warnings: &mut Warnings,
 ) -> Result<Vec<AffiliationLine>, TableError> {
-    let mut feed = Feed::default();
+    let mut feed = FeedParser::default();
     let skipped = table::read(bytes, |line, row| {
         let row = row.map_err(|broken| redacted_error(&broken));
-        match row.and_then(|row| feed.line(&row)) {
+        match row.and_then(|row| feed.parse_line(&row)) {
             Ok(read) => feed.lines.push((line.number, read)),
             Err(problem) => feed.errors.add(line.number, problem),
         }
@@ -92,29 +92,29 @@ pub fn read_feed(
 
 /// A feed that is being parsed.
 #[derive(Default)]
-struct Feed {
+struct FeedParser {
     /// The parsed lines, each with its line number.
     lines: Vec<(u64, AffiliationLine)>,
     errors: LineErrors,
     /// The ambiguous dates, each with its index in `lines` and its column.
-    ambiguous: Vec<(usize, Column, [LocalDate; 2])>,
-    order: date::DateOrder,
+    ambiguous_dates: Vec<(usize, Column, [LocalDate; 2])>,
+    date_order: date::DateOrder,
 }
 
-impl Feed {
-    fn line(&mut self, row: &Row<'_>) -> Result<AffiliationLine, Texts<String>> {
-        let person = Some(person(row)?);
+impl FeedParser {
+    fn parse_line(&mut self, row: &Row<'_>) -> Result<AffiliationLine, Texts<String>> {
+        let person = Some(parse_person(row)?);
         let coverage = choices::coverage(row.get(Column::Coverage));
         let coverage = coverage.map_err(|error| column_error(Column::Coverage, &error))?;
-        let from = self.day(row, Column::From)?;
+        let from = self.date_interpretations(row, Column::From)?;
         let until = match date::is_open_ended(row.get(Column::Until)) {
             true => None,
-            false => Some(self.day(row, Column::Until)?),
+            false => Some(self.date_interpretations(row, Column::Until)?),
         };
         for (column, days) in [(Column::From, Some(from)), (Column::Until, until)] {
             match days {
                 Some([day, other]) if day != other => {
-                    self.ambiguous.push((self.lines.len(), column, [day, other]));
+                    self.ambiguous_dates.push((self.lines.len(), column, [day, other]));
                 }
                 _ => {}
             }
@@ -125,26 +125,30 @@ impl Feed {
 
     /// Returns the day-first and month-first interpretations of a date, which are equal if the date
     /// is unambiguous.
-    fn day(&mut self, row: &Row<'_>, column: Column) -> Result<[LocalDate; 2], Texts<String>> {
+    fn date_interpretations(
+        &mut self,
+        row: &Row<'_>,
+        column: Column,
+    ) -> Result<[LocalDate; 2], Texts<String>> {
         let text = row.get(column);
         let readings = interpretations(text);
         let [day_first, month_first] = readings;
-        self.order.learn(readings);
+        self.date_order.learn(readings);
         let day = day_first
             .or(month_first)
             .ok_or_else(|| column_error(column, &date::date_error(text)))?;
-        if day.day() == Day::MAX {
+        if day.day_number() == Day::MAX {
             let problem = invalid(t!("import-too-far-ahead"));
             return Err(column_error(column, &problem));
         }
-        Ok(readings.map(|reading| LocalDate::from_day(reading.unwrap_or(day).day())))
+        Ok(readings.map(|reading| LocalDate::from_day(reading.unwrap_or(day).day_number())))
     }
 
     /// Resolves the ambiguous dates, and checks that no line ends before it starts.
     fn finish(mut self) -> Result<Vec<AffiliationLine>, TableError> {
-        for (index, column, days) in self.ambiguous {
+        for (index, column, days) in self.ambiguous_dates {
             let (number, line) = &mut self.lines[index];
-            match self.order.resolve(days) {
+            match self.date_order.resolve(days) {
                 Ok(day) if column == Column::From => line.from_date = day.to_string(),
                 Ok(day) => line.until_date = day.to_string(),
                 Err(error) => self.errors.add(*number, column_error(column, &error)),
@@ -163,12 +167,12 @@ impl Feed {
 /// Describes a broken line without quoting its content, which may identify a person.
 fn redacted_error(broken: &RowError) -> Texts<String> {
     match broken {
-        RowError::Corrupt { column, .. } => t!("import-corrupt-characters-enter", column),
+        RowError::UndecodableCell { column, .. } => t!("import-corrupt-characters-enter", column),
         _ => broken.texts(),
     }
 }
 
-fn person(row: &Row<'_>) -> Result<PersonReference, Texts<String>> {
+fn parse_person(row: &Row<'_>) -> Result<PersonReference, Texts<String>> {
     let person = match (row.get(Column::Curp), row.get(Column::Number)) {
         ("", "") => {
             let problem = invalid(t!("import-neither-curp-nor-number"));
@@ -179,8 +183,8 @@ fn person(row: &Row<'_>) -> Result<PersonReference, Texts<String>> {
             person_reference::Person::Curp(curp)
         }
         ("", number) => {
-            let number =
-                values::person(number).map_err(|error| column_error(Column::Number, &error))?;
+            let number = values::parse_person_id(number)
+                .map_err(|error| column_error(Column::Number, &error))?;
             person_reference::Person::Number(number.as_bytes().to_vec().into())
         }
         _ => {
@@ -231,7 +235,10 @@ mod tests {
         let mut warnings = Warnings::default();
         let lines = super::read_feed(text.as_bytes(), &mut warnings).expect("a valid feed");
         assert_eq!((lines[0].coverage(), &*lines[0].from_date), (Coverage::Active, "2026-03-01"));
-        assert_eq!(warnings.english(), r#"the columns ["Hasat"] are not read; check their names"#);
+        assert_eq!(
+            warnings.to_english_text(),
+            r#"the columns ["Hasat"] are not read; check their names"#
+        );
     }
 
     #[test]

@@ -7,7 +7,7 @@ use ledger::model::Position;
 
 /// Mexico's bounding box, including its islands, in micro-degrees and in the order south, north,
 /// west, east.
-const MEXICO: [i32; 4] = [14_300_000, 32_900_000, -118_700_000, -86_500_000];
+const MEXICO_BOUNDS: [i32; 4] = [14_300_000, 32_900_000, -118_700_000, -86_500_000];
 
 /// A position gets a warning if it is further than this from every main town of its state, in
 /// micro-degrees. Even the remotest corner of a state is closer than this to a main town.
@@ -16,7 +16,7 @@ const FAR_MICRO_DEGREES: i32 = 3_200_000;
 /// Parses degrees into micro-degrees. A decimal comma is accepted, as Spanish spreadsheets write
 /// it. Returns `None` unless the text is a number with at most three integer digits.
 #[must_use]
-pub fn micro_degrees(text: &str) -> Option<i32> {
+pub fn parse_micro_degrees(text: &str) -> Option<i32> {
     let (negative, digits) = match text.strip_prefix(['-', '−']) {
         Some(digits) => (true, digits),
         None => (false, text.strip_prefix('+').unwrap_or(text)),
@@ -43,7 +43,7 @@ pub fn micro_degrees(text: &str) -> Option<i32> {
 ///
 /// # Errors
 /// Fails if a number is invalid or the position is outside Mexico.
-pub fn position(
+pub fn parse_position(
     latitude: &str,
     longitude: &str,
     state: &'static State,
@@ -51,16 +51,16 @@ pub fn position(
 ) -> Result<(Position, Option<Warning>), RowRejection> {
     let read = |text: &str, column| {
         let problem = Problem::NotANumber { text: text.chars().take(32).collect() };
-        micro_degrees(text).ok_or(RowRejection::at(column, problem))
+        parse_micro_degrees(text).ok_or(RowRejection::at(column, problem))
     };
     if latitude.is_empty() && longitude.is_empty() {
         return Ok(default_position(state, municipality));
     }
     if latitude.is_empty() {
-        return Err(RowRejection::at(Column::Latitude, Problem::Missing));
+        return Err(RowRejection::at(Column::Latitude, Problem::MissingValue));
     }
     if longitude.is_empty() {
-        return Err(RowRejection::at(Column::Longitude, Problem::Missing));
+        return Err(RowRejection::at(Column::Longitude, Problem::MissingValue));
     }
     let (north, east) = (read(latitude, Column::Latitude)?, read(longitude, Column::Longitude)?);
     if (north, east) == (0, 0) {
@@ -68,7 +68,10 @@ pub fn position(
     }
     let (parsed, correction) = correct_coordinates(north, east)
         .ok_or(RowRejection::at(Column::Latitude, Problem::OutsideMexico))?;
-    Ok((parsed, correction.or_else(|| is_far(parsed, state).then_some(Warning::PositionFar))))
+    Ok((
+        parsed,
+        correction.or_else(|| is_far_from_state(parsed, state).then_some(Warning::PositionFar)),
+    ))
 }
 
 /// Returns the only position in Mexico that the two numbers can mean, with a warning if they had to
@@ -86,13 +89,13 @@ pub fn correct_coordinates(north: i32, east: i32) -> Option<(Position, Option<Wa
 }
 
 const fn in_mexico(north: i32, east: i32) -> bool {
-    let [south_most, north_most, west_most, east_most] = MEXICO;
+    let [south_most, north_most, west_most, east_most] = MEXICO_BOUNDS;
     north >= south_most && north <= north_most && east >= west_most && east <= east_most
 }
 
-fn is_far(position: Position, state: &State) -> bool {
+fn is_far_from_state(position: Position, state: &State) -> bool {
     state.towns.iter().all(|town| {
-        let centre = centre(town);
+        let centre = town_centre(town);
         let north = position.latitude_e6 - centre.latitude_e6;
         let east = position.longitude_e6 - centre.longitude_e6;
         north.abs().max(east.abs()) > FAR_MICRO_DEGREES
@@ -104,11 +107,14 @@ fn default_position(state: &'static State, municipality: u16) -> (Position, Opti
     let largest =
         state.towns.iter().max_by_key(|town| town.population_thousands).unwrap_or(&state.towns[0]);
     let town = same.unwrap_or(largest);
-    (centre(town), Some(Warning::PositionMissing { town: town.name }))
+    (town_centre(town), Some(Warning::PositionMissing { town: town.name }))
 }
 
-const fn centre(town: &Town) -> Position {
-    Position { latitude_e6: town.north_e2 * 10_000, longitude_e6: -town.west_e2 * 10_000 }
+const fn town_centre(town: &Town) -> Position {
+    Position {
+        latitude_e6: town.north_centidegrees * 10_000,
+        longitude_e6: -town.west_centidegrees * 10_000,
+    }
 }
 
 /// Returns the state with this INEGI number, 1 to 32.
@@ -125,7 +131,7 @@ mod tests {
     fn degrees_are_parsed_exactly() {
         #[track_caller]
         fn check(text: &str, expected: Option<i32>) {
-            assert_eq!(micro_degrees(text), expected, "{text}");
+            assert_eq!(parse_micro_degrees(text), expected, "{text}");
         }
         check("31.825117", Some(31_825_117));
         check("-116.600282", Some(-116_600_282));
@@ -147,7 +153,7 @@ mod tests {
             expected: Result<(i32, i32, Option<Warning>), RowRejection>,
         ) {
             let oaxaca = state_by_number(20).expect("Oaxaca");
-            let parsed = position(latitude, longitude, oaxaca, 20_067)
+            let parsed = parse_position(latitude, longitude, oaxaca, 20_067)
                 .map(|(at, warning)| (at.latitude_e6, at.longitude_e6, warning));
             assert_eq!(parsed, expected, "{latitude} {longitude}");
         }
@@ -162,8 +168,8 @@ mod tests {
         let tijuana = (32_510_000, -117_000_000, Some(Warning::PositionFar));
         check(["32.51", "-117.00"], Ok(tijuana));
         check(["40.4", "-3.7"], Err(RowRejection::at(Column::Latitude, Problem::OutsideMexico)));
-        check(["17.06", ""], Err(RowRejection::at(Column::Longitude, Problem::Missing)));
-        check(["", "-96.7"], Err(RowRejection::at(Column::Latitude, Problem::Missing)));
+        check(["17.06", ""], Err(RowRejection::at(Column::Longitude, Problem::MissingValue)));
+        check(["", "-96.7"], Err(RowRejection::at(Column::Latitude, Problem::MissingValue)));
         let unreadable = Problem::NotANumber { text: "17°03'".to_owned() };
         check(["17°03'", "-96.7"], Err(RowRejection::at(Column::Latitude, unreadable)));
     }

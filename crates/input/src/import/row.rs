@@ -1,10 +1,10 @@
 //! Parses one catalogue row into a facility to register, or the reason not to.
 
 use super::columns::Column;
-use super::diagnostic::{Problem, RowRejection, Skip, Warning};
-use super::position::{position, state_by_number};
-use super::services::services;
-use super::telephone::telephone;
+use super::diagnostic::{Problem, RowRejection, SkipReason, Warning};
+use super::position::{parse_position, state_by_number};
+use super::services::default_services;
+use super::telephone::format_telephone;
 use crate::normalize::normalize;
 use crate::table;
 use crate::values::state;
@@ -24,7 +24,7 @@ pub enum ParsedRow {
     /// A facility to register, with its warnings.
     Facility(Box<PutFacility>, Vec<Warning>),
     /// The facility provides no care.
-    Skipped(Skip),
+    Skipped(SkipReason),
     /// The row cannot be imported.
     Rejected(RowRejection),
 }
@@ -35,7 +35,7 @@ pub type Row<'a> = table::Row<'a, Column>;
 /// Returns whether the file has no columns for the facility type or level, as is the case in plain
 /// lists of hospitals.
 #[must_use]
-pub fn lacks_types(row: &Row<'_>) -> bool {
+pub fn lacks_type_columns(row: &Row<'_>) -> bool {
     ![Column::Level, Column::Typology, Column::Establishment].iter().any(|c| row.has(*c))
 }
 
@@ -44,11 +44,11 @@ pub fn lacks_types(row: &Row<'_>) -> bool {
 #[must_use]
 pub fn read(row: &Row<'_>, since: Moment) -> ParsedRow {
     let row = FacilityRow(row);
-    if let Some(skip) = row.skip() {
+    if let Some(skip) = row.skip_reason() {
         return ParsedRow::Skipped(skip);
     }
     let mut warnings = Vec::new();
-    match row.facility(since, &mut warnings) {
+    match row.parse_facility(since, &mut warnings) {
         Ok(facility) => ParsedRow::Facility(Box::new(facility), warnings),
         Err(rejection) => ParsedRow::Rejected(rejection),
     }
@@ -58,25 +58,25 @@ pub fn read(row: &Row<'_>, since: Moment) -> ParsedRow {
 struct FacilityRow<'a>(&'a Row<'a>);
 
 impl FacilityRow<'_> {
-    fn of(&self, column: Column) -> &str {
+    fn cell(&self, column: Column) -> &str {
         self.0.get(column)
     }
 
-    fn facility(
+    fn parse_facility(
         &self,
         since: Moment,
         warnings: &mut Vec<Warning>,
     ) -> Result<PutFacility, RowRejection> {
         let clues = self.clues(warnings)?;
         let aliases = self.former_codes(clues, since, warnings);
-        let state = self.state(clues, warnings)?;
-        let municipality = state * 1_000 + self.municipality(state, warnings)?;
+        let state = self.state_number(clues, warnings)?;
+        let municipality = state * 1_000 + self.municipality_number(state, warnings)?;
         let unknown = || Problem::UnknownState { text: state.to_string() };
         let rejected = || RowRejection::at(Column::State, unknown());
         let state_info = state_by_number(state).ok_or_else(rejected)?;
         let zone = zone_of_municipality(municipality).ok_or_else(rejected)?;
-        let (latitude, longitude) = (self.of(Column::Latitude), self.of(Column::Longitude));
-        let (position, correction) = position(latitude, longitude, state_info, municipality)?;
+        let (latitude, longitude) = (self.cell(Column::Latitude), self.cell(Column::Longitude));
+        let (position, correction) = parse_position(latitude, longitude, state_info, municipality)?;
         warnings.extend(correction);
         self.check_status(warnings);
         let level = self.level(warnings);
@@ -88,25 +88,25 @@ impl FacilityRow<'_> {
             position,
             municipality,
             zone: Text::new(zone.name()).expect("Mexican time zone names fit the limit"),
-            telephone: AddedField(telephone(
-                self.of(Column::Telephone),
-                self.of(Column::Extension),
+            telephone: AddedField(format_telephone(
+                self.cell(Column::Telephone),
+                self.cell(Column::Extension),
                 warnings,
             )),
             address: AddedField(self.address(warnings)),
         };
-        let services = services(self.0, level, warnings);
+        let services = default_services(self.0, level, warnings);
         Ok(PutFacility { clues, aliases, profile, services })
     }
 
     fn clues(&self, warnings: &mut Vec<Warning>) -> Result<Clues, RowRejection> {
-        let column = match self.of(Column::CluesCurrent) {
+        let column = match self.cell(Column::CluesCurrent) {
             "" => Column::Clues,
             _ => Column::CluesCurrent,
         };
-        let text = self.of(column);
+        let text = self.cell(column);
         if text.is_empty() {
-            return Err(RowRejection::at(column, Problem::Missing));
+            return Err(RowRejection::at(column, Problem::MissingValue));
         }
         let clues = Clues::parse(text)
             .map_err(|error| RowRejection::at(column, Problem::BadClues(error)))?;
@@ -125,7 +125,7 @@ impl FacilityRow<'_> {
         warnings: &mut Vec<Warning>,
     ) -> Vec<Alias> {
         let mut aliases: Vec<Alias> = Vec::new();
-        for text in [self.of(Column::CluesFormer), self.of(Column::Clues)] {
+        for text in [self.cell(Column::CluesFormer), self.cell(Column::Clues)] {
             match Clues::parse(text) {
                 Ok(clues) => {
                     if clues == current || aliases.iter().any(|alias| alias.clues == clues) {
@@ -148,9 +148,9 @@ impl FacilityRow<'_> {
 
     /// Returns the state's INEGI number, from the state column or, if that is empty, from the first
     /// two letters of `clues`.
-    fn state(&self, clues: Clues, warnings: &mut Vec<Warning>) -> Result<u16, RowRejection> {
-        let by_letters = state::number(clues.state()).ok();
-        let text = self.of(Column::State);
+    fn state_number(&self, clues: Clues, warnings: &mut Vec<Warning>) -> Result<u16, RowRejection> {
+        let by_letters = state::parse_number(clues.state()).ok();
+        let text = self.cell(Column::State);
         if text.is_empty() {
             let text = clues.state().to_owned();
             return by_letters
@@ -160,7 +160,7 @@ impl FacilityRow<'_> {
             let text = text.chars().take(32).collect();
             RowRejection::at(Column::State, Problem::UnknownState { text })
         };
-        let number = state::number(text).map_err(|_| unknown())?;
+        let number = state::parse_number(text).map_err(|_| unknown())?;
         if by_letters != Some(number) {
             warnings.push(Warning::StateDiffers);
         }
@@ -169,8 +169,12 @@ impl FacilityRow<'_> {
 
     /// Returns INEGI's number of the municipality within its state. Some files prefix it with the
     /// state's number.
-    fn municipality(&self, state: u16, warnings: &mut Vec<Warning>) -> Result<u16, RowRejection> {
-        let text = self.of(Column::Municipality);
+    fn municipality_number(
+        &self,
+        state: u16,
+        warnings: &mut Vec<Warning>,
+    ) -> Result<u16, RowRejection> {
+        let text = self.cell(Column::Municipality);
         if text.is_empty() {
             warnings.push(Warning::MunicipalityMissing);
             return Ok(MUNICIPALITY_UNKNOWN);
@@ -189,13 +193,13 @@ impl FacilityRow<'_> {
     }
 
     fn name(&self) -> Result<Text<NAME_BYTES_MAX>, RowRejection> {
-        let column = match self.of(Column::Name) {
+        let column = match self.cell(Column::Name) {
             "" => Column::CommercialName,
             _ => Column::Name,
         };
-        let text = self.of(column);
+        let text = self.cell(column);
         if text.is_empty() {
-            return Err(RowRejection::at(Column::Name, Problem::Missing));
+            return Err(RowRejection::at(Column::Name, Problem::MissingValue));
         }
         Text::new(text).map_err(|error| RowRejection::at(column, Problem::BadText(error)))
     }
@@ -204,7 +208,7 @@ impl FacilityRow<'_> {
     fn address(&self, warnings: &mut Vec<Warning>) -> Option<Text<ADDRESS_BYTES_MAX>> {
         use Column::{Address, Number, Postcode, Settlement, Street, StreetKind, Town};
         let non_blank = |column: &Column| {
-            let text = self.of(*column);
+            let text = self.cell(*column);
             let is_blank =
                 ["", "0", "NINGUNO", "NO ESPECIFICADO"].contains(&normalize(text).as_str());
             (!is_blank).then_some(text)
@@ -226,7 +230,7 @@ impl FacilityRow<'_> {
     }
 
     fn level(&self, warnings: &mut Vec<Warning>) -> Level {
-        let text = self.of(Column::Level);
+        let text = self.cell(Column::Level);
         match normalize(text).as_str() {
             "PRIMER NIVEL" | "PRIMERO" | "1" => Level::First,
             "SEGUNDO NIVEL" | "SEGUNDO" | "2" => Level::Second,
@@ -241,7 +245,7 @@ impl FacilityRow<'_> {
     }
 
     fn check_status(&self, warnings: &mut Vec<Warning>) {
-        let text = self.of(Column::Status);
+        let text = self.cell(Column::Status);
         if !text.is_empty() && !normalize(text).starts_with("EN OPERACION") {
             let text = text.chars().take(32).collect();
             warnings.push(Warning::StatusUnknown { text });
@@ -251,7 +255,7 @@ impl FacilityRow<'_> {
     /// Returns the reason to skip the row if its facility is not operating or provides no care.
     /// Besides care facilities, the catalogue lists support facilities, and courts and prosecutors'
     /// offices that have their own physician.
-    fn skip(&self) -> Option<Skip> {
+    fn skip_reason(&self) -> Option<SkipReason> {
         const STATUS_CLOSED: [&str; 3] = ["FUERA DE OPERACION", "BAJA", "CERRAD"];
         const STATUS_NOT_YET_OPEN: [&str; 3] = ["EN PROCESO", "PENDIENTE", "EN CONSTRUCCION"];
         const TYPES: [&str; 7] = [
@@ -276,23 +280,23 @@ impl FacilityRow<'_> {
             "DIRECCION GENERAL",
             "TRANSPORTE",
         ];
-        let status = normalize(self.of(Column::Status));
+        let status = normalize(self.cell(Column::Status));
         if STATUS_CLOSED.iter().any(|word| status.starts_with(word)) {
-            return Some(Skip::OutOfOperation);
+            return Some(SkipReason::OutOfOperation);
         }
         if STATUS_NOT_YET_OPEN.iter().any(|word| status.starts_with(word)) {
-            return Some(Skip::NotYetOpen);
+            return Some(SkipReason::NotYetOpen);
         }
         let typed = |column| {
-            let text = normalize(self.of(column));
-            TYPES.iter().any(|word| text.starts_with(word)).then(|| self.of(column))
+            let text = normalize(self.cell(column));
+            TYPES.iter().any(|word| text.starts_with(word)).then(|| self.cell(column))
         };
         let named = || {
-            let text = normalize(self.of(Column::Name));
-            NAMES.iter().any(|word| text.starts_with(word)).then(|| self.of(Column::Name))
+            let text = normalize(self.cell(Column::Name));
+            NAMES.iter().any(|word| text.starts_with(word)).then(|| self.cell(Column::Name))
         };
         let what =
             typed(Column::Typology).or_else(|| typed(Column::Establishment)).or_else(named)?;
-        Some(Skip::NotCareFacility { what: what.chars().take(80).collect() })
+        Some(SkipReason::NotCareFacility { what: what.chars().take(80).collect() })
     }
 }

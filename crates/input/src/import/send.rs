@@ -68,8 +68,9 @@ mod tests {
     fn facility_record_round_trips() {
         let country = SyntheticCountry { seed: 3, facilities: 500 };
         for establishment in country.establishments() {
-            let read =
-                wire::convert::catalogue::put_facility(&facility_record(&establishment.record));
+            let read = wire::convert::catalogue::parse_facility_record(&facility_record(
+                &establishment.record,
+            ));
             assert_eq!(read.as_ref(), Ok(&establishment.record));
         }
     }

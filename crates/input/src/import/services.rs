@@ -6,7 +6,7 @@
 
 use super::columns::Column;
 use super::diagnostic::Warning;
-use super::row::{Row, lacks_types};
+use super::row::{Row, lacks_type_columns};
 use crate::normalize::normalize;
 use crate::values::units;
 use ledger::limits::BEDS_PER_SERVICE_MAX;
@@ -14,16 +14,20 @@ use ledger::model::{BedArea, BedType, Level, ServiceKind, Specialty};
 use ledger::operations::PutService;
 
 /// The code of a hospital's general beds.
-pub const GENERAL_BEDS: &str = "bed-general";
+pub const GENERAL_BEDS_CODE: &str = "bed-general";
 
 /// The code of a first-level unit's consulting room.
-pub const GENERAL_PRACTICE: &str = "general-practice";
+pub const GENERAL_PRACTICE_CODE: &str = "general-practice";
 
 /// The number of general practice in the API's list of specialties.
 const SPECIALTY_GENERAL_PRACTICE: u16 = 1;
 
 /// Returns the default services for a row.
-pub fn services(row: &Row<'_>, level: Level, warnings: &mut Vec<Warning>) -> Vec<PutService> {
+pub fn default_services(
+    row: &Row<'_>,
+    level: Level,
+    warnings: &mut Vec<Warning>,
+) -> Vec<PutService> {
     let typology = normalize(row.get(Column::Typology));
     let establishment = normalize(row.get(Column::Establishment));
     let name = normalize(row.get(Column::Name));
@@ -33,31 +37,31 @@ pub fn services(row: &Row<'_>, level: Level, warnings: &mut Vec<Warning>) -> Vec
     if typology == "UNIDAD MOVIL" || row.has(Column::Services) {
         return Vec::new();
     }
-    let has_no_type = typology.is_empty() && establishment.is_empty() && lacks_types(row);
+    let has_no_type = typology.is_empty() && establishment.is_empty() && lacks_type_columns(row);
     let hospital = typology.contains("HOSPITAL")
         || establishment.contains("HOSPITALIZACION")
         || (has_no_type && is_hospital_name(&name));
     if hospital {
         let kind = ServiceKind::Bed(BedType::standard(BedArea::General));
-        let beds = beds(row, warnings);
-        return vec![PutService { beds, ..PutService::new(GENERAL_BEDS, kind) }];
+        let beds = parse_bed_count(row, warnings);
+        return vec![PutService { beds, ..PutService::new(GENERAL_BEDS_CODE, kind) }];
     }
     if level == Level::First {
         let kind = ServiceKind::Outpatient(Specialty(SPECIALTY_GENERAL_PRACTICE));
-        return vec![PutService::new(GENERAL_PRACTICE, kind)];
+        return vec![PutService::new(GENERAL_PRACTICE_CODE, kind)];
     }
     Vec::new()
 }
 
 /// Returns the row's number of beds: an exact count, or else the upper end of a range. The number
 /// is only a proposal: an operator may lower it, and no bed can be booked until it is confirmed.
-fn beds(row: &Row<'_>, warnings: &mut Vec<Warning>) -> Option<u32> {
+fn parse_bed_count(row: &Row<'_>, warnings: &mut Vec<Warning>) -> Option<u32> {
     let order = [Column::Beds, Column::BedsMax, Column::BedsMin];
     for text in order.map(|column| row.get(column)) {
         if text.is_empty() {
             continue;
         }
-        match units::count(text) {
+        match units::parse_count(text) {
             Some(0) => {}
             Some(beds) if beds <= BEDS_PER_SERVICE_MAX => return Some(beds),
             _ => {

@@ -5,14 +5,14 @@ use ledger::limits::TELEPHONE_BYTES_MAX;
 use ledger::model::Text;
 
 /// Digits of a Mexican number with its area code, under the uniform dialling plan (IFT, 2019).
-const DIGITS: usize = 10;
+const NATIONAL_NUMBER_DIGITS: usize = 10;
 
 /// The two-digit area codes: Mexico City, Guadalajara and Monterrey. All others have three digits.
 const TWO_DIGIT_AREA_CODES: [&str; 4] = ["55", "56", "33", "81"];
 
 /// Formats a number as it is dialled, such as `951 515 3181 ext. 104`, or returns `None` if there
 /// is no valid number. Obsolete prefixes and the country code are dropped.
-pub fn telephone(
+pub fn format_telephone(
     number: &str,
     extension: &str,
     warnings: &mut Vec<Warning>,
@@ -27,7 +27,7 @@ pub fn telephone(
         // Repeated zeros or nines are placeholders from forms that require a number.
         return None;
     }
-    let prefix = digits.len().checked_sub(DIGITS).map(|end| digits.split_at(end));
+    let prefix = digits.len().checked_sub(NATIONAL_NUMBER_DIGITS).map(|end| digits.split_at(end));
     let Some(("" | "01" | "52" | "521" | "0052", national)) = prefix.filter(|_| is_complete) else {
         let text = number.chars().take(32).collect();
         warnings.push(Warning::TelephoneUnreadable { text });
@@ -35,7 +35,8 @@ pub fn telephone(
     };
     let area =
         if TWO_DIGIT_AREA_CODES.iter().any(|area| national.starts_with(area)) { 2 } else { 3 };
-    let (area, (middle, last)) = (&national[..area], national[area..].split_at(DIGITS - area - 4));
+    let (area, (middle, last)) =
+        (&national[..area], national[area..].split_at(NATIONAL_NUMBER_DIGITS - area - 4));
     let extension = extension.trim();
     let is_valid_extension = (1..=6).contains(&extension.len())
         && extension.bytes().all(|byte| byte.is_ascii_digit())
@@ -53,7 +54,7 @@ mod tests {
         #[track_caller]
         fn check(number: &str, extension: &str, expected: Option<&str>, warned: usize) {
             let mut warnings = Vec::new();
-            let read = telephone(number, extension, &mut warnings);
+            let read = format_telephone(number, extension, &mut warnings);
             assert_eq!((read.as_deref(), warnings.len()), (expected, warned), "{number}");
         }
         check("9515153181", "", Some("951 515 3181"), 0);

@@ -2,7 +2,7 @@
 
 use super::catalogue::{Catalogue, Diagnostic, DiagnosticKind};
 use super::columns::Column;
-use super::diagnostic::{Problem, RowRejection, Skip, Warning};
+use super::diagnostic::{Problem, RowRejection, SkipReason, Warning};
 use crate::table::{RowError, TableError};
 use errors::Explain;
 use ledger::model::{Level, Moment, TextError};
@@ -75,14 +75,14 @@ fn unclosed_quote_reports_every_lost_row() {
     let mut rows = codes.map(|code| row(&[(0, code)]));
     rows[1] = row(&[(0, codes[1]), (4, "\"El Centro 9")]);
     let catalogue = read(&rows);
-    assert_eq!((catalogue.rows, catalogue.accepted()), (4, 1));
+    assert_eq!((catalogue.row_count, catalogue.accepted_count()), (4, 1));
     let lost = |diagnostic: &&Diagnostic| matches!(&diagnostic.kind, DiagnosticKind::Rejected(_));
     let lost: Vec<_> = catalogue.diagnostics.iter().filter(lost).collect();
     assert_eq!(
         lost.iter().map(|diagnostic| diagnostic.clues.as_str()).collect::<Vec<_>>(),
         codes[1..]
     );
-    let problem = Problem::Line(RowError::OpenQuote { line: 3 });
+    let problem = Problem::MalformedLine(RowError::UnclosedQuote { line: 3 });
     assert_eq!(lost[2].kind, DiagnosticKind::Rejected(RowRejection { column: None, problem }));
     assert_eq!(lost[2].line, 5);
 }
@@ -113,7 +113,7 @@ fn row_problems_give_expected_diagnostics() {
     }
     let rejected = |column, problem| DiagnosticKind::Rejected(RowRejection::at(column, problem));
     let not_care =
-        |what: &str| DiagnosticKind::Skipped(Skip::NotCareFacility { what: what.to_owned() });
+        |what: &str| DiagnosticKind::Skipped(SkipReason::NotCareFacility { what: what.to_owned() });
     let text = |text: &str| text.to_owned();
 
     check(&[(0, "OCIMB000122")], DiagnosticKind::Warned(Warning::CheckDigit { expected: 3 }));
@@ -134,14 +134,17 @@ fn row_problems_give_expected_diagnostics() {
     let beds = Warning::BedsUnreadable { text: text("muchas") };
     check(&[(7, "HOSPITAL GENERAL"), (11, "muchas")], DiagnosticKind::Warned(beds));
 
-    check(&[(5, "FUERA DE OPERACIÓN")], DiagnosticKind::Skipped(Skip::OutOfOperation));
-    check(&[(5, "PENDIENTE DE ENTRAR EN OPERACION")], DiagnosticKind::Skipped(Skip::NotYetOpen));
-    check(&[(5, "EN PROCESO DE CONSTRUCCION")], DiagnosticKind::Skipped(Skip::NotYetOpen));
+    check(&[(5, "FUERA DE OPERACIÓN")], DiagnosticKind::Skipped(SkipReason::OutOfOperation));
+    check(
+        &[(5, "PENDIENTE DE ENTRAR EN OPERACION")],
+        DiagnosticKind::Skipped(SkipReason::NotYetOpen),
+    );
+    check(&[(5, "EN PROCESO DE CONSTRUCCION")], DiagnosticKind::Skipped(SkipReason::NotYetOpen));
     check(&[(7, "OFICINAS ADMINISTRATIVAS")], not_care("OFICINAS ADMINISTRATIVAS"));
     check(&[(4, "JUZGADO CÍVICO 3")], not_care("JUZGADO CÍVICO 3"));
     check(&[(4, "Fiscalía Regional")], not_care("Fiscalía Regional"));
 
-    check(&[(0, "")], rejected(Column::Clues, Problem::Missing));
+    check(&[(0, "")], rejected(Column::Clues, Problem::MissingValue));
     let short = ledger::model::CluesError::Length { bytes: 10 };
     check(&[(0, "OCIMB00012")], rejected(Column::CluesCurrent, Problem::BadClues(short)));
     let state = Problem::UnknownState { text: text("33") };
@@ -154,7 +157,7 @@ fn row_problems_give_expected_diagnostics() {
         &[(2, "20.0"), (3, "20067"), (0, "OCIMB000122")],
         DiagnosticKind::Warned(Warning::CheckDigit { expected: 3 }),
     );
-    check(&[(4, "")], rejected(Column::Name, Problem::Missing));
+    check(&[(4, "")], rejected(Column::Name, Problem::MissingValue));
     let latitude = Problem::NotANumber { text: text("norte") };
     check(&[(8, "norte")], rejected(Column::Latitude, latitude));
     check(&[(8, "40.41"), (9, "-3.70")], rejected(Column::Latitude, Problem::OutsideMexico));
@@ -165,7 +168,7 @@ fn row_problems_give_expected_diagnostics() {
         &[(4, "a,b")],
         DiagnosticKind::Rejected(RowRejection {
             column: None,
-            problem: Problem::Line(RowError::FieldCount { expected: 12, found: 13 }),
+            problem: Problem::MalformedLine(RowError::WrongFieldCount { expected: 12, found: 13 }),
         }),
     );
 }
@@ -197,7 +200,7 @@ fn duplicate_codes_are_resolved() {
         row(&[(0, "OCIMB000140"), (1, "OCIMB000135")]),
     ];
     let catalogue = read(&rows);
-    assert_eq!((catalogue.rows, catalogue.accepted()), (4, 3));
+    assert_eq!((catalogue.row_count, catalogue.accepted_count()), (4, 3));
     let twice =
         catalogue.diagnostics.iter().find(|diagnostic| diagnostic.line == 3).expect("remarked");
     let problem = Problem::Duplicate { line: 2 };
@@ -222,7 +225,12 @@ fn encodings_and_delimiters_are_detected() {
     fn check(bytes: &[u8], expected: &str) {
         let catalogue = Catalogue::read(bytes, SINCE).expect("readable");
         assert_eq!(&*catalogue.facilities[0].1.profile.name, expected);
-        assert_eq!((catalogue.rows, catalogue.accepted()), (1, 1), "{:?}", catalogue.diagnostics);
+        assert_eq!(
+            (catalogue.row_count, catalogue.accepted_count()),
+            (1, 1),
+            "{:?}",
+            catalogue.diagnostics
+        );
     }
     let utf8 = "\u{feff}CLUES,UNIDAD,LATITUD,LONGITUD\r\n\
         ocims000124,\"Clínica \"\"La Ñ\"\", anexo\",\"17,06\",\"-96,72\"\r\n\r\n";
@@ -241,8 +249,8 @@ fn encodings_and_delimiters_are_detected() {
 fn unread_columns_warn_and_formula_errors_keep_row() {
     let text = format!("{HEADING},telefono,camas_totales\n{},#N/A,12\n", row(&[]));
     let catalogue = Catalogue::read(text.as_bytes(), SINCE).expect("a valid catalogue");
-    assert_eq!(catalogue.accepted(), 1);
-    assert!(catalogue.warnings.english().contains(r#"["camas_totales"]"#), "{catalogue:?}");
+    assert_eq!(catalogue.accepted_count(), 1);
+    assert!(catalogue.warnings.to_english_text().contains(r#"["camas_totales"]"#), "{catalogue:?}");
 }
 
 #[test]
@@ -272,7 +280,7 @@ proptest! {
     fn arbitrary_rows_never_panic(fields in proptest::collection::vec("[-0-9.,A-ZÑ ]{0,12}", 12)) {
         let quoted: Vec<String> = fields.iter().map(|field| format!("\"{field}\"")).collect();
         let catalogue = read(&[quoted.join(",")]);
-        prop_assert!(catalogue.rows <= 1);
+        prop_assert!(catalogue.row_count <= 1);
     }
 }
 
@@ -311,7 +319,7 @@ fn synthetic_country_round_trips() {
     let country = SyntheticCountry { seed: 7, facilities: 3_000 };
     let catalogue = Catalogue::read(rendered(country).as_bytes(), SINCE).expect("good");
     assert_eq!(catalogue.diagnostics, []);
-    assert_eq!(catalogue.accepted(), 3_000);
+    assert_eq!(catalogue.accepted_count(), 3_000);
     for ((_, read), generated) in catalogue.facilities.iter().zip(country.establishments()) {
         assert_eq!(
             (read.clues, &read.profile),
@@ -336,17 +344,17 @@ fn published_list_is_imported() {
     let count = |wanted: fn(&DiagnosticKind) -> bool| {
         catalogue.diagnostics.iter().filter(|diagnostic| wanted(&diagnostic.kind)).count()
     };
-    assert_eq!(catalogue.rows, 10_573);
+    assert_eq!(catalogue.row_count, 10_573);
     assert_eq!(count(|f| matches!(f, DiagnosticKind::Rejected(_))), 0);
-    assert_eq!(count(|f| matches!(f, DiagnosticKind::Skipped(Skip::OutOfOperation))), 200);
-    assert_eq!(count(|f| matches!(f, DiagnosticKind::Skipped(Skip::NotYetOpen))), 7);
+    assert_eq!(count(|f| matches!(f, DiagnosticKind::Skipped(SkipReason::OutOfOperation))), 200);
+    assert_eq!(count(|f| matches!(f, DiagnosticKind::Skipped(SkipReason::NotYetOpen))), 7);
     assert_eq!(count(|f| matches!(f, DiagnosticKind::Warned(Warning::CheckDigit { .. }))), 0);
     assert_eq!(count(|f| matches!(f, DiagnosticKind::Warned(Warning::PositionFar))), 0);
     let beds = |(_, f): &&(u64, ledger::operations::PutFacility)| {
         f.services.iter().any(|service| service.beds.is_some())
     };
     assert!(catalogue.facilities.iter().filter(beds).count() > 300);
-    assert!(catalogue.accepted() > 10_300, "{}", catalogue.accepted());
+    assert!(catalogue.accepted_count() > 10_300, "{}", catalogue.accepted_count());
 }
 
 #[test]

@@ -21,7 +21,7 @@ pub enum PolicyFileError {
     Malformed(Texts<String>),
     /// A value is invalid.
     #[error("{key} = {input:?}: {problem}")]
-    Value {
+    InvalidValue {
         /// The key of the invalid value.
         key: &'static str,
         /// The value as written in the file.
@@ -39,7 +39,7 @@ impl Explain for PolicyFileError {
             t!("input-file-not-valid-policy"),
             match self {
                 Self::Malformed(problem) => problem.clone(),
-                Self::Value { .. } => Texts::untranslated(self),
+                Self::InvalidValue { .. } => Texts::untranslated(self),
             },
             t!("input-compare-output"),
         )
@@ -145,11 +145,11 @@ pub fn read(text: &str) -> Result<v1::Policy, PolicyFileError> {
     let file: PolicyFile = i18n::from_toml(text, &[]).map_err(PolicyFileError::Malformed)?;
     let institution = match file.unaffiliated_institution.as_str() {
         "" => String::new(),
-        code => parse_value("unaffiliated_institution", code, choices::institution)?,
+        code => parse_value("unaffiliated_institution", code, choices::parse_institution)?,
     };
     Ok(v1::Policy {
         source: file.source,
-        rules: file.rules.iter().map(rule).collect::<Result<_, _>>()?,
+        rules: file.rules.iter().map(parse_rule).collect::<Result<_, _>>()?,
         unaffiliated_institution_code: institution,
         person_required_time: parse_timestamp("person_required", &file.person_required)?,
         emergency_triage: parse_value("emergency_triage", &file.emergency_triage, choices::triage)?,
@@ -169,21 +169,21 @@ pub fn read(text: &str) -> Result<v1::Policy, PolicyFileError> {
             &file.affiliation_feeders,
             values::author,
         )?,
-        evidence: file.evidence.as_ref().map(evidence).transpose()?,
-        cohorts: file.cohorts.iter().map(cohort).collect::<Result<_, _>>()?,
-        routing: file.routing.map(routing),
+        evidence: file.evidence.as_ref().map(parse_evidence).transpose()?,
+        cohorts: file.cohorts.iter().map(parse_cohort).collect::<Result<_, _>>()?,
+        routing: file.routing.map(routing_from_file),
         referral: file.referral.as_ref().map(referral::read).transpose()?,
     })
 }
 
-fn evidence(file: &Evidence) -> Result<v1::EvidenceRules, PolicyFileError> {
+fn parse_evidence(file: &Evidence) -> Result<v1::EvidenceRules, PolicyFileError> {
     Ok(v1::EvidenceRules {
         staff_statement: parse_list("staff_statement", &file.staff_statement, choices::purpose)?,
         countersigned: parse_list("countersigned", &file.countersigned, choices::purpose)?,
     })
 }
 
-fn routing(file: Routing) -> v1::Routing {
+fn routing_from_file(file: Routing) -> v1::Routing {
     let detours = file.detours.into_iter();
     v1::Routing {
         detour_permille: file.detour_permille,
@@ -202,7 +202,7 @@ fn routing(file: Routing) -> v1::Routing {
     }
 }
 
-fn rule(rule: &Rule) -> Result<v1::Rule, PolicyFileError> {
+fn parse_rule(rule: &Rule) -> Result<v1::Rule, PolicyFileError> {
     Ok(v1::Rule {
         basis: parse_value("basis", &rule.basis, choices::basis)?,
         deeds: parse_list("deeds", &rule.deeds, choices::action)?,
@@ -212,7 +212,7 @@ fn rule(rule: &Rule) -> Result<v1::Rule, PolicyFileError> {
     })
 }
 
-fn cohort(cohort: &Cohort) -> Result<v1::Cohort, PolicyFileError> {
+fn parse_cohort(cohort: &Cohort) -> Result<v1::Cohort, PolicyFileError> {
     let Cohort { born_from, born_through, .. } = *cohort;
     Ok(v1::Cohort { born_from, born_through, open_time: parse_timestamp("opens", &cohort.opens)? })
 }
@@ -223,7 +223,7 @@ pub(super) fn parse_value<T>(
     parse: fn(&str) -> Result<T, ValueError>,
 ) -> Result<T, PolicyFileError> {
     let invalid =
-        |problem: String| PolicyFileError::Value { key, input: input.to_owned(), problem };
+        |problem: String| PolicyFileError::InvalidValue { key, input: input.to_owned(), problem };
     parse(input).map_err(|error| invalid(error.to_string()))
 }
 
@@ -240,7 +240,7 @@ fn parse_timestamp(key: &'static str, input: &str) -> Result<Option<Timestamp>, 
     if input.is_empty() {
         return Ok(None);
     }
-    Ok(wire::time::timestamp(parse_value(key, input, time::moment)?))
+    Ok(wire::time::timestamp(parse_value(key, input, time::parse_moment)?))
 }
 
 /// Parses a duration such as `15m`, `72h` or `30d`.
@@ -250,7 +250,7 @@ fn parse_duration(key: &'static str, input: &str) -> Result<Option<Duration>, Po
 
 /// Parses a duration such as `15m`, `72h` or `30d` into seconds.
 pub(super) fn parse_seconds(key: &'static str, input: &str) -> Result<u32, PolicyFileError> {
-    let invalid = || PolicyFileError::Value {
+    let invalid = || PolicyFileError::InvalidValue {
         key,
         input: input.to_owned(),
         problem: "90s, 15m, 72h, 30d".to_owned(),

@@ -56,15 +56,15 @@ pub(super) fn read(file: &Referral) -> Result<v1::ReferralTimes, PolicyFileError
             institution_code: parse_value(
                 "institution",
                 &institution.institution,
-                choices::institution,
+                choices::parse_institution,
             )?,
-            within: Some(by_triage("within", &institution.within)?),
+            within: Some(parse_by_triage("within", &institution.within)?),
         })
     });
     let reach = file.reach.as_ref().map(|reach| {
         Ok::<_, PolicyFileError>(v1::Reach {
-            way: Some(by_triage("way", &reach.way)?),
-            stay: Some(by_triage("stay", &reach.stay)?),
+            way: Some(parse_by_triage("way", &reach.way)?),
+            stay: Some(parse_by_triage("stay", &reach.stay)?),
             growth: reach.growth,
         })
     });
@@ -76,9 +76,9 @@ pub(super) fn read(file: &Referral) -> Result<v1::ReferralTimes, PolicyFileError
         })
     });
     Ok(v1::ReferralTimes {
-        within: Some(by_triage("within", &file.within)?),
+        within: Some(parse_by_triage("within", &file.within)?),
         institutions: institutions.collect::<Result<_, PolicyFileError>>()?,
-        answer: Some(by_triage("answer", &file.answer)?),
+        answer: Some(parse_by_triage("answer", &file.answer)?),
         invitations: file.invitations,
         triage_seconds: parse_seconds("triage", &file.triage)?,
         return_seconds: parse_seconds("return", &file.returned)?,
@@ -88,7 +88,10 @@ pub(super) fn read(file: &Referral) -> Result<v1::ReferralTimes, PolicyFileError
     })
 }
 
-fn by_triage(key: &'static str, input: &[String; 5]) -> Result<v1::TriageSeconds, PolicyFileError> {
+fn parse_by_triage(
+    key: &'static str,
+    input: &[String; 5],
+) -> Result<v1::TriageSeconds, PolicyFileError> {
     let [red, orange, yellow, green, blue] = input;
     Ok(v1::TriageSeconds {
         red_seconds: parse_seconds(key, red)?,

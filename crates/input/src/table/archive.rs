@@ -14,7 +14,7 @@ use zip::ZipArchive;
 
 /// The names of the XML elements that hold one cell: `c` in `.xlsx` sheets, `si` in their shared
 /// strings, and the other two in `.ods` files.
-const CELLS: [&str; 4] = ["c", "si", "table-cell", "covered-table-cell"];
+const CELL_ELEMENT_NAMES: [&str; 4] = ["c", "si", "table-cell", "covered-table-cell"];
 
 /// The hidden rows and merged cells found in a workbook.
 #[derive(Debug, Default)]
@@ -29,14 +29,14 @@ pub(super) struct Layout {
 }
 
 /// Checks the size limits and returns the layout.
-pub(super) fn inspect(bytes: &[u8]) -> Result<Layout, TableError> {
+pub(super) fn inspect_workbook(bytes: &[u8]) -> Result<Layout, TableError> {
     let bytes_max = expanded_bytes_max(bytes.len(), WORKBOOK_BYTES_MAX);
     let too_large = || TableError::ExpandsTooFar { bytes_max };
     // Not a zip archive. The caller reports the error if it cannot open the file either.
     let Ok(mut archive) = ZipArchive::new(Cursor::new(bytes)) else {
         return Ok(Layout::default());
     };
-    let (mut scan, mut remaining) = (Scan::default(), bytes_max as u64);
+    let (mut scan, mut remaining) = (WorkbookScan::default(), bytes_max as u64);
     for index in 0..archive.len() {
         // Skip a file in the archive that cannot be opened, since the spreadsheet library
         // (calamine) cannot open it either.
@@ -50,9 +50,9 @@ pub(super) fn inspect(bytes: &[u8]) -> Result<Layout, TableError> {
         // Limit the bytes actually read, because the size that the archive declares may be false.
         let mut part = part.take(remaining + 1);
         if has_cells {
-            scan.part(&mut part)?;
+            scan.scan_xml_file(&mut part)?;
         }
-        io::copy(&mut part, &mut io::sink()).map_err(TableError::workbook)?;
+        io::copy(&mut part, &mut io::sink()).map_err(TableError::unreadable_workbook)?;
         remaining = part.limit().checked_sub(1).ok_or_else(too_large)?;
         if scan.repeated_bytes > bytes_max as u64 {
             return Err(too_large());
@@ -66,10 +66,10 @@ pub(super) fn inspect(bytes: &[u8]) -> Result<Layout, TableError> {
 
 /// The state of the pass over the XML.
 #[derive(Default)]
-struct Scan {
+struct WorkbookScan {
     layout: Layout,
     /// The position in the current `.ods` sheet.
-    sheet: OdsSheet,
+    sheet: OdsSheetCursor,
     /// The number of cells that the spreadsheet library (calamine) would allocate for the `.ods`
     /// sheets scanned so far.
     finished_cells: u64,
@@ -81,7 +81,7 @@ struct Scan {
 /// The scan's position in an `.ods` sheet. In that format, one XML element can stand for many
 /// repeated rows or columns.
 #[derive(Default)]
-struct OdsSheet {
+struct OdsSheetCursor {
     row: u64,
     column: u64,
     /// How often the current row is repeated.
@@ -94,10 +94,10 @@ struct OdsSheet {
     extent: (u64, u64),
 }
 
-impl Scan {
+impl WorkbookScan {
     /// Scans one XML file of the archive. A syntax error ends the scan without an error, because
     /// the spreadsheet library (calamine) reports it later if it needs this file.
-    fn part(&mut self, part: impl Read) -> Result<(), TableError> {
+    fn scan_xml_file(&mut self, part: impl Read) -> Result<(), TableError> {
         let cell_max = LINE_BYTES_MAX as u64;
         let mut reader = Reader::from_reader(BufReader::new(part).take(cell_max));
         reader.config_mut().expand_empty_elements = true;
@@ -117,9 +117,11 @@ impl Scan {
             match event {
                 Ok(Event::Start(element)) => {
                     if depth == 0 {
-                        self.start(&element);
+                        self.handle_start_tag(&element);
                     }
-                    depth += u32::from(depth > 0 || CELLS.contains(&element.local_name().as_ref()));
+                    depth += u32::from(
+                        depth > 0 || CELL_ELEMENT_NAMES.contains(&element.local_name().as_ref()),
+                    );
                 }
                 Ok(Event::End(_)) if depth > 0 => {
                     depth -= 1;
@@ -137,7 +139,7 @@ impl Scan {
         }
     }
 
-    fn start(&mut self, element: &BytesStart<'_>) {
+    fn handle_start_tag(&mut self, element: &BytesStart<'_>) {
         let has = |name: &str, values: [&str; 2]| {
             let attribute = element.try_get_attribute(name).ok().flatten();
             attribute.is_some_and(|attribute| values.contains(&&*attribute.value))
@@ -153,16 +155,16 @@ impl Scan {
                 self.layout.has_hidden_rows |= has("table:visibility", ["collapse", "filter"]);
                 let sheet = &mut self.sheet;
                 (sheet.row, sheet.column) = (sheet.row.saturating_add(sheet.row_repeats), 0);
-                sheet.row_repeats = count(element, "table:number-rows-repeated");
+                sheet.row_repeats = count_attribute(element, "table:number-rows-repeated");
             }
-            "table-cell" | "covered-table-cell" => self.ods_cell(element),
+            "table-cell" | "covered-table-cell" => self.scan_ods_cell(element),
             _ => {}
         }
     }
 
-    fn ods_cell(&mut self, element: &BytesStart<'_>) {
+    fn scan_ods_cell(&mut self, element: &BytesStart<'_>) {
         let sheet = &mut self.sheet;
-        let repeats = count(element, "table:number-columns-repeated");
+        let repeats = count_attribute(element, "table:number-columns-repeated");
         let (row, column) = (sheet.row, sheet.column);
         sheet.column = column.saturating_add(repeats);
         sheet.value_repeats = 0;
@@ -172,7 +174,7 @@ impl Scan {
         }
         sheet.value_repeats = repeats.saturating_mul(sheet.row_repeats);
         sheet.extent = (row.saturating_add(sheet.row_repeats), sheet.extent.1.max(sheet.column));
-        let rows = count(element, "table:number-rows-spanned");
+        let rows = count_attribute(element, "table:number-rows-spanned");
         if let Some(merges) = self.layout.ods_merges.last_mut().filter(|_| rows > 1) {
             let index = |index: u64| u32::try_from(index).unwrap_or(u32::MAX);
             let (start, last) = ((index(row), index(column)), row.saturating_add(rows - 1));
@@ -187,7 +189,7 @@ impl Scan {
 }
 
 /// The value of an attribute that counts rows or columns; 1 if it is absent.
-fn count(element: &BytesStart<'_>, name: &str) -> u64 {
+fn count_attribute(element: &BytesStart<'_>, name: &str) -> u64 {
     let attribute = element.try_get_attribute(name).ok().flatten();
     attribute.and_then(|attribute| attribute.value.parse().ok()).unwrap_or(1)
 }

@@ -45,7 +45,7 @@ pub(super) fn clean(cell: &str) -> Cow<'_, str> {
     }
     let is_break = |letter: char| letter != ' ' && letter.is_whitespace();
     if bare.is_ascii() && !bare.contains(is_break) {
-        return number(bare);
+        return normalize_number(bare);
     }
     let composed: String = bare.nfc().collect();
     let parts = composed.split(is_break).map(str::trim).filter(|part| !part.is_empty());
@@ -54,7 +54,7 @@ pub(super) fn clean(cell: &str) -> Cow<'_, str> {
 
 /// Removes zero decimals from a whole number and expands exponents such as `9.515153181E9`. Other
 /// text is unchanged, including an exponent form that has lost digits.
-fn number(text: &str) -> Cow<'_, str> {
+fn normalize_number(text: &str) -> Cow<'_, str> {
     let digits = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
     let Some((whole, decimals)) = text.split_once('.') else { return Cow::Borrowed(text) };
     if !digits(whole.strip_prefix('-').unwrap_or(whole)) {
@@ -67,13 +67,13 @@ fn number(text: &str) -> Cow<'_, str> {
         let (decimals, exponent) = decimals.split_once(['E', 'e'])?;
         let exponent: i32 = exponent.parse().ok()?;
         let is_whole = digits(decimals) && usize::try_from(exponent).unwrap_or(0) <= decimals.len();
-        is_whole.then(|| text.parse().ok().map(decimal))?
+        is_whole.then(|| text.parse().ok().map(format_decimal))?
     };
     expanded().map_or(Cow::Borrowed(text), Cow::Owned)
 }
 
 /// Formats a number as spreadsheets do: 15 significant digits and no exponent.
-pub(super) fn decimal(number: f64) -> String {
+pub(super) fn format_decimal(number: f64) -> String {
     format!("{number:.14e}").parse().unwrap_or(number).to_string()
 }
 
@@ -125,7 +125,7 @@ mod tests {
         for text in ["07", "1.20", "1.0.0", ".0", "UNIDAD 2.0", "1e5", "-", "."] {
             check(text, text);
         }
-        assert_eq!(decimal(-92.1 + 1e-14), "-92.1");
-        assert_eq!(decimal(9_196_740_224.0), "9196740224");
+        assert_eq!(format_decimal(-92.1 + 1e-14), "-92.1");
+        assert_eq!(format_decimal(9_196_740_224.0), "9196740224");
     }
 }

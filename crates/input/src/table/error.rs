@@ -1,6 +1,6 @@
 //! Errors from reading a table.
 
-use super::limits::EXPANSION_MAX;
+use super::limits::EXPANSION_RATIO_MAX;
 use crate::table;
 use crate::values::error::ValueError;
 use errors::Exit;
@@ -52,12 +52,12 @@ pub enum TableError {
         sheet: String,
     },
     /// The file is compressed.
-    Compressed {
+    NeedsDecompression {
         /// The command that decompresses it.
         command: &'static str,
     },
     /// The workbook cannot be opened.
-    Workbook {
+    UnreadableWorkbook {
         /// The decoder's error message.
         problem: String,
     },
@@ -71,13 +71,13 @@ pub enum TableError {
     /// A table of holidays has no rows, so importing it would erase the existing holidays.
     NoHolidays,
     /// Some lines are invalid.
-    Lines(LineErrors),
+    InvalidLines(LineErrors),
 }
 
 impl TableError {
     /// The error for a workbook that cannot be decoded.
-    pub(super) fn workbook(problem: impl fmt::Display) -> Self {
-        Self::Workbook { problem: problem.to_string() }
+    pub(super) fn unreadable_workbook(problem: impl fmt::Display) -> Self {
+        Self::UnreadableWorkbook { problem: problem.to_string() }
     }
 
     fn texts(&self) -> Texts<String> {
@@ -96,13 +96,13 @@ impl TableError {
             Self::HiddenSheet { sheet } => {
                 t!("import-only-hidden-sheet-table", sheet = format!("{sheet:?}"))
             }
-            Self::Compressed { .. } => t!("import-file-compressed").into(),
-            Self::Workbook { problem } => t!("import-workbook-cannot-opened", problem),
+            Self::NeedsDecompression { .. } => t!("import-file-compressed").into(),
+            Self::UnreadableWorkbook { problem } => t!("import-workbook-cannot-opened", problem),
             Self::ColumnMissing { column, headings } => {
                 t!("import-no-column", column, seen = headings)
             }
             Self::NoHolidays => t!("import-table-no-days-erase").into(),
-            Self::Lines(errors) => errors.texts(),
+            Self::InvalidLines(errors) => errors.texts(),
         }
     }
 
@@ -110,7 +110,7 @@ impl TableError {
     fn remedy(&self) -> Texts<String> {
         match self {
             Self::ExpandsTooFar { .. } => {
-                t!("import-file-expand-times-size", expansion_max = EXPANSION_MAX)
+                t!("import-file-expand-times-size", expansion_max = EXPANSION_RATIO_MAX)
             }
             Self::CellTooLarge { .. } | Self::TooManyCells { .. } => {
                 t!("import-delete-whatever-not-part").into()
@@ -118,10 +118,10 @@ impl TableError {
             Self::CorruptGzip => t!("import-copy-compress-again").into(),
             Self::NoHolidays => t!("import-write-day-each-row").into(),
             Self::HiddenSheet { .. } => t!("import-right-sheet-unhide-save").into(),
-            Self::Compressed { command } => {
+            Self::NeedsDecompression { command } => {
                 t!("import-unpack-first", with = command)
             }
-            Self::Lines(_) => t!("import-correct-lines-run-command").into(),
+            Self::InvalidLines(_) => t!("import-correct-lines-run-command").into(),
             _ => t!("import-provide-whole-table-header").into(),
         }
     }
@@ -130,7 +130,7 @@ impl TableError {
 impl Explain for TableError {
     fn explain(&self) -> Explanation {
         let (reason, summary) = match self {
-            Self::Lines(_) => ("LINE_WRONG", t!("import-lines-not-valid")),
+            Self::InvalidLines(_) => ("LINE_WRONG", t!("import-lines-not-valid")),
             _ => ("IMPORT", t!("import-file-cannot-imported")),
         };
         Explanation::new(Exit::Usage, reason, summary, self.texts(), self.remedy())
@@ -141,26 +141,26 @@ impl Explain for TableError {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RowError {
     /// The line has more or fewer cells than the heading.
-    FieldCount {
+    WrongFieldCount {
         /// The number of cells in the heading.
         expected: usize,
         /// The number of cells in the line.
         found: usize,
     },
     /// An unclosed quotation mark merged several lines into one row.
-    OpenQuote {
+    UnclosedQuote {
         /// The line with the opening quotation mark.
         line: u64,
     },
     /// A cell contains undecodable bytes.
-    Corrupt {
+    UndecodableCell {
         /// The heading of its column.
         column: &'static str,
         /// The readable part of the cell.
         text: String,
     },
     /// A cell holds the result of a failed formula.
-    Formula {
+    FailedFormula {
         /// The heading of its column.
         column: &'static str,
         /// The error value, such as `#REF!`.
@@ -173,16 +173,18 @@ impl RowError {
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match self {
-            Self::FieldCount { expected, found } => t!("import-fields-but-header", found, expected),
-            Self::OpenQuote { line } => t!("import-line-quotation-mark-opened", line),
-            Self::Corrupt { column, text } => t!("import-corrupt-characters", column, text),
-            Self::Formula { column, text } => t!("import-formula-error", column, text),
+            Self::WrongFieldCount { expected, found } => {
+                t!("import-fields-but-header", found, expected)
+            }
+            Self::UnclosedQuote { line } => t!("import-line-quotation-mark-opened", line),
+            Self::UndecodableCell { column, text } => t!("import-corrupt-characters", column, text),
+            Self::FailedFormula { column, text } => t!("import-formula-error", column, text),
         }
     }
 }
 
 /// Maximum number of line errors reported in full. The rest are only counted.
-const REPORTED_MAX: usize = 20;
+const REPORTED_ERRORS_MAX: usize = 20;
 
 /// The errors collected from individual lines.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -194,7 +196,7 @@ pub struct LineErrors {
 impl LineErrors {
     /// Records an error for a line.
     pub fn add(&mut self, line: u64, problem: Texts<String>) {
-        if self.reported.len() < REPORTED_MAX {
+        if self.reported.len() < REPORTED_ERRORS_MAX {
             self.reported.push((line, problem));
         }
         self.count += 1;
@@ -203,9 +205,9 @@ impl LineErrors {
     /// Returns the parsed value if no errors were recorded.
     ///
     /// # Errors
-    /// Returns [`TableError::Lines`] with the recorded errors.
+    /// Returns [`TableError::InvalidLines`] with the recorded errors.
     pub fn into_result<T>(self, value: T) -> Result<T, TableError> {
-        if self.count == 0 { Ok(value) } else { Err(TableError::Lines(self)) }
+        if self.count == 0 { Ok(value) } else { Err(TableError::InvalidLines(self)) }
     }
 
     /// Formats the errors, one per line, in line order.

@@ -47,7 +47,7 @@ pub trait Column: Copy + Eq + 'static {
 
 /// Normalises a heading for comparison. `%` is kept as a word, so that `% OCUPADAS` does not match
 /// `OCUPADAS`.
-fn key<C: Column>(heading: &str) -> String {
+fn normalize_heading<C: Column>(heading: &str) -> String {
     let plain = normalize(&heading.replace('%', " percent "));
     // Drop "No. de" ("number of"), but keep a plain "No", which is a negation, as in "No
     // disponibles".
@@ -70,11 +70,11 @@ pub(super) struct Heading<C> {
 
 impl<C: Column> Heading<C> {
     /// Matches a row's cells to known columns. If a heading appears twice, the first is used.
-    pub fn find(cells: StringRecord) -> Self {
-        let keys: Vec<String> = cells.iter().map(key::<C>).collect();
+    pub fn from_cells(cells: StringRecord) -> Self {
+        let keys: Vec<String> = cells.iter().map(normalize_heading::<C>).collect();
         let position = |(column, headings): &(C, &[&str])| {
             let index = |heading: String| keys.iter().position(|key| *key == heading);
-            Some((*column, headings.iter().copied().map(key::<C>).find_map(index)?))
+            Some((*column, headings.iter().copied().map(normalize_heading::<C>).find_map(index)?))
         };
         let width = keys.iter().rposition(|key| !key.is_empty()).map_or(0, |last| last + 1);
         let positions = C::HEADINGS.iter().filter_map(position).collect();
@@ -82,7 +82,7 @@ impl<C: Column> Heading<C> {
     }
 
     /// Returns the first required column that is missing.
-    pub fn missing(&self) -> Option<C> {
+    pub fn first_missing_column(&self) -> Option<C> {
         let missing =
             C::REQUIRED.iter().find(|group| !group.iter().any(|column| self.has(*column)));
         missing.and_then(|group| group.first()).copied()
@@ -117,9 +117,9 @@ impl<C: Column> Heading<C> {
         line.raw.is_empty() || (self.width..=self.cells.len()).contains(&line.cells.len())
     }
 
-    pub fn row<'a>(&'a self, line: &Line<'a>) -> Result<Row<'a, C>, RowError> {
+    pub fn parse_row<'a>(&'a self, line: &Line<'a>) -> Result<Row<'a, C>, RowError> {
         if !self.has_same_width(line) {
-            return Err(RowError::FieldCount {
+            return Err(RowError::WrongFieldCount {
                 expected: self.cells.len(),
                 found: line.cells.len(),
             });
@@ -127,16 +127,24 @@ impl<C: Column> Heading<C> {
         let cells = self.positions.iter().map(|(column, index)| {
             let cell = line.cells.get(*index).unwrap_or_default();
             if is_formula_error(cell) {
-                let error = RowError::Formula { column: column.heading(), text: excerpt(cell) };
+                let error =
+                    RowError::FailedFormula { column: column.heading(), text: excerpt(cell) };
                 return if C::IGNORES_FORMULA_ERRORS { Ok(Cow::Borrowed("")) } else { Err(error) };
             }
             let text = clean(cell);
             if text.contains(char::REPLACEMENT_CHARACTER) {
-                return Err(RowError::Corrupt { column: column.heading(), text: excerpt(&text) });
+                return Err(RowError::UndecodableCell {
+                    column: column.heading(),
+                    text: excerpt(&text),
+                });
             }
             Ok(text)
         });
-        Ok(Row { heading: self, cells: cells.collect::<Result<_, _>>()?, merged: line.merged })
+        Ok(Row {
+            heading: self,
+            cells: cells.collect::<Result<_, _>>()?,
+            merged_indexes: line.merged_indexes,
+        })
     }
 }
 
@@ -145,7 +153,7 @@ impl<C: Column> Heading<C> {
 pub struct Row<'a, C> {
     heading: &'a Heading<C>,
     cells: Vec<Cow<'a, str>>,
-    merged: &'a [usize],
+    merged_indexes: &'a [usize],
 }
 
 impl<C: Column> Row<'_, C> {
@@ -167,7 +175,7 @@ impl<C: Column> Row<'_, C> {
         self.heading
             .positions
             .iter()
-            .any(|(candidate, index)| *candidate == column && self.merged.contains(index))
+            .any(|(candidate, index)| *candidate == column && self.merged_indexes.contains(index))
     }
 
     /// Returns the trimmed text of a column, or an empty string if the cell is empty or the column

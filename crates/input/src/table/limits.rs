@@ -18,13 +18,13 @@ pub(super) const WORKBOOK_BYTES_MAX: usize = 512 << 20;
 pub(super) const LOADED_CELLS_MAX: usize = 8_000_000;
 
 /// The largest accepted compression ratio. Real tables shrink by a factor of 5 to 30.
-pub(super) const EXPANSION_MAX: usize = 100;
+pub(super) const EXPANSION_RATIO_MAX: usize = 100;
 
-/// Any compressed file may expand to this many bytes, even if that exceeds [`EXPANSION_MAX`].
+/// Any compressed file may expand to this many bytes, even if that exceeds [`EXPANSION_RATIO_MAX`].
 const EXPANSION_BYTES_MIN: usize = 32 << 20;
 
 /// Returns the size in bytes to which a file of `compressed` bytes may expand, capped at
 /// `bytes_max`.
 pub(super) fn expanded_bytes_max(compressed: usize, bytes_max: usize) -> usize {
-    compressed.saturating_mul(EXPANSION_MAX).max(EXPANSION_BYTES_MIN).min(bytes_max)
+    compressed.saturating_mul(EXPANSION_RATIO_MAX).max(EXPANSION_BYTES_MIN).min(bytes_max)
 }

@@ -10,7 +10,7 @@ const SEPARATORS: &[u8] = b",;\t|";
 
 /// Returns the separators to try and the text to parse. A leading `sep=;` line selects the
 /// separator and is removed.
-pub(super) fn separators(text: &str) -> (&[u8], &str) {
+pub(super) fn candidate_separators(text: &str) -> (&[u8], &str) {
     let end = text.find(['\r', '\n']).unwrap_or(text.len());
     let (first, rest) = text.split_at(end);
     let directive = first.trim_matches(['"', ' ']);
@@ -46,10 +46,11 @@ pub(super) fn each_line(
         if !has_record.map_err(|error| TableError::Unreadable(error.into()))? {
             return Ok(());
         }
-        let (empty, start) = empty_lines(text, from);
+        let (empty, start) = skip_empty_lines(text, from);
         number += 1 + empty;
         let raw = text.get(start..offset(reader.position().byte())).unwrap_or_default();
-        if on_line(&Line { number, cells: &cells, raw, separator, merged: &[] }).is_break() {
+        if on_line(&Line { number, cells: &cells, raw, separator, merged_indexes: &[] }).is_break()
+        {
             return Ok(());
         }
     }
@@ -57,7 +58,7 @@ pub(super) fn each_line(
 
 /// Counts the empty lines from this offset and returns where the next line starts. The offset may
 /// be in the middle of the previous line's CRLF.
-fn empty_lines(text: &str, from: usize) -> (u64, usize) {
+fn skip_empty_lines(text: &str, from: usize) -> (u64, usize) {
     let mut rest = text.get(from..).unwrap_or_default();
     if text[..from].ends_with('\r') {
         rest = rest.strip_prefix('\n').unwrap_or(rest);

@@ -8,27 +8,30 @@ use flate2::read::MultiGzDecoder;
 use std::io::Read;
 
 /// The first bytes of a gzip file.
-pub(super) const GZIP: [u8; 2] = [0x1f, 0x8b];
+pub(super) const GZIP_MAGIC_BYTES: [u8; 2] = [0x1f, 0x8b];
 
 /// Loads a table, decompressing it if it is gzip. Stops at the first line that is too long.
 ///
 /// # Errors
 /// Fails if the input cannot be read or is too large.
 pub fn load(reader: impl Read) -> Result<Vec<u8>, TableError> {
-    load_within(reader, None)
+    load_with_limits(reader, None)
 }
 
 /// Like [`load`], but also accepts JSON, which can be one long line and has its own size limit.
 ///
 /// # Errors
 /// Fails if the input cannot be read or is too large.
-pub fn load_list(reader: impl Read, json_bytes_max: usize) -> Result<Vec<u8>, TableError> {
-    load_within(reader, Some(json_bytes_max))
+pub fn load_table_or_json(reader: impl Read, json_bytes_max: usize) -> Result<Vec<u8>, TableError> {
+    load_with_limits(reader, Some(json_bytes_max))
 }
 
-fn load_within(reader: impl Read, json_bytes_max: Option<usize>) -> Result<Vec<u8>, TableError> {
+fn load_with_limits(
+    reader: impl Read,
+    json_bytes_max: Option<usize>,
+) -> Result<Vec<u8>, TableError> {
     let bytes = read_lines(reader, TABLE_BYTES_MAX, json_bytes_max)?;
-    if !bytes.starts_with(&GZIP) {
+    if !bytes.starts_with(&GZIP_MAGIC_BYTES) {
         return Ok(bytes);
     }
     let bytes_max = expanded_bytes_max(bytes.len(), TABLE_BYTES_MAX);
@@ -57,7 +60,7 @@ fn read_lines(
         if bytes.len() > bytes_max {
             return Err(TableError::TooLarge { bytes_max });
         }
-        if is_workbook(&bytes) || bytes.starts_with(&GZIP) || json_bytes_max.is_some() {
+        if is_workbook(&bytes) || bytes.starts_with(&GZIP_MAGIC_BYTES) || json_bytes_max.is_some() {
             continue;
         }
         let is_line_end = |byte: &u8| matches!(byte, b'\n' | b'\r');
@@ -117,7 +120,10 @@ mod tests {
     #[test]
     fn json_list_may_be_one_long_line_within_its_limit() {
         let json = [b"[".to_vec(), vec![b' '; 2 * LINE_BYTES_MAX], b"]".to_vec()].concat();
-        assert!(load_list(&gzip(&json)[..], json.len()).expect("it fits") == json);
-        assert!(matches!(load_list(&json[..], json.len() - 1), Err(TableError::TooLarge { .. })));
+        assert!(load_table_or_json(&gzip(&json)[..], json.len()).expect("it fits") == json);
+        assert!(matches!(
+            load_table_or_json(&json[..], json.len() - 1),
+            Err(TableError::TooLarge { .. })
+        ));
     }
 }

@@ -27,7 +27,7 @@ mod tests;
 pub use error::{LineErrors, RowError, TableError};
 pub use heading::{Column, Row};
 pub use limits::{LINE_BYTES_MAX, TABLE_BYTES_MAX};
-pub use load::{load, load_list};
+pub use load::{load, load_table_or_json};
 pub use warnings::Warnings;
 
 use crate::table::encoding::decode;
@@ -39,7 +39,7 @@ use std::ops::ControlFlow;
 
 /// The magic bytes of gzip and zstd files, and the command that decompresses each.
 const COMPRESSED_FORMATS: [(&[u8], &str); 2] =
-    [(&load::GZIP, "zcat"), (&[0x28, 0xb5, 0x2f, 0xfd], "zstdcat")];
+    [(&load::GZIP_MAGIC_BYTES, "zcat"), (&[0x28, 0xb5, 0x2f, 0xfd], "zstdcat")];
 
 /// An unparsed line of the file.
 #[derive(Clone, Copy, Debug)]
@@ -53,7 +53,7 @@ pub struct Line<'a> {
     /// The field separator.
     separator: u8,
     /// Indexes of the cells that continue a merged cell from a row above.
-    merged: &'a [usize],
+    merged_indexes: &'a [usize],
 }
 
 /// Reads a table, calling `on_row` for every non-empty line below the heading with its row or its
@@ -71,14 +71,14 @@ pub fn read<C: Column>(
     if let Some((_, command)) =
         COMPRESSED_FORMATS.iter().find(|(magic, _)| bytes.starts_with(magic))
     {
-        return Err(TableError::Compressed { command });
+        return Err(TableError::NeedsDecompression { command });
     }
     if sheet::is_workbook(bytes) {
         return read_workbook(bytes, on_row);
     }
     let mut search = HeadingSearch::default();
     let text = decode(bytes);
-    let (separators, text) = lines::separators(&text);
+    let (separators, text) = lines::candidate_separators(&text);
     for separator in separators {
         lines::each_line(text, *separator, |line| search.process_line(line, &mut on_row))?;
         if search.is_found() {
@@ -113,7 +113,7 @@ fn read_workbook<C: Column>(
         };
     };
     let mut warnings = search.finish()?;
-    warnings.skipped_sheets(&chosen, &skipped);
+    warnings.add_skipped_sheets(&chosen, &skipped);
     if book.has_hidden_rows() {
         warnings.add(t!("import-workbook-hidden-filtered"));
     }

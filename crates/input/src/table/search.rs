@@ -13,7 +13,7 @@ use std::ops::ControlFlow;
 const TITLE_ROWS_MAX: usize = 20;
 
 /// The labels of a row of totals.
-const TOTALS: [&str; 8] = [
+const TOTAL_ROW_LABELS: [&str; 8] = [
     "TOTAL",
     "TOTALES",
     "TOTAL GENERAL",
@@ -28,7 +28,7 @@ const TOTALS: [&str; 8] = [
 pub(super) struct HeadingSearch<C> {
     heading: Option<Heading<C>>,
     /// The number of rows seen before the heading.
-    titles: usize,
+    title_row_count: usize,
     /// The text of the first title row.
     title: String,
     /// The previous row, kept as long as it could be the upper half of a two-row heading.
@@ -37,13 +37,20 @@ pub(super) struct HeadingSearch<C> {
     /// message: its number of known columns, the missing column, and the text of its cells.
     closest_match: Option<(usize, &'static str, String)>,
     /// Indexes of the columns that have values but no heading.
-    unnamed: BTreeSet<usize>,
+    unnamed_columns: BTreeSet<usize>,
 }
 
 impl<C> Default for HeadingSearch<C> {
     fn default() -> Self {
-        let (title, unnamed) = Default::default();
-        Self { heading: None, titles: 0, title, previous_row: None, closest_match: None, unnamed }
+        let (title, unnamed_columns) = Default::default();
+        Self {
+            heading: None,
+            title_row_count: 0,
+            title,
+            previous_row: None,
+            closest_match: None,
+            unnamed_columns,
+        }
     }
 }
 
@@ -72,15 +79,15 @@ impl<C: Column> HeadingSearch<C> {
             return ControlFlow::Continue(());
         }
         let row = if is_oversized {
-            Err(RowError::OpenQuote { line: line.number })
+            Err(RowError::UnclosedQuote { line: line.number })
         } else {
-            heading.row(line)
+            heading.parse_row(line)
         };
         if row.is_ok() {
             let has_no_heading = |at: usize| heading.cells.get(at).is_none_or(is_empty);
             let values = line.cells.iter().enumerate().filter(|(_, cell)| !cell.is_empty());
             let unnamed = values.filter(|(at, cell)| has_no_heading(*at) && !is_empty(cell));
-            self.unnamed.extend(unnamed.map(|(at, _)| at));
+            self.unnamed_columns.extend(unnamed.map(|(at, _)| at));
         }
         on_row(line, row);
         ControlFlow::Continue(())
@@ -93,18 +100,18 @@ impl<C: Column> HeadingSearch<C> {
         if self.heading.is_some() && above.is_none() {
             return false;
         }
-        let alone = Heading::<C>::find(line.cells.clone());
-        let is_complete = alone.missing().is_none();
+        let alone = Heading::<C>::from_cells(line.cells.clone());
+        let is_complete = alone.first_missing_column().is_none();
         let mut heading = match above {
             _ if is_complete && self.heading.is_none() => alone,
             // Combine the two rows only if the lower one has at least two known headings, since a
             // single match may be a data value.
             Some(above) if alone.indexes().count() >= 2 => {
-                Heading::find(overlay(&above, line.cells))
+                Heading::from_cells(merge_heading_rows(&above, line.cells))
             }
             _ => return false,
         };
-        if heading.missing().is_some() {
+        if heading.first_missing_column().is_some() {
             return false;
         }
         self.previous_row = self.heading.is_none().then(|| heading.cells.clone());
@@ -116,21 +123,21 @@ impl<C: Column> HeadingSearch<C> {
     /// Records a line that comes before the heading, as a title and as a possible near miss for the
     /// error message. Returns `Break` after too many such lines.
     fn take_title(&mut self, line: &Line<'_>) -> ControlFlow<()> {
-        let heading = Heading::<C>::find(line.cells.clone());
+        let heading = Heading::<C>::from_cells(line.cells.clone());
         let matched_count = heading.indexes().count();
-        if let Some(missing) = heading.missing()
+        if let Some(missing) = heading.first_missing_column()
             && self.closest_match.as_ref().is_none_or(|(most, ..)| matched_count > *most)
         {
             let seen: Vec<_> =
                 line.cells.iter().take(12).map(|cell| excerpt(&clean(cell))).collect();
             self.closest_match = Some((matched_count, missing.heading(), seen.join(", ")));
         }
-        if self.titles == 0 {
+        if self.title_row_count == 0 {
             let cells = line.cells.iter().map(clean).filter(|cell| !cell.is_empty());
             self.title = cells.collect::<Vec<_>>().join(" ");
         }
-        (self.previous_row, self.titles) = (Some(heading.cells), self.titles + 1);
-        if self.titles < TITLE_ROWS_MAX {
+        (self.previous_row, self.title_row_count) = (Some(heading.cells), self.title_row_count + 1);
+        if self.title_row_count < TITLE_ROWS_MAX {
             ControlFlow::Continue(())
         } else {
             ControlFlow::Break(())
@@ -152,10 +159,11 @@ impl<C: Column> HeadingSearch<C> {
         match (self.heading, self.closest_match) {
             (Some(heading), _) => {
                 let mut unread = heading.ignored_headings();
-                unread
-                    .extend(self.unnamed.into_iter().map(|at| format!("({})", column_letters(at))));
+                unread.extend(
+                    self.unnamed_columns.into_iter().map(|at| format!("({})", column_letters(at))),
+                );
                 let mut warnings = Warnings::default();
-                warnings.unread_columns(&unread);
+                warnings.add_unread_columns(&unread);
                 Ok(warnings)
             }
             (None, None) => Err(TableError::Empty),
@@ -177,7 +185,7 @@ fn is_blank(line: &Line<'_>) -> bool {
 
 /// Merges a two-row heading into one row. Each column takes the lower cell, or the upper cell if
 /// the lower one is empty.
-fn overlay(upper: &StringRecord, lower: &StringRecord) -> StringRecord {
+fn merge_heading_rows(upper: &StringRecord, lower: &StringRecord) -> StringRecord {
     let cell = |at| lower.get(at).filter(|cell| !is_empty(cell)).or_else(|| upper.get(at));
     (0..upper.len().max(lower.len())).map(|at| cell(at).unwrap_or_default()).collect()
 }
@@ -192,18 +200,19 @@ fn column_letters(index: usize) -> String {
 /// Returns whether a line adds no data: all its values in the columns being read come from merged
 /// cells that start in a row above.
 fn is_merged_continuation<C: Column>(heading: &Heading<C>, line: &Line<'_>) -> bool {
-    let is_new = |at| !line.merged.contains(&at) && !line.cells.get(at).is_none_or(is_empty);
-    !line.merged.is_empty() && !heading.indexes().any(is_new)
+    let is_new =
+        |at| !line.merged_indexes.contains(&at) && !line.cells.get(at).is_none_or(is_empty);
+    !line.merged_indexes.is_empty() && !heading.indexes().any(is_new)
 }
 
 /// Returns whether a line is a totals row. A label that starts in lower case, such as `total`, does
 /// not count, because it may be a service code.
 fn is_total(line: &Line<'_>) -> bool {
-    let own = line.cells.iter().enumerate().filter(|(at, _)| !line.merged.contains(at));
+    let own = line.cells.iter().enumerate().filter(|(at, _)| !line.merged_indexes.contains(at));
     let mut cells = own.map(|(_, cell)| cell.trim()).filter(|cell| !cell.is_empty());
     let is_numeric = |cell| is_formula_error(cell) || !clean(cell).contains(char::is_alphabetic);
     cells.next().is_some_and(|label| {
-        label.starts_with(['T', 'G', 'S']) && TOTALS.contains(&normalize(label).as_str())
+        label.starts_with(['T', 'G', 'S']) && TOTAL_ROW_LABELS.contains(&normalize(label).as_str())
     }) && cells.all(is_numeric)
 }
 
@@ -228,7 +237,7 @@ fn report_open_quote<C: Column>(
         for (number, raw) in (line.number..).zip(line.raw.lines()) {
             let cells = raw.split(char::from(line.separator)).collect();
             let merged_line = Line { number, cells: &cells, raw, ..*line };
-            on_row(&merged_line, Err(RowError::OpenQuote { line: line.number }));
+            on_row(&merged_line, Err(RowError::UnclosedQuote { line: line.number }));
         }
     }
     has_open_quote

@@ -1,6 +1,6 @@
 //! The text of a workbook's typed values.
 
-use super::cell::decimal;
+use super::cell::format_decimal;
 use calamine::{DataType, ExcelDateTime};
 
 const DAY_SECONDS: f64 = 86_400.0;
@@ -13,17 +13,17 @@ pub(super) fn to_text(value: &impl DataType) -> String {
         return text.to_owned();
     }
     if let Some(text) = value.get_duration_iso() {
-        return iso_seconds(text).map_or_else(|| text.to_owned(), format_hours);
+        return parse_iso_duration(text).map_or_else(|| text.to_owned(), format_hours);
     }
-    None.or_else(|| value.get_float().map(decimal))
+    None.or_else(|| value.get_float().map(format_decimal))
         .or_else(|| value.get_int().map(|number| number.to_string()))
-        .or_else(|| value.get_datetime().map(date_or_time))
+        .or_else(|| value.get_datetime().map(format_date_or_time))
         .or_else(|| value.get_bool().map(|flag| flag.to_string()))
         .or_else(|| value.get_error().map(ToString::to_string))
         .unwrap_or_default()
 }
 
-fn date_or_time(value: ExcelDateTime) -> String {
+fn format_date_or_time(value: ExcelDateTime) -> String {
     let days = value.as_f64();
     // Spreadsheets store times in days. A time without a date is a fraction below 1, or between 1
     // and 2 if it runs past midnight.
@@ -54,7 +54,7 @@ fn format_hours(seconds: f64) -> String {
 
 /// Converts an ISO 8601 duration such as `PT08H30M00S`, the form in which `.ods` files store times,
 /// to seconds.
-fn iso_seconds(text: &str) -> Option<f64> {
+fn parse_iso_duration(text: &str) -> Option<f64> {
     let (days, time) = text.strip_prefix('P')?.split_once('T')?;
     let units = [('D', DAY_SECONDS), ('H', 3_600.0), ('M', 60.0), ('S', 1.0)];
     let parts = [days, time].into_iter().flat_map(|part| part.split_inclusive(char::is_alphabetic));

@@ -38,7 +38,7 @@ pub(super) fn check(bytes: &[u8], expected: &[&str]) {
 
 /// The English warnings about a table.
 pub(super) fn warnings(bytes: &[u8]) -> String {
-    read::<TestColumn>(bytes, |_, _| ()).expect("a table").english()
+    read::<TestColumn>(bytes, |_, _| ()).expect("a table").to_english_text()
 }
 
 const PLAIN: &str = "Clave,Nombre,Camas\r\n07,Clínica del Niño,12\r\n08,\"Uno, dos\",\r\n";
@@ -147,12 +147,15 @@ fn file_without_the_table_is_rejected() {
         read_rows(b"Unidades\nclave;camas\n1;2\n").expect_err("the name column is missing");
     assert_eq!(missing.to_string(), "there is no column `nombre`; the header has: clave, camas");
     assert!(matches!(read_rows(b" \r\n"), Err(TableError::Empty)));
-    assert!(matches!(read_rows(b"PK\x03\x04 notes.txt"), Err(TableError::Compressed { .. })));
+    assert!(matches!(
+        read_rows(b"PK\x03\x04 notes.txt"),
+        Err(TableError::NeedsDecompression { .. })
+    ));
     assert!(matches!(
         read_rows(b"PK\x03\x04 [Content_Types].xml"),
-        Err(TableError::Workbook { .. })
+        Err(TableError::UnreadableWorkbook { .. })
     ));
-    assert!(matches!(read_rows(b"\xd0\xcf\x11\xe0"), Err(TableError::Workbook { .. })));
+    assert!(matches!(read_rows(b"\xd0\xcf\x11\xe0"), Err(TableError::UnreadableWorkbook { .. })));
 }
 
 #[test]
@@ -177,5 +180,5 @@ fn corrupt_cell_error_names_its_column() {
     let mut error = None;
     let bytes = b"clave,nombre\n\xc3\x91,Ni\xf1o\n";
     let _warnings = read::<TestColumn>(bytes, |_, row| error = row.err()).expect("a table");
-    assert!(matches!(error, Some(RowError::Corrupt { column: "nombre", .. })), "{error:?}");
+    assert!(matches!(error, Some(RowError::UndecodableCell { column: "nombre", .. })), "{error:?}");
 }

@@ -5,10 +5,10 @@ use i18n::Texts;
 use i18n::t;
 
 /// Maximum number of warnings shown for one file. The rest are only counted.
-const SHOWN_MAX: usize = 50;
+const SHOWN_WARNINGS_MAX: usize = 50;
 
 /// Maximum number of names listed in one warning. The rest are only counted.
-const NAMES_MAX: usize = 16;
+const LISTED_NAMES_MAX: usize = 16;
 
 /// The warnings about one file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -25,7 +25,7 @@ impl Warnings {
         if self.shown.contains(&warning) {
             return;
         }
-        match self.shown.len() < SHOWN_MAX {
+        match self.shown.len() < SHOWN_WARNINGS_MAX {
             true => self.shown.push(warning),
             false => self.omitted += 1,
         }
@@ -44,14 +44,14 @@ impl Warnings {
     }
 
     /// Warns of the columns that are not read, if there are any.
-    pub fn unread_columns(&mut self, headings: &[String]) {
+    pub fn add_unread_columns(&mut self, headings: &[String]) {
         if let Some(texts) = quoted_list(headings) {
             self.add(t!("import-columns-not-read", columns = texts));
         }
     }
 
     /// Warns of the sheets that have the same columns as the one that was read, if there are any.
-    pub(super) fn skipped_sheets(&mut self, chosen: &str, skipped: &[String]) {
+    pub(super) fn add_skipped_sheets(&mut self, chosen: &str, skipped: &[String]) {
         if let Some(texts) = quoted_list(skipped) {
             let chosen = excerpt(chosen);
             self.add(t!(
@@ -72,7 +72,7 @@ impl Warnings {
 
     /// The English warnings, one on each line.
     #[cfg(test)]
-    pub(crate) fn english(&self) -> String {
+    pub(crate) fn to_english_text(&self) -> String {
         self.texts().into_iter().map(|text| text.en).collect::<Vec<_>>().join("\n")
     }
 }
@@ -80,7 +80,7 @@ impl Warnings {
 /// Formats `names` as a quoted list, with control characters escaped. Returns `None` if there are
 /// no names.
 fn quoted_list(names: &[String]) -> Option<Texts<String>> {
-    let shown: Vec<_> = names.iter().take(NAMES_MAX).map(|name| excerpt(name)).collect();
+    let shown: Vec<_> = names.iter().take(LISTED_NAMES_MAX).map(|name| excerpt(name)).collect();
     match names.len() - shown.len() {
         _ if names.is_empty() => None,
         0 => Some(Texts::from_fn(|_| format!("{shown:?}"))),

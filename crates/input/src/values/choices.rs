@@ -30,7 +30,7 @@ macro_rules! enum_parsers {
 }
 
 /// The enum numbers to try when matching a label. The range covers the largest enum.
-const NUMBERS: std::ops::Range<i32> = 1..200;
+const ENUM_NUMBERS: std::ops::Range<i32> = 1..200;
 
 /// Common synonyms and the codes they stand for.
 const SYNONYMS: [(&str, &str); 22] = [
@@ -70,8 +70,9 @@ pub(crate) fn match_label(
     no_match: ValueError,
 ) -> Result<i32, ValueError> {
     let synonym = SYNONYMS.iter().find(|(word, _)| normalize(word) == normalize(text));
-    let wanted = stems(synonym.map_or(text, |(_, word)| word));
-    let words = names.iter().flat_map(|name| NUMBERS.map(move |number| (number, name(number))));
+    let wanted = word_stems(synonym.map_or(text, |(_, word)| word));
+    let words =
+        names.iter().flat_map(|name| ENUM_NUMBERS.map(move |number| (number, name(number))));
     let labels: Vec<_> = words
         .filter_map(|(number, cell)| match cell {
             Cell::Label { code, names } => {
@@ -83,7 +84,7 @@ pub(crate) fn match_label(
     let find = |predicate: &dyn Fn(&[String]) -> bool| -> Vec<_> {
         labels
             .iter()
-            .filter(|(_, names)| names.iter().any(|name| predicate(&stems(name))))
+            .filter(|(_, names)| names.iter().any(|name| predicate(&word_stems(name))))
             .collect()
     };
     let exact = find(&|name| *name == wanted);
@@ -99,13 +100,13 @@ pub(crate) fn match_label(
                     .map(|(_, [_, es, en])| Texts { es: *es, en: *en }.into_language(language));
                 names.collect::<Vec<_>>().join(t!(language, "input-or"))
             });
-            Err(ValueError::Formatted(t!("input-text-could-choices", text, choices)))
+            Err(ValueError::FormattedMessage(t!("input-text-could-choices", text, choices)))
         }
     }
 }
 
 /// Splits text into words and strips their gender and plural endings.
-fn stems(text: &str) -> Vec<String> {
+fn word_stems(text: &str) -> Vec<String> {
     let stem = |word: &str| word.trim_end_matches(['A', 'E', 'O', 'S']).to_owned();
     normalize(text).split(' ').map(stem).filter(|stem| !stem.is_empty()).collect()
 }
@@ -166,7 +167,7 @@ enum_parsers! {
 }
 
 /// Parses a three-letter institution code, in either case.
-pub fn institution(text: &str) -> Result<String, ValueError> {
+pub fn parse_institution(text: &str) -> Result<String, ValueError> {
     let code = text.to_ascii_uppercase();
     if ledger::model::InstitutionCode::parse(&code).is_some() {
         return Ok(code);
@@ -197,7 +198,11 @@ mod tests {
         check(level, "second", &["segundo", "Segundo nivel"]);
         check(sex, "female", &["mujer", "Femenino"]);
         check(coverage, "active", &["activo", "activa"]);
-        check(values::area, "intensive", &["Terapia intensiva", "cuidados intensivos", "UCI"]);
+        check(
+            values::parse_bed_area,
+            "intensive",
+            &["Terapia intensiva", "cuidados intensivos", "UCI"],
+        );
         check(values::age_group, "paediatric", &["pediátrico", "pediatrica"]);
         let cardiology = ["Cardiología", "cardiologia", "8", "CARDIOLOGY"];
         check(values::specialty, "cardiology", &cardiology);

@@ -12,8 +12,8 @@ pub const NOT_A_DATE: ValueError = invalid(t!("input-write-date-2026-11"));
 
 /// Returns the error for an ambiguous date.
 #[must_use]
-pub fn ambiguous_date([day_first, month_first]: [LocalDate; 2]) -> ValueError {
-    ValueError::Formatted(t!("input-date-ambiguous-write", day_first, month_first))
+pub fn ambiguous_date_error([day_first, month_first]: [LocalDate; 2]) -> ValueError {
+    ValueError::FormattedMessage(t!("input-date-ambiguous-write", day_first, month_first))
 }
 
 /// Evidence of a table's date order: whether some dates are valid only day-first, and whether some
@@ -35,13 +35,13 @@ impl DateOrder {
         match self.0 {
             [true, false] => Ok(days[0]),
             [false, true] => Ok(days[1]),
-            _ => Err(ambiguous_date(days)),
+            _ => Err(ambiguous_date_error(days)),
         }
     }
 
     /// Parses a date. An ambiguous date is resolved with the order that [`Self::learn`] has
     /// inferred.
-    pub fn day(self, text: &str) -> Result<LocalDate, ValueError> {
+    pub fn parse_date(self, text: &str) -> Result<LocalDate, ValueError> {
         match interpretations(text) {
             [Some(day), Some(other)] if day != other => self.resolve([day, other]),
             [day, other] => day.or(other).ok_or_else(|| date_error(text)),
@@ -58,7 +58,7 @@ pub fn parse_relative(text: &str, today: LocalDate) -> Option<LocalDate> {
         "MANANA" | "TOMORROW" => 1,
         "PASADO MANANA" => 2,
         _ => {
-            let wanted = u16::try_from(crate::values::hours::weekday(text).ok()?).ok()?;
+            let wanted = u16::try_from(crate::values::hours::parse_weekday(text).ok()?).ok()?;
             // Both weekday numberings start on Monday, but `wanted` counts from 1 and
             // `today.weekday()` from 0.
             (wanted + 6 - today.weekday() as u16) % 7
@@ -83,7 +83,7 @@ pub(crate) const MONTHS: [&[&str]; 12] = [
     &["DICIEMBRE", "DECEMBER"],
 ];
 
-const SERIAL: ValueError = invalid(t!("input-looks-like-serial-number"));
+const SERIAL_NUMBER_ERROR: ValueError = invalid(t!("input-looks-like-serial-number"));
 
 const WRONG_WEEKDAY: ValueError = invalid(t!("input-date-not-fall-weekday"));
 
@@ -103,7 +103,7 @@ pub fn interpretations(text: &str) -> [Option<LocalDate>; 2] {
 pub(crate) fn date_error(text: &str) -> ValueError {
     match interpretations_and_weekday(text) {
         Some((interpretations, Some(_))) if interpretations != [None; 2] => WRONG_WEEKDAY,
-        _ if text.len() == 5 && text.parse::<u32>().is_ok() => SERIAL,
+        _ if text.len() == 5 && text.parse::<u32>().is_ok() => SERIAL_NUMBER_ERROR,
         _ => NOT_A_DATE,
     }
 }
@@ -113,7 +113,7 @@ pub(crate) fn date_error(text: &str) -> ValueError {
 pub(crate) fn is_open_ended(text: &str) -> bool {
     const WORDS: [&str; 6] =
         ["INDEFINIDO", "INDEFINIDA", "PERMANENTE", "SIN FIN", "NO END", "VIGENTE"];
-    let is_beyond = |day: LocalDate| day.day() == Day::MAX;
+    let is_beyond = |day: LocalDate| day.day_number() == Day::MAX;
     ["", "-"].contains(&text)
         || WORDS.contains(&normalize(text).as_str())
         || interpretations(split_time(text).0).into_iter().flatten().any(is_beyond)
@@ -136,11 +136,14 @@ fn interpretations_and_weekday(text: &str) -> Option<([Option<LocalDate>; 2], Op
     let words: Vec<&str> =
         date.split(' ').filter(|word| !is_filler(word)).map(strip_ordinal_suffix).collect();
     Some(match words[..] {
-        [all] if all.len() == 8 => (both_orders([&all[..4], &all[4..6], &all[6..]]), None),
-        [first, second, third] => (both_orders([first, second, third]), None),
-        [first, second, third, last] => match weekdays::day(first) {
-            Some(weekday) => (both_orders([second, third, last]), Some(weekday)),
-            None => (both_orders([first, second, third]), Some(weekdays::day(last)?)),
+        [all] if all.len() == 8 => (parse_both_orders([&all[..4], &all[4..6], &all[6..]]), None),
+        [first, second, third] => (parse_both_orders([first, second, third]), None),
+        [first, second, third, last] => match weekdays::weekday_by_prefix(first) {
+            Some(weekday) => (parse_both_orders([second, third, last]), Some(weekday)),
+            None => (
+                parse_both_orders([first, second, third]),
+                Some(weekdays::weekday_by_prefix(last)?),
+            ),
         },
         _ => return None,
     })
@@ -158,7 +161,7 @@ fn strip_ordinal_suffix(word: &str) -> &str {
 
 /// Interprets the three words of a date both day-first and month-first, and returns the two
 /// results.
-fn both_orders([first, second, third]: [&str; 3]) -> [Option<LocalDate>; 2] {
+fn parse_both_orders([first, second, third]: [&str; 3]) -> [Option<LocalDate>; 2] {
     let day = |[year, month, day]: [&str; 3]| {
         let number = |part: &str| part.parse::<u16>().ok().map(u32::from);
         let is_year = year.len() == 4;
@@ -241,9 +244,9 @@ mod tests {
             check(text, ["2027-05-01"; 2]);
         }
         check("Martes 05/01/2027", ["2027-01-05", ""]);
-        let wrong_weekday = DateOrder::default().day("lunes 5 de enero de 2027");
+        let wrong_weekday = DateOrder::default().parse_date("lunes 5 de enero de 2027");
         assert_eq!(wrong_weekday, Err(WRONG_WEEKDAY));
-        assert_eq!(DateOrder::default().day("46392"), Err(SERIAL));
+        assert_eq!(DateOrder::default().parse_date("46392"), Err(SERIAL_NUMBER_ERROR));
         check("5.1.2027", ["2027-01-05", "2027-05-01"]);
         check("31/01/2027", ["2027-01-31", ""]);
         check("1/31/2027", ["", "2027-01-31"]);

@@ -6,17 +6,21 @@ use calendar::LocalDate;
 use i18n::t;
 
 /// The separators between the two ends of a range.
-const RANGES: [&str; 6] = [" al ", " a ", " hasta ", " to ", " - ", "–"];
+const RANGE_SEPARATORS: [&str; 6] = [" al ", " a ", " hasta ", " to ", " - ", "–"];
 
 /// The separators between the items of a list.
-const LISTS: [&str; 3] = [" y ", " and ", ";"];
+const LIST_SEPARATORS: [&str; 3] = [" y ", " and ", ";"];
 
 /// Splits a list into items, each with one date or the two ends of a range.
-fn items(text: &str) -> Vec<Vec<String>> {
+fn split_items(text: &str) -> Vec<Vec<String>> {
     let replace_all = |text: String, separators: &[&str], mark| {
         separators.iter().fold(text, |text, separator| text.replace(separator, mark))
     };
-    let text = replace_all(replace_all(text.to_lowercase(), &RANGES, "\t"), &LISTS, "\n");
+    let text = replace_all(
+        replace_all(text.to_lowercase(), &RANGE_SEPARATORS, "\t"),
+        &LIST_SEPARATORS,
+        "\n",
+    );
     // Decides whether a comma separates two dates. It does not if it follows a weekday or precedes
     // the year, as in `March 24, 2027`.
     let is_separator = |before: &str, after: &str| {
@@ -37,24 +41,24 @@ fn items(text: &str) -> Vec<Vec<String>> {
 
 /// Learns from a cell whether its table writes the day or the month first.
 pub(crate) fn infer_date_order(order: &mut DateOrder, text: &str, year: Option<&str>) {
-    for date in items(text).iter().flatten() {
+    for date in split_items(text).iter().flatten() {
         order.learn(interpretations(&complete_date(date, None, year)));
     }
 }
 
 /// Returns the first and last date of each item in a cell. A date without a month or year takes
 /// them from the date that follows it. If the final date has no year, `year` is used.
-pub(crate) fn ranges(
+pub(crate) fn parse_ranges(
     text: &str,
     order: DateOrder,
     year: Option<&str>,
 ) -> Result<Vec<[LocalDate; 2]>, ValueError> {
     const REVERSED: ValueError = invalid(t!("input-period-written-2027-03"));
     let (mut ranges, mut next) = (Vec::new(), None);
-    for item in items(text).iter().rev() {
+    for item in split_items(text).iter().rev() {
         let mut ends = Vec::new();
         for date in item.iter().rev() {
-            next = Some(order.day(&complete_date(date, next, year))?);
+            next = Some(order.parse_date(&complete_date(date, next, year))?);
             ends.extend(next);
         }
         ranges.push(match ends[..] {
@@ -88,7 +92,7 @@ mod tests {
     fn read(text: &str, year: Option<&str>) -> Result<String, ValueError> {
         let mut order = DateOrder::default();
         infer_date_order(&mut order, text, year);
-        let ranges = ranges(text, order, year)?.into_iter();
+        let ranges = parse_ranges(text, order, year)?.into_iter();
         Ok(ranges.map(|[first, last]| format!("{first}..{last}")).collect::<Vec<_>>().join(" "))
     }
 

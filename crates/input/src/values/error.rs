@@ -9,9 +9,9 @@ use std::fmt;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ValueError {
     /// A message without variables.
-    Fixed(Message),
+    FixedMessage(Message),
     /// A message with variables filled in, such as the invalid value.
-    Formatted(Texts<String>),
+    FormattedMessage(Texts<String>),
 }
 
 impl ValueError {
@@ -19,8 +19,8 @@ impl ValueError {
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match self {
-            Self::Fixed(message) => (*message).into(),
-            Self::Formatted(texts) => texts.clone(),
+            Self::FixedMessage(message) => (*message).into(),
+            Self::FormattedMessage(texts) => texts.clone(),
         }
     }
 }
@@ -35,5 +35,5 @@ impl std::error::Error for ValueError {}
 
 /// Creates an error from a message without variables.
 pub const fn invalid(message: Message) -> ValueError {
-    ValueError::Fixed(message)
+    ValueError::FixedMessage(message)
 }

@@ -23,7 +23,7 @@ const NOT_A_DAY_PART: ValueError = invalid(t!("input-specify-morning-until-12"))
 ///
 /// # Errors
 /// Fails if the text is not a weekday.
-pub fn weekday(text: &str) -> Result<i32, ValueError> {
+pub fn parse_weekday(text: &str) -> Result<i32, ValueError> {
     let no_match = invalid(t!("input-weekday-must-monday"));
     match_label(text, &[tables::weekday], no_match)
 }
@@ -32,7 +32,7 @@ pub fn weekday(text: &str) -> Result<i32, ValueError> {
 ///
 /// # Errors
 /// Fails if the text is invalid or the range ends before it starts.
-pub fn part(text: &str) -> Result<DayPart, ValueError> {
+pub fn parse_day_part(text: &str) -> Result<DayPart, ValueError> {
     let hours =
         |from: u32, until: u32| DayPart { from_minute: 60 * from, until_minute: 60 * until };
     match normalize(text).as_str() {
@@ -42,13 +42,13 @@ pub fn part(text: &str) -> Result<DayPart, ValueError> {
         _ => {}
     }
     let (from, until) = text.split_once(['-', '–']).ok_or(NOT_A_DAY_PART)?;
-    let (from_minute, until_minute) = (minute(from)?, minute(until)?);
+    let (from_minute, until_minute) = (parse_minute_of_day(from)?, parse_minute_of_day(until)?);
     let ends = if until_minute == 0 { u32::from(DAY_MINUTES) } else { until_minute };
     (from_minute < ends).then_some(DayPart { from_minute, until_minute }).ok_or(NOT_A_DAY_PART)
 }
 
 /// Parses `8`, `8:30` or `08:30` into minutes since midnight. `24:00` is the next midnight, 0.
-pub(crate) fn minute(text: &str) -> Result<u32, ValueError> {
+pub(crate) fn parse_minute_of_day(text: &str) -> Result<u32, ValueError> {
     let text = text.trim();
     let (hour, minute) = text.split_once(':').unwrap_or((text, "00"));
     let time = LocalTime::parse(&format!("{hour:0>2}:{minute}"));
@@ -65,11 +65,11 @@ mod tests {
     #[test]
     fn weekdays_and_day_parts_are_parsed() {
         for text in ["jueves", "Jueves", "thursday", "THURSDAY"] {
-            assert_eq!(weekday(text), Ok(4), "{text}");
+            assert_eq!(parse_weekday(text), Ok(4), "{text}");
         }
-        assert_eq!(weekday("miercoles"), Ok(3));
-        assert!(weekday("mañana").is_err());
-        let parse = |text| part(text).map(|part| [part.from_minute, part.until_minute]);
+        assert_eq!(parse_weekday("miercoles"), Ok(3));
+        assert!(parse_weekday("mañana").is_err());
+        let parse = |text| parse_day_part(text).map(|part| [part.from_minute, part.until_minute]);
         assert_eq!(parse("mañana"), Ok([0, 720]));
         assert_eq!(parse("Evening"), Ok([1_140, 0]));
         assert_eq!(parse("8-12:30"), Ok([480, 750]));

@@ -27,7 +27,7 @@ use wire::v1::{Author, BedType, Specialty};
 
 /// A cluster member argument: `1=127.0.0.1:7401`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct MemberValue {
+pub struct MemberArgument {
     /// The node ID.
     pub node: u64,
     /// The node's socket address.
@@ -62,7 +62,7 @@ pub fn request_id(text: &str) -> Result<Uuid, ValueError> {
 }
 
 /// Parses a person's ID, a random UUID.
-pub fn person(text: &str) -> Result<Uuid, ValueError> {
+pub fn parse_person_id(text: &str) -> Result<Uuid, ValueError> {
     match Uuid::parse_str(text) {
         Ok(id) if !id.is_nil() => Ok(id),
         _ => Err(invalid(t!("input-person-id-random-non"))),
@@ -76,24 +76,24 @@ pub fn clues(text: &str) -> Result<Clues, ValueError> {
 
 /// Parses a state's name, number, code or abbreviation into its two-letter CLUES prefix. The error
 /// for an ambiguous input lists the candidates.
-pub fn state(text: &str) -> Result<String, ValueError> {
-    let number = state::number(text)?;
+pub fn parse_state(text: &str) -> Result<String, ValueError> {
+    let number = state::parse_number(text)?;
     Ok(STATES[usize::from(number) - 1].clues_prefix.to_owned())
 }
 
 /// Parses a cluster member: `1=127.0.0.1:7401`.
-pub fn member(text: &str) -> Result<MemberValue, ValueError> {
+pub fn parse_member(text: &str) -> Result<MemberArgument, ValueError> {
     let parsed = text.split_once('=').and_then(|(node, address)| {
         let node: u64 = node.parse().ok().filter(|node| *node > 0)?;
         let address: std::net::SocketAddr = address.parse().ok()?;
-        Some(MemberValue { node, address: address.to_string() })
+        Some(MemberArgument { node, address: address.to_string() })
     });
     parsed.ok_or_else(|| invalid(t!("input-write-each-member-1")))
 }
 
 /// Parses kilometres into metres. The distance must be positive and at most half the Earth's
 /// circumference.
-pub fn kilometres(text: &str) -> Result<u32, ValueError> {
+pub fn parse_km_as_metres(text: &str) -> Result<u32, ValueError> {
     match text.parse::<f64>() {
         Ok(km) if km > 0.0 && km <= 20_100.0 => {
             #[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "bounded")]
@@ -105,14 +105,14 @@ pub fn kilometres(text: &str) -> Result<u32, ValueError> {
 }
 
 /// Parses the ID of a hold or booking, with or without its resource name prefix.
-pub fn commitment(text: &str) -> Result<u64, ValueError> {
+pub fn parse_commitment_id(text: &str) -> Result<u64, ValueError> {
     let bare = text.strip_prefix("holds/").or_else(|| text.strip_prefix("bookings/"));
     // 0 is a valid ID, so accept any unsigned number.
     bare.unwrap_or(text).parse().map_err(|_| invalid(t!("input-specify-hold-booking-1234")))
 }
 
 /// Parses the ID of a referral, with or without its resource name prefix.
-pub fn referral(text: &str) -> Result<u64, ValueError> {
+pub fn parse_referral_id(text: &str) -> Result<u64, ValueError> {
     text.strip_prefix("referrals/")
         .unwrap_or(text)
         .parse()
@@ -120,15 +120,15 @@ pub fn referral(text: &str) -> Result<u64, ValueError> {
 }
 
 /// Parses a date. The error for an ambiguous date lists both interpretations.
-pub fn day(text: &str) -> Result<LocalDate, ValueError> {
-    date::DateOrder::default().day(text)
+pub fn parse_day(text: &str) -> Result<LocalDate, ValueError> {
+    date::DateOrder::default().parse_date(text)
 }
 
 /// Parses a date, or a day relative to today in Mexico City: `hoy`, `mañana`, or a weekday such as
 /// `jueves` for its next occurrence, including today.
 pub fn relative_day(text: &str) -> Result<LocalDate, ValueError> {
-    let today = Zone::CAPITAL.local(tables::now()).date;
-    date::parse_relative(text, today).map_or_else(|| day(text), Ok)
+    let today = Zone::MEXICO_CITY.to_local(tables::now()).date;
+    date::parse_relative(text, today).map_or_else(|| parse_day(text), Ok)
 }
 
 /// Parses a CURP, ignoring spaces and hyphens.
@@ -137,7 +137,7 @@ pub fn curp(text: &str) -> Result<String, ValueError> {
     let curp: String = letters.flat_map(char::to_uppercase).collect();
     match Curp::parse(&curp) {
         Ok(_) => Ok(curp),
-        Err(error) => Err(ValueError::Formatted(error.texts())),
+        Err(error) => Err(ValueError::FormattedMessage(error.texts())),
     }
 }
 
@@ -153,7 +153,7 @@ pub fn jurisdiction(text: &str) -> Result<Jurisdiction, ValueError> {
 }
 
 /// Parses a bed area, such as `neonatal-intensive`, or its display name.
-pub fn area(text: &str) -> Result<i32, ValueError> {
+pub fn parse_bed_area(text: &str) -> Result<i32, ValueError> {
     let error = invalid(t!("input-area-must-general"));
     match_label(text, &[labels::area], error)
 }

@@ -10,13 +10,13 @@ use wire::v1::need::Kind;
 use wire::v1::{AgeGroup, BedArea, BedNeed, Need, Sex, SlotNeed, Triage};
 
 /// Maximum length of a need, in characters.
-pub const CHARACTERS_MAX: usize = 120;
+pub const NEED_CHARACTERS_MAX: usize = 120;
 
 /// Parser state: the attributes collected from the words read so far.
 #[derive(Default)]
 struct NeedParser<'a> {
     /// The input before normalisation, for error messages.
-    typed: &'a str,
+    original_text: &'a str,
     bed: BedNeed,
     is_bed: bool,
     is_visit: bool,
@@ -24,7 +24,7 @@ struct NeedParser<'a> {
     sex: i32,
     triage: i32,
     /// The words that name an area or a specialty.
-    name: Vec<&'a str>,
+    name_words: Vec<&'a str>,
     /// Like `name`, but including age words, which are part of some specialty names.
     name_with_age: Vec<&'a str>,
 }
@@ -35,17 +35,17 @@ struct NeedParser<'a> {
 /// # Errors
 /// Fails on an unknown or contradictory word. No word is ignored.
 pub fn read(text: &str) -> Result<(Need, i32), ValueError> {
-    if text.chars().count() > CHARACTERS_MAX {
+    if text.chars().count() > NEED_CHARACTERS_MAX {
         return Err(invalid(t!("input-use-120-characters-fewer")));
     }
-    let mut parser = NeedParser { typed: text, ..NeedParser::default() };
+    let mut parser = NeedParser { original_text: text, ..NeedParser::default() };
     let text = normalize(text);
     let mut words = text.split_whitespace();
     while let Some(word) = words.next() {
         match word {
             "SIN" | "WITHOUT" | "NO" => match words.next() {
                 Some("VENTILADOR" | "VENTILATOR" | "AISLAMIENTO" | "ISOLATION") => {}
-                _ => return Err(unknown_words_error(parser.typed, word)),
+                _ => return Err(unknown_words_error(parser.original_text, word)),
             },
             word => parser.push_word(word)?,
         }
@@ -90,7 +90,7 @@ impl<'a> NeedParser<'a> {
                         "NEONATO" | "NEONATALES" => "NEONATAL",
                         word => word,
                     };
-                    self.name.push(word);
+                    self.name_words.push(word);
                     self.name_with_age.push(word);
                 }
             },
@@ -99,30 +99,30 @@ impl<'a> NeedParser<'a> {
     }
 
     fn kind(&self) -> Result<Kind, ValueError> {
-        let name = self.name.join(" ");
+        let name = self.name_words.join(" ");
         let is_bed = self.is_bed || self.bed.ventilator || self.bed.isolation;
         let area = match name.as_str() {
             "" if is_bed => Some(BedArea::General.into()),
             "UCI NEONATAL" | "NEONATAL UCI" | "NICU" => Some(BedArea::NeonatalIntensive.into()),
-            name => values::area(name).ok(),
+            name => values::parse_bed_area(name).ok(),
         };
         match area.filter(|_| !self.is_visit && !self.is_remote) {
             Some(area) => return Ok(Kind::Bed(BedNeed { area, ..self.bed })),
             // Reject a bare number instead of reading it as a specialty's number, because it may be
             // the patient's age.
             None if is_bed || name.parse::<u32>().is_ok() => {
-                return Err(unknown_words_error(self.typed, &name));
+                return Err(unknown_words_error(self.original_text, &name));
             }
             None => {}
         }
         let with_age = values::specialty(&self.name_with_age.join(" "));
         let specialty = with_age.or_else(|_| values::specialty(&name)).map_err(|error| {
-            // A `Formatted` error lists the specialties that an ambiguous name could mean, so pass
+            // A `FormattedMessage` error lists the specialties that an ambiguous name could mean, so pass
             // it on unchanged.
-            if matches!(error, ValueError::Formatted(_)) {
+            if matches!(error, ValueError::FormattedMessage(_)) {
                 error
             } else {
-                unknown_words_error(self.typed, &name)
+                unknown_words_error(self.original_text, &name)
             }
         })?;
         if [Triage::Red, Triage::Orange].map(i32::from).contains(&self.triage) {
@@ -151,7 +151,7 @@ fn unknown_words_error(typed: &str, words: &str) -> ValueError {
         words if words.is_empty() => Texts::default(),
         words => t!("input-not-recognised", words),
     };
-    ValueError::Formatted(t!("input-specify-bed-type-icu", prefix))
+    ValueError::FormattedMessage(t!("input-specify-bed-type-icu", prefix))
 }
 
 #[cfg(test)]

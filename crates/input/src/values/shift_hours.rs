@@ -7,31 +7,31 @@ use crate::values::error::{ValueError, invalid};
 use i18n::t;
 
 const NOON: u32 = 12 * 60;
-const DAY: u32 = 2 * NOON;
+const DAY_MINUTES: u32 = 2 * NOON;
 
 /// A shift that starts at this minute or later is a night shift and ends in the morning.
-const NIGHT: u32 = 18 * 60;
+const NIGHT_START_MINUTE: u32 = 18 * 60;
 
 /// The placeholder dates that spreadsheets put before a time of day when they export a cell that
 /// has no date.
-const EPOCHS: [&str; 4] = ["1899-12-31", "1899-12-30", "1900-01-01", "1904-01-01"];
+const PLACEHOLDER_DATES: [&str; 4] = ["1899-12-31", "1899-12-30", "1900-01-01", "1904-01-01"];
 
 const INVALID_TIME: ValueError = invalid(t!("input-write-time-9-00"));
 
 const INVALID_RANGE: ValueError = invalid(t!("input-write-hours-8-00"));
 
-const AMBIGUOUS: ValueError = invalid(t!("input-afternoon-night"));
+const AMBIGUOUS_TIME: ValueError = invalid(t!("input-afternoon-night"));
 
 /// A time of day as it was typed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TypedTime {
     /// Minutes since midnight, on the 24-hour clock.
-    minute: u32,
-    form: Form,
+    parse_minute_of_day: u32,
+    form: TimeNotation,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Form {
+enum TimeNotation {
     /// 1 to 11 o'clock, with no leading zero and no a.m. or p.m.
     Bare,
     /// With p.m., which shows that the writer uses the 12-hour clock.
@@ -44,7 +44,7 @@ impl TypedTime {
     /// Returns whether the time is from 1:00 to 5:59 and was typed without a leading zero, a.m. or
     /// p.m. Such a time more likely means the afternoon.
     fn is_likely_afternoon(self) -> bool {
-        self.form == Form::Bare && self.minute < 6 * 60
+        self.form == TimeNotation::Bare && self.parse_minute_of_day < 6 * 60
     }
 }
 
@@ -53,27 +53,27 @@ impl TypedTime {
 ///
 /// # Errors
 /// Fails if the text is not a time, or could be either a.m. or p.m.
-pub fn minute(text: &str) -> Result<u32, ValueError> {
-    let hour = hour(text)?;
-    if hour.is_likely_afternoon() { Err(AMBIGUOUS) } else { Ok(hour.minute) }
+pub fn parse_minute_of_day(text: &str) -> Result<u32, ValueError> {
+    let hour = parse_time(text)?;
+    if hour.is_likely_afternoon() { Err(AMBIGUOUS_TIME) } else { Ok(hour.parse_minute_of_day) }
 }
 
 /// Parses one time of day.
 ///
 /// # Errors
 /// Fails if the text is not a time.
-pub fn hour(text: &str) -> Result<TypedTime, ValueError> {
-    let text = match EPOCHS.iter().find_map(|day| text.strip_prefix(day)) {
+pub fn parse_time(text: &str) -> Result<TypedTime, ValueError> {
+    let text = match PLACEHOLDER_DATES.iter().find_map(|day| text.strip_prefix(day)) {
         Some("") => "0:00",
         Some(time) => time.trim_start_matches('T'),
         None => text,
     };
-    parse(&tokens(text)).ok_or(INVALID_TIME)
+    parse(&tokenize(text)).ok_or(INVALID_TIME)
 }
 
 /// Parses the start and end of a time range such as `07:30 a 14:00 hrs.` or `8-14`.
-pub(crate) fn range(text: &str) -> Result<[TypedTime; 2], ValueError> {
-    let tokens = tokens(text);
+pub(crate) fn parse_range(text: &str) -> Result<[TypedTime; 2], ValueError> {
+    let tokens = tokenize(text);
     let is_separator =
         |token: &String| ["-", "–", "—", "a", "hasta", "to"].contains(&token.as_str());
     let ends: Option<Vec<_>> = tokens.split(is_separator).map(parse).collect();
@@ -84,26 +84,29 @@ pub(crate) fn range(text: &str) -> Result<[TypedTime; 2], ValueError> {
 ///
 /// # Errors
 /// Returns the index of the ambiguous time: 0 for the start, 1 for the end.
-pub fn span([from, to]: [TypedTime; 2]) -> Result<[u32; 2], (usize, ValueError)> {
-    let could_start_later = from.form == Form::Bare && from.minute + NOON < to.minute;
-    let is_from_ambiguous = (from.is_likely_afternoon() && (could_start_later || to.minute < NOON))
-        || (could_start_later && to.form == Form::Afternoon);
+pub fn resolve_shift_minutes([from, to]: [TypedTime; 2]) -> Result<[u32; 2], (usize, ValueError)> {
+    let could_start_later =
+        from.form == TimeNotation::Bare && from.parse_minute_of_day + NOON < to.parse_minute_of_day;
+    let is_from_ambiguous = (from.is_likely_afternoon()
+        && (could_start_later || to.parse_minute_of_day < NOON))
+        || (could_start_later && to.form == TimeNotation::Afternoon);
     if is_from_ambiguous {
-        return Err((0, AMBIGUOUS));
+        return Err((0, AMBIGUOUS_TIME));
     }
-    let could_end_later = to.form == Form::Bare && from.minute < to.minute + NOON;
+    let could_end_later =
+        to.form == TimeNotation::Bare && from.parse_minute_of_day < to.parse_minute_of_day + NOON;
     if could_end_later
-        && from.minute < NIGHT
-        && (to.is_likely_afternoon() || to.minute < from.minute)
+        && from.parse_minute_of_day < NIGHT_START_MINUTE
+        && (to.is_likely_afternoon() || to.parse_minute_of_day < from.parse_minute_of_day)
     {
-        return Err((1, AMBIGUOUS));
+        return Err((1, AMBIGUOUS_TIME));
     }
-    Ok([from.minute, to.minute])
+    Ok([from.parse_minute_of_day, to.parse_minute_of_day])
 }
 
 /// Splits text into numbers, lower-case words and punctuation, and drops filler words. `a. m.`
 /// becomes the single token `am`.
-fn tokens(text: &str) -> Vec<String> {
+fn tokenize(text: &str) -> Vec<String> {
     let letters: Vec<char> = text.to_lowercase().replace('í', "i").chars().collect();
     let is_same_token = |one: &char, next: &char| {
         (one.is_ascii_digit() && next.is_ascii_digit())
@@ -127,10 +130,10 @@ fn parse(tokens: &[String]) -> Option<TypedTime> {
     let (numbers, words) = tokens.split_at(tokens.iter().take_while(is_number).count());
     let (hour, minute) = match (numbers, words) {
         ([], ["mediodia" | "noon"]) => {
-            return Some(TypedTime { minute: NOON, form: Form::Explicit });
+            return Some(TypedTime { parse_minute_of_day: NOON, form: TimeNotation::Explicit });
         }
         ([], ["medianoche" | "midnight"]) => {
-            return Some(TypedTime { minute: 0, form: Form::Explicit });
+            return Some(TypedTime { parse_minute_of_day: 0, form: TimeNotation::Explicit });
         }
         ([both], _) if both.len() == 4 => both.split_at(2),
         ([hour], _) => (*hour, "00"),
@@ -142,16 +145,20 @@ fn parse(tokens: &[String]) -> Option<TypedTime> {
     let is_well_formed = hour.len() <= 2 && minute.len() == 2 && minute < "60";
     let hour: u32 = hour.parse().ok().filter(|_| is_well_formed)?;
     let (hour, form) = match (words, hour) {
-        ([], 1..12) if !is_padded => (hour, Form::Bare),
-        ([], _) | (["mañana" | "madrugada"], 1..12) | (["dia"], 12) => (hour, Form::Explicit),
-        (["am"], 1..=12) | (["noche"], 12) => (hour % 12, Form::Explicit),
-        (["pm" | "tarde"], 1..=12) | (["noche"], 6..12) => (hour % 12 + 12, Form::Afternoon),
+        ([], 1..12) if !is_padded => (hour, TimeNotation::Bare),
+        ([], _) | (["mañana" | "madrugada"], 1..12) | (["dia"], 12) => {
+            (hour, TimeNotation::Explicit)
+        }
+        (["am"], 1..=12) | (["noche"], 12) => (hour % 12, TimeNotation::Explicit),
+        (["pm" | "tarde"], 1..=12) | (["noche"], 6..12) => {
+            (hour % 12 + 12, TimeNotation::Afternoon)
+        }
         // Accept p.m. after a 24-hour time, as in `14:00 p.m.`, which is redundant but common.
-        (["pm"], 13..24) => (hour, Form::Explicit),
+        (["pm"], 13..24) => (hour, TimeNotation::Explicit),
         _ => return None,
     };
     let minute = hour * 60 + minute.parse::<u32>().ok()?;
-    (minute <= DAY).then_some(TypedTime { minute: minute % DAY, form })
+    (minute <= DAY_MINUTES).then_some(TypedTime { parse_minute_of_day: minute % DAY_MINUTES, form })
 }
 
 #[cfg(test)]
@@ -161,24 +168,29 @@ mod tests {
     #[test]
     fn parses_times_with_units_and_suffixes() {
         for text in ["14", "14:00", "2:00 p.m.", "2 PM", "14:00:00", "1899-12-31 14:00:00"] {
-            assert_eq!(minute(text), Ok(840), "{text}");
+            assert_eq!(parse_minute_of_day(text), Ok(840), "{text}");
         }
         for text in ["14 hrs.", "14.00 h", "14h00", "1400", "2 de la tarde", "2:00 p. m."] {
-            assert_eq!(minute(text), Ok(840), "{text}");
+            assert_eq!(parse_minute_of_day(text), Ok(840), "{text}");
         }
-        assert_eq!(["24:00", "12 a.m.", "02:30", "mediodía"].map(minute), [0, 0, 150, 720].map(Ok));
+        assert_eq!(
+            ["24:00", "12 a.m.", "02:30", "mediodía"].map(parse_minute_of_day),
+            [0, 0, 150, 720].map(Ok)
+        );
         for text in ["", "25", "24:30", "8.5", "8:60", "13 am", "-8", "8 y media", "0.3333", "800"]
         {
-            assert_eq!(minute(text), Err(INVALID_TIME), "{text}");
+            assert_eq!(parse_minute_of_day(text), Err(INVALID_TIME), "{text}");
         }
         for text in ["2", "2:30", "2:30 hrs", "2:30:00"] {
-            assert_eq!(minute(text), Err(AMBIGUOUS), "{text}");
+            assert_eq!(parse_minute_of_day(text), Err(AMBIGUOUS_TIME), "{text}");
         }
     }
 
     #[test]
     fn range_is_rejected_only_if_both_readings_are_plausible() {
-        let read = |text| span(range(text).expect("a range")).map_err(|(end, _)| end);
+        let read = |text| {
+            resolve_shift_minutes(parse_range(text).expect("a range")).map_err(|(end, _)| end)
+        };
         for (text, expected) in [
             ("07:30 a 14:00 hrs.", Ok([450, 840])),
             ("de las 8 a las 14", Ok([480, 840])),
@@ -200,7 +212,7 @@ mod tests {
             assert_eq!(read(text), expected, "{text}");
         }
         for text in ["matutino", "8", "8 a", "8 a 12 y 16 a 19"] {
-            assert_eq!(range(text), Err(INVALID_RANGE), "{text}");
+            assert_eq!(parse_range(text), Err(INVALID_RANGE), "{text}");
         }
     }
 }

@@ -50,7 +50,7 @@ const ALIASES: [(&str, &str); 30] = [
 ///
 /// # Errors
 /// Fails if no state matches, or if several do, in which case the error lists them.
-pub(crate) fn number(text: &str) -> Result<u16, ValueError> {
+pub(crate) fn parse_number(text: &str) -> Result<u16, ValueError> {
     let words = normalize(text);
     let compact = words.replace(' ', "");
     if let Ok(number @ 1..=32) = compact.parse() {
@@ -91,7 +91,7 @@ fn ambiguous_state_error(text: &str, states: &[usize]) -> ValueError {
         })
         .collect();
     let names = Texts::from_fn(|language| names.join(t!(language, "input-or-2")));
-    ValueError::Formatted(t!("input-use-two-letter", text, names))
+    ValueError::FormattedMessage(t!("input-use-two-letter", text, names))
 }
 
 #[cfg(test)]
@@ -103,7 +103,8 @@ mod tests {
         #[track_caller]
         fn check(inputs: &[&str], letters: &str) {
             for text in inputs {
-                let found = number(text).map(|number| STATES[usize::from(number) - 1].clues_prefix);
+                let found =
+                    parse_number(text).map(|number| STATES[usize::from(number) - 1].clues_prefix);
                 assert_eq!(found, Ok(letters), "{text}");
             }
         }
@@ -128,14 +129,14 @@ mod tests {
     fn ambiguous_state_error_lists_candidates() {
         #[track_caller]
         fn check(text: &str, expected: &[&str]) {
-            let message = number(text).expect_err(text).texts().es;
+            let message = parse_number(text).expect_err(text).texts().es;
             assert!(expected.iter().all(|name| message.contains(name)), "{message}");
         }
         check("MX", &["Estado de México (MC)", "Ciudad de México (DF)"]);
         check("México", &["Estado de México (MC)", "Ciudad de México (DF)"]);
         check("Chi", &["Chiapas (CS)", "Chihuahua (CH)"]);
         for text in ["", "X", "0", "33", "Texas", "ÑÑ"] {
-            assert_eq!(number(text), Err(UNKNOWN_STATE), "{text}");
+            assert_eq!(parse_number(text), Err(UNKNOWN_STATE), "{text}");
         }
     }
 }

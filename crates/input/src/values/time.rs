@@ -5,7 +5,7 @@ use crate::values::error::{ValueError, invalid};
 use calendar::{LocalDate, LocalTime, LocalTimeError, Zone, rfc3339, zone_of_municipality};
 use geography::STATES;
 use i18n::t;
-use ledger::limits::COUNTED_SKEW_SECONDS;
+use ledger::limits::BED_COUNT_SKEW_SECONDS;
 use ledger::model::Moment;
 use output::tables::now;
 
@@ -17,7 +17,7 @@ const INVALID_TIME: ValueError = invalid(t!("input-write-time-9-00-14"));
 
 /// How far into the future a time of day without a date can be. It is under 24 hours, so that a
 /// time that has just passed is not read as tomorrow's.
-const NEXT_SECONDS: u64 = 22 * 3_600;
+const LOOKAHEAD_SECONDS_MAX: u64 = 22 * 3_600;
 
 /// A parsed time that may still need a time zone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -45,10 +45,11 @@ impl TimeInput {
             (local, Some(position)) => local.resolve_in(zone_near(position)),
             // A date without a time can default to the Mexico City zone: at midnight there it is
             // night in every other Mexican zone too, so the difference does not matter.
-            (day @ Self::Day(_), None) => day.resolve_in(Zone::CAPITAL),
+            (day @ Self::Day(_), None) => day.resolve_in(Zone::MEXICO_CITY),
             (local, None) => {
-                let here = rfc3339::format_local(local.resolve_in(Zone::CAPITAL)?, Zone::CAPITAL);
-                Err(ValueError::Formatted(t!("input-time-zone-missing", here)))
+                let here =
+                    rfc3339::format_local(local.resolve_in(Zone::MEXICO_CITY)?, Zone::MEXICO_CITY);
+                Err(ValueError::FormattedMessage(t!("input-time-zone-missing", here)))
             }
         }
     }
@@ -64,7 +65,7 @@ impl TimeInput {
             Self::Local(day, time) => (day, time),
             Self::Last(time) => (last_occurrence(time, zone, now()), time),
             Self::Next(time) => {
-                (last_occurrence(time, zone, now().plus_seconds(NEXT_SECONDS)), time)
+                (last_occurrence(time, zone, now().plus_seconds(LOOKAHEAD_SECONDS_MAX)), time)
             }
             Self::Day(day) => {
                 let midnight = LocalTime::new(0, 0, 0).map_err(|_| INVALID_DATE_TIME)?;
@@ -72,13 +73,13 @@ impl TimeInput {
             }
         };
         let format_local = |moment| rfc3339::format_local(moment, zone);
-        let error = |texts| Err(ValueError::Formatted(texts));
+        let error = |texts| Err(ValueError::FormattedMessage(texts));
         match zone.moment(day, time) {
             Ok(moment) => Ok(moment),
-            Err(LocalTimeError::Gap { gap_end }) => {
+            Err(LocalTimeError::Skipped { gap_end }) => {
                 error(t!("input-time-skipped-daylight", time = format_local(gap_end)))
             }
-            Err(LocalTimeError::Fold { earlier, later }) => error(t!(
+            Err(LocalTimeError::Ambiguous { earlier, later }) => error(t!(
                 "input-time-occurs-twice",
                 earlier = format_local(earlier),
                 later = format_local(later)
@@ -94,7 +95,7 @@ impl TimeInput {
 /// # Errors
 /// Fails if the text is invalid or the date is ambiguous, in which case the error gives both
 /// readings.
-pub fn time(text: &str) -> Result<TimeInput, ValueError> {
+pub fn parse_time(text: &str) -> Result<TimeInput, ValueError> {
     let text = text.trim();
     if let Ok(moment) = rfc3339::parse(text) {
         return Ok(TimeInput::Moment(moment));
@@ -102,7 +103,7 @@ pub fn time(text: &str) -> Result<TimeInput, ValueError> {
     let colon = text.find(':').ok_or(INVALID_DATE_TIME)?;
     let time_start = text[..colon].rfind([' ', 'T', 't', ',']).ok_or(INVALID_DATE_TIME)?;
     let (day, clock) = (&text[..time_start], text[time_start + 1..].trim());
-    let day = crate::values::day(day)?;
+    let day = crate::values::parse_day(day)?;
     let time_end =
         clock.find(|one: char| !one.is_ascii_digit() && one != ':').unwrap_or(clock.len());
     let (clock, meridiem) = clock.split_at(time_end);
@@ -127,7 +128,7 @@ pub fn time(text: &str) -> Result<TimeInput, ValueError> {
 /// # Errors
 /// Fails if the text is not a time of day.
 pub fn time_of_day(text: &str) -> Result<LocalTime, ValueError> {
-    match time(&format!("2027-01-01 {}", text.trim())) {
+    match parse_time(&format!("2027-01-01 {}", text.trim())) {
         Ok(TimeInput::Local(_, time)) => Ok(time),
         _ => Err(INVALID_TIME),
     }
@@ -136,27 +137,31 @@ pub fn time_of_day(text: &str) -> Result<LocalTime, ValueError> {
 /// Parses a past time. A bare time of day means its most recent occurrence.
 ///
 /// # Errors
-/// As [`time`].
-pub fn past_time(text: &str) -> Result<TimeInput, ValueError> {
-    time(text).or_else(|error| time_of_day(text).map(TimeInput::Last).map_err(|_| error))
+/// As [`parse_time`].
+pub fn parse_past_time(text: &str) -> Result<TimeInput, ValueError> {
+    parse_time(text).or_else(|error| time_of_day(text).map(TimeInput::Last).map_err(|_| error))
 }
 
 /// Returns the date on which this local time last occurred, allowing a few minutes of clock skew.
 fn last_occurrence(time: LocalTime, zone: Zone, now: Moment) -> LocalDate {
-    let ahead = zone.local(now.plus_seconds(COUNTED_SKEW_SECONDS));
+    let ahead = zone.to_local(now.plus_seconds(BED_COUNT_SKEW_SECONDS));
     if time.second_of_day() <= ahead.time.second_of_day() {
         return ahead.date;
     }
     let yesterday = Moment::from_seconds(now.seconds().saturating_sub(86_400));
-    zone.local(yesterday).date
+    zone.to_local(yesterday).date
 }
 
 /// Parses the start of a range. A bare date means the start of that day.
 ///
 /// # Errors
-/// As [`time`].
+/// As [`parse_time`].
 pub fn range_start(text: &str) -> Result<TimeInput, ValueError> {
-    if text.contains(':') { time(text) } else { crate::values::day(text).map(TimeInput::Day) }
+    if text.contains(':') {
+        parse_time(text)
+    } else {
+        crate::values::parse_day(text).map(TimeInput::Day)
+    }
 }
 
 /// Parses the end of a range. A bare date means the end of that day.
@@ -176,7 +181,7 @@ pub fn range_end(text: &str) -> Result<TimeInput, ValueError> {
 /// # Errors
 /// As [`range_start`].
 pub fn range_start_in_capital(text: &str) -> Result<Moment, ValueError> {
-    range_start(text)?.resolve_in(Zone::CAPITAL)
+    range_start(text)?.resolve_in(Zone::MEXICO_CITY)
 }
 
 /// Parses the end of a range that has no location, in Mexico City time.
@@ -184,15 +189,15 @@ pub fn range_start_in_capital(text: &str) -> Result<Moment, ValueError> {
 /// # Errors
 /// As [`range_end`].
 pub fn range_end_in_capital(text: &str) -> Result<Moment, ValueError> {
-    range_end(text)?.resolve_in(Zone::CAPITAL)
+    range_end(text)?.resolve_in(Zone::MEXICO_CITY)
 }
 
 /// Parses a future time. A bare time of day means its next occurrence.
 ///
 /// # Errors
-/// As [`time`].
-pub fn expected(text: &str) -> Result<TimeInput, ValueError> {
-    time(text).or_else(|error| time_of_day(text).map(TimeInput::Next).map_err(|_| error))
+/// As [`parse_time`].
+pub fn parse_future_time(text: &str) -> Result<TimeInput, ValueError> {
+    parse_time(text).or_else(|error| time_of_day(text).map(TimeInput::Next).map_err(|_| error))
 }
 
 /// Parses an absolute time, for use where no time zone is known.
@@ -200,8 +205,8 @@ pub fn expected(text: &str) -> Result<TimeInput, ValueError> {
 /// # Errors
 /// Fails if the text is invalid or is a local time. In that case the error suggests the Mexico City
 /// equivalent.
-pub fn moment(text: &str) -> Result<Moment, ValueError> {
-    time(text)?.resolve_near(None)
+pub fn parse_moment(text: &str) -> Result<Moment, ValueError> {
+    parse_time(text)?.resolve_near(None)
 }
 
 /// Returns the time zone of the main town nearest to a position.
@@ -214,7 +219,8 @@ fn zone_near(near: Location) -> Zone {
         (north.powi(2) + east.powi(2)).sqrt()
     };
     let nearest = towns.min_by(|(_, one), (_, other)| {
-        distance(one.north_e2, one.west_e2).total_cmp(&distance(other.north_e2, other.west_e2))
+        distance(one.north_centidegrees, one.west_centidegrees)
+            .total_cmp(&distance(other.north_centidegrees, other.west_centidegrees))
     });
     let code = nearest.map_or(9_015, |(state, town): (u16, _)| state * 1_000 + town.municipality);
     zone_of_municipality(code).unwrap_or(Zone::UTC)
@@ -231,7 +237,7 @@ mod tests {
     fn local_time_resolves_in_the_zone_of_the_position() {
         #[track_caller]
         fn check(text: &str, near: Location, expected: &str) {
-            let actual = time(text).and_then(|time| time.resolve_near(Some(near)));
+            let actual = parse_time(text).and_then(|time| time.resolve_near(Some(near)));
             assert_eq!(actual.map(rfc3339::format).as_deref(), Ok(expected), "{text}");
         }
         for text in [
@@ -252,16 +258,16 @@ mod tests {
     fn bare_time_of_day_is_its_latest_occurrence() {
         let now = rfc3339::parse("2027-01-13T18:20:00Z").expect("a valid timestamp");
         let day = |text| {
-            last_occurrence(time_of_day(text).expect("a valid time of day"), Zone::CAPITAL, now)
+            last_occurrence(time_of_day(text).expect("a valid time of day"), Zone::MEXICO_CITY, now)
                 .to_string()
         };
         assert_eq!(
             [day("12:19"), day("12:23"), day("12:40")],
             ["2027-01-13", "2027-01-13", "2027-01-12"]
         );
-        assert!(matches!(past_time("12:23"), Ok(TimeInput::Last(_))));
-        assert_eq!(past_time("2027-01-13 9:00"), time("2027-01-13 9:00"));
-        assert_eq!(past_time("soon"), Err(INVALID_DATE_TIME));
+        assert!(matches!(parse_past_time("12:23"), Ok(TimeInput::Last(_))));
+        assert_eq!(parse_past_time("2027-01-13 9:00"), parse_time("2027-01-13 9:00"));
+        assert_eq!(parse_past_time("soon"), Err(INVALID_DATE_TIME));
     }
 
     #[test]
@@ -276,7 +282,7 @@ mod tests {
             resolve(range_start("5 de enero de 2027"), None).as_deref(),
             Ok("2027-01-05T06:00:00Z")
         );
-        assert_eq!(range_end("2027-01-05 9:00"), time("2027-01-05 9:00"));
+        assert_eq!(range_end("2027-01-05 9:00"), parse_time("2027-01-05 9:00"));
         assert!(range_start("05/01/2027").is_err(), "the date is ambiguous");
     }
 
@@ -288,14 +294,16 @@ mod tests {
             assert!(expected.iter().all(|reading| message.contains(reading)), "{message}");
         }
         let both = ["2027-01-05", "2027-05-01"];
-        check(time("05/01/2027 9:00").and_then(|time| time.resolve_in(Zone::UTC)), both);
-        let twice = time("2027-11-07 1:30").and_then(|time| time.resolve_in(zone_near(TIJUANA)));
+        check(parse_time("05/01/2027 9:00").and_then(|time| time.resolve_in(Zone::UTC)), both);
+        let twice =
+            parse_time("2027-11-07 1:30").and_then(|time| time.resolve_in(zone_near(TIJUANA)));
         check(twice, ["2027-11-07T01:30:00-07:00", "2027-11-07T01:30:00-08:00"]);
-        let skipped = time("2027-03-14 2:30").and_then(|time| time.resolve_in(zone_near(TIJUANA)));
+        let skipped =
+            parse_time("2027-03-14 2:30").and_then(|time| time.resolve_in(zone_near(TIJUANA)));
         check(skipped, ["2027-03-14T03:00:00-07:00", ""]);
-        check(moment("2027-01-13 9:00"), ["2027-01-13T09:00:00-06:00", "zona"]);
+        check(parse_moment("2027-01-13 9:00"), ["2027-01-13T09:00:00-06:00", "zona"]);
         for text in ["", "9:00", "soon", "2027-01-13", "2027-01-13 25:00", "2027-01-13 13:00 am"] {
-            assert_eq!(time(text), Err(INVALID_DATE_TIME), "{text}");
+            assert_eq!(parse_time(text), Err(INVALID_DATE_TIME), "{text}");
         }
     }
 }

@@ -6,7 +6,7 @@ const COUNT_UNITS: [&str; 8] =
 
 /// A whole number, with or without thousands separators and a unit: `1,200`, `3 camas`.
 #[must_use]
-pub fn count(text: &str) -> Option<u32> {
+pub fn parse_count(text: &str) -> Option<u32> {
     let number = text.trim_end_matches(|letter: char| letter.is_alphabetic() || letter == '.');
     let unit = text[number.len()..].trim_end_matches(['s', 'S', '.']).to_lowercase();
     let number = if COUNT_UNITS.contains(&unit.as_str()) { number.trim_end() } else { text };
@@ -20,7 +20,7 @@ pub fn count(text: &str) -> Option<u32> {
 }
 
 /// A duration in minutes: `30`, `30 min`, `30'`, `0:30`, `1 hora`, `1.5 h`, `1 h 30 min`.
-pub(crate) fn minutes(text: &str) -> Option<u32> {
+pub(crate) fn parse_minutes(text: &str) -> Option<u32> {
     let text = text.trim().trim_end_matches('.').to_lowercase();
     let is_number = |letter: char| letter.is_ascii_digit() || letter == '.' || letter == ':';
     let (number, rest) =
@@ -44,7 +44,7 @@ pub(crate) fn minutes(text: &str) -> Option<u32> {
         (None, "") if is_minutes => number.parse().ok(),
         (None, "") if is_hours => hours_in_minutes(number),
         (None, rest) if is_hours && !rest.contains(['h', ':']) => {
-            hours_in_minutes(number)?.checked_add(minutes(rest)?)
+            hours_in_minutes(number)?.checked_add(parse_minutes(rest)?)
         }
         _ => None,
     }
@@ -69,24 +69,24 @@ mod tests {
     #[test]
     fn durations_are_read_in_minutes_or_hours() {
         for text in ["30", "30 min", "30min.", "30 Minutos", "30'", "0:30", "00:30:00", "0.5 h"] {
-            assert_eq!(minutes(text), Some(30), "{text}");
+            assert_eq!(parse_minutes(text), Some(30), "{text}");
         }
         for text in ["1:30", "1:30 hrs", "1.5 horas", "1 h 30 min", "1h30"] {
-            assert_eq!(minutes(text), Some(90), "{text}");
+            assert_eq!(parse_minutes(text), Some(90), "{text}");
         }
-        assert_eq!(["1 hora", "Media hora"].map(minutes), [Some(60), Some(30)]);
+        assert_eq!(["1 hora", "Media hora"].map(parse_minutes), [Some(60), Some(30)]);
         for text in ["", "min", "20:00", "1.30 h", "0:75", "30 seg", "20-30", "20 30", "-5", "7.5"]
         {
-            assert_eq!(minutes(text), None, "{text}");
+            assert_eq!(parse_minutes(text), None, "{text}");
         }
     }
 
     #[test]
     fn counts_may_have_a_known_unit_and_thousands_separators() {
-        assert_eq!(["3 camas", "3Camas.", "3 PACIENTES", "3"].map(count), [Some(3); 4]);
-        assert_eq!(["1,200", "1 200 camas"].map(count), [Some(1_200); 2]);
+        assert_eq!(["3 camas", "3Camas.", "3 PACIENTES", "3"].map(parse_count), [Some(3); 4]);
+        assert_eq!(["1,200", "1 200 camas"].map(parse_count), [Some(1_200); 2]);
         for text in ["", "3 aprox", "camas", "3%", "1,5", "0,500", "1.200", "2 3", ",200"] {
-            assert_eq!(count(text), None, "{text}");
+            assert_eq!(parse_count(text), None, "{text}");
         }
     }
 }

@@ -14,7 +14,7 @@ const INVALID_DAYS: ValueError = invalid(t!("input-days-written-like-mon"));
 const HOLIDAYS_NOT_ALLOWED: ValueError = invalid(t!("input-write-only-weekdays"));
 
 /// Phrases that stand for a range.
-const PHRASES: [(&str, &str); 13] = [
+const RANGE_PHRASES: [(&str, &str); 13] = [
     ("todos los dias habiles", "lun a vie"),
     ("todos los dias", "lun a dom"),
     ("toda la semana", "lun a dom"),
@@ -30,28 +30,28 @@ const PHRASES: [(&str, &str); 13] = [
     ("lmxjv", "lun a vie"),
 ];
 
-const FILLERS: [&str; 11] =
+const FILLER_WORDS: [&str; 11] =
     ["de", "del", "desde", "el", "los", "todos", "y", "and", "from", "every", "solo"];
-const RANGES: [&str; 6] = ["a", "al", "hasta", "to", "thru", "through"];
-const EXCEPTIONS: [&str; 4] = ["excepto", "menos", "salvo", "except"];
+const RANGE_WORDS: [&str; 6] = ["a", "al", "hasta", "to", "thru", "through"];
+const EXCEPTION_WORDS: [&str; 4] = ["excepto", "menos", "salvo", "except"];
 
 /// Parses weekdays in Spanish or English: a list, ranges, or both, with optional exceptions.
 ///
 /// # Errors
 /// Fails if a word is not a weekday or is ambiguous.
-pub fn days(text: &str) -> Result<Days, ValueError> {
+pub fn parse_days(text: &str) -> Result<Days, ValueError> {
     let mut text = normalize(&text.replace(['-', '–', '—'], " a ")).to_ascii_lowercase();
     if ["festivo", "feriado", "holiday"].iter().any(|word| text.contains(word)) {
         return Err(HOLIDAYS_NOT_ALLOWED);
     }
-    for (phrase, range) in PHRASES {
+    for (phrase, range) in RANGE_PHRASES {
         text = text.replace(phrase, range);
     }
-    let words: Vec<_> = text.split(' ').filter(|word| !FILLERS.contains(word)).collect();
-    let mut parts = words.splitn(2, |word| EXCEPTIONS.contains(word));
-    let mut days = list(parts.next().unwrap_or_default()).ok_or(INVALID_DAYS)?;
+    let words: Vec<_> = text.split(' ').filter(|word| !FILLER_WORDS.contains(word)).collect();
+    let mut parts = words.splitn(2, |word| EXCEPTION_WORDS.contains(word));
+    let mut days = parse_list(parts.next().unwrap_or_default()).ok_or(INVALID_DAYS)?;
     if let Some(words) = parts.next() {
-        let excepted = list(words).ok_or(INVALID_DAYS)?;
+        let excepted = parse_list(words).ok_or(INVALID_DAYS)?;
         days.retain(|day| !excepted.contains(day));
     }
     days.sort_unstable();
@@ -60,8 +60,8 @@ pub fn days(text: &str) -> Result<Days, ValueError> {
 }
 
 /// Parses a list of weekdays whose items may be ranges.
-fn list(words: &[&str]) -> Option<Days> {
-    let is_range = |word: &str| RANGES.contains(&word);
+fn parse_list(words: &[&str]) -> Option<Days> {
+    let is_range = |word: &str| RANGE_WORDS.contains(&word);
     let (mut days, mut rest) = (Days::new(), words);
     // Each chain is a single day, or several days joined by range words such as "a" or "to".
     for chain in words.chunk_by(|one, next| is_range(one) != is_range(next)) {
@@ -93,14 +93,16 @@ fn list(words: &[&str]) -> Option<Days> {
 fn weekday_in_context(word: &str, previous: Option<i32>, next: Option<&str>) -> Option<i32> {
     match word {
         "m" if previous == Some(2) => Some(3),
-        "m" if next.is_some_and(|next| next == "m" || day(next) == Some(3)) => Some(2),
-        word => day(word),
+        "m" if next.is_some_and(|next| next == "m" || weekday_by_prefix(next) == Some(3)) => {
+            Some(2)
+        }
+        word => weekday_by_prefix(word),
     }
 }
 
 /// Returns the number of the weekday whose Spanish or English name starts with `word`, or `None`
 /// unless exactly one does. `X` is Wednesday and `S` Saturday, as in Spanish calendars.
-pub(crate) fn day(word: &str) -> Option<i32> {
+pub(crate) fn weekday_by_prefix(word: &str) -> Option<i32> {
     let word = word.to_ascii_uppercase();
     let fits = |name| format!("{}S", normalize(name)).starts_with(&word);
     let named = |number: &i32| match tables::weekday(*number) {
@@ -122,7 +124,7 @@ mod tests {
     #[track_caller]
     fn check(texts: &[&str], expected: &[i32]) {
         for text in texts {
-            assert_eq!(days(text).as_deref(), Ok(expected), "{text}");
+            assert_eq!(parse_days(text).as_deref(), Ok(expected), "{text}");
         }
     }
 
@@ -146,10 +148,10 @@ mod tests {
     #[test]
     fn ambiguous_or_incomplete_days_are_rejected() {
         for text in ["", "M", "L-M-V", "M y J", "lun-", "-vie", "lun a a vie", "hoy", "diario"] {
-            assert_eq!(days(text), Err(INVALID_DAYS), "{text}");
+            assert_eq!(parse_days(text), Err(INVALID_DAYS), "{text}");
         }
-        assert_eq!(days("lunes excepto"), Err(INVALID_DAYS));
-        assert_eq!(days("lunes excepto lunes"), Err(INVALID_DAYS));
-        assert_eq!(days("sábados, domingos y días festivos"), Err(HOLIDAYS_NOT_ALLOWED));
+        assert_eq!(parse_days("lunes excepto"), Err(INVALID_DAYS));
+        assert_eq!(parse_days("lunes excepto lunes"), Err(INVALID_DAYS));
+        assert_eq!(parse_days("sábados, domingos y días festivos"), Err(HOLIDAYS_NOT_ALLOWED));
     }
 }

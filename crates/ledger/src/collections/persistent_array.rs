@@ -77,7 +77,7 @@ impl<T: Clone + Digestible, const LEAF: usize> PersistentArray<T, LEAF> {
     /// The record with this number.
     #[must_use]
     pub fn get(&self, number: u64) -> Option<&T> {
-        if high_bits::<LEAF>(number, self.height) > 0 {
+        if overflow_bits::<LEAF>(number, self.height) > 0 {
             return None;
         }
         let mut node = self.root.as_deref()?;
@@ -85,10 +85,10 @@ impl<T: Clone + Digestible, const LEAF: usize> PersistentArray<T, LEAF> {
         loop {
             match node {
                 Node::Branch(children) => {
-                    node = children[child::<LEAF>(number, height)].as_deref()?;
+                    node = children[child_index::<LEAF>(number, height)].as_deref()?;
                     height -= 1;
                 }
-                Node::Leaf(records) => return records[leaf::<LEAF>(number)].as_ref(),
+                Node::Leaf(records) => return records[index_in_leaf::<LEAF>(number)].as_ref(),
             }
         }
     }
@@ -98,11 +98,11 @@ impl<T: Clone + Digestible, const LEAF: usize> PersistentArray<T, LEAF> {
     /// # Panics
     /// If the index is occupied, since IDs are never reused.
     pub fn insert(&mut self, number: u64, record: T) {
-        while self.root.is_some() && high_bits::<LEAF>(number, self.height) > 0 {
+        while self.root.is_some() && overflow_bits::<LEAF>(number, self.height) > 0 {
             self.grow();
         }
         if self.root.is_none() {
-            while high_bits::<LEAF>(number, self.height) > 0 {
+            while overflow_bits::<LEAF>(number, self.height) > 0 {
                 self.height += 1;
             }
         }
@@ -113,12 +113,12 @@ impl<T: Clone + Digestible, const LEAF: usize> PersistentArray<T, LEAF> {
         loop {
             match Arc::make_mut(node) {
                 Node::Branch(children) => {
-                    let next = &mut children[child::<LEAF>(number, height)];
+                    let next = &mut children[child_index::<LEAF>(number, height)];
                     height -= 1;
                     node = next.get_or_insert_with(|| Arc::new(Node::empty(height)));
                 }
                 Node::Leaf(records) => {
-                    let previous = records[leaf::<LEAF>(number)].replace(record);
+                    let previous = records[index_in_leaf::<LEAF>(number)].replace(record);
                     assert!(previous.is_none(), "record {number} already exists");
                     return;
                 }
@@ -172,10 +172,10 @@ impl<T: Clone + Digestible, const LEAF: usize> PersistentArray<T, LEAF> {
     /// Returns the first leaf at or after `number`, and the index of that leaf's first position.
     fn leaf_from(&self, number: u64) -> Option<(u64, &[Option<T>; LEAF])> {
         let root = self.root.as_deref()?;
-        if high_bits::<LEAF>(number, self.height) > 0 {
+        if overflow_bits::<LEAF>(number, self.height) > 0 {
             return None;
         }
-        descend(root, self.height, number, 0)
+        find_leaf_from(root, self.height, number, 0)
     }
 }
 
@@ -201,7 +201,7 @@ impl<'a, T: Clone + Digestible, const LEAF: usize> Iterator for Iter<'a, T, LEAF
             while self.next < first + LEAF as u64 {
                 let number = self.next;
                 self.next += 1;
-                if let Some(record) = &records[leaf::<LEAF>(number)] {
+                if let Some(record) = &records[index_in_leaf::<LEAF>(number)] {
                     return Some((number, record));
                 }
             }
@@ -228,7 +228,7 @@ impl<T, const LEAF: usize> Node<T, LEAF> {
 }
 
 /// Returns the bits of `number` that do not fit in a tree of this height; zero if it fits.
-const fn high_bits<const LEAF: usize>(number: u64, height: u32) -> u64 {
+const fn overflow_bits<const LEAF: usize>(number: u64, height: u32) -> u64 {
     match (number / LEAF as u64).checked_shr(height * BRANCH_WIDTH.ilog2()) {
         Some(high_bits) => high_bits,
         None => 0,
@@ -240,11 +240,11 @@ const fn capacity<const LEAF: usize>(height: u32) -> u64 {
     (LEAF as u64).saturating_mul((BRANCH_WIDTH as u64).saturating_pow(height))
 }
 
-const fn child<const LEAF: usize>(number: u64, height: u32) -> usize {
-    high_bits::<LEAF>(number, height - 1) as usize % BRANCH_WIDTH
+const fn child_index<const LEAF: usize>(number: u64, height: u32) -> usize {
+    overflow_bits::<LEAF>(number, height - 1) as usize % BRANCH_WIDTH
 }
 
-const fn leaf<const LEAF: usize>(number: u64) -> usize {
+const fn index_in_leaf<const LEAF: usize>(number: u64) -> usize {
     number as usize % LEAF
 }
 
@@ -253,17 +253,17 @@ fn find<T: Clone, const LEAF: usize>(
     height: u32,
     number: u64,
 ) -> Option<&mut Option<T>> {
-    if high_bits::<LEAF>(number, height) > 0 {
+    if overflow_bits::<LEAF>(number, height) > 0 {
         return None;
     }
     let (mut node, mut height) = (root, height);
     loop {
         match Arc::make_mut(node) {
             Node::Branch(children) => {
-                node = children[child::<LEAF>(number, height)].as_mut()?;
+                node = children[child_index::<LEAF>(number, height)].as_mut()?;
                 height -= 1;
             }
-            Node::Leaf(records) => return Some(&mut records[leaf::<LEAF>(number)]),
+            Node::Leaf(records) => return Some(&mut records[index_in_leaf::<LEAF>(number)]),
         }
     }
 }
@@ -275,7 +275,7 @@ fn prune<T: Clone, const LEAF: usize>(
     number: u64,
 ) -> bool {
     if let Node::Branch(children) = Arc::make_mut(node) {
-        let slot = &mut children[child::<LEAF>(number, height)];
+        let slot = &mut children[child_index::<LEAF>(number, height)];
         if slot.as_mut().is_some_and(|next| prune(next, height - 1, number)) {
             *slot = None;
         }
@@ -283,7 +283,7 @@ fn prune<T: Clone, const LEAF: usize>(
     node.is_empty()
 }
 
-fn descend<T, const LEAF: usize>(
+fn find_leaf_from<T, const LEAF: usize>(
     node: &Node<T, LEAF>,
     height: u32,
     number: u64,
@@ -297,7 +297,7 @@ fn descend<T, const LEAF: usize>(
             let from = usize::try_from(wanted).unwrap_or(usize::MAX);
             (from..BRANCH_WIDTH).find_map(|at| {
                 let next = children[at].as_deref()?;
-                descend(next, height - 1, number, base + at as u64 * width)
+                find_leaf_from(next, height - 1, number, base + at as u64 * width)
             })
         }
     }

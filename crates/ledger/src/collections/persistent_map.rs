@@ -15,7 +15,7 @@ const BRANCH_WIDTH: usize = 16;
 const LEAF_MAX: usize = 48;
 
 /// The number of four-bit digits in a key. A leaf at that depth holds one record.
-const DIGITS: u32 = 32;
+const KEY_DIGITS: u32 = 32;
 
 /// A map with random keys and an incrementally maintained digest.
 #[derive(Debug)]
@@ -95,9 +95,9 @@ impl<T: Clone + Digestible> PersistentMap<T> {
         for depth in 0.. {
             match tree {
                 Tree::Empty => return None,
-                Tree::Branch(children) => tree = &children[digit(key, depth)],
+                Tree::Branch(children) => tree = &children[key_digit(key, depth)],
                 Tree::Leaf(entries) => {
-                    let at = position(entries, key, depth).ok()?;
+                    let at = search_leaf(entries, key, depth).ok()?;
                     return Some(&entries[at].record);
                 }
             }
@@ -124,9 +124,11 @@ impl<T: Clone + Digestible> PersistentMap<T> {
         for depth in 0.. {
             match tree {
                 Tree::Empty => return None,
-                Tree::Branch(children) => tree = &mut Arc::make_mut(children)[digit(key, depth)],
+                Tree::Branch(children) => {
+                    tree = &mut Arc::make_mut(children)[key_digit(key, depth)]
+                }
                 Tree::Leaf(entries) => {
-                    let at = position(entries, key, depth).ok()?;
+                    let at = search_leaf(entries, key, depth).ok()?;
                     let entry = &mut Arc::make_mut(entries)[at];
                     let before = entry_hash(&entry.key, &entry.record);
                     let result = change(&mut entry.record);
@@ -180,14 +182,14 @@ fn entry_hash<T: Digestible>(key: &[u8; 16], record: &T) -> u64 {
     record_hash(0, &(u128::from_be_bytes(*key), record))
 }
 
-const fn digit(key: u128, depth: u32) -> usize {
-    (key >> (4 * (DIGITS - 1 - depth))) as usize % BRANCH_WIDTH
+const fn key_digit(key: u128, depth: u32) -> usize {
+    (key >> (4 * (KEY_DIGITS - 1 - depth))) as usize % BRANCH_WIDTH
 }
 
 /// Returns the index of `key` in a leaf, or its insertion point. Random keys are evenly
 /// distributed, so this estimates the position from the key's next 16 bits and scans from there. A
 /// binary search would touch a new cache line at each step.
-fn position<T>(entries: &[Entry<T>], key: u128, depth: u32) -> Result<usize, usize> {
+fn search_leaf<T>(entries: &[Entry<T>], key: u128, depth: u32) -> Result<usize, usize> {
     let bytes = key.to_be_bytes();
     let next = key.checked_shl(4 * depth).unwrap_or_default() >> (u128::BITS - 16);
     let mut at = (next as usize * entries.len()) >> 16;
@@ -207,9 +209,9 @@ fn insert<T: Clone>(tree: &mut Tree<T>, key: u128, entry: Entry<T>, depth: u32) 
     match tree {
         Tree::Empty => *tree = Tree::Leaf(Arc::new([entry])),
         Tree::Branch(children) => {
-            insert(&mut Arc::make_mut(children)[digit(key, depth)], key, entry, depth + 1);
+            insert(&mut Arc::make_mut(children)[key_digit(key, depth)], key, entry, depth + 1);
         }
-        Tree::Leaf(entries) => match position(entries, key, depth) {
+        Tree::Leaf(entries) => match search_leaf(entries, key, depth) {
             Ok(_) => unreachable!("inserted a key that already exists"),
             Err(_) if entries.len() >= LEAF_MAX => {
                 *tree = Tree::Branch(Arc::new(split(entries, depth)));
@@ -228,7 +230,7 @@ fn insert<T: Clone>(tree: &mut Tree<T>, key: u128, entry: Entry<T>, depth: u32) 
 fn split<T: Clone>(entries: &[Entry<T>], depth: u32) -> [Tree<T>; BRANCH_WIDTH] {
     let mut rest = entries;
     core::array::from_fn(|wanted| {
-        let same = |entry: &Entry<T>| digit(u128::from_be_bytes(entry.key), depth) == wanted;
+        let same = |entry: &Entry<T>| key_digit(u128::from_be_bytes(entry.key), depth) == wanted;
         let (matching, others) = rest.split_at(rest.partition_point(same));
         rest = others;
         if matching.is_empty() { Tree::Empty } else { Tree::Leaf(matching.into()) }
@@ -240,14 +242,14 @@ fn remove<T: Clone>(tree: &mut Tree<T>, key: u128, depth: u32) -> Option<T> {
         Tree::Empty => None,
         Tree::Branch(children) => {
             let children = Arc::make_mut(children);
-            let record = remove(&mut children[digit(key, depth)], key, depth + 1);
+            let record = remove(&mut children[key_digit(key, depth)], key, depth + 1);
             if children.iter().all(|child| matches!(child, Tree::Empty)) {
                 *tree = Tree::Empty;
             }
             record
         }
         Tree::Leaf(entries) => {
-            let at = position(entries, key, depth).ok()?;
+            let at = search_leaf(entries, key, depth).ok()?;
             let record = entries[at].record.clone();
             if entries.len() == 1 {
                 *tree = Tree::Empty;
@@ -265,11 +267,11 @@ fn leaf_from<T>(tree: &Tree<T>, key: u128, depth: u32) -> Option<&[Entry<T>]> {
     match tree {
         Tree::Empty => None,
         Tree::Leaf(entries) => {
-            let at = position(entries, key, depth).unwrap_or_else(|at| at);
+            let at = search_leaf(entries, key, depth).unwrap_or_else(|at| at);
             (at < entries.len()).then(|| &entries[at..])
         }
         Tree::Branch(children) => {
-            let wanted = digit(key, depth);
+            let wanted = key_digit(key, depth);
             leaf_from(&children[wanted], key, depth + 1).or_else(|| {
                 let later = &children[wanted + 1..];
                 later.iter().find_map(|child| leaf_from(child, 0, depth + 1))

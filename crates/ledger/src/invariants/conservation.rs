@@ -33,7 +33,8 @@ pub(super) fn check(state: &State) -> Option<Violation> {
             }
         }
     }
-    let violation = wards(state, &mut expected).or_else(|| agendas(state, &mut expected));
+    let violation =
+        check_wards(state, &mut expected).or_else(|| check_agendas(state, &mut expected));
     violation.or_else(|| check_availability(state)).or_else(|| {
         let bed = expected.wards.values().flat_map(BTreeMap::values).next();
         let slot = expected.agendas.values().flatten().map(|(id, _)| id).next();
@@ -41,7 +42,7 @@ pub(super) fn check(state: &State) -> Option<Violation> {
     })
 }
 
-fn wards(state: &State, expected: &mut ExpectedOccupancy) -> Option<Violation> {
+fn check_wards(state: &State, expected: &mut ExpectedOccupancy) -> Option<Violation> {
     state.services.iter_from(0).find_map(|(number, service)| {
         let id = ServiceId(u32::try_from(number).unwrap_or(u32::MAX));
         let ward = service.ward.as_ref()?;
@@ -62,14 +63,15 @@ fn check_availability(state: &State) -> Option<Violation> {
         available_count += usize::from(is_available);
         let listed = state.availability.available(service.profile.kind.class());
         let listed = listed.is_some_and(|listed| listed.contains(&id));
-        let indexed = state.availability.of(id) == service.availability() && listed == is_available;
+        let indexed =
+            state.availability.summary_of(id) == service.availability() && listed == is_available;
         (!indexed).then_some(Violation::AvailabilityMismatch(id))
     });
-    let has_extra = state.availability.listed_count() != available_count;
+    let has_extra = state.availability.available_service_count() != available_count;
     violation.or_else(|| has_extra.then_some(Violation::AvailabilityMismatch(ServiceId(u32::MAX))))
 }
 
-fn agendas(state: &State, expected: &mut ExpectedOccupancy) -> Option<Violation> {
+fn check_agendas(state: &State, expected: &mut ExpectedOccupancy) -> Option<Violation> {
     state.agendas.iter_from(0).find_map(|(number, agenda)| {
         let id = AgendaId(u32::try_from(number).unwrap_or(u32::MAX));
         let live = expected.agendas.remove(&id).unwrap_or_default();
@@ -78,7 +80,7 @@ fn agendas(state: &State, expected: &mut ExpectedOccupancy) -> Option<Violation>
             counts.entry(*slot).and_modify(|count| *count = count.saturating_add(1)).or_insert(1);
         }
         let consistent = agenda.taken.live() == live
-            && counts.keys().all(|slot| agenda.slots().contains(slot))
+            && counts.keys().all(|slot| agenda.slot_range().contains(slot))
             && agenda.taken.counts_from(0).iter().copied().eq(counts);
         let busy = agenda.staffing.0.as_ref().map(|staffing| &*staffing.busy);
         let is_indexed =

@@ -8,11 +8,11 @@ pub(super) fn check(state: &State) -> Option<Violation> {
     if !state.people.is_consistent() {
         return Some(Violation::LinkIndexMismatch);
     }
-    basis_index(state).or_else(|| bases(state)).or_else(|| envelopes(state))
+    check_basis_index(state).or_else(|| check_legal_bases(state)).or_else(|| check_envelopes(state))
 }
 
 /// Checks that every envelope is indexed by its patient, so that erasure finds it.
-fn envelopes(state: &State) -> Option<Violation> {
+fn check_envelopes(state: &State) -> Option<Violation> {
     let (mut count, mut bytes) = (0, 0);
     let indexed = state.envelopes.iter_from(0).all(|(number, envelope)| {
         (count, bytes) = (count + 1, bytes + envelope.sealed.bytes().len() as u64);
@@ -27,7 +27,7 @@ fn envelopes(state: &State) -> Option<Violation> {
     (!consistent).then_some(Violation::EnvelopeIndexMismatch)
 }
 
-fn basis_index(state: &State) -> Option<Violation> {
+fn check_basis_index(state: &State) -> Option<Violation> {
     let permissions = &state.legal_bases;
     let consents = permissions.consents.iter_from(0);
     let consents = consents.map(|(number, c)| (c.person, BasisRecord::Consent(ConsentId(number))));
@@ -49,7 +49,7 @@ fn basis_index(state: &State) -> Option<Violation> {
 /// Checks that the legal basis of every live cross-institution commitment exists. A revoked basis
 /// is allowed only if the patient has arrived, or if the booking awaits the patient's decision and
 /// is listed among that patient's undecided bookings.
-fn bases(state: &State) -> Option<Violation> {
+fn check_legal_bases(state: &State) -> Option<Violation> {
     let permissions = &state.legal_bases;
     let (mut dependent_count, mut undecided_count) = (0, 0);
     for (number, commitment) in state.commitments.iter_from(0) {

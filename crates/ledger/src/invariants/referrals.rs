@@ -20,7 +20,7 @@ pub(super) fn check(state: &State) -> Option<Violation> {
             return Some(Violation::ReferralCommitmentMismatch(id));
         }
     }
-    commitments(state).or_else(|| {
+    check_commitments(state).or_else(|| {
         let consistent = state.referrals.is_consistent();
         (!consistent).then_some(Violation::ReferralIndexMismatch)
     })
@@ -62,7 +62,7 @@ fn commitment_is_consistent(state: &State, id: ReferralId, referral: &Referral) 
 }
 
 /// Checks that each live commitment's referral refers back to it.
-fn commitments(state: &State) -> Option<Violation> {
+fn check_commitments(state: &State) -> Option<Violation> {
     state.commitments.iter_from(0).find_map(|(number, commitment)| {
         let referral = commitment.referral().filter(|_| commitment.status.is_live())?;
         let stored = state.referrals.records.get(referral.0);

@@ -61,7 +61,7 @@ pub use referrals::routing::{Detour, Routing};
 pub use referrals::search_radius::SearchRadius;
 pub use referrals::stage::{CloseReason, ReturnReason, Stage};
 pub use referrals::times::{
-    ByTriage, InstitutionTimes, Overcapacity, QUEUE_HEAD_START, ReferralTimes,
+    ByTriage, InstitutionTimes, Overcapacity, QUEUE_DELAY_SECONDS, ReferralTimes,
 };
 pub use schedules::agenda::{Agenda, AgendaShape, DroppedSlots, SlotList};
 pub use schedules::attendance::Attendance;

@@ -26,7 +26,7 @@ pub struct Command {
 impl Command {
     /// Creates an anonymous command without an idempotency key or deadline.
     #[must_use]
-    pub const fn unkeyed(operation: Operation) -> Self {
+    pub const fn without_request_id(operation: Operation) -> Self {
         Self {
             request: RequestId::Natural,
             not_after: Moment::ZERO,
@@ -40,7 +40,7 @@ impl Command {
     /// Returns the feature level needed to decode this command: the higher of the levels that its
     /// operation and its `caller` fields require.
     #[must_use]
-    pub fn level(&self) -> FeatureLevel {
+    pub fn required_level(&self) -> FeatureLevel {
         let context = match self.caller {
             CallerContext::NONE => FeatureLevel::FIRST,
             context if context.representative.0.is_some() => Feature::Representatives.level(),
@@ -54,7 +54,7 @@ impl Command {
     /// supports the new level.
     #[must_use]
     pub fn missing_level(&self, enabled: FeatureLevel) -> Option<FeatureLevel> {
-        let level = self.level();
+        let level = self.required_level();
         (level > enabled && !matches!(self.operation, Operation::RaiseLevel(_))).then_some(level)
     }
 }

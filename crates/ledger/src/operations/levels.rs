@@ -47,11 +47,12 @@ impl Operation {
                 Feature::PractitionerResources.level()
             }
             Self::PutSchedule(operation)
-                if operation.timetable.staffed.0.is_some() || operation.layout().is_staffed() =>
+                if operation.timetable.staffed.0.is_some()
+                    || operation.layout().has_practitioners() =>
             {
                 Feature::PractitionerResources.level()
             }
-            Self::RollSchedule(operation) if operation.layout().is_staffed() => {
+            Self::RollSchedule(operation) if operation.layout().has_practitioners() => {
                 Feature::PractitionerResources.level()
             }
             Self::PutSchedule(operation) if names_a_practitioner(operation) => {

@@ -74,8 +74,12 @@ impl Ledger {
 
     /// Returns the people that `representative` acts for at `now`.
     #[must_use]
-    pub fn represented(&self, representative: PersonId, now: Moment) -> Vec<Representation> {
-        self.state().people.represented(representative, Day::of(now)).collect()
+    pub fn people_represented_by(
+        &self,
+        representative: PersonId,
+        now: Moment,
+    ) -> Vec<Representation> {
+        self.state().people.people_represented_by(representative, Day::of(now)).collect()
     }
 
     /// Returns the representation that lets `representative` act for `person` at `now`.
@@ -124,7 +128,7 @@ impl Ledger {
                 let own = person.affiliations().filter(|a| a.is_active_on(today));
                 own.map(|affiliation| (affiliation.institution, Some(affiliation))).collect()
             },
-            |patient| patient.institutions().collect(),
+            |patient| patient.covering_institutions().collect(),
         ))
     }
 
@@ -150,7 +154,7 @@ impl Ledger {
     /// # Errors
     /// [`Rejection::PersonMissing`], [`Rejection::UnknownPerson`], [`Rejection::PersonErased`], or
     /// a rejection for lack of a legal basis.
-    pub fn may_hold(
+    pub fn basis_for_hold(
         &self,
         requester: &Requester,
         target: &HoldTarget,
@@ -158,7 +162,7 @@ impl Ledger {
         let Some(patient) = self.state().patient(requester.person, target.now)? else {
             return Ok(None);
         };
-        patient.permit(&AccessRequest {
+        patient.authorise(&AccessRequest {
             institution: target.institution,
             purpose: target.purpose,
             action: Action::Hold,
@@ -298,12 +302,15 @@ impl Ledger {
         kind: BasisKind,
         reference: u64,
     ) -> impl Iterator<Item = CommitmentId> + '_ {
-        self.state().legal_bases.dependents.of(kind, reference)
+        self.state().legal_bases.dependents.commitments_of(kind, reference)
     }
 
     /// Returns the bookings that this person must decide whether to keep or release.
-    pub fn undecided_of(&self, person: PersonId) -> impl Iterator<Item = CommitmentId> + '_ {
-        self.state().undecided_of(person)
+    pub fn undecided_bookings_of(
+        &self,
+        person: PersonId,
+    ) -> impl Iterator<Item = CommitmentId> + '_ {
+        self.state().undecided_bookings_of(person)
     }
 
     /// The envelope of a commitment.
@@ -322,7 +329,7 @@ impl Ledger {
     }
 
     /// Returns how far each institution's affiliation feed has been applied.
-    pub fn feeds(&self) -> impl Iterator<Item = (InstitutionCode, Feed)> + '_ {
+    pub fn affiliation_feeds(&self) -> impl Iterator<Item = (InstitutionCode, Feed)> + '_ {
         self.state().people.feeds.iter().map(|(code, feed)| (*code, *feed))
     }
 

@@ -16,7 +16,8 @@ impl Ledger {
     /// The rejection that the operation would get.
     pub fn dry_run(&self, operation: Operation, now: Moment) -> Result<Self, Rejection> {
         let (mut copy, now) = (self.clone(), now.max(self.moment()));
-        let applied = copy.apply(now, &[Command::unkeyed(operation)], &mut Vec::new()).pop();
+        let applied =
+            copy.apply(now, &[Command::without_request_id(operation)], &mut Vec::new()).pop();
         match applied.map(|applied| applied.outcome) {
             Some(Outcome::Rejected(rejection)) => Err(rejection),
             _ => Ok(copy),
@@ -31,8 +32,11 @@ impl Ledger {
     }
 
     /// Returns a person's live holds and bookings, under all of their IDs.
-    pub fn owned_by(&self, person: PersonId) -> impl Iterator<Item = CommitmentId> + use<'_> {
-        self.state().owned_by(person)
+    pub fn live_commitments_of_person(
+        &self,
+        person: PersonId,
+    ) -> impl Iterator<Item = CommitmentId> + use<'_> {
+        self.state().live_commitments_of_person(person)
     }
 
     /// Returns the `Booker` for a caller who works at `caller_facility`. It determines which slot
@@ -54,8 +58,8 @@ impl Ledger {
     /// Returns the specialist's commitment in a teleconsultation: the first of the appointment's
     /// [participants](Ledger::participants) whose service is a teleconsultation service.
     #[must_use]
-    pub fn specialist(&self, id: CommitmentId) -> Option<CommitmentId> {
-        self.state().specialist(id)
+    pub fn specialist_commitment(&self, id: CommitmentId) -> Option<CommitmentId> {
+        self.state().specialist_commitment(id)
     }
 
     /// Returns the services of a class that have a free bed or published slots.
@@ -75,7 +79,7 @@ impl Ledger {
     /// Returns a service's availability summary.
     #[must_use]
     pub fn availability(&self, id: ServiceId) -> AvailabilitySummary {
-        self.state().availability.of(id)
+        self.state().availability.summary_of(id)
     }
 
     /// Returns a lower bound for the start of a service's next free slot, without scanning its
@@ -106,7 +110,8 @@ impl Ledger {
     #[must_use]
     pub fn can_move_to(&self, id: CommitmentId, to: Place, booker: Booker, now: Moment) -> bool {
         let (state, Some(commitment)) = (self.state(), self.commitment(id)) else { return false };
-        let mut others = commitment.person.map_or_else(Vec::new, |person| state.booked_for(person));
+        let mut others =
+            commitment.person.map_or_else(Vec::new, |person| state.booked_places_of(person));
         others.retain(|(_, other)| commitment.group_ids(id).all(|member| Some(member) != *other));
         let is_booked =
             |id| self.commitment(id).is_some_and(|member| member.status == Status::Booked);
@@ -184,15 +189,15 @@ impl Ledger {
     /// Returns a visit and the later visits of its series that have the same status, in time order.
     /// Empty if the visit is not part of a series.
     #[must_use]
-    pub fn this_and_following(&self, id: CommitmentId) -> Vec<CommitmentId> {
-        self.state().this_and_following(id)
+    pub fn this_and_later_visits(&self, id: CommitmentId) -> Vec<CommitmentId> {
+        self.state().this_and_later_visits(id)
     }
 
     /// Whether the person may join the service's waiting list as far as legal bases are concerned:
     /// either no basis is needed, or a valid one exists.
     #[must_use]
-    pub fn may_wait(&self, service: ServiceId, person: PersonId, now: Moment) -> bool {
-        self.state().check_may_wait(service, person, now).is_ok()
+    pub fn may_join_waiting_list(&self, service: ServiceId, person: PersonId, now: Moment) -> bool {
+        self.state().check_may_join_waiting(service, person, now).is_ok()
     }
 
     /// Whether a waiting-list entry has no current hold and cannot get any further offer.

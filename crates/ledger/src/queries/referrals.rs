@@ -28,7 +28,7 @@ impl Ledger {
 
     /// The open referrals of a person, oldest first.
     pub fn referrals_of(&self, person: PersonId) -> impl Iterator<Item = (ReferralId, &Referral)> {
-        self.state().referrals.of(person)
+        self.state().referrals.open_referrals_of(person)
     }
 
     /// Whether this triage level counts as an emergency. In an emergency, facilities are notified
@@ -85,7 +85,10 @@ impl Ledger {
 
     /// Returns the open referrals at a stage, starting with the one that has been at that stage
     /// longest.
-    pub fn referrals_at(&self, stage: Stage) -> impl Iterator<Item = (ReferralId, &Referral)> {
+    pub fn referrals_at_stage(
+        &self,
+        stage: Stage,
+    ) -> impl Iterator<Item = (ReferralId, &Referral)> {
         let number = stage.number();
         let from = self.state().referrals.by_stage.range((number, Moment::ZERO, ReferralId(0))..);
         let matching = from.take_while(move |(other, _, _)| *other == number);
@@ -93,13 +96,16 @@ impl Ledger {
     }
 
     /// Returns the worklist of escalated referrals, by urgency and then age.
-    pub fn escalated(&self) -> impl Iterator<Item = (ReferralId, &Referral)> {
+    pub fn escalated_referrals(&self) -> impl Iterator<Item = (ReferralId, &Referral)> {
         let worklist = self.state().referrals.worklist.iter();
         worklist.filter_map(|(.., id)| Some((*id, self.referral(*id)?)))
     }
 
     /// The referrals with open offers to a service, oldest first.
-    pub fn offered_to(&self, service: ServiceId) -> impl Iterator<Item = (ReferralId, &Referral)> {
+    pub fn referrals_offered_to(
+        &self,
+        service: ServiceId,
+    ) -> impl Iterator<Item = (ReferralId, &Referral)> {
         let from = self.state().referrals.by_offered_service.range((service, ReferralId(0))..);
         let matching = from.take_while(move |(other, _)| *other == service);
         matching.filter_map(|(_, id)| Some((*id, self.referral(*id)?)))

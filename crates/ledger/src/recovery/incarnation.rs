@@ -28,14 +28,14 @@ impl Ledger {
     /// Returns the rejection for a missing commitment: it was evicted, was lost in a restoration,
     /// or never existed.
     #[must_use]
-    pub fn missing_commitment(&self, id: CommitmentId) -> Rejection {
+    pub fn missing_commitment_error(&self, id: CommitmentId) -> Rejection {
         self.state().find_commitment(id).err().unwrap_or(Rejection::UnknownCommitment)
     }
 
     /// Returns the rejection for a missing referral: it was evicted, was lost in a restoration, or
     /// never existed.
     #[must_use]
-    pub fn missing_referral(&self, id: ReferralId) -> Rejection {
+    pub fn missing_referral_error(&self, id: ReferralId) -> Rejection {
         self.state().referrals.find(id).err().unwrap_or(Rejection::UnknownReferral)
     }
 

@@ -77,13 +77,13 @@ impl Ledger {
                 Operation::PutInstitution(PutInstitution { code, institution })
             }
             EventKind::FacilityClosed { clues } => {
-                Operation::CloseFacility(CloseFacility { facility: self.resolve(clues)? })
+                Operation::CloseFacility(CloseFacility { facility: self.resolve_clues(clues)? })
             }
             EventKind::FacilityReopened { clues } => {
-                Operation::ReopenFacility(ReopenFacility { facility: self.resolve(clues)? })
+                Operation::ReopenFacility(ReopenFacility { facility: self.resolve_clues(clues)? })
             }
             EventKind::FacilityMerged { clues, into } => Operation::MergeFacility(MergeFacility {
-                duplicate: self.resolve(clues)?,
+                duplicate: self.resolve_clues(clues)?,
                 into: *into,
             }),
             EventKind::ServiceClosed { service } => {
@@ -165,7 +165,7 @@ impl ApplyContext<'_> {
                 true
             }
             EventKind::ConsentReviewed { consent, review, .. } => {
-                self.review_consent(*consent, *review)
+                self.record_consent_review(*consent, *review)
             }
             EventKind::ConsentRevoked { consent, .. } => {
                 let revoked = self.state.legal_bases.consents.update(consent.0, |consent| {
@@ -244,7 +244,7 @@ impl ApplyContext<'_> {
             });
         }
         let extras = CommitmentExtras {
-            basis: basis.map(|basis| self.existing_or_kept(basis)),
+            basis: basis.map(|basis| self.existing_or_kept_basis(basis)),
             overcapacity: reason.clone(),
             transferred_from: *transferred_from,
             ..CommitmentExtras::default()
@@ -270,7 +270,7 @@ impl ApplyContext<'_> {
     /// Returns `basis` if the consent or countersigned order that it refers to exists in this
     /// state, or if it refers to neither. Otherwise returns a basis of kind `Kept`, so that the
     /// booking stays valid.
-    fn existing_or_kept(&self, basis: Basis) -> Basis {
+    fn existing_or_kept_basis(&self, basis: Basis) -> Basis {
         let permissions = &self.state.legal_bases;
         let exists = match basis.kind {
             BasisKind::Consent => permissions.consents.get(basis.reference).is_some(),
@@ -286,24 +286,25 @@ impl ApplyContext<'_> {
     fn replay_publish(&mut self, agenda: AgendaId, publish: &PublishAgenda, weekly: bool) -> bool {
         let next = self.state.next_agenda;
         if agenda.0 < next {
-            return self.set_rows(agenda, publish.shape.rows);
+            return self.set_agenda_weeks(agenda, publish.shape.rows);
         }
         let fits = (next..next.saturating_add(RESTORED_AGENDAS_SKIPPED)).contains(&agenda.0);
         self.state.next_agenda = if fits { agenda.0 } else { next };
         // Skip the overlap check: it passed originally, but could fail here because the slots of a
         // new schedule overlap those that the same change removed.
-        let facility = self.state.open_service(publish.service).map(|service| service.facility);
+        let facility =
+            self.state.require_open_service(publish.service).map(|service| service.facility);
         let facility =
             facility.ok().filter(|_| fits && publish.validate_shape(self.moment).is_ok());
         facility
-            .map(|facility| self.publish((publish.service, facility), publish.shape, weekly))
+            .map(|facility| self.publish_agenda((publish.service, facility), publish.shape, weekly))
             .is_some()
     }
 
     fn replay_change(&mut self, id: CommitmentId, kind: &EventKind) -> bool {
         match kind {
             EventKind::Booked { deadline, crossing, .. } => {
-                let basis = crossing.map(|crossing| self.existing_or_kept(crossing.basis));
+                let basis = crossing.map(|crossing| self.existing_or_kept_basis(crossing.basis));
                 self.set_basis(id, basis);
                 self.state.set_deadline(id, *deadline);
                 self.state.commitments.update(id.0, |held| held.status = Status::Booked);
@@ -320,7 +321,7 @@ impl ApplyContext<'_> {
                 });
             }
             EventKind::Arrived { crossing, .. } => {
-                let basis = crossing.map(|crossing| self.existing_or_kept(crossing.basis));
+                let basis = crossing.map(|crossing| self.existing_or_kept_basis(crossing.basis));
                 self.set_basis(id, basis);
                 let place = self.state.commitments.update(id.0, |booking| {
                     booking.status = Status::Arrived;
@@ -338,11 +339,11 @@ impl ApplyContext<'_> {
                 });
             }
             EventKind::BasisChanged { basis, .. } => {
-                let basis = basis.map(|basis| self.existing_or_kept(basis));
+                let basis = basis.map(|basis| self.existing_or_kept_basis(basis));
                 self.set_basis(id, basis);
             }
             EventKind::Undecided { deadline, .. } => self.await_decision(id, *deadline),
-            EventKind::Ended { ending, .. } => self.end(id, *ending),
+            EventKind::Ended { ending, .. } => self.end_commitment(id, *ending),
             _ => return false,
         }
         true

@@ -7,11 +7,11 @@ use crate::model::{AvailabilitySummary, Moment, ServiceClass, ServiceId};
 use imbl::{OrdMap, OrdSet};
 
 /// Services per 64-bit word, at four bits each.
-const PER_WORD: u64 = 16;
+const SERVICES_PER_WORD: u64 = 16;
 
 /// The number of 64-bit words per record of `AvailabilityIndex::bits`, chosen to keep that array's
 /// tree shallow for a quarter of a million services.
-const WORDS: u64 = 8;
+const WORDS_PER_RECORD: u64 = 8;
 
 /// How many services `refresh_openings` updates in one call, among those whose first free slot is
 /// now in the past. At ten calls a second, all 310,000 services are covered within an hour.
@@ -21,7 +21,7 @@ const REFRESH_BATCH: usize = 16;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct AvailabilityIndex {
     available: OrdMap<ServiceClass, OrdSet<ServiceId>>,
-    bits: PersistentArray<[u64; WORDS as usize], 8>,
+    bits: PersistentArray<[u64; WORDS_PER_RECORD as usize], 8>,
     /// A lower bound for the start of each appointment service's next free slot.
     earliest_opening: PersistentArray<Moment, 64>,
     /// For each service class, its services sorted by their `earliest_opening`. The times are
@@ -35,7 +35,7 @@ impl AvailabilityIndex {
         self.available.get(&class)
     }
 
-    pub fn of(&self, id: ServiceId) -> AvailabilitySummary {
+    pub fn summary_of(&self, id: ServiceId) -> AvailabilitySummary {
         let (record, word, shift) = bit_position(id);
         let words = self.bits.get(record);
         words.map_or(AvailabilitySummary::Unavailable, |words| {
@@ -71,12 +71,12 @@ impl AvailabilityIndex {
 
     /// Returns the number of services listed in `available`, across all classes. It does not read
     /// `bits`, so the two can be checked against each other.
-    pub fn listed_count(&self) -> usize {
+    pub fn available_service_count(&self) -> usize {
         self.available.values().map(OrdSet::len).sum()
     }
 
     fn set(&mut self, class: ServiceClass, id: ServiceId, summary: AvailabilitySummary) {
-        let was_available = self.of(id).is_available();
+        let was_available = self.summary_of(id).is_available();
         if summary.is_available() && !was_available {
             self.available.entry(class).or_default().insert(id);
         } else if was_available && !summary.is_available() {
@@ -100,8 +100,8 @@ const fn floor_to_hour(moment: Moment) -> Moment {
 
 /// Returns the record index, word index and bit offset of a service's summary.
 const fn bit_position(id: ServiceId) -> (u64, usize, u64) {
-    let (number, word) = (id.0 as u64, id.0 as u64 / PER_WORD);
-    (word / WORDS, (word % WORDS) as usize, number % PER_WORD * 4)
+    let (number, word) = (id.0 as u64, id.0 as u64 / SERVICES_PER_WORD);
+    (word / WORDS_PER_RECORD, (word % WORDS_PER_RECORD) as usize, number % SERVICES_PER_WORD * 4)
 }
 
 impl State {
@@ -158,7 +158,7 @@ impl State {
             return;
         };
         let summary = service.availability();
-        if summary != self.availability.of(id) {
+        if summary != self.availability.summary_of(id) {
             self.availability.set(service.profile.kind.class(), id, summary);
         }
     }

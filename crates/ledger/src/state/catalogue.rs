@@ -11,7 +11,7 @@ use alloc::vec::Vec;
 
 impl State {
     /// Returns a facility if it is open.
-    pub fn open_facility(&self, id: FacilityId) -> Result<&Facility, Rejection> {
+    pub fn require_open_facility(&self, id: FacilityId) -> Result<&Facility, Rejection> {
         let facility = self.facilities.get(u64::from(id.0)).ok_or(Rejection::UnknownFacility)?;
         if facility.status == FacilityStatus::Open {
             Ok(facility)
@@ -27,9 +27,9 @@ impl State {
     }
 
     /// Returns a service if both it and its facility are open.
-    pub fn open_service(&self, id: ServiceId) -> Result<&Service, Rejection> {
+    pub fn require_open_service(&self, id: ServiceId) -> Result<&Service, Rejection> {
         let service = self.services.get(u64::from(id.0)).ok_or(Rejection::UnknownService)?;
-        self.open_facility(service.facility)?;
+        self.require_open_facility(service.facility)?;
         if service.status == ServiceStatus::Open {
             Ok(service)
         } else {
@@ -84,7 +84,7 @@ impl ApplyContext<'_> {
             service.agendas.iter().copied().collect::<Vec<_>>()
         });
         for agenda in agendas.unwrap_or_default() {
-            self.state.withdraw(agenda);
+            self.state.withdraw_agenda(agenda);
         }
         self.state.refresh_availability(id);
     }

@@ -4,7 +4,7 @@ use super::{ApplyContext, State};
 use crate::events::EventKind;
 use crate::limits::{
     CORRECTION_WINDOW_SECONDS, ENDED_COMMITMENTS_MAX, ENDED_RETENTION_SECONDS,
-    EXPIRIES_PER_ENTRY_MAX, ITEMS_MAX,
+    EXPIRIES_PER_ENTRY_MAX, HOLD_ITEMS_MAX,
 };
 use crate::model::{
     Action, AgendaId, CommitmentId, ConsentRequestId, Disposition, Ending, Feature,
@@ -31,13 +31,14 @@ pub(crate) enum Timer {
 
 impl State {
     /// Returns the time at which the next timer fires.
-    pub fn next_due(&self) -> Option<Moment> {
+    pub fn next_timer_due(&self) -> Option<Moment> {
         let deadline = self.deadlines.get_min().map(|(moment, _)| *moment);
         let deadline = deadline.filter(|moment| *moment < Moment::MAX);
         // If an overdue booking has not been given a deadline yet, report a timer as due now. The
         // leader then proposes a log entry, and applying that entry assigns the deadline.
         let needs_deadline = self.overdue_without_deadline().map(|_| self.moment);
-        let evicted = self.oldest_ended().map(|(_, at)| at.plus_seconds(self.ended_seconds()));
+        let evicted =
+            self.oldest_ended().map(|(_, at)| at.plus_seconds(self.ended_retention_seconds()));
         [deadline, needs_deadline, evicted].into_iter().flatten().min()
     }
 
@@ -51,7 +52,7 @@ impl State {
     }
 
     /// Returns the retention of an ended commitment, in seconds.
-    fn ended_seconds(&self) -> u64 {
+    fn ended_retention_seconds(&self) -> u64 {
         let corrections_enabled = self.level.supports(Feature::Corrections);
         if corrections_enabled { CORRECTION_WINDOW_SECONDS } else { ENDED_RETENTION_SECONDS }
     }
@@ -70,7 +71,7 @@ impl ApplyContext<'_> {
     /// on timers. Then evicts old ended commitments. The eviction budget grows with `commands`, the
     /// number of commands in the entry, and exceeds what those commands can end, so memory stays
     /// bounded under any load.
-    pub fn expire(&mut self, commands: usize) {
+    pub fn fire_due_timers(&mut self, commands: usize) {
         for _ in 0..EXPIRIES_PER_ENTRY_MAX {
             let first = self.state.deadlines.get_min().copied();
             let Some((due_at, due)) = first.filter(|(due_at, _)| *due_at <= self.moment) else {
@@ -90,7 +91,7 @@ impl ApplyContext<'_> {
                 Timer::Referral(id) => self.on_referral_timer(id),
             }
         }
-        self.evict_ended(EXPIRIES_PER_ENTRY_MAX + 2 * ITEMS_MAX * commands);
+        self.evict_ended(EXPIRIES_PER_ENTRY_MAX + 2 * HOLD_ITEMS_MAX * commands);
     }
 
     fn on_commitment_timer(&mut self, id: CommitmentId) {
@@ -99,7 +100,9 @@ impl ApplyContext<'_> {
         };
         match (commitment.status, commitment.place) {
             (Status::Held, _) => self.expire_hold(id),
-            (Status::Booked, Place::Bed(_)) if commitment.overdue => self.end(id, Ending::NoShow),
+            (Status::Booked, Place::Bed(_)) if commitment.overdue => {
+                self.end_commitment(id, Ending::NoShow)
+            }
             (Status::Booked, Place::Bed(service)) => {
                 let policy = self.state.legal_bases.policy();
                 let grace = policy.and_then(|(_, policy)| policy.overdue_seconds.0);
@@ -121,7 +124,7 @@ impl ApplyContext<'_> {
     /// Expires a hold and the rest of its group, which is always confirmed or ended together.
     fn expire_hold(&mut self, id: CommitmentId) {
         let group = self.state.commitments.get(id.0).map(|hold| hold.group_ids(id));
-        group.into_iter().flatten().for_each(|member| self.end(member, Ending::Expired));
+        group.into_iter().flatten().for_each(|member| self.end_commitment(member, Ending::Expired));
     }
 
     /// Handles a booking whose patient did not decide in time whether to keep it. The booking moves
@@ -167,7 +170,7 @@ impl ApplyContext<'_> {
             let Some((number, ended_at)) = self.state.oldest_ended() else {
                 break;
             };
-            let old = self.moment.seconds_since(ended_at) >= self.state.ended_seconds();
+            let old = self.moment.seconds_since(ended_at) >= self.state.ended_retention_seconds();
             if !old && self.state.ended.len() <= ENDED_COMMITMENTS_MAX {
                 break;
             }

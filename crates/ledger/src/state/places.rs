@@ -15,13 +15,13 @@ use alloc::sync::Arc;
 impl State {
     /// The service a place belongs to.
     pub fn service_of(&self, place: Place) -> Result<(ServiceId, &Service), Rejection> {
-        let id = self.service_at(place)?;
+        let id = self.service_id_of(place)?;
         let service = self.services.get(u64::from(id.0)).ok_or(Rejection::UnknownService)?;
         Ok((id, service))
     }
 
     /// Returns the ID of a place's service without loading its record, which avoids a cache miss.
-    pub fn service_at(&self, place: Place) -> Result<ServiceId, Rejection> {
+    pub fn service_id_of(&self, place: Place) -> Result<ServiceId, Rejection> {
         match place {
             // Service IDs are dense, and services are never removed.
             Place::Bed(id) if u64::from(id.0) < self.services.len() => Ok(id),
@@ -74,7 +74,9 @@ impl State {
             Place::Slot(slot) => {
                 check_slot_capacity(self.agenda_of(slot)?, slot, booker, now, taken, overcapacity)
             }
-            Place::Bed(id) => check_bed_capacity(self.open_service(id)?, now, taken, overcapacity),
+            Place::Bed(id) => {
+                check_bed_capacity(self.require_open_service(id)?, now, taken, overcapacity)
+            }
         }
     }
 
@@ -185,7 +187,7 @@ fn check_slot_capacity(
     let countable = usize::from(agenda.taken.count_at(slot.index)) + taken < usize::from(u8::MAX);
     if !countable
         || (!overcapacity
-            && usize::from(agenda.remaining_ignoring_practitioner(slot.index, now)) <= taken)
+            && usize::from(agenda.places_left_ignoring_busy(slot.index, now)) <= taken)
     {
         return Err(Rejection::Taken);
     }
@@ -194,7 +196,7 @@ fn check_slot_capacity(
     }
     // Check the practitioner last, so that a move can ignore this rejection when the practitioner
     // is busy only with the booking that is being moved.
-    if !overcapacity && agenda.is_busy(slot.index) {
+    if !overcapacity && agenda.is_practitioner_busy(slot.index) {
         Err(Rejection::PractitionerBusy)
     } else {
         Ok(())
@@ -207,7 +209,7 @@ impl ApplyContext<'_> {
         let id = CommitmentId(self.state.next_commitment);
         self.state.next_commitment += 1;
         let place = commitment.place;
-        let (service, facility, start) = self.locate(place);
+        let (service, facility, start) = self.locate_place(place);
         match place {
             Place::Bed(_) => {
                 let number = self.state.services.update(u64::from(service.0), |service| {
@@ -283,7 +285,7 @@ impl ApplyContext<'_> {
     /// what the ward reported as free. If the ward's report does not include the commitment, its
     /// bed is no longer subtracted from the reported free beds. If the report includes it, the bed
     /// becomes free only with the ward's next report or acknowledgement.
-    pub fn end(&mut self, id: CommitmentId, ending: Ending) {
+    pub fn end_commitment(&mut self, id: CommitmentId, ending: Ending) {
         self.state.set_deadline(id, Moment::MAX);
         self.clear_pending_decision(id);
         let moment = self.moment;
@@ -309,7 +311,7 @@ impl ApplyContext<'_> {
             Place::Bed(service) => self.vacate_bed(service, number),
             Place::Slot(slot) => self.vacate_slot(slot, id),
         }
-        let (service, facility, start) = self.locate(place);
+        let (service, facility, start) = self.locate_place(place);
         if let Place::Slot(slot) = place {
             self.state.count_visit(slot, ending, 1);
             self.state.on_slot_changed(service, start, self.moment);
@@ -352,7 +354,7 @@ impl ApplyContext<'_> {
 
     /// Returns the service, facility and start time of a live commitment's place. Do not use it for
     /// an ended commitment, which may outlive its agenda.
-    pub fn locate(&self, place: Place) -> (ServiceId, FacilityId, Moment) {
+    pub fn locate_place(&self, place: Place) -> (ServiceId, FacilityId, Moment) {
         let location = match place {
             Place::Bed(id) => {
                 let service = self.state.services.get(u64::from(id.0));

@@ -120,7 +120,7 @@ impl Requests {
         match request {
             RequestId::Natural => {}
             RequestId::Unique(uuid) => {
-                self.digest = self.digest.plus(unique_hash(*uuid, &cached));
+                self.digest = self.digest.plus(hash_unique_request(*uuid, &cached));
                 let previous = self.unique.insert(*uuid, cached);
                 assert!(previous.is_none(), "a request must not be applied twice");
             }
@@ -218,7 +218,7 @@ impl Requests {
             if self.unique.len() <= REQUESTS_MAX && millis >= oldest {
                 break;
             }
-            self.digest = self.digest.minus(unique_hash(uuid, cached));
+            self.digest = self.digest.minus(hash_unique_request(uuid, cached));
             self.floor_millis = self.floor_millis.max(millis + 1);
             self.unique.remove(&uuid);
         }
@@ -241,7 +241,7 @@ impl Requests {
 
     /// Recomputes the digest from all cached outcomes.
     pub(crate) fn recomputed_digest(&self) -> Digest {
-        let unique = self.unique.iter().map(|(uuid, cached)| unique_hash(*uuid, cached));
+        let unique = self.unique.iter().map(|(uuid, cached)| hash_unique_request(*uuid, cached));
         let streams = self.streams.values().map(|s| s.outcomes.recomputed_digest().0);
         let sum = unique.chain(streams).fold(Digest::default(), Digest::plus);
         sum.plus(self.floor_millis).plus(self.stream_floor_millis.rotate_left(32))
@@ -249,13 +249,16 @@ impl Requests {
 
     /// Returns the creation times before which unique requests and unknown streams are rejected, in
     /// that order, in milliseconds since 1970.
-    pub(crate) const fn floors(&self) -> (u64, u64) {
+    pub(crate) const fn creation_time_floors(&self) -> (u64, u64) {
         (self.floor_millis, self.stream_floor_millis)
     }
 
     /// Iterates over the cached outcomes of requests with a unique ID, in ID order starting at
     /// `uuid`.
-    pub(crate) fn unique_from(&self, uuid: u128) -> impl Iterator<Item = (u128, &CachedOutcome)> {
+    pub(crate) fn unique_outcomes_from(
+        &self,
+        uuid: u128,
+    ) -> impl Iterator<Item = (u128, &CachedOutcome)> {
         self.unique.range(uuid..).map(|(uuid, cached)| (*uuid, cached))
     }
 
@@ -272,7 +275,7 @@ impl Requests {
 
     /// Restores a cached outcome from a checkpoint. Returns `false` for a duplicate.
     pub(crate) fn restore_unique(&mut self, uuid: u128, cached: CachedOutcome) -> bool {
-        self.digest = self.digest.plus(unique_hash(uuid, &cached));
+        self.digest = self.digest.plus(hash_unique_request(uuid, &cached));
         self.unique.insert(uuid, cached).is_none()
     }
 
@@ -305,7 +308,7 @@ impl Requests {
     }
 }
 
-fn unique_hash(uuid: u128, cached: &CachedOutcome) -> u64 {
+fn hash_unique_request(uuid: u128, cached: &CachedOutcome) -> u64 {
     record_hash(uuid as u64, &(uuid, cached))
 }
 

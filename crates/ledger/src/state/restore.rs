@@ -137,7 +137,7 @@ impl Restorer {
     }
 
     /// Loads an institution.
-    pub fn institution(&mut self, code: InstitutionCode, institution: Institution) {
+    pub fn load_institution(&mut self, code: InstitutionCode, institution: Institution) {
         self.state.institutions.insert(code, institution);
     }
 
@@ -145,7 +145,11 @@ impl Restorer {
     ///
     /// # Errors
     /// Fails on a duplicate ID.
-    pub fn facility(&mut self, id: FacilityId, facility: Facility) -> Result<(), RestoreError> {
+    pub fn load_facility(
+        &mut self,
+        id: FacilityId,
+        facility: Facility,
+    ) -> Result<(), RestoreError> {
         let number = u64::from(id.0);
         ensure_valid("facilities", number, self.state.facilities.get(number).is_none())?;
         let former: Vec<Clues> = facility.aliases.iter().map(|alias| alias.clues).collect();
@@ -164,7 +168,11 @@ impl Restorer {
     ///
     /// # Errors
     /// Fails on a duplicate ID.
-    pub fn service(&mut self, id: ServiceId, mut service: Service) -> Result<(), RestoreError> {
+    pub fn load_service(
+        &mut self,
+        id: ServiceId,
+        mut service: Service,
+    ) -> Result<(), RestoreError> {
         let number = u64::from(id.0);
         ensure_valid("services", number, self.state.services.get(number).is_none())?;
         service.agendas.0 = Arc::new(BTreeSet::new());
@@ -180,7 +188,7 @@ impl Restorer {
     ///
     /// # Errors
     /// Fails on a duplicate ID or a missing service.
-    pub fn agenda(&mut self, id: AgendaId, mut agenda: Agenda) -> Result<(), RestoreError> {
+    pub fn load_agenda(&mut self, id: AgendaId, mut agenda: Agenda) -> Result<(), RestoreError> {
         let number = u64::from(id.0);
         ensure_valid("agendas", number, self.state.agendas.get(number).is_none())?;
         agenda.taken.0 = Occupancy::default();
@@ -200,14 +208,14 @@ impl Restorer {
     ///
     /// # Errors
     /// Fails on a duplicate ID or a missing place.
-    pub fn commitment(
+    pub fn load_commitment(
         &mut self,
         id: CommitmentId,
         commitment: Commitment,
     ) -> Result<(), RestoreError> {
         ensure_valid("commitments", id.0, self.state.commitments.get(id.0).is_none())?;
         if commitment.status.is_live() {
-            ensure_valid("commitments", id.0, self.occupy(id, &commitment).is_some())?;
+            ensure_valid("commitments", id.0, self.occupy_place(id, &commitment).is_some())?;
             if let Some(basis) = commitment.basis() {
                 self.state.legal_bases.dependents.insert(id, basis);
             }
@@ -228,7 +236,7 @@ impl Restorer {
         Ok(())
     }
 
-    fn occupy(&mut self, id: CommitmentId, commitment: &Commitment) -> Option<()> {
+    fn occupy_place(&mut self, id: CommitmentId, commitment: &Commitment) -> Option<()> {
         let number = commitment.number;
         match commitment.place {
             Place::Bed(service) => {
@@ -250,7 +258,11 @@ impl Restorer {
     ///
     /// # Errors
     /// Fails on a duplicate position, or if the commitment is missing or live.
-    pub fn ended(&mut self, number: u64, id: CommitmentId) -> Result<(), RestoreError> {
+    pub fn load_ended_commitment(
+        &mut self,
+        number: u64,
+        id: CommitmentId,
+    ) -> Result<(), RestoreError> {
         let ended = self.state.commitments.get(id.0);
         let ended = ended.is_some_and(|c| matches!(c.status, Status::Ended(_)));
         ensure_valid("ended", number, ended && self.state.ended.get(number).is_none())?;
@@ -262,7 +274,11 @@ impl Restorer {
     ///
     /// # Errors
     /// Fails on a duplicate.
-    pub fn unique(&mut self, uuid: u128, cached: CachedOutcome) -> Result<(), RestoreError> {
+    pub fn load_unique_outcome(
+        &mut self,
+        uuid: u128,
+        cached: CachedOutcome,
+    ) -> Result<(), RestoreError> {
         ensure_valid("requests", uuid as u64, self.state.requests.restore_unique(uuid, cached))
     }
 
@@ -270,7 +286,7 @@ impl Restorer {
     ///
     /// # Errors
     /// Fails on a duplicate.
-    pub fn stream(&mut self, id: u128, first: u64, used: Moment) -> Result<(), RestoreError> {
+    pub fn load_stream(&mut self, id: u128, first: u64, used: Moment) -> Result<(), RestoreError> {
         ensure_valid("streams", id as u64, self.state.requests.restore_stream(id, first, used))
     }
 
@@ -278,7 +294,7 @@ impl Restorer {
     ///
     /// # Errors
     /// Fails on a duplicate or a missing stream.
-    pub fn stream_outcome(
+    pub fn load_stream_outcome(
         &mut self,
         id: u128,
         sequence: u64,
@@ -292,7 +308,7 @@ impl Restorer {
     ///
     /// # Errors
     /// Fails on a duplicate ID.
-    pub fn person(&mut self, id: PersonId, person: Person) -> Result<(), RestoreError> {
+    pub fn load_person(&mut self, id: PersonId, person: Person) -> Result<(), RestoreError> {
         let free = self.state.people.record(id).is_none();
         ensure_valid("people", id.key() as u64, free)?;
         self.state.people.insert(id, person);
@@ -300,12 +316,12 @@ impl Restorer {
     }
 
     /// Loads how far an institution's affiliation feed has been applied.
-    pub fn feed(&mut self, institution: InstitutionCode, feed: Feed) {
+    pub fn load_feed(&mut self, institution: InstitutionCode, feed: Feed) {
         self.state.people.feeds.insert(institution, feed);
     }
 
     /// Loads an entry of the credential revocation list.
-    pub fn revoked_credential(&mut self, until: Day, person: PersonId, generation: u16) {
+    pub fn load_revoked_credential(&mut self, until: Day, person: PersonId, generation: u16) {
         self.state.people.add_revocation(person, generation, until);
     }
 
@@ -313,7 +329,11 @@ impl Restorer {
     ///
     /// # Errors
     /// Fails if it is not the next version.
-    pub fn policy(&mut self, version: PolicyVersion, policy: Policy) -> Result<(), RestoreError> {
+    pub fn load_policy(
+        &mut self,
+        version: PolicyVersion,
+        policy: Policy,
+    ) -> Result<(), RestoreError> {
         let number = u64::from(version.0);
         let policies = &mut self.state.legal_bases.policies;
         ensure_valid("policies", number, policies.len() + 1 == number)?;
@@ -322,12 +342,12 @@ impl Restorer {
     }
 
     /// Loads a token revocation.
-    pub fn revocation(&mut self, author: Author, at: Moment) {
+    pub fn load_revocation(&mut self, author: Author, at: Moment) {
         self.state.revocations.insert(author, at);
     }
 
     /// Loads a calendar feed.
-    pub fn calendar(&mut self, owner: CalendarOwner, calendar: Calendar) {
+    pub fn load_calendar(&mut self, owner: CalendarOwner, calendar: Calendar) {
         self.state.calendars.put(owner, Some(calendar));
     }
 
@@ -335,7 +355,7 @@ impl Restorer {
     ///
     /// # Errors
     /// Fails on a duplicate ID.
-    pub fn consent(&mut self, id: ConsentId, consent: Consent) -> Result<(), RestoreError> {
+    pub fn load_consent(&mut self, id: ConsentId, consent: Consent) -> Result<(), RestoreError> {
         let permissions = &mut self.state.legal_bases;
         ensure_valid("consents", id.0, permissions.consents.get(id.0).is_none())?;
         permissions.by_person.insert(consent.person, BasisRecord::Consent(id));
@@ -348,7 +368,7 @@ impl Restorer {
     ///
     /// # Errors
     /// Fails on a duplicate ID.
-    pub fn order(&mut self, id: OrderId, order: Order) -> Result<(), RestoreError> {
+    pub fn load_order(&mut self, id: OrderId, order: Order) -> Result<(), RestoreError> {
         let permissions = &mut self.state.legal_bases;
         ensure_valid("orders", id.0, permissions.orders.get(id.0).is_none())?;
         permissions.by_person.insert(order.person, BasisRecord::Order(id));
@@ -360,7 +380,7 @@ impl Restorer {
     ///
     /// # Errors
     /// Fails on a duplicate ID.
-    pub fn consent_request(
+    pub fn load_consent_request(
         &mut self,
         id: ConsentRequestId,
         request: ConsentRequest,
@@ -377,7 +397,7 @@ impl Restorer {
     ///
     /// # Errors
     /// Fails on a duplicate ID.
-    pub fn justification(
+    pub fn load_justification(
         &mut self,
         id: JustificationId,
         justification: Justification,
@@ -395,7 +415,11 @@ impl Restorer {
     ///
     /// # Errors
     /// Fails on a duplicate, or if the commitment is missing or has no patient.
-    pub fn envelope(&mut self, id: CommitmentId, envelope: Envelope) -> Result<(), RestoreError> {
+    pub fn load_envelope(
+        &mut self,
+        id: CommitmentId,
+        envelope: Envelope,
+    ) -> Result<(), RestoreError> {
         let person = self.state.commitments.get(id.0).and_then(|commitment| commitment.person);
         let new = person.is_some() && self.state.envelopes.get(id.0).is_none();
         ensure_valid("envelopes", id.0, new)?;
@@ -409,7 +433,11 @@ impl Restorer {
     ///
     /// # Errors
     /// Fails on a duplicate or not yet assigned ID.
-    pub fn referral(&mut self, id: ReferralId, referral: Referral) -> Result<(), RestoreError> {
+    pub fn load_referral(
+        &mut self,
+        id: ReferralId,
+        referral: Referral,
+    ) -> Result<(), RestoreError> {
         let referrals = &self.state.referrals;
         let valid = id.0 < referrals.next && referrals.records.get(id.0).is_none();
         ensure_valid("referrals", id.0, valid)?;

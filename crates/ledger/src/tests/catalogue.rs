@@ -68,7 +68,7 @@ fn former_code_resolves_to_the_facility() {
     );
     for code in ["OCSSA000052", "OCIMB000052"] {
         let code = Clues::parse(code).unwrap();
-        assert_eq!(script.ledger.resolve(&code), Some(FacilityId(3)));
+        assert_eq!(script.ledger.resolve_clues(&code), Some(FacilityId(3)));
     }
 }
 
@@ -123,7 +123,7 @@ fn merge_requires_no_live_commitments() {
         ",
     );
     let code = Clues::parse("OCIMS000015").unwrap();
-    assert_eq!(script.ledger.resolve(&code), Some(FacilityId(0)));
+    assert_eq!(script.ledger.resolve_clues(&code), Some(FacilityId(0)));
 }
 
 #[test]

@@ -43,7 +43,7 @@ fn operation_is_rejected_until_its_level_is_enabled() {
     ledger.set_level_for_test(FeatureLevel(0));
     let mut apply = |operation| {
         let author = Some(Author { principal: 1, role: Role::Operator });
-        let command = Command { author, ..Command::unkeyed(operation) };
+        let command = Command { author, ..Command::without_request_id(operation) };
         ledger.apply(Moment::ZERO, &[command], &mut Vec::new()).remove(0).outcome
     };
     let unfinished = Rejection::UpgradeUnfinished { level: FeatureLevel::FIRST };

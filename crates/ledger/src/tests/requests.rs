@@ -89,7 +89,7 @@ fn stream_window_evicts_old_outcomes() {
     let mut ledger = Ledger::new(1);
     let command = |sequence| Command {
         request: RequestId::Stream { stream, sequence },
-        ..Command::unkeyed(Operation::Tick)
+        ..Command::without_request_id(Operation::Tick)
     };
     let window = limits::STREAM_WINDOW;
     let now = Moment::from_seconds(1_000);
@@ -105,7 +105,7 @@ fn stream_window_evicts_old_outcomes() {
     assert_eq!(apply(2 * window), (2 * window, done.clone()));
     assert_eq!(apply(window + 1), (window + 1, done));
     assert_eq!(apply(window).1, Rejection::RequestTooOld.into());
-    assert_eq!(ledger.violation(), None);
+    assert_eq!(ledger.find_violation(), None);
 }
 
 #[test]
@@ -122,7 +122,7 @@ fn evicted_idle_stream_is_never_applied_twice() {
     };
     let first = |stream| Command {
         request: RequestId::Stream { stream, sequence: 1 },
-        ..Command::unkeyed(Operation::Tick)
+        ..Command::without_request_id(Operation::Tick)
     };
     let mut ledger = Ledger::new(1);
     let mut apply = |seconds: u64, stream: u128| {
@@ -146,5 +146,5 @@ fn evicted_idle_stream_is_never_applied_twice() {
     let evicted = again.iter().zip(&before).filter(|(again, before)| again != before);
     assert_eq!(evicted.clone().count(), 100);
     assert!(evicted.map(|(again, _)| &again.1).all(|o| *o == Rejection::RequestTooOld.into()));
-    assert_eq!((ledger.request_counts().1, ledger.violation()), (STREAMS_MAX, None));
+    assert_eq!((ledger.request_counts().1, ledger.find_violation()), (STREAMS_MAX, None));
 }

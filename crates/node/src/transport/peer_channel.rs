@@ -28,10 +28,10 @@ pub(super) enum ChannelKind {
 
 /// One connection and its stream.
 #[derive(Clone, Debug)]
-pub(super) struct PeerChannel(Arc<Inner>);
+pub(super) struct PeerChannel(Arc<ChannelState>);
 
 #[derive(Debug)]
-struct Inner {
+struct ChannelState {
     /// The gRPC client. It connects on first use, and reconnects after a disconnect.
     client: PeerServiceClient<Channel>,
     identity: internal::Passport,
@@ -74,7 +74,7 @@ impl PeerChannel {
             .max_encoding_message_size(limits::PEER_MESSAGE_BYTES_MAX);
         let permits = Arc::new(Semaphore::new(in_flight));
         let identity = identity.to_message(to);
-        Ok(Self(Arc::new(Inner { client, identity, permits, stream: Mutex::default() })))
+        Ok(Self(Arc::new(ChannelState { client, identity, permits, stream: Mutex::default() })))
     }
 
     /// Calls the peer.
@@ -96,7 +96,7 @@ impl PeerChannel {
         match tokio::time::timeout_at(deadline, response).await {
             Ok(Ok(response)) => response,
             Ok(Err(_)) | Err(_) => {
-                Err(Unreachable::Unknown { reason: String::from("deadline exceeded") })
+                Err(Unreachable::OutcomeUnknown { reason: String::from("deadline exceeded") })
             }
         }
     }

@@ -23,14 +23,14 @@ pub struct PeerClient {
     /// The nodes that were unreachable at the address stored in the cluster's membership, and are
     /// now called at the address in this node's configuration instead. This lets a cluster re-form
     /// after all addresses have changed.
-    moved: Mutex<BTreeSet<NodeId>>,
+    relocated_nodes: Mutex<BTreeSet<NodeId>>,
     /// The channels to each node. Entries of former members stay until the map is full. They are
     /// few, because membership rarely changes.
-    peers: Mutex<BTreeMap<NodeId, Peer>>,
+    peers: Mutex<BTreeMap<NodeId, PeerChannels>>,
 }
 
 #[derive(Debug)]
-struct Peer {
+struct PeerChannels {
     address: String,
     consensus: PeerChannel,
     forwarding: PeerChannel,
@@ -45,8 +45,8 @@ impl PeerClient {
         port_offset: u16,
         configured_addresses: BTreeMap<NodeId, String>,
     ) -> Self {
-        let (moved, peers) = (Mutex::new(BTreeSet::new()), Mutex::new(BTreeMap::new()));
-        Self { identity, tls: None, port_offset, configured_addresses, moved, peers }
+        let (relocated_nodes, peers) = (Mutex::new(BTreeSet::new()), Mutex::new(BTreeMap::new()));
+        Self { identity, tls: None, port_offset, configured_addresses, relocated_nodes, peers }
     }
 
     /// Sets the TLS configuration.
@@ -57,7 +57,7 @@ impl PeerClient {
 
     /// Returns the member with the address currently used to call it.
     fn current_address(&self, to: &Member) -> Member {
-        let moved = self.moved.lock().unwrap_or_else(PoisonError::into_inner);
+        let moved = self.relocated_nodes.lock().unwrap_or_else(PoisonError::into_inner);
         let fallback = self.configured_addresses.get(&to.id).filter(|_| moved.contains(&to.id));
         Member { id: to.id, address: fallback.unwrap_or(&to.address).clone() }
     }
@@ -66,7 +66,7 @@ impl PeerClient {
     /// from the one in this node's configuration, the next call tries the other of the two.
     fn switch_address(&self, to: &Member, address: &str) {
         if self.configured_addresses.get(&to.id).is_some_and(|other| *other != to.address) {
-            let mut moved = self.moved.lock().unwrap_or_else(PoisonError::into_inner);
+            let mut moved = self.relocated_nodes.lock().unwrap_or_else(PoisonError::into_inner);
             if address == to.address {
                 moved.insert(to.id)
             } else {
@@ -86,29 +86,30 @@ impl PeerClient {
             if peers.len() >= limits::PEERS_MAX {
                 peers.pop_first();
             }
-            peers.insert(to.id, self.peer(to)?);
+            peers.insert(to.id, self.new_peer_channels(to)?);
         }
         let peer = &peers[&to.id];
-        Ok(match kind(call, bytes) {
+        Ok(match channel_kind_for(call, bytes) {
             ChannelKind::Consensus => peer.consensus.clone(),
             ChannelKind::Forwarding => peer.forwarding.clone(),
             ChannelKind::Bulk => peer.bulk.clone(),
         })
     }
 
-    fn peer(&self, to: &Member) -> Result<Peer, Unreachable> {
+    fn new_peer_channels(&self, to: &Member) -> Result<PeerChannels, Unreachable> {
         let address = to.address.rsplit_once(':').and_then(|(host, port)| {
             let port: u16 = port.parse().ok()?;
             Some(format!("{host}:{}", port.checked_add(self.port_offset)?))
         });
-        let address = address
-            .ok_or_else(|| not_sent(format!("{} is not of the form host:port", to.address)))?;
+        let address = address.ok_or_else(|| {
+            not_sent_error(format!("{} is not of the form host:port", to.address))
+        })?;
         let channel = |kind| {
             let channel =
                 PeerChannel::new(&address, &self.identity, to.id.0, kind, self.tls.clone());
-            channel.map_err(|error| not_sent(error.to_string()))
+            channel.map_err(|error| not_sent_error(error.to_string()))
         };
-        Ok(Peer {
+        Ok(PeerChannels {
             address: to.address.clone(),
             consensus: channel(ChannelKind::Consensus)?,
             forwarding: channel(ChannelKind::Forwarding)?,
@@ -117,7 +118,7 @@ impl PeerClient {
     }
 }
 
-const fn kind(call: PeerCall, bytes: usize) -> ChannelKind {
+const fn channel_kind_for(call: PeerCall, bytes: usize) -> ChannelKind {
     match call {
         // A leader forwards no commands, so its forwarding channel is free for large appends, which
         // would otherwise delay its heartbeats. It is harmless if appends on the two channels
@@ -161,6 +162,6 @@ impl Network for PeerClient {
     }
 }
 
-const fn not_sent(reason: String) -> Unreachable {
+const fn not_sent_error(reason: String) -> Unreachable {
     Unreachable::NotSent { reason }
 }

@@ -57,20 +57,20 @@ impl PeerServer {
             .max_concurrent_streams(limits::PEER_STREAMS_MAX)
             .add_service(service)
             .serve_with_incoming_shutdown(
-                gateway::connections(listener, limits::PEER_CONNECTIONS_MAX, acceptor),
+                gateway::accept_connections(listener, limits::PEER_CONNECTIONS_MAX, acceptor),
                 stop.cancelled_owned(),
             )
             .await
     }
 
     /// Checks that the caller belongs to this cluster and is addressing this node.
-    fn admit(&self, caller: &internal::Passport) -> Result<(), String> {
+    fn check_caller(&self, caller: &internal::Passport) -> Result<(), String> {
         let PeerIdentity { cluster, fingerprint, node } = &self.identity;
         if caller.cluster_id != *cluster {
             return Err(PeerError::OtherCluster.to_string());
         }
         if caller.fingerprint != *fingerprint {
-            return Err(PeerError::OtherFingerprint.to_string());
+            return Err(PeerError::ConfigMismatch.to_string());
         }
         if caller.to != *node {
             return Err(format!("node {node} is at this address, not node {}", caller.to));
@@ -137,7 +137,7 @@ impl PeerService for PeerServer {
             verify_certificate(&certificate.subject, header.from)
                 .map_err(Status::permission_denied)?;
         }
-        let admitted = self.admit(&header);
+        let admitted = self.check_caller(&header);
         let server = self.clone();
         let responses = calls
             .take_until(self.stop.clone().cancelled_owned())

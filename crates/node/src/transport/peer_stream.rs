@@ -34,10 +34,10 @@ struct PendingCalls(Mutex<State>);
 
 #[derive(Debug, Default)]
 struct State {
-    last_number: u64,
+    last_call_number: u64,
     calls: BTreeMap<u64, PendingCall>,
     /// The reason why the stream closed, if it has.
-    closed: Option<Unreachable>,
+    close_reason: Option<Unreachable>,
 }
 
 #[derive(Debug)]
@@ -63,7 +63,7 @@ impl PeerStream {
                 AssertUnwindSafe(reader.read_responses(client, requests)).catch_unwind().await;
             let closed = closed.unwrap_or_else(|_| {
                 tracing::error!("peer stream reader panicked; reconnecting");
-                Unreachable::Unknown { reason: String::from("the stream reader panicked") }
+                Unreachable::OutcomeUnknown { reason: String::from("the stream reader panicked") }
             });
             reader.close(&closed);
         });
@@ -72,7 +72,7 @@ impl PeerStream {
 
     /// Returns whether the stream has closed.
     pub fn is_closed(&self) -> bool {
-        self.pending.lock().closed.is_some()
+        self.pending.lock().close_reason.is_some()
     }
 
     /// Sends a call and returns the receiver for its response.
@@ -85,15 +85,15 @@ impl PeerStream {
     ) -> oneshot::Receiver<CallResult> {
         let (reply, receiver) = oneshot::channel();
         let mut state = self.pending.lock();
-        if let Some(closed) = &state.closed {
+        if let Some(closed) = &state.close_reason {
             // Report `NotSent`: this call never left the node, even if the outcome of earlier calls
             // on the stream is unknown.
             let reason = closed.to_string();
             drop(reply.send(Err(Unreachable::NotSent { reason })));
             return receiver;
         }
-        state.last_number += 1;
-        let number = state.last_number;
+        state.last_call_number += 1;
+        let number = state.last_call_number;
         state.calls.insert(number, PendingCall { reply, _permit: permit });
         let wait = deadline.saturating_duration_since(Instant::now());
         let wait_micros = u64::try_from(wait.as_micros()).unwrap_or(u64::MAX);
@@ -126,7 +126,7 @@ impl PendingCalls {
                 Ok(Some(response)) => self.dispatch(response),
                 Ok(None) => {
                     let reason = String::from("the peer closed the stream");
-                    return Unreachable::Unknown { reason };
+                    return Unreachable::OutcomeUnknown { reason };
                 }
                 Err(status) => return classify_failure(&status),
             }
@@ -138,7 +138,7 @@ impl PendingCalls {
         let result = match response.outcome {
             Some(Outcome::Body(body)) => Ok(body),
             Some(Outcome::Refusal(reason)) => Err(Unreachable::NotSent { reason }),
-            None => Err(Unreachable::Unknown { reason: String::from("deadline exceeded") }),
+            None => Err(Unreachable::OutcomeUnknown { reason: String::from("deadline exceeded") }),
         };
         if let Some(call) = call {
             // The caller may have given up.
@@ -148,7 +148,7 @@ impl PendingCalls {
 
     fn close(&self, closed: &Unreachable) {
         let mut state = self.lock();
-        state.closed = Some(closed.clone());
+        state.close_reason = Some(closed.clone());
         for call in std::mem::take(&mut state.calls).into_values() {
             drop(call.reply.send(Err(closed.clone())));
         }
@@ -172,5 +172,5 @@ fn classify_failure(status: &Status) -> Unreachable {
     if !connected || rejected {
         return Unreachable::NotSent { reason };
     }
-    Unreachable::Unknown { reason }
+    Unreachable::OutcomeUnknown { reason }
 }

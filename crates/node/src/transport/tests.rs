@@ -65,7 +65,7 @@ async fn three_nodes_reach_consensus_over_sockets() {
         ),
     });
     for (replica, member) in &nodes {
-        let command = Command::unkeyed(operation.clone());
+        let command = Command::without_request_id(operation.clone());
         let applied = replica.propose(vec![command], deadline_in(10)).await;
         let applied = applied.unwrap_or_else(|error| panic!("{}: {error}", member.id));
         assert!(matches!(applied[0].outcome, Outcome::Done(_)), "{applied:?}");
@@ -110,7 +110,7 @@ async fn tls_peer_must_match_its_certificate() {
         let certified = Subject::Node { cluster: "three".to_owned(), node };
         let certificate =
             authority.issue(certified.clone(), &[], 30).expect("issue a certificate").file;
-        let (key, authorities) = (certificate.with_extension("key"), authority.file());
+        let (key, authorities) = (certificate.with_extension("key"), authority.certificate_file());
         let files = TlsFiles { certificate, key, authorities, revoked: authority.revoked_file() };
         Tls::open(files, certified).expect("load the TLS files")
     };
@@ -118,7 +118,7 @@ async fn tls_peer_must_match_its_certificate() {
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("bind a free port");
     let port = listener.local_addr().expect("the listener is bound").port();
     let server = PeerServer::new(peer_identity(1), replica.clone(), CancellationToken::new());
-    tokio::spawn(server.with_acceptor(Some(tls(1).for_peers(false))).serve(listener));
+    tokio::spawn(server.with_acceptor(Some(tls(1).peer_acceptor(false))).serve(listener));
     let call = async |says: u64, certified_as: u64, to: u64| {
         let client = PeerClient::new(peer_identity(says), 1, BTreeMap::new())
             .with_tls(Some(tls(certified_as)));
@@ -169,7 +169,7 @@ async fn call_to_a_down_or_silent_peer_fails_by_its_deadline() {
     let start = Instant::now();
     let deadline = start + Duration::from_millis(200);
     let response = client.call(&silent, PeerCall::Vote, Bytes::new(), deadline).await;
-    assert!(matches!(response, Err(Unreachable::Unknown { .. })), "{response:?}");
+    assert!(matches!(response, Err(Unreachable::OutcomeUnknown { .. })), "{response:?}");
     assert!(start.elapsed() < Duration::from_secs(2), "{:?}", start.elapsed());
 
     let nowhere = Member { id: NodeId(2), address: "nowhere".into() };

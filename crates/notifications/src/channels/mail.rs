@@ -19,7 +19,7 @@ const MAILBOX_BYTES_MAX: usize = 254;
 
 /// A blocking SMTP client that opens one connection for each message.
 #[derive(Debug)]
-pub struct Mail {
+pub struct SmtpClient {
     host: String,
     port: u16,
     security: Security,
@@ -38,7 +38,7 @@ enum Security {
     Tls,
 }
 
-impl Mail {
+impl SmtpClient {
     /// Creates a client for the server at `smtp://HOST:PORT` or `smtps://HOST:PORT`, with optional
     /// credentials as `USER:PASSWORD`.
     ///
@@ -49,7 +49,8 @@ impl Mail {
         credentials_text: Option<&str>,
         from: &str,
     ) -> Result<Self, i18n::Message> {
-        let (host, port, mut security) = server(address).ok_or(t!("auth-mail-server-must-smtp"))?;
+        let (host, port, mut security) =
+            parse_server_address(address).ok_or(t!("auth-mail-server-must-smtp"))?;
         let parse = |credentials_text: &str| {
             let (user, password) = credentials_text.lines().next()?.split_once(':')?;
             Some((user.to_owned(), Secret::from(password.to_owned())))
@@ -84,17 +85,17 @@ impl Mail {
     pub fn send(&self, id: &str, to: &str, subject: &str, text: &str) -> Result<(), DeliveryError> {
         let invalid = |detail: String| DeliveryError::Rejected { detail };
         let to: Address = to.parse().map_err(|error| invalid(format!("{error}")))?;
-        let message = self.message(id, &to, subject, text);
+        let message = self.build_message(id, &to, subject, text);
         let message = message.map_err(|error| invalid(error.to_string()))?;
         let mut connection = self.connect().map_err(|error| session_failure(&error))?;
-        let sent = self.transact(&mut connection, to, &message);
+        let sent = self.send_smtp_commands(&mut connection, to, &message);
         // Close the connection with QUIT. The server's reply to it does not affect the result of
         // the send.
         connection.abort();
         sent
     }
 
-    fn message(
+    fn build_message(
         &self,
         id: &str,
         to: &Address,
@@ -136,7 +137,7 @@ impl Mail {
     /// Sends the SMTP commands one by one, so that their failures can be told apart: a 550 reply to
     /// the sender address affects every message, but a 550 to the recipient affects only this
     /// message.
-    fn transact(
+    fn send_smtp_commands(
         &self,
         connection: &mut SmtpConnection,
         to: Address,
@@ -156,12 +157,16 @@ impl Mail {
 /// Classifies a failure that happened before the server saw the recipient.
 fn session_failure(error: &Error) -> DeliveryError {
     let misconfigured = error.is_permanent() || error.is_client() || error.is_tls();
-    DeliveryError::Unavailable { detail: detail(error), misconfigured, retry_after: None }
+    DeliveryError::Unavailable {
+        detail: error_detail(error),
+        misconfigured,
+        parse_retry_after: None,
+    }
 }
 
 /// Classifies an SMTP failure in response to the recipient's address or the message content.
 fn message_failure(error: &Error) -> DeliveryError {
-    let detail = detail(error);
+    let detail = error_detail(error);
     match error.status().map(u16::from) {
         // There is no reply, the server is shutting down (421), or it requires authentication
         // (530). These affect every message.
@@ -177,14 +182,14 @@ fn message_failure(error: &Error) -> DeliveryError {
 }
 
 /// The server's reply, or the cause of the failure, as one bounded line.
-fn detail(error: &Error) -> String {
+fn error_detail(error: &Error) -> String {
     let cause = std::error::Error::source(error).map_or(error.to_string(), ToString::to_string);
     let text = error.status().map_or(cause.clone(), |code| format!("SMTP {code} {cause}"));
     text.replace(char::is_control, " ").chars().take(MAIL_REPLY_CHARS_MAX).collect()
 }
 
 /// Parses the address of a server.
-fn server(address: &str) -> Option<(String, u16, Security)> {
+fn parse_server_address(address: &str) -> Option<(String, u16, Security)> {
     let uri: Uri = address.parse().ok()?;
     let (default_port, security) = match uri.scheme_str()? {
         "smtp" => (25, Security::StartTls),
@@ -218,10 +223,12 @@ mod tests {
             ("smtp://mail.example:99999", None, None),
             ("mail.example", None, None),
         ] {
-            let mail = Mail::new(address, credentials_text, "citas@mail.example").ok();
+            let mail = SmtpClient::new(address, credentials_text, "citas@mail.example").ok();
             assert_eq!(mail.map(|mail| (mail.port, mail.security)), expected, "{address}");
         }
-        assert!(!["a", "a@", "a@b@c", "a@b\r\nDATA", "A <a@b>"].into_iter().any(Mail::is_mailbox));
+        assert!(
+            !["a", "a@", "a@b@c", "a@b\r\nDATA", "A <a@b>"].into_iter().any(SmtpClient::is_mailbox)
+        );
     }
 
     /// Sends to a local server that gives `reply` to `command` and accepts everything else.
@@ -241,8 +248,8 @@ mod tests {
                 write!(&stream, "{reply}\r\n").expect("the client is connected");
             }
         });
-        let mail =
-            Mail::new(&address, credentials_text, "citas@mail.example").expect("valid arguments");
+        let mail = SmtpClient::new(&address, credentials_text, "citas@mail.example")
+            .expect("valid arguments");
         let failure = mail.send("7-48", "7@mail.example", "Cita", "Hola").expect_err(reply);
         server.join().expect("the server does not panic");
         failure

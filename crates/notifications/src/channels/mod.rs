@@ -3,7 +3,7 @@
 mod mail;
 mod webhook;
 
-pub use mail::Mail;
+pub use mail::SmtpClient;
 pub use webhook::{DeliveryError, Webhook};
 
 use crate::text::Reminder;
@@ -16,7 +16,7 @@ use std::os::unix::fs::{FileExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
 
 /// The placeholder for the person's ID in a recipient address.
-pub const PERSON: &str = "{person}";
+pub const PERSON_PLACEHOLDER: &str = "{person}";
 
 /// A delivery channel.
 pub enum Channel {
@@ -24,8 +24,8 @@ pub enum Channel {
     File(PathBuf),
     /// An external webhook.
     Webhook(Box<Webhook>),
-    /// A mail server, and a recipient address template that contains [`PERSON`].
-    Mail(Mail, String),
+    /// A mail server, and a recipient address template that contains [`PERSON_PLACEHOLDER`].
+    Mail(SmtpClient, String),
 }
 
 impl Channel {
@@ -39,7 +39,7 @@ impl Channel {
                 let Reminder { id, person, text_es, text_en, .. } = reminder;
                 let text = Texts { es: text_es, en: text_en }.into_language(process::current());
                 let subject = localize(t!("cli-appointment"));
-                Ok(mail.send(id, &to.replace(PERSON, person), subject, text))
+                Ok(mail.send(id, &to.replace(PERSON_PLACEHOLDER, person), subject, text))
             }
             Self::File(file) => append(file, &body).map(Ok).map_err(|error| {
                 LocalError::Unwritable { file: file.display().to_string(), error }

@@ -1,7 +1,7 @@
 //! The state that the outbox stores for one booking.
 
 use super::backoff::Backoff;
-use crate::timing::zone;
+use crate::timing::parse_zone_or_default;
 use calendar::rfc3339;
 use ledger::model::Moment;
 use serde::{Deserialize, Serialize};
@@ -194,7 +194,7 @@ pub struct Appointment {
 impl Appointment {
     /// Returns the appointment's start in local time, in RFC 3339.
     pub fn local_start(&self) -> String {
-        rfc3339::format_local(Moment::from_seconds(self.start), zone(&self.zone))
+        rfc3339::format_local(Moment::from_seconds(self.start), parse_zone_or_default(&self.zone))
     }
 
     /// Returns whether the patient has, or may have, received a message about this appointment.

@@ -17,7 +17,12 @@ pub struct Backoff {
 impl Backoff {
     /// Records a failure and schedules the next attempt. The first temporary failure adds no delay,
     /// so it is retried in the next round.
-    pub fn fail(&mut self, now: Moment, misconfigured: bool, retry_after: Option<Duration>) {
+    pub fn record_failure(
+        &mut self,
+        now: Moment,
+        misconfigured: bool,
+        retry_after: Option<Duration>,
+    ) {
         let ((shortest, longest), doublings) = match misconfigured {
             true => (RETRY_MISCONFIGURED_SECONDS, Some(self.failures)),
             false => (RETRY_SECONDS, self.failures.checked_sub(1)),
@@ -46,7 +51,7 @@ mod tests {
     fn delays(misconfigured: bool, retry_after: Option<u64>) -> Vec<u64> {
         let (mut backoff, now) = (Backoff::default(), Moment::from_seconds(1_800_000_000));
         let delay = |_| {
-            backoff.fail(now, misconfigured, retry_after.map(Duration::from_secs));
+            backoff.record_failure(now, misconfigured, retry_after.map(Duration::from_secs));
             backoff.until(now).map_or(0, |until| until.seconds_since(now))
         };
         (0..100).map(delay).collect()

@@ -6,11 +6,11 @@ use super::{Outbox, hash};
 use crate::limits::{CHANGE_NOTICE_SECONDS, OUTBOX_APPOINTMENTS_MAX};
 use errors::LocalError;
 use i18n::t;
-use ledger::limits::ITEMS_MAX;
+use ledger::limits::HOLD_ITEMS_MAX;
 use ledger::model::Moment;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
-use wire::names::code;
+use wire::names::last_segment;
 use wire::v1::agenda_change::Kind as Slots;
 use wire::v1::commitment_change::Kind;
 use wire::v1::event::Happening;
@@ -35,7 +35,8 @@ impl Outbox {
             let max = OUTBOX_APPOINTMENTS_MAX;
             return Err(LocalError::impossible(t!("cli-outbox-holds-most", max)));
         }
-        let ended = changes(batch).filter(|(details, _)| details.status() == Status::Transferred);
+        let ended = commitment_changes(batch)
+            .filter(|(details, _)| details.status() == Status::Transferred);
         let origins: BTreeMap<_, _> =
             ended.map(|(details, event)| (details.id, &*event.facility)).collect();
         let (mut slots, mut schedules, mut death) = (BTreeMap::new(), BTreeMap::new(), None);
@@ -56,7 +57,7 @@ impl Outbox {
                     let by_staff = event.author.is_none_or(|entry| entry.role() != Role::Citizen);
                     let change =
                         Change { details, event, is_notifiable: by_staff && is_recent(event, now) };
-                    self.change(&change, &origins, now);
+                    self.apply_change(&change, &origins, now);
                 }
                 Some(Happening::Agenda(details)) => match details.kind() {
                     Slots::Blocked | Slots::Unblocked => {
@@ -69,12 +70,13 @@ impl Outbox {
                 _ => {}
             }
         }
-        for (details, event) in changes(batch).filter(|(details, _)| details.kind() == Kind::Ended)
+        for (details, event) in
+            commitment_changes(batch).filter(|(details, _)| details.kind() == Kind::Ended)
         {
             self.confirm_replacement(details.id, event.revision);
         }
         if !slots.is_empty() || !schedules.is_empty() {
-            self.change_schedules(&slots, &schedules, now);
+            self.apply_schedule_changes(&slots, &schedules, now);
         }
         self.stored.next = batch.revision + 1;
         Ok(())
@@ -82,7 +84,9 @@ impl Outbox {
 
     /// Fills in the patient hashes of an outbox converted from the legacy format.
     pub fn identify_patients(&mut self, batch: &TailEventsResponse) {
-        for (details, _) in changes(batch).filter(|(details, _)| !details.person.is_empty()) {
+        for (details, _) in
+            commitment_changes(batch).filter(|(details, _)| !details.person.is_empty())
+        {
             if let Some(appointment) = self.remove(details.id) {
                 self.insert(
                     details.id,
@@ -120,7 +124,7 @@ impl Outbox {
     /// Marks the appointments that are affected by schedule changes. `slots` holds the last event
     /// that closed or reopened each slot, and `schedules` holds each facility's last event that set
     /// a schedule.
-    fn change_schedules(
+    fn apply_schedule_changes(
         &mut self,
         slots: &BTreeMap<String, &Event>,
         schedules: &BTreeMap<&str, &Event>,
@@ -146,11 +150,11 @@ impl Outbox {
         }
     }
 
-    fn change(&mut self, change: &Change<'_>, origins: &BTreeMap<u64, &str>, now: Moment) {
+    fn apply_change(&mut self, change: &Change<'_>, origins: &BTreeMap<u64, &str>, now: Moment) {
         let Change { details, event, is_notifiable } = *change;
         let is_stored = self.stored.appointments.contains_key(&details.id);
         match (details.kind(), self.appointment_id_of(details)) {
-            (Kind::Granted, _) if !is_stored => self.grant(change, origins, now),
+            (Kind::Granted, _) if !is_stored => self.apply_grant(change, origins, now),
             (Kind::Granted | Kind::Attending | Kind::Extended | Kind::Disputed, _) => {}
             (Kind::ModalitySet, Some(id)) => self.update(&[id], |entry| {
                 entry.mark_changed(event.revision);
@@ -162,7 +166,8 @@ impl Outbox {
             _ if is_stored => self.set_status(change),
             // A cancellation was undone after the outbox had dropped the booking.
             (Kind::Corrected, None) if details.status() == Status::Booked => {
-                if let Some(mut new) = appointment(change).filter(|item| item.start > now.seconds())
+                if let Some(mut new) =
+                    new_appointment(change).filter(|item| item.start > now.seconds())
                 {
                     if is_notifiable {
                         (new.known.state, new.news) = (State::Cancelled, true);
@@ -178,9 +183,9 @@ impl Outbox {
     /// Returns the ID of the appointment that includes this booking, directly or as one of its
     /// participants.
     fn appointment_id_of(&self, details: &CommitmentChange) -> Option<u64> {
-        let earlier = details.id.saturating_sub(ITEMS_MAX as u64)..=details.id;
+        let earlier = details.id.saturating_sub(HOLD_ITEMS_MAX as u64)..=details.id;
         let has_participant = |entry: &Appointment| {
-            entry.slot.split(' ').skip(1).any(|item| item == code(&details.place))
+            entry.slot.split(' ').skip(1).any(|item| item == last_segment(&details.place))
         };
         let mut all = self.stored.appointments.range(earlier).rev();
         all.find(|(id, entry)| **id == details.id || has_participant(entry)).map(|(id, _)| *id)
@@ -198,7 +203,7 @@ impl Outbox {
                 (entry.booked, entry.known.state, entry.version) =
                     (true, State::Booked, event.revision);
             });
-            self.touch_related(details.id, event.revision);
+            self.mark_related_changed(details.id, event.revision);
             return;
         }
         // Whether staff withdrew a waiting-list offer early, after the patient had been asked to
@@ -215,7 +220,7 @@ impl Outbox {
             return;
         }
         let is_silent = !entry.booked || !(is_notifiable || entry.is_announced());
-        self.touch_related(details.id, event.revision);
+        self.mark_related_changed(details.id, event.revision);
         let is_over = matches!(details.status(), Status::Released | Status::Expired);
         if !withdraws_offer && (is_over || (ended && is_silent)) {
             self.remove(details.id);
@@ -233,12 +238,12 @@ impl Outbox {
         });
     }
 
-    fn grant(&mut self, change: &Change<'_>, origins: &BTreeMap<u64, &str>, now: Moment) {
+    fn apply_grant(&mut self, change: &Change<'_>, origins: &BTreeMap<u64, &str>, now: Moment) {
         let Change { details, event, is_notifiable } = *change;
-        let from_id = code(&details.transferred_from).parse().ok();
+        let from_id = last_segment(&details.transferred_from).parse().ok();
         let from = from_id.and_then(|id| self.remove_moved(id, event.revision));
         let from = from.filter(|from| is_notifiable || from.is_announced());
-        let Some(mut new) = appointment(change) else { return };
+        let Some(mut new) = new_appointment(change) else { return };
         if new.start <= now.seconds() && from.is_none() {
             return;
         }
@@ -269,15 +274,15 @@ impl Outbox {
         // them belong to one visit.
         new.dirty = new.news || new.is_announced() || details.joint_count > 1;
         self.insert(details.id, new);
-        self.touch_related(details.id, event.revision);
+        self.mark_related_changed(details.id, event.revision);
     }
 
     /// Removes a booking that was moved. If it was one slot of a longer visit, the patient could
     /// think that the whole visit moved, so the remaining slots are marked for a confirmation
     /// message.
     fn remove_moved(&mut self, id: u64, revision: u64) -> Option<Appointment> {
-        self.touch_related(id, revision);
-        let (related, removed) = (self.related(id), self.remove(id)?);
+        self.mark_related_changed(id, revision);
+        let (related, removed) = (self.related_booking_ids(id), self.remove(id)?);
         self.update(&related, |entry| {
             entry.unsure |= entry.notified && entry.number == removed.number
         });
@@ -286,8 +291,8 @@ impl Outbox {
 
     /// Marks the patient's already announced bookings at about the same time as `id` to be fetched
     /// again, since their visit may now start at another time.
-    fn touch_related(&mut self, id: u64, revision: u64) {
-        self.update(&self.related(id), |entry| {
+    fn mark_related_changed(&mut self, id: u64, revision: u64) {
+        self.update(&self.related_booking_ids(id), |entry| {
             if entry.is_announced() && !entry.ended {
                 entry.mark_changed(revision);
             }
@@ -303,7 +308,7 @@ impl Outbox {
 
 /// Builds the appointment as the patient knows it right after booking. Returns `None` for a bed or
 /// an anonymous booking.
-fn appointment(&Change { details, event, .. }: &Change<'_>) -> Option<Appointment> {
+fn new_appointment(&Change { details, event, .. }: &Change<'_>) -> Option<Appointment> {
     let start = u64::try_from(details.slot_start_time?.seconds)
         .ok()
         .filter(|_| !details.person.is_empty())?;
@@ -313,7 +318,7 @@ fn appointment(&Change { details, event, .. }: &Change<'_>) -> Option<Appointmen
         number: details.id,
         facility: event.facility.clone(),
         zone: event.time_zone.clone(),
-        slot: code(&details.place).to_owned(),
+        slot: last_segment(&details.place).to_owned(),
         patient: hash(&details.person),
         granted: event.revision,
         version: event.revision,
@@ -330,7 +335,9 @@ fn appointment(&Change { details, event, .. }: &Change<'_>) -> Option<Appointmen
     Some(new)
 }
 
-fn changes(batch: &TailEventsResponse) -> impl Iterator<Item = (&CommitmentChange, &Event)> {
+fn commitment_changes(
+    batch: &TailEventsResponse,
+) -> impl Iterator<Item = (&CommitmentChange, &Event)> {
     batch.events.iter().filter_map(|event| match &event.happening {
         Some(Happening::Commitment(details)) => Some((details, event)),
         _ => None,

@@ -10,7 +10,7 @@ pub mod legacy;
 use crate::limits::{OUTBOX_BYTES_MAX, RELATED_BOOKINGS_SECONDS};
 use crate::outbox::appointment::Appointment;
 use crate::outbox::backoff::Backoff;
-use crate::timing::{QuietHours, zone};
+use crate::timing::{QuietHours, parse_zone_or_default};
 use errors::LocalError;
 use i18n::t;
 use input::files;
@@ -68,7 +68,7 @@ pub struct Stored {
 
 /// A patient who may be due a message.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Due {
+pub struct DuePatient {
     /// The bookings to read, in groups of [related](Outbox::related) ones.
     pub groups: Vec<Vec<u64>>,
     /// Whether an earlier message to this patient failed and is waiting for its retry. Later
@@ -83,14 +83,14 @@ impl Outbox {
         let lock = lock(file)?;
         let facility = facility.map(|clues| format!("facilities/{clues}")).unwrap_or_default();
         let stored = if file.exists() {
-            let bytes = files::bytes(file, OUTBOX_BYTES_MAX)?;
+            let bytes = files::read_bytes(file, OUTBOX_BYTES_MAX)?;
             serde_json::from_slice(&bytes).ok().or_else(|| legacy::parse(&bytes))
         } else {
             Some(Stored { facility: facility.clone(), rebuilding: true, ..Stored::default() })
         };
         let mismatch = t!("cli-cupo-remind-not-create");
         let stored = stored.filter(|stored: &Stored| stored.facility == facility);
-        let stored = stored.ok_or_else(|| files::invalid(file, mismatch.into()))?;
+        let stored = stored.ok_or_else(|| files::invalid_file_error(file, mismatch.into()))?;
         let by_patient =
             stored.appointments.iter().map(|(id, entry)| (entry.patient, *id)).collect();
         Ok(Self { file: file.to_owned(), stored, by_patient, lock })
@@ -99,7 +99,7 @@ impl Outbox {
     /// Writes the outbox to disk.
     pub fn save(&self) -> Result<(), LocalError> {
         let bytes = serde_json::to_vec(&self.stored).expect("the outbox serialises to JSON");
-        files::replace(&self.file, &bytes).map_err(|error| unwritable(&self.file, error))
+        files::replace(&self.file, &bytes).map_err(|error| unwritable_error(&self.file, error))
     }
 
     /// Records the hash of the channel's settings. If it has changed, ends every backoff, since the
@@ -158,7 +158,7 @@ impl Outbox {
     /// Returns the IDs of this appointment and of the same patient's other appointments at about
     /// the same time, earliest first. They are handled together because they may form one visit, or
     /// the patient may confuse a message about one with another.
-    pub fn related(&self, id: u64) -> Vec<u64> {
+    pub fn related_booking_ids(&self, id: u64) -> Vec<u64> {
         let Some(appointment) = self.stored.appointments.get(&id) else { return Vec::new() };
         let mut all: Vec<_> =
             self.of_patient(appointment.patient).map(|(id, item)| (item.start, id)).collect();
@@ -170,11 +170,12 @@ impl Outbox {
 
     /// Returns the patients who may be due a message, ordered by fewest delivery failures and then
     /// by earliest appointment.
-    pub fn due(&self, before: &[u16], quiet: QuietHours, now: Moment) -> Vec<Due> {
+    pub fn due_patients(&self, before: &[u16], quiet: QuietHours, now: Moment) -> Vec<DuePatient> {
         let mut patients: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for (id, entry) in &self.stored.appointments {
             let start = Moment::from_seconds(entry.start);
-            let hours = || quiet.due(before, zone(&entry.zone), start, now);
+            let hours =
+                || quiet.due_lead_hours(before, parse_zone_or_default(&entry.zone), start, now);
             let is_due = entry.dirty
                 || (entry.has_other_time() && !entry.rejected)
                 || (entry.booked
@@ -186,14 +187,18 @@ impl Outbox {
         }
         let mut due = BTreeMap::new();
         for all in patients.into_values() {
-            if all.iter().any(|(_, entry)| quiet.covers(zone(&entry.zone), now)) {
+            if all.iter().any(|(_, entry)| quiet.covers(parse_zone_or_default(&entry.zone), now)) {
                 continue;
             }
-            let groups: BTreeSet<_> = all.iter().map(|(id, _)| self.related(*id)).collect();
+            let groups: BTreeSet<_> =
+                all.iter().map(|(id, _)| self.related_booking_ids(*id)).collect();
             let is_backing_off = all.iter().any(|(_, entry)| entry.backoff.until(now).is_some());
             let failures = all.iter().map(|(_, entry)| entry.backoff.failures).max();
             let first = all.iter().map(|(id, entry)| (entry.start, *id)).min();
-            due.insert((failures, first), Due { groups: Vec::from_iter(groups), is_backing_off });
+            due.insert(
+                (failures, first),
+                DuePatient { groups: Vec::from_iter(groups), is_backing_off },
+            );
         }
         due.into_values().collect()
     }
@@ -207,16 +212,16 @@ pub fn hash(bytes: &[u8]) -> u64 {
 /// Locks a separate file next to the outbox, because the outbox file itself gets replaced.
 fn lock(file: &Path) -> Result<File, LocalError> {
     let lock = File::create(file.with_added_extension("lock"));
-    let lock = lock.map_err(|error| unwritable(file, error))?;
+    let lock = lock.map_err(|error| unwritable_error(file, error))?;
     match lock.try_lock() {
         Ok(()) => Ok(lock),
-        Err(TryLockError::Error(error)) => Err(unwritable(file, error)),
+        Err(TryLockError::Error(error)) => Err(unwritable_error(file, error)),
         Err(TryLockError::WouldBlock) => {
             Err(LocalError::impossible(t!("cli-another-cupo-remind", file = file.display())))
         }
     }
 }
 
-fn unwritable(file: &Path, error: io::Error) -> LocalError {
+fn unwritable_error(file: &Path, error: io::Error) -> LocalError {
     LocalError::Unwritable { file: file.display().to_string(), error }
 }

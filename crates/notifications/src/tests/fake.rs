@@ -4,7 +4,7 @@ use crate::Error;
 use crate::channels::DeliveryError;
 use crate::outbox::Outbox;
 use crate::plan::Options;
-use crate::round::{self, Counts, Environment};
+use crate::round::{self, DeliveryCounts, Environment};
 use crate::text::Reminder;
 use crate::timing::QuietHours;
 use errors::LocalError;
@@ -265,8 +265,13 @@ impl Fake {
     }
 
     /// Runs `cupo remind` once, as a new process. Returns `None` if it crashed.
-    pub fn remind(&self, file: &Path, facility: Option<&str>, quiet: QuietHours) -> Option<Counts> {
-        let clues = facility.and_then(|name| Clues::parse(wire::names::code(name)).ok());
+    pub fn remind(
+        &self,
+        file: &Path,
+        facility: Option<&str>,
+        quiet: QuietHours,
+    ) -> Option<DeliveryCounts> {
+        let clues = facility.and_then(|name| Clues::parse(wire::names::last_segment(name)).ok());
         let mut outbox = Outbox::open(file, clues).expect("a valid outbox");
         let options = Options { hours_before: &[48, 3], quiet, no_show_cost: Some(850) };
         let runtime = tokio::runtime::Builder::new_current_thread().build().expect("a runtime");
@@ -287,7 +292,7 @@ impl Environment for Fake {
         Moment::from_seconds(self.now)
     }
 
-    async fn journal(
+    async fn read_journal(
         &self,
         facility: String,
         first: u64,
@@ -300,7 +305,7 @@ impl Environment for Fake {
         Ok(apply(&v1::TailEventsResponse { events, revision: self.revision })?)
     }
 
-    async fn booking(&self, id: u64) -> Result<v1::GetBookingResponse, Error> {
+    async fn fetch_booking(&self, id: u64) -> Result<v1::GetBookingResponse, Error> {
         let (booking, participants) = (&self.bookings[&id], self.participants(id));
         let start = start_of(booking.slot);
         let mut commitment = v1::Commitment {
@@ -351,7 +356,7 @@ impl Environment for Fake {
         Ok(v1::GetBookingResponse { commitment, teleconsultation, revision })
     }
 
-    async fn facility(&self, clues: Clues) -> Result<v1::Facility, Error> {
+    async fn fetch_facility(&self, clues: Clues) -> Result<v1::Facility, Error> {
         let name = format!("facilities/{clues}");
         let facility =
             FACILITIES.into_iter().find(|entry| entry[0] == name).expect("a sample facility");
@@ -390,6 +395,6 @@ impl Environment for Fake {
 }
 
 pub fn unavailable(misconfigured: bool, retry_after: Option<u64>) -> DeliveryError {
-    let retry_after = retry_after.map(std::time::Duration::from_secs);
-    DeliveryError::Unavailable { detail: "unavailable".into(), misconfigured, retry_after }
+    let parse_retry_after = retry_after.map(std::time::Duration::from_secs);
+    DeliveryError::Unavailable { detail: "unavailable".into(), misconfigured, parse_retry_after }
 }

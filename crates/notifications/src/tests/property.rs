@@ -3,9 +3,9 @@
 
 use super::fake::{self as fake, Agenda, FACILITIES, Fake, Fault, HOUR, SLOTS_A_DAY, Slot};
 use crate::channels::DeliveryError;
-use crate::round::Counts;
+use crate::round::DeliveryCounts;
 use crate::text::Reminder;
-use crate::timing::{QuietHours, zone};
+use crate::timing::{QuietHours, parse_zone_or_default};
 use calendar::rfc3339;
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
@@ -134,7 +134,7 @@ impl World {
         self.fake.faults.take();
     }
 
-    fn round(&mut self, outbox: usize) -> Option<Counts> {
+    fn round(&mut self, outbox: usize) -> Option<DeliveryCounts> {
         let (file, facility) = &self.outboxes[outbox];
         let counts = self.fake.remind(file, *facility, QuietHours::default());
         self.log.push(format!("outbox {outbox}: {counts:?} {:?}", self.fake.requests.take()));
@@ -148,7 +148,12 @@ impl World {
         for outbox in 0..self.outboxes.len() {
             assert_eq!(self.round(outbox).map(|counts| counts.unsent), Some(0), "seed {seed}");
             let again = self.round(outbox);
-            assert_eq!(again, Some(Counts::default()), "seed {seed}\n{}", self.log.join("\n"));
+            assert_eq!(
+                again,
+                Some(DeliveryCounts::default()),
+                "seed {seed}\n{}",
+                self.log.join("\n")
+            );
         }
         for Patient { person, ids, seen, .. } in &self.patients {
             let last = self.fake.last_message(*person);
@@ -171,7 +176,7 @@ impl World {
         let slot = specialist.unwrap_or(first).slot;
         let [facility, time_zone, _] =
             if at_room { FACILITIES[1] } else { fake::facility_of(slot) };
-        let start = rfc3339::format_local(fake::start_of(slot), zone(time_zone));
+        let start = rfc3339::format_local(fake::start_of(slot), parse_zone_or_default(time_zone));
         if first.status == Status::Cancelled {
             VisitState::Cancelled
         } else if ids.iter().any(|id| self.fake.is_stranded(*id)) {

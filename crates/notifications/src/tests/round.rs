@@ -4,7 +4,7 @@ use super::fake::Agenda::*;
 use super::fake::{FACILITIES, FIRST_START, Fake, Fault, HOUR, unavailable};
 use crate::channels::DeliveryError;
 use crate::outbox::Outbox;
-use crate::round::Counts;
+use crate::round::DeliveryCounts;
 use crate::timing::QuietHours;
 use errors::LocalError;
 use ledger::model::Clues;
@@ -29,7 +29,7 @@ impl Test {
         test
     }
 
-    fn counts(&self) -> Option<Counts> {
+    fn counts(&self) -> Option<DeliveryCounts> {
         self.fake.remind(&self.file, None, self.quiet)
     }
 
@@ -337,7 +337,7 @@ fn rejected_message_is_not_retried_but_next_is_sent() {
     test.fake.book(2, &[(Clinic, 1)]);
     let person = uuid::Uuid::from_u128(1);
     test.fail([DeliveryError::Rejected { detail: format!("SMTP 550 no user {person}") }]);
-    assert_eq!(test.counts(), Some(Counts { sent: 1, unsent: 1 }));
+    assert_eq!(test.counts(), Some(DeliveryCounts { sent: 1, unsent: 1 }));
     let warning =
         "reminder 1-48 was not delivered (SMTP 550 no user {person}); it will not be retried";
     assert_eq!(test.fake.warnings.take(), [warning]);
@@ -388,12 +388,12 @@ fn bad_password_holds_messages_until_secret_changes() {
     (1..=3).for_each(|person| drop(test.fake.book(person, &[(Clinic, 0)])));
     test.fail(vec![unavailable(true, None); 2]);
     assert_eq!([0, 899, 1, 60].map(|seconds| test.round_after(seconds).len()), [1, 0, 1, 0]);
-    assert_eq!(test.counts(), Some(Counts { sent: 0, unsent: 3 }));
+    assert_eq!(test.counts(), Some(DeliveryCounts { sent: 0, unsent: 3 }));
     let mut outbox = Outbox::open(&test.file, None).expect("it was saved");
     outbox.use_channel(7);
     outbox.save().expect("it is writable");
     drop(outbox);
-    assert_eq!(test.counts(), Some(Counts { sent: 3, unsent: 0 }));
+    assert_eq!(test.counts(), Some(DeliveryCounts { sent: 3, unsent: 0 }));
 }
 
 #[test]
@@ -445,7 +445,7 @@ fn outbox_of_the_first_release_resends_nothing() {
 fn outbox_belongs_to_one_process_and_one_facility() {
     let test = Test::new(40);
     let outbox = Outbox::open(&test.file, None).expect("it was saved");
-    assert!(matches!(Outbox::open(&test.file, None), Err(LocalError::Impossible { .. })));
+    assert!(matches!(Outbox::open(&test.file, None), Err(LocalError::ImpossibleAction { .. })));
     drop(outbox);
     let other = Outbox::open(&test.file, Clues::parse("OCIMB000011").ok());
     assert!(matches!(other, Err(LocalError::InvalidFile { .. })));

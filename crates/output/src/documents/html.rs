@@ -28,7 +28,7 @@ th, td { padding: .15em .8em .15em 0; }
 ";
 
 /// Renders a complete HTML document.
-pub(super) fn page(language: Language, title: &str, body: &Markup) -> String {
+pub(super) fn render_page(language: Language, title: &str, body: &Markup) -> String {
     let document = html! {
         (DOCTYPE)
         html lang=(language.tag()) {

@@ -3,14 +3,14 @@
 //! servers never see it.
 
 use crate::drawing::is_printable;
-use errors::problem;
+use errors::file_problem_message;
 use i18n::Texts;
 use identity::limits::ENVELOPE_PLAINTEXT_BYTES_MAX;
 use std::fmt::{self, Write as _};
 
 /// Maximum length, in characters, of a single-line field and of a multi-line field.
-const LINE_MAX: usize = 120;
-const TEXT_MAX: usize = 2_000;
+const LINE_CHARS_MAX: usize = 120;
+const TEXT_CHARS_MAX: usize = 2_000;
 
 /// A field of the form.
 #[derive(Debug)]
@@ -43,64 +43,64 @@ pub static FORM: [FormField; 19] = [
         "patient_name",
         "Nombre del paciente (5.9)",
         true,
-        LINE_MAX,
+        LINE_CHARS_MAX,
         "EJEMPLO: Nombre Apellido Apellido",
     ),
     field("patient_age", "Edad (5.9)", true, 20, "EJEMPLO: 54 años"),
     field("patient_sex", "Sexo (5.9)", true, 20, "EJEMPLO: femenino"),
     field("patient_record", "Número de expediente (5.9)", false, 40, ""),
-    field("patient_address", "Domicilio", false, LINE_MAX, ""),
-    field("companion", "Familiar o responsable", false, LINE_MAX, ""),
+    field("patient_address", "Domicilio", false, LINE_CHARS_MAX, ""),
+    field("companion", "Familiar o responsable", false, LINE_CHARS_MAX, ""),
     field(
         "reason",
         "Motivo de envío (6.3.3.1)",
         true,
-        TEXT_MAX,
+        TEXT_CHARS_MAX,
         "EJEMPLO: Requiere terapia intensiva, que la unidad no tiene.",
     ),
     field(
         "diagnosis",
         "Impresión diagnóstica (6.3.3.2)",
         true,
-        TEXT_MAX,
+        TEXT_CHARS_MAX,
         "EJEMPLO: Neumonía grave adquirida en la comunidad.",
     ),
     field(
         "substances",
         "Abuso y dependencia de tabaco, alcohol y otras sustancias psicoactivas (6.3.3.2)",
         true,
-        TEXT_MAX,
+        TEXT_CHARS_MAX,
         "EJEMPLO: Negados.",
     ),
     field(
         "treatment",
         "Terapéutica empleada, si la hubo (6.3.3.3)",
         false,
-        TEXT_MAX,
+        TEXT_CHARS_MAX,
         "EJEMPLO: Oxígeno suplementario; ceftriaxona 2 g IV, 14:10.",
     ),
-    field("illness", "Padecimiento actual y evolución", false, TEXT_MAX, ""),
+    field("illness", "Padecimiento actual y evolución", false, TEXT_CHARS_MAX, ""),
     field(
         "vital_signs",
         "Signos vitales al envío",
         false,
-        TEXT_MAX,
+        TEXT_CHARS_MAX,
         "EJEMPLO: TA 104/62, FC 112, FR 28, SatO2 89 %, 38.4 °C",
     ),
-    field("studies", "Estudios de laboratorio y gabinete", false, TEXT_MAX, ""),
-    field("prognosis", "Pronóstico", false, TEXT_MAX, ""),
+    field("studies", "Estudios de laboratorio y gabinete", false, TEXT_CHARS_MAX, ""),
+    field("prognosis", "Pronóstico", false, TEXT_CHARS_MAX, ""),
     field(
         "transport",
         "Medio y condiciones del traslado",
         false,
-        LINE_MAX,
+        LINE_CHARS_MAX,
         "EJEMPLO: Ambulancia con oxígeno; médico y enfermera",
     ),
     field(
         "physician_name",
         "Médico que envía (5.10)",
         true,
-        LINE_MAX,
+        LINE_CHARS_MAX,
         "EJEMPLO: Nombre Apellido Apellido",
     ),
     field("physician_licence", "Cédula profesional", true, 10, "1234567"),
@@ -119,7 +119,7 @@ pub enum NoteError {
     },
     /// A key is not a field of the form.
     #[error("unknown key; the form has {known}")]
-    Unknown {
+    UnknownKey {
         /// The valid keys.
         known: String,
     },
@@ -131,7 +131,7 @@ pub enum NoteError {
     },
     /// A required field is missing or empty.
     #[error("{key} is missing, and NOM-004-SSA3-2012 requires it")]
-    Missing {
+    MissingField {
         /// The field's key.
         key: &'static str,
     },
@@ -168,18 +168,26 @@ impl NoteError {
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match self {
-            Self::Malformed { line } => problem("note.line", &[("line", &line.to_string())]),
-            Self::Unknown { known } => problem("note.key", &[("known", known)]),
-            Self::NotAString { key } => problem("note.text", &[("key", key)]),
-            Self::Missing { key } => problem("note.missing", &[("key", key)]),
+            Self::Malformed { line } => {
+                file_problem_message("note.line", &[("line", &line.to_string())])
+            }
+            Self::UnknownKey { known } => file_problem_message("note.key", &[("known", known)]),
+            Self::NotAString { key } => file_problem_message("note.text", &[("key", key)]),
+            Self::MissingField { key } => file_problem_message("note.missing", &[("key", key)]),
             Self::TooLong { key, characters, characters_max } => {
                 let (characters, max) = (characters.to_string(), characters_max.to_string());
-                problem("note.long", &[("key", key), ("characters", &characters), ("most", &max)])
+                file_problem_message(
+                    "note.long",
+                    &[("key", key), ("characters", &characters), ("most", &max)],
+                )
             }
-            Self::Unprintable { key, code } => {
-                problem("note.unprintable", &[("key", key), ("code", &format!("U+{code:04X}"))])
+            Self::Unprintable { key, code } => file_problem_message(
+                "note.unprintable",
+                &[("key", key), ("code", &format!("U+{code:04X}"))],
+            ),
+            Self::InvalidFormat { key, .. } => {
+                file_problem_message(&format!("note.{key}"), &[("key", key)])
             }
-            Self::InvalidFormat { key, .. } => problem(&format!("note.{key}"), &[("key", key)]),
         }
     }
 }
@@ -212,7 +220,7 @@ impl Note {
         })?;
         if table.keys().any(|key| FORM.iter().all(|field| field.key != key)) {
             let keys: Vec<_> = FORM.iter().map(|field| field.key).collect();
-            return Err(NoteError::Unknown { known: keys.join(", ") });
+            return Err(NoteError::UnknownKey { known: keys.join(", ") });
         }
         FORM.iter().try_for_each(|field| check(field, table.get(field.key)))?;
         Ok(Self(table))
@@ -232,13 +240,13 @@ fn check(field: &FormField, value: Option<&toml::Value>) -> Result<(), NoteError
         None => "",
     };
     if text.trim().is_empty() {
-        return if field.is_required { Err(NoteError::Missing { key }) } else { Ok(()) };
+        return if field.is_required { Err(NoteError::MissingField { key }) } else { Ok(()) };
     }
     let (characters, characters_max) = (text.chars().count(), field.characters_max);
     if characters > characters_max {
         return Err(NoteError::TooLong { key, characters, characters_max });
     }
-    let is_multiline = characters_max == TEXT_MAX;
+    let is_multiline = characters_max == TEXT_CHARS_MAX;
     let is_allowed = |character: char| is_printable(character) || is_multiline && character == '\n';
     if let Some(character) = text.chars().find(|character| !is_allowed(*character)) {
         return Err(NoteError::Unprintable { key, code: character.into() });
@@ -305,7 +313,7 @@ mod tests {
         };
         for field in &FORM {
             let (key, characters_max) = (field.key, field.characters_max);
-            let missing = field.is_required.then_some(NoteError::Missing { key });
+            let missing = field.is_required.then_some(NoteError::MissingField { key });
             assert_eq!(with(key, " ").err(), missing, "{key}");
             let long = NoteError::TooLong { key, characters: characters_max + 1, characters_max };
             assert_eq!(with(key, &"1".repeat(characters_max + 1)), Err(long));
@@ -326,8 +334,8 @@ mod tests {
                 Err(NoteError::InvalidFormat { key: expected, .. }) if expected == key
             ));
         }
-        assert!(matches!(with("curp", "x"), Err(NoteError::Unknown { .. })));
-        assert_eq!(Note::parse("reason = 3"), Err(NoteError::Missing { key: "patient_name" }));
+        assert!(matches!(with("curp", "x"), Err(NoteError::UnknownKey { .. })));
+        assert_eq!(Note::parse("reason = 3"), Err(NoteError::MissingField { key: "patient_name" }));
         assert_eq!(Note::parse("\n\nreason = Ana"), Err(NoteError::Malformed { line: 3 }));
     }
 }

@@ -1,7 +1,7 @@
 //! A printable list of a region's free beds, for finding a place by phone during a network or
 //! quorum outage.
 
-use super::html::page;
+use super::html::render_page;
 use i18n::Language;
 use i18n::t;
 use maud::{Markup, html};
@@ -20,9 +20,9 @@ pub struct RegionalBedList {
     /// which to phone them.
     pub areas: Vec<(String, Vec<Ward>)>,
     /// The number of full wards.
-    pub full: usize,
+    pub full_wards: usize,
     /// The number of wards that have never reported, or whose report is too old to use.
-    pub unreported: usize,
+    pub unreported_wards: usize,
 }
 
 /// A ward with free beds.
@@ -56,7 +56,7 @@ const BLANK_ROWS: usize = 12;
 impl RegionalBedList {
     /// Returns the number of wards on the list.
     #[must_use]
-    pub fn rows(&self) -> usize {
+    pub fn ward_count(&self) -> usize {
         self.areas.iter().map(|(_, wards)| wards.len()).sum()
     }
 
@@ -72,9 +72,9 @@ impl RegionalBedList {
             p {
                 (t!(language, "document-data")) ": " strong { (self.read_at) } " · "
                 (t!(language, "document-revision")) " " (self.revision) " · "
-                (self.rows()) " " (t!(language, "document-wards-free-beds")) ", "
-                (self.full) " " (t!(language, "document-full")) ", "
-                (self.unreported) " " (t!(language, "document-not-reporting"))
+                (self.ward_count()) " " (t!(language, "document-wards-free-beds")) ", "
+                (self.full_wards) " " (t!(language, "document-full")) ", "
+                (self.unreported_wards) " " (t!(language, "document-not-reporting"))
             }
             p.rule {
                 (t!(language, "document-red-orange"))
@@ -89,7 +89,7 @@ impl RegionalBedList {
             h2.sheet { (t!(language, "document-patients-sent-phone")) }
             (blank_table(language))
         };
-        page(language, &title, &body)
+        render_page(language, &title, &body)
     }
 
     fn states_label(&self) -> String {
@@ -179,8 +179,8 @@ mod tests {
             read_at: "2026-11-23 04:06".to_owned(),
             revision: 77,
             areas: vec![("intensivos".to_owned(), vec![ward("<b>Ñandú & Hija</b>")])],
-            full: 4,
-            unreported: 5,
+            full_wards: 4,
+            unreported_wards: 5,
         };
         let page = list.html(Language::Es);
         assert!(page.starts_with("<!DOCTYPE html><html lang=\"es-MX\">"));

@@ -13,7 +13,7 @@ use wire::v1;
 /// Renders a booking's one-page slip. For a teleconsultation, `participants` holds the slots of all
 /// participants, with the specialist's first.
 #[must_use]
-pub fn pages(
+pub fn render_pages(
     booking: &v1::Commitment,
     participants: &[v1::Slot],
     destination: &Party,
@@ -26,25 +26,29 @@ pub fn pages(
     };
     let modality_name = cell_text(&tables::schedules::modality(booking.modality));
     let remote = format!("Teleconsulta {modality_name}");
-    paper.title(title, if booking.modality == 0 { "Reserva confirmada" } else { &remote });
+    paper.add_title(title, if booking.modality == 0 { "Reserva confirmada" } else { &remote });
     let service = facility.services.iter().find(|entry| entry.name == booking.service);
     let kind = participants
         .first()
         .map_or_else(|| service?.kind.as_ref(), |participant| participant.kind.as_ref());
     let kind = cell_text(&tables::kind(kind));
-    paper.row(&[field("Folio", &folio, 3), field("Servicio", &kind, 9)]);
+    paper.add_row(&[field("Folio", &folio, 3), field("Servicio", &kind, 9)]);
     let zone_name = tables::zone_label(&booking.time_zone).into_language(Language::Es);
     let time = time.and_then(|time| format_time(&time, &booking.time_zone)).unwrap_or_default();
-    paper.row(&[field(label, &time, 6), field("Horario", &zone_name, 6)]);
+    paper.add_row(&[field(label, &time, 6), field("Horario", &zone_name, 6)]);
     if let Some(instructions) = instructions(booking.modality(), participants.len()) {
-        paper.text("Cómo", instructions, 0);
+        paper.add_text_box("Cómo", instructions, 0);
     }
-    paper.text("Dónde", &format!("{} · {institution}", facility.display_name), 0);
-    paper.text("Domicilio", &facility.address, 1);
-    let clues = wire::names::code(&facility.name);
-    paper.row(&[field("Teléfono", &facility.telephone, 9), field("CLUES", clues, 3)]);
-    paper.text("Qué llevar", "Tu credencial o tu CURP, y este comprobante.", 0);
-    paper.text("Si no puedes ir", "Cancela con tu folio para que otra persona use tu lugar.", 0);
+    paper.add_text_box("Dónde", &format!("{} · {institution}", facility.display_name), 0);
+    paper.add_text_box("Domicilio", &facility.address, 1);
+    let clues = wire::names::last_segment(&facility.name);
+    paper.add_row(&[field("Teléfono", &facility.telephone, 9), field("CLUES", clues, 3)]);
+    paper.add_text_box("Qué llevar", "Tu credencial o tu CURP, y este comprobante.", 0);
+    paper.add_text_box(
+        "Si no puedes ir",
+        "Cancela con tu folio para que otra persona use tu lugar.",
+        0,
+    );
     paper.finish(&format!("Folio {folio}"))
 }
 
@@ -60,7 +64,7 @@ const fn instructions(modality: v1::Modality, participants: usize) -> Option<&'s
 
 /// Formats a local time in the Mexican style.
 fn format_time(time: &Timestamp, zone: &str) -> Option<String> {
-    let local = Zone::parse(zone).ok()?.local(wire::time::moment("", time).ok()?);
+    let local = Zone::parse(zone).ok()?.to_local(wire::time::moment("", time).ok()?);
     let (date, hour) = (local.date.to_string(), local.time.to_string());
     let day: Vec<_> = date.rsplit('-').collect();
     Some(format!("{} a las {}", day.join("/"), hour.get(..5)?))
@@ -78,7 +82,8 @@ mod tests {
         let participants = [v1::Slot { kind, ..Default::default() }, v1::Slot::default()];
         let booking = v1::Commitment { modality: v1::Modality::Video.into(), ..Default::default() };
         let destination = Party { facility: v1::Facility::default(), institution: String::new() };
-        let text = |participants| format!("{:?}", pages(&booking, participants, &destination));
+        let text =
+            |participants| format!("{:?}", render_pages(&booking, participants, &destination));
         assert!(
             text(&participants).contains("dermatolog")
                 && text(&participants).contains("Ve a la unidad")

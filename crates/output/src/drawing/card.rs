@@ -22,14 +22,14 @@ const ROWS: u32 = 4;
 
 /// Side length of the QR code, including its blank border. The card's text uses the remaining
 /// width.
-const CODE_UM: u32 = 46_000;
+const QR_CODE_SIDE_UM: u32 = 46_000;
 
 /// Margin between the card's edge and its text.
 const MARGIN_UM: u32 = 4_000;
 
-/// The font size of the card's text. `LINE_UM` is its line spacing.
+/// The font size of the card's text. `LINE_SPACING_UM` is its line spacing.
 const FONT_SIZE_UM: u32 = 2_300;
-const LINE_UM: u32 = 2_900;
+const LINE_SPACING_UM: u32 = 2_900;
 
 const _: () = {
     assert!(COLUMNS as usize * ROWS as usize == SHEET_CARDS_MAX);
@@ -43,9 +43,9 @@ const _: () = {
 /// Fails if the credential is malformed.
 pub fn card(signed: &SignedCredential) -> Result<Drawing, PictureError> {
     let malformed = PictureError::Malformed { bytes: signed.as_bytes().len() };
-    let (credential, key) = signed.read().ok_or(malformed)?;
+    let (credential, key) = signed.unverified_claims().ok_or(malformed)?;
     let picture = QrImage::encode(signed)?;
-    let code = picture.drawing(CODE_UM / picture.side_modules());
+    let code = picture.drawing(QR_CODE_SIDE_UM / picture.side_modules());
     let mut drawing = Drawing::new(CARD_UM.0, CARD_UM.1);
     let top = (CARD_UM.1 - code.height_um()) / 2;
     let left = CARD_UM.0 - code.width_um() - 500;
@@ -69,7 +69,7 @@ pub fn card(signed: &SignedCredential) -> Result<Drawing, PictureError> {
         "If found, hand it in at".to_string(),
         "a health centre.".to_string(),
     ];
-    for (line, y) in lines.into_iter().zip((15_500..).step_by(LINE_UM as usize)) {
+    for (line, y) in lines.into_iter().zip((15_500..).step_by(LINE_SPACING_UM as usize)) {
         text(y, FONT_SIZE_UM, false, line);
     }
     Ok(drawing)
@@ -81,7 +81,7 @@ pub fn card(signed: &SignedCredential) -> Result<Drawing, PictureError> {
 /// Fails if there are no credentials or more than eight, or if one is malformed.
 pub fn sheet(credentials: &[SignedCredential]) -> Result<Drawing, PictureError> {
     if credentials.is_empty() || credentials.len() > SHEET_CARDS_MAX {
-        return Err(PictureError::Cards { cards: credentials.len() });
+        return Err(PictureError::InvalidCardCount { cards: credentials.len() });
     }
     let mut drawing = Drawing::new(SHEET_UM.0, SHEET_UM.1);
     let margin = |sheet, card, count| (sheet - count * card - (count - 1) * GAP_UM) / 2;

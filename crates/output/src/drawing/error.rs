@@ -14,12 +14,12 @@ pub enum PictureError {
         bytes: usize,
     },
     /// The requested size of a QR module (square dot) is zero or too large.
-    Pixels {
+    InvalidModuleSize {
         /// The requested pixels per module.
         module_pixels: u32,
     },
     /// The number of cards for a sheet is zero or more than fit on it.
-    Cards {
+    InvalidCardCount {
         /// The number of cards.
         cards: usize,
     },
@@ -29,12 +29,12 @@ impl Bilingual for PictureError {
     fn texts(&self) -> Texts<String> {
         match self {
             Self::Malformed { bytes } => t!("identity-bytes-not-credential", bytes),
-            Self::Pixels { module_pixels } => t!(
+            Self::InvalidModuleSize { module_pixels } => t!(
                 "identity-qr-module-must-1",
                 module_pixels_max = MODULE_PIXELS_MAX,
                 module_pixels
             ),
-            Self::Cards { cards } => {
+            Self::InvalidCardCount { cards } => {
                 t!("identity-sheet-holds-1-cards", sheet_cards_max = SHEET_CARDS_MAX, cards)
             }
         }

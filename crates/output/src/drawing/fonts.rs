@@ -3,7 +3,7 @@
 /// Helvetica widths of the printable ASCII characters, starting with the space, in thousandths of
 /// the font size (Adobe's metrics).
 #[rustfmt::skip]
-const PLAIN: [u16; 95] = [
+const PLAIN_WIDTHS: [u16; 95] = [
     278, 278, 355, 556, 556, 889, 667, 191, 333, 333, 389, 584, 278, 333, 278, 278,
     556, 556, 556, 556, 556, 556, 556, 556, 556, 556, 278, 278, 584, 584, 584, 556,
     1015, 667, 667, 722, 722, 667, 611, 778, 722, 278, 500, 667, 556, 833, 722, 778,
@@ -14,7 +14,7 @@ const PLAIN: [u16; 95] = [
 
 /// Widths of Helvetica Bold.
 #[rustfmt::skip]
-const BOLD: [u16; 95] = [
+const BOLD_WIDTHS: [u16; 95] = [
     278, 333, 474, 556, 556, 889, 722, 238, 333, 333, 389, 584, 278, 333, 278, 278,
     556, 556, 556, 556, 556, 556, 556, 556, 556, 556, 333, 333, 584, 584, 584, 611,
     975, 722, 722, 722, 722, 667, 611, 778, 722, 278, 556, 722, 611, 833, 722, 778,
@@ -24,7 +24,7 @@ const BOLD: [u16; 95] = [
 ];
 
 /// Characters at codes 128 to 159, where the font encoding differs from ISO 8859-1.
-const TYPOGRAPHIC: [(char, u8); 16] = [
+const TYPOGRAPHIC_CODES: [(char, u8); 16] = [
     ('€', 128),
     ('‚', 130),
     ('„', 132),
@@ -58,11 +58,11 @@ const SYMBOLS: [(char, u8, u16); 36] = [
 
 /// The width assumed for characters that are not in the width tables, in thousandths of the font
 /// size. It is roughly the width of the widest characters.
-const WIDEST: u16 = 1_000;
+const FALLBACK_WIDTH: u16 = 1_000;
 
 /// The font that contains a character, and the character's code in it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Encoded {
+pub(super) enum EncodedChar {
     /// A code in Helvetica or Helvetica Bold, which use the WinAnsi encoding.
     Letter(u8),
     /// A code in the Symbol font.
@@ -70,20 +70,20 @@ pub(super) enum Encoded {
 }
 
 /// Encodes a character for the font that contains it. Returns `None` if no font does.
-pub(super) fn encode_char(character: char) -> Option<Encoded> {
-    let character = substitute(character);
+pub(super) fn encode_char(character: char) -> Option<EncodedChar> {
+    let character = printable_substitute(character);
     if let Ok(byte @ (32..=126 | 160..=255)) = u8::try_from(u32::from(character)) {
-        return Some(Encoded::Letter(byte));
+        return Some(EncodedChar::Letter(byte));
     }
-    let letter = TYPOGRAPHIC.iter().find(|(candidate, _)| *candidate == character);
+    let letter = TYPOGRAPHIC_CODES.iter().find(|(candidate, _)| *candidate == character);
     let symbol = || SYMBOLS.iter().find(|(candidate, ..)| *candidate == character);
-    let symbol = || symbol().map(|(_, byte, _)| Encoded::Symbol(*byte));
-    letter.map(|(_, byte)| Encoded::Letter(*byte)).or_else(symbol)
+    let symbol = || symbol().map(|(_, byte, _)| EncodedChar::Symbol(*byte));
+    letter.map(|(_, byte)| EncodedChar::Letter(*byte)).or_else(symbol)
 }
 
 /// Returns a printable substitute: subscript and superscript digits become plain digits, and
 /// special spaces and hyphens become their ASCII forms.
-fn substitute(character: char) -> char {
+fn printable_substitute(character: char) -> char {
     let digit = |first: u32| char::from_digit(u32::from(character) - first, 10);
     match character {
         '₀'..='₉' => digit(0x2080).unwrap_or(character),
@@ -104,17 +104,17 @@ pub fn is_printable(character: char) -> bool {
 }
 
 /// Returns the width of a line of text at font size `size`, both in micrometres. Accented letters
-/// are measured as their base letter, and characters that are not in the width tables as `WIDEST`.
+/// are measured as their base letter, and characters that are not in the width tables as `FALLBACK_WIDTH`.
 #[must_use]
 pub fn text_width_um(text: &str, size: u32, is_bold: bool) -> u32 {
-    let widths = if is_bold { &BOLD } else { &PLAIN };
+    let widths = if is_bold { &BOLD_WIDTHS } else { &PLAIN_WIDTHS };
     let width_of = |character: char| {
-        let character = substitute(character);
+        let character = printable_substitute(character);
         if let Some((.., width)) = SYMBOLS.iter().find(|(candidate, ..)| *candidate == character) {
             return u64::from(*width);
         }
         let index = (strip_accent(character) as usize).checked_sub(32);
-        u64::from(index.and_then(|index| widths.get(index)).copied().unwrap_or(WIDEST))
+        u64::from(index.and_then(|index| widths.get(index)).copied().unwrap_or(FALLBACK_WIDTH))
     };
     let thousandths: u64 = text.chars().map(width_of).sum();
     u32::try_from(thousandths * u64::from(size) / 1_000).unwrap_or(u32::MAX)
@@ -169,9 +169,9 @@ mod tests {
         for (character, byte) in
             [(' ', 32), ('~', 126), ('ñ', 0xf1), ('°', 0xb0), ('—', 151), ('₂', b'2'), ('⁹', b'9')]
         {
-            assert_eq!(encode_char(character), Some(Encoded::Letter(byte)));
+            assert_eq!(encode_char(character), Some(EncodedChar::Letter(byte)));
         }
-        assert_eq!(encode_char('≥'), Some(Encoded::Symbol(179)));
+        assert_eq!(encode_char('≥'), Some(EncodedChar::Symbol(179)));
         assert_eq!(text_width_um("≥₂", 1_000, true), 549 + 556);
         for character in ['\n', '\u{7f}', '\u{9f}', '病'] {
             assert!(!is_printable(character), "{character:?}");

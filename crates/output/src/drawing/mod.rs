@@ -18,7 +18,7 @@ use qrcode::{Color, EcLevel, QrCode};
 
 /// Width of a QR code's quiet zone (its blank border), in modules (the code's square dots); ISO/IEC
 /// 18004, 6.3.8.
-const QUIET_MODULES: u32 = 4;
+const QR_BORDER_MODULES: u32 = 4;
 
 /// A credential's QR code: its text in alphanumeric mode, with 15 % error correction to tolerate
 /// worn cards.
@@ -26,7 +26,7 @@ const QUIET_MODULES: u32 = 4;
 pub struct QrImage {
     /// The number of modules (the code's square dots) per side, excluding the blank border.
     modules: u32,
-    dark: Vec<bool>,
+    dark_modules: Vec<bool>,
 }
 
 impl QrImage {
@@ -44,14 +44,14 @@ impl QrImage {
             .map_err(|_| PictureError::Malformed { bytes })?;
         let modules =
             u32::try_from(code.width()).expect("a QR code has at most 177 modules per side");
-        let dark = code.to_colors().into_iter().map(|color| color == Color::Dark).collect();
-        Ok(Self { modules, dark })
+        let dark_modules = code.to_colors().into_iter().map(|color| color == Color::Dark).collect();
+        Ok(Self { modules, dark_modules })
     }
 
     /// Returns the number of modules (the code's square dots) per side, including the blank border.
     #[must_use]
     pub fn side_modules(&self) -> u32 {
-        self.modules + 2 * QUIET_MODULES
+        self.modules + 2 * QR_BORDER_MODULES
     }
 
     /// Renders the QR code as shapes. Each module (square dot) is `module_um` micrometres wide.
@@ -83,7 +83,7 @@ impl QrImage {
     /// Fails if `module_pixels` is 0 or more than 64.
     pub fn png(&self, module_pixels: u32) -> Result<Vec<u8>, PictureError> {
         if module_pixels == 0 || module_pixels > MODULE_PIXELS_MAX {
-            return Err(PictureError::Pixels { module_pixels });
+            return Err(PictureError::InvalidModuleSize { module_pixels });
         }
         let side = self.side_modules() * module_pixels;
         let row_bytes = side.div_ceil(8) as usize;
@@ -105,9 +105,9 @@ impl QrImage {
     /// Returns whether the module (square dot) at this column and row is dark. The coordinates
     /// include the blank border.
     fn is_dark(&self, column: u32, row: u32) -> bool {
-        let inside = |at: u32| at.checked_sub(QUIET_MODULES).filter(|at| *at < self.modules);
+        let inside = |at: u32| at.checked_sub(QR_BORDER_MODULES).filter(|at| *at < self.modules);
         let (Some(x), Some(y)) = (inside(column), inside(row)) else { return false };
-        self.dark[(y * self.modules + x) as usize]
+        self.dark_modules[(y * self.modules + x) as usize]
     }
 }
 

@@ -1,15 +1,15 @@
 //! Renders drawings as PDF pages, using only the standard fonts.
 
-use super::fonts::{self, Encoded};
+use super::fonts::{self, EncodedChar};
 use super::{Drawing, Shape};
 use pdf_writer::{Content, Finish, Name, Pdf, Rect, Ref, Str};
 
 /// PDF points per millimetre (72 per inch).
 const POINTS_PER_MM: f32 = 72.0 / 25.4;
 
-const PLAIN: Name<'static> = Name(b"Plain");
-const BOLD: Name<'static> = Name(b"Bold");
-const SYMBOLS: Name<'static> = Name(b"Symbols");
+const PLAIN_FONT: Name<'static> = Name(b"Plain");
+const BOLD_FONT: Name<'static> = Name(b"Bold");
+const SYMBOL_FONT: Name<'static> = Name(b"Symbols");
 
 /// Renders a PDF with one page per drawing, at physical size. It has no date or author metadata, so
 /// the output is reproducible.
@@ -30,24 +30,34 @@ pub fn pdf(drawings: &[Drawing]) -> Vec<u8> {
     file.type1_font(symbols).base_font(Name(b"Symbol"));
     for (drawing, (page_id, content_id)) in drawings.iter().zip(pages) {
         let mut page = file.page(page_id);
-        let (width, height) = (points(drawing.width_um()), points(drawing.height_um()));
+        let (width, height) = (um_to_points(drawing.width_um()), um_to_points(drawing.height_um()));
         page.media_box(Rect::new(0.0, 0.0, width, height)).parent(tree).contents(content_id);
-        page.resources().fonts().pair(PLAIN, plain).pair(BOLD, bold).pair(SYMBOLS, symbols);
+        page.resources()
+            .fonts()
+            .pair(PLAIN_FONT, plain)
+            .pair(BOLD_FONT, bold)
+            .pair(SYMBOL_FONT, symbols);
         page.finish();
-        file.stream(content_id, &content(drawing));
+        file.stream(content_id, &page_content(drawing));
     }
     file.finish()
 }
 
 /// Returns the content stream of a page. PDF's y axis points up from the bottom edge.
-fn content(drawing: &Drawing) -> pdf_writer::Buf {
-    let flip_y = |from_top: u32| points(drawing.height_um() - from_top.min(drawing.height_um()));
+fn page_content(drawing: &Drawing) -> pdf_writer::Buf {
+    let flip_y =
+        |from_top: u32| um_to_points(drawing.height_um() - from_top.min(drawing.height_um()));
     let mut content = Content::new();
     content.set_line_width(0.3).set_stroke_gray(0.6);
     for shape in drawing.shapes() {
         match shape {
             Shape::Fill { x, y, width, height } => {
-                content.rect(points(*x), flip_y(y + height), points(*width), points(*height));
+                content.rect(
+                    um_to_points(*x),
+                    flip_y(y + height),
+                    um_to_points(*width),
+                    um_to_points(*height),
+                );
             }
             Shape::CutLine { .. } | Shape::Text { .. } => {}
         }
@@ -57,15 +67,23 @@ fn content(drawing: &Drawing) -> pdf_writer::Buf {
         match shape {
             Shape::Fill { .. } => {}
             Shape::CutLine { x, y, width, height } => {
-                content.rect(points(*x), flip_y(y + height), points(*width), points(*height));
+                content.rect(
+                    um_to_points(*x),
+                    flip_y(y + height),
+                    um_to_points(*width),
+                    um_to_points(*height),
+                );
                 content.stroke();
             }
             Shape::Text { x, y, size, is_bold, text } => {
                 content.begin_text();
-                content.next_line(points(*x), flip_y(*y));
-                for (is_symbol, bytes) in runs(text) {
-                    let text_font = if *is_bold { BOLD } else { PLAIN };
-                    content.set_font(if is_symbol { SYMBOLS } else { text_font }, points(*size));
+                content.next_line(um_to_points(*x), flip_y(*y));
+                for (is_symbol, bytes) in split_into_font_runs(text) {
+                    let text_font = if *is_bold { BOLD_FONT } else { PLAIN_FONT };
+                    content.set_font(
+                        if is_symbol { SYMBOL_FONT } else { text_font },
+                        um_to_points(*size),
+                    );
                     content.show(Str(&bytes));
                 }
                 content.end_text();
@@ -76,12 +94,12 @@ fn content(drawing: &Drawing) -> pdf_writer::Buf {
 }
 
 /// Splits text into encoded runs of one font each. The flag is true for the Symbol font.
-fn runs(text: &str) -> Vec<(bool, Vec<u8>)> {
+fn split_into_font_runs(text: &str) -> Vec<(bool, Vec<u8>)> {
     let mut runs: Vec<(bool, Vec<u8>)> = Vec::new();
     for character in text.chars() {
         let (is_symbol, byte) = match fonts::encode_char(character) {
-            Some(Encoded::Symbol(byte)) => (true, byte),
-            Some(Encoded::Letter(byte)) => (false, byte),
+            Some(EncodedChar::Symbol(byte)) => (true, byte),
+            Some(EncodedChar::Letter(byte)) => (false, byte),
             None => (false, b'?'),
         };
         match runs.last_mut() {
@@ -92,7 +110,7 @@ fn runs(text: &str) -> Vec<(bool, Vec<u8>)> {
     runs
 }
 
-fn points(um: u32) -> f32 {
+fn um_to_points(um: u32) -> f32 {
     // Casting micrometres to `f32` is exact up to 16 metres, far more than any page.
     um as f32 / 1_000.0 * POINTS_PER_MM
 }

@@ -90,9 +90,9 @@ fn sheet_is_letter_sized() {
     assert!(drawing.svg().starts_with(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"215.900mm\" height=\"279.400mm\""
     ));
-    assert_eq!(sheet(&[]), Err(PictureError::Cards { cards: 0 }));
+    assert_eq!(sheet(&[]), Err(PictureError::InvalidCardCount { cards: 0 }));
     let nine: Vec<_> = (1..=9).map(signed).collect();
-    assert_eq!(sheet(&nine), Err(PictureError::Cards { cards: 9 }));
+    assert_eq!(sheet(&nine), Err(PictureError::InvalidCardCount { cards: 9 }));
 
     let file = pdf(&[drawing.clone(), card(&cards[0]).expect("valid credential")]);
     let shown = String::from_utf8_lossy(&file);
@@ -110,6 +110,6 @@ fn invalid_credential_or_scale_is_rejected() {
     let long = SignedCredential::from(vec![7; 5_000]);
     assert_eq!(QrImage::encode(&long), Err(PictureError::Malformed { bytes: 5_000 }));
     let picture = QrImage::encode(&signed(1)).expect("valid credential");
-    assert_eq!(picture.png(0), Err(PictureError::Pixels { module_pixels: 0 }));
-    assert_eq!(picture.png(65), Err(PictureError::Pixels { module_pixels: 65 }));
+    assert_eq!(picture.png(0), Err(PictureError::InvalidModuleSize { module_pixels: 0 }));
+    assert_eq!(picture.png(65), Err(PictureError::InvalidModuleSize { module_pixels: 65 }));
 }

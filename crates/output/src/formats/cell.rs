@@ -1,6 +1,6 @@
 //! A single value, with human-readable and machine-readable forms.
 
-use super::printer::record;
+use super::printer::record_fields;
 use super::sheet::Rows;
 use i18n::Language;
 use i18n::{Message, t};
@@ -85,7 +85,7 @@ impl Cell {
             Self::Distance { metres } => json!(metres),
             Self::List(cells) => cells.iter().map(Self::json).collect(),
             Self::Records(rows) => {
-                let value = |row| -> Value { record(rows.columns(), row).collect() };
+                let value = |row| -> Value { record_fields(rows.columns(), row).collect() };
                 rows.iter().map(value).collect()
             }
         }
@@ -93,9 +93,9 @@ impl Cell {
 
     /// Returns the value as a CSV field.
     #[must_use]
-    pub fn field(&self) -> String {
+    pub fn to_csv_field(&self) -> String {
         match self {
-            Self::List(cells) => cells.iter().map(Self::field).collect::<Vec<_>>().join(" "),
+            Self::List(cells) => cells.iter().map(Self::to_csv_field).collect::<Vec<_>>().join(" "),
             _ => match self.json() {
                 Value::Null => String::new(),
                 Value::String(text) => text,
@@ -119,7 +119,7 @@ impl Cell {
                 word.into_language(language).to_owned()
             }
             Self::Time { local, zone, .. } => format_local_time(local, zone),
-            Self::Age { seconds } => age(*seconds),
+            Self::Age { seconds } => format_age(*seconds),
             Self::Distance { metres: metres @ ..1_000 } => format!("{metres} m"),
             Self::Distance { metres } => format!("{}.{} km", metres / 1_000, metres % 1_000 / 100),
             Self::List(cells) => cells
@@ -164,7 +164,7 @@ fn format_local_time(local: &str, zone: &str) -> String {
     format!("{clock} {zone}")
 }
 
-fn age(seconds: u64) -> String {
+fn format_age(seconds: u64) -> String {
     match seconds {
         ..120 => format!("{seconds} s"),
         120..7_200 => format!("{} min", seconds / 60),

@@ -12,7 +12,7 @@ mod sheet;
 
 pub use cell::Cell;
 pub use formula::{escape_formula, unescape_formula};
-pub use printer::{Column, Format, Printer, width};
+pub use printer::{Column, Format, Printer, terminal_width};
 pub use progress::progress;
 pub use sheet::{Row, Rows, TableSchema, concat_columns};
 

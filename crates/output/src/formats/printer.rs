@@ -49,7 +49,7 @@ impl Column {
 
 /// Returns the terminal's width, or `None` if stdout is not a terminal.
 #[must_use]
-pub fn width() -> Option<u16> {
+pub fn terminal_width() -> Option<u16> {
     Table::new().width()
 }
 
@@ -58,28 +58,28 @@ pub struct Printer<W: Write> {
     out: W,
     format: Format,
     language: Language,
-    width: usize,
+    terminal_width: usize,
 }
 
 impl<W: Write> Printer<W> {
     /// Creates a printer that writes to `out`.
     pub const fn new(out: W, format: Format, language: Language) -> Self {
-        Self { out, format, language, width: usize::MAX }
+        Self { out, format, language, terminal_width: usize::MAX }
     }
 
     /// Sets the maximum line width. A wider table is printed vertically, record by record. `None`
     /// means no limit.
     #[must_use]
     pub fn with_max_width(self, width: Option<u16>) -> Self {
-        Self { width: width.map_or(usize::MAX, usize::from), ..self }
+        Self { terminal_width: width.map_or(usize::MAX, usize::from), ..self }
     }
 
     /// Prints a complete table.
     ///
     /// # Errors
     /// Returns any error from the writer.
-    pub fn records<T>(&mut self, sheet: &TableSchema<T>, rows: &[Row<T>]) -> io::Result<()> {
-        self.rows(&sheet.with(rows.iter().cloned()))
+    pub fn print_table<T>(&mut self, sheet: &TableSchema<T>, rows: &[Row<T>]) -> io::Result<()> {
+        self.print_rows(&sheet.with_rows(rows.iter().cloned()))
     }
 
     /// Like [`Self::records`], but takes `Rows`, which include their column definitions, so no
@@ -87,12 +87,14 @@ impl<W: Write> Printer<W> {
     ///
     /// # Errors
     /// Returns any error from the writer.
-    pub fn rows(&mut self, rows: &Rows) -> io::Result<()> {
+    pub fn print_rows(&mut self, rows: &Rows) -> io::Result<()> {
         let columns = rows.columns();
         match self.format {
             Format::Table => {
-                let table = self.table(rows).trim_fmt();
-                if rows.is_empty() || table.lines().all(|line| line.chars().count() <= self.width) {
+                let table = self.build_table(rows).trim_fmt();
+                if rows.is_empty()
+                    || table.lines().all(|line| line.chars().count() <= self.terminal_width)
+                {
                     return writeln!(self.out, "{table}");
                 }
                 for (index, row) in rows.iter().enumerate() {
@@ -108,10 +110,10 @@ impl<W: Write> Printer<W> {
                 serde_json::to_writer_pretty(&mut self.out, &records)?;
                 writeln!(self.out)
             }
-            Format::Ndjson => rows.iter().try_for_each(|row| self.row(columns, row)),
+            Format::Ndjson => rows.iter().try_for_each(|row| self.print_cells(columns, row)),
             Format::Csv => {
-                self.keys(columns)?;
-                rows.iter().try_for_each(|row| self.row(columns, row))
+                self.print_column_keys(columns)?;
+                rows.iter().try_for_each(|row| self.print_cells(columns, row))
             }
         }
     }
@@ -128,7 +130,7 @@ impl<W: Write> Printer<W> {
                 serde_json::to_writer_pretty(&mut self.out, &Record(columns, row))?;
                 writeln!(self.out)
             }
-            Format::Ndjson | Format::Csv => self.records(sheet, std::slice::from_ref(row)),
+            Format::Ndjson | Format::Csv => self.print_table(sheet, std::slice::from_ref(row)),
         }
     }
 
@@ -148,15 +150,15 @@ impl<W: Write> Printer<W> {
     ///
     /// # Errors
     /// Returns any error from the writer.
-    pub fn header<T>(&mut self, sheet: &TableSchema<T>) -> io::Result<()> {
-        self.keys(sheet.columns())
+    pub fn print_header<T>(&mut self, sheet: &TableSchema<T>) -> io::Result<()> {
+        self.print_column_keys(sheet.columns())
     }
 
-    fn keys(&mut self, columns: &[Column]) -> io::Result<()> {
+    fn print_column_keys(&mut self, columns: &[Column]) -> io::Result<()> {
         match self.format {
             Format::Csv => {
                 let fields = columns.iter().map(|column| column.key.to_owned());
-                csv_line(
+                write_csv_line(
                     &mut self.out,
                     fields.chain(time_columns(columns).map(|(_, column)| local_key(column))),
                 )
@@ -169,16 +171,20 @@ impl<W: Write> Printer<W> {
     ///
     /// # Errors
     /// Returns any error from the writer.
-    pub fn line<T>(&mut self, sheet: &TableSchema<T>, row: &Row<T>) -> io::Result<()> {
-        self.row(sheet.columns(), row)
+    pub fn print_streamed_row<T>(
+        &mut self,
+        sheet: &TableSchema<T>,
+        row: &Row<T>,
+    ) -> io::Result<()> {
+        self.print_cells(sheet.columns(), row)
     }
 
-    fn row(&mut self, columns: &[Column], row: &[Cell]) -> io::Result<()> {
+    fn print_cells(&mut self, columns: &[Column], row: &[Cell]) -> io::Result<()> {
         match self.format {
             Format::Csv => {
                 let local_times = time_columns(columns)
                     .map(|(index, _)| local_time(&row[index]).unwrap_or_default());
-                csv_line(
+                write_csv_line(
                     &mut self.out,
                     row.iter().map(csv_field).chain(local_times.map(str::to_owned)),
                 )?;
@@ -198,7 +204,7 @@ impl<W: Write> Printer<W> {
     }
 
     /// Builds a table, omitting columns that are empty in every row.
-    fn table(&self, rows: &Rows) -> Table {
+    fn build_table(&self, rows: &Rows) -> Table {
         let columns = rows.columns();
         let has_values =
             |index: &usize| rows.is_empty() || rows.iter().any(|row| row[*index] != Cell::Empty);
@@ -230,13 +236,13 @@ struct Record<'a>(&'a [Column], &'a [Cell]);
 
 impl Serialize for Record<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_map(record(self.0, self.1))
+        serializer.collect_map(record_fields(self.0, self.1))
     }
 }
 
 /// Returns a record's machine-readable fields: its columns, then the local time of each time
 /// column.
-pub(super) fn record<'a>(
+pub(super) fn record_fields<'a>(
     columns: &'a [Column],
     row: &'a [Cell],
 ) -> impl Iterator<Item = (String, Value)> + 'a {
@@ -268,12 +274,12 @@ fn local_time(cell: &Cell) -> Option<&str> {
 /// Formats a cell as a CSV field, escaping user text that looks like a formula.
 fn csv_field(cell: &Cell) -> String {
     match cell {
-        Cell::Text(_) | Cell::List(_) => escape_formula(&cell.field()).into_owned(),
-        _ => cell.field(),
+        Cell::Text(_) | Cell::List(_) => escape_formula(&cell.to_csv_field()).into_owned(),
+        _ => cell.to_csv_field(),
     }
 }
 
-fn csv_line(out: impl Write, fields: impl Iterator<Item = String>) -> io::Result<()> {
+fn write_csv_line(out: impl Write, fields: impl Iterator<Item = String>) -> io::Result<()> {
     let mut writer = csv::Writer::from_writer(out);
     writer.write_record(fields.collect::<Vec<_>>()).map_err(io::Error::other)?;
     writer.flush()

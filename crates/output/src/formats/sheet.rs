@@ -45,7 +45,7 @@ impl<T> TableSchema<T> {
     }
 
     /// Combines rows with this table's columns.
-    pub fn with(&self, rows: impl IntoIterator<Item = Row<T>>) -> Rows {
+    pub fn with_rows(&self, rows: impl IntoIterator<Item = Row<T>>) -> Rows {
         let rows = rows.into_iter().map(|row| row.cells).collect();
         Rows { columns: self.columns, rows }
     }
@@ -66,7 +66,7 @@ impl<T> Row<T> {
 
     /// Clears the cells of the columns with these keys.
     #[must_use]
-    pub fn without(mut self, sheet: &TableSchema<T>, keys: &[&str]) -> Self {
+    pub fn with_cleared_columns(mut self, sheet: &TableSchema<T>, keys: &[&str]) -> Self {
         for (cell, column) in self.cells.iter_mut().zip(sheet.columns) {
             if keys.contains(&column.key) {
                 *cell = Cell::Empty;

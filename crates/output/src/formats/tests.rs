@@ -42,7 +42,7 @@ fn rows() -> Vec<Row<WARD>> {
 fn printed(format: Format, language: Language) -> String {
     let mut out = Vec::new();
     Printer::new(&mut out, format, language)
-        .records(&WARD, &rows())
+        .print_table(&WARD, &rows())
         .expect("writing to memory cannot fail");
     let text = String::from_utf8(out).expect("the printer writes UTF-8");
     text.lines().map(|line| line.trim_end().to_owned() + "\n").collect()
@@ -80,7 +80,7 @@ fn table_wider_than_terminal_is_printed_vertically() {
         let mut out = Vec::new();
         let rows = [pair("A", Cell::Count(1)), pair("B", Cell::Count(2))];
         let mut printer = Printer::new(&mut out, Format::Table, Language::En).with_max_width(width);
-        printer.records(&PAIR, &rows).expect("writing to memory cannot fail");
+        printer.print_table(&PAIR, &rows).expect("writing to memory cannot fail");
         String::from_utf8(out).expect("the printer writes UTF-8")
     };
     assert_eq!(render(Some(80)), render(None));
@@ -97,8 +97,10 @@ fn streamed_rows_are_printed_one_per_line() {
     ] {
         let mut out = Vec::new();
         let mut printer = Printer::new(&mut out, format, Language::En);
-        printer.header(&PAIR).expect("writing to memory cannot fail");
-        printer.line(&PAIR, &pair("A", Cell::text(""))).expect("writing to memory cannot fail");
+        printer.print_header(&PAIR).expect("writing to memory cannot fail");
+        printer
+            .print_streamed_row(&PAIR, &pair("A", Cell::text("")))
+            .expect("writing to memory cannot fail");
         assert_eq!(String::from_utf8_lossy(&out), expected, "{format:?}");
     }
 }
@@ -112,7 +114,7 @@ fn formulas_are_escaped_only_in_csv() {
     ] {
         let mut out = Vec::new();
         Printer::new(&mut out, format, Language::Es)
-            .line(&PAIR, &row)
+            .print_streamed_row(&PAIR, &row)
             .expect("writing to memory cannot fail");
         assert_eq!(String::from_utf8_lossy(&out), expected);
     }

@@ -5,7 +5,7 @@ use crate::formats::Cell;
 use crate::sheet;
 use audit::{Report, to_hex};
 use i18n::t;
-use wire::names::code;
+use wire::names::last_segment;
 use wire::v1;
 use wire::v1::event::Happening;
 
@@ -58,11 +58,11 @@ sheet! {
         "from" t!("column-export-from") => Cell::text(header.from.as_str());
         "to" t!("column-export-to") => Cell::text(header.to.as_str());
         "first" t!("column-export-first") => Cell::Number(header.base.revision + 1);
-        "last" t!("column-export-last") => Cell::Number(header.last);
+        "last" t!("column-export-last") => Cell::Number(header.last_revision);
         "batches" t!("column-export-batches") => Cell::Count(report.batches);
         "events" t!("column-export-events") => Cell::Count(report.events);
         "root" t!("column-export-root") => Cell::text(to_hex(&report.head.head.root));
-        "key" t!("column-export-key") => Cell::text(to_hex(&header.key));
+        "key" t!("column-export-key") => Cell::text(to_hex(&header.public_key));
     }
 }
 
@@ -85,7 +85,7 @@ sheet! {
         "author" t!("column-seen-author") =>
             author.map_or(Cell::Empty, |author| Cell::Number(author.principal));
         "kind" t!("column-seen-kind") => values.kind;
-        "facility" t!("column-seen-facility") => Cell::text(code(&event.facility));
+        "facility" t!("column-seen-facility") => Cell::text(last_segment(&event.facility));
         "name" t!("column-seen-name") => values.name;
         "purposes" t!("column-seen-purposes") =>
             purposes.map_or(Cell::Empty, |purposes| consents::purposes(purposes));
@@ -95,7 +95,7 @@ sheet! {
         });
         "policy" t!("column-seen-policy") =>
             event.policy_version.map_or(Cell::Empty, |version| Cell::Number(version.into()));
-        "works_at" t!("column-seen-works-at") => Cell::text(code(&event.author_facility));
+        "works_at" t!("column-seen-works-at") => Cell::text(last_segment(&event.author_facility));
     }
 }
 

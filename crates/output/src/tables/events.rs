@@ -4,7 +4,7 @@ use super::{bookings, cluster_labels, consents, labels, times};
 use crate::formats::Cell;
 use crate::sheet;
 use i18n::t;
-use wire::names::code;
+use wire::names::last_segment;
 use wire::v1;
 use wire::v1::event::Happening;
 
@@ -19,7 +19,7 @@ sheet! {
             zone => times::time(event.time.as_ref(), zone),
         };
         "kind" t!("column-event-kind") => event_cells.kind;
-        "facility" t!("column-event-facility") => Cell::text(code(&event.facility));
+        "facility" t!("column-event-facility") => Cell::text(last_segment(&event.facility));
         "name" t!("column-event-name") => event_cells.name;
         "status" t!("column-event-status") => event_cells.status;
         "place" t!("column-event-place") => event_cells.place;
@@ -27,7 +27,7 @@ sheet! {
         "person" t!("column-event-person") => event_cells.person;
         "reason" t!("column-event-reason") => event_cells.reason;
         "author" t!("column-event-author") => consents::author(event.author.as_ref());
-        "works_at" t!("column-event-works-at") => Cell::text(code(&event.author_facility));
+        "works_at" t!("column-event-works-at") => Cell::text(last_segment(&event.author_facility));
     }
 }
 

@@ -5,7 +5,7 @@ use crate::formats::{Cell, Row};
 use crate::sheet;
 use i18n::t;
 use ledger::model::Moment;
-use wire::names::code;
+use wire::names::last_segment;
 use wire::v1;
 
 sheet! {
@@ -16,9 +16,9 @@ sheet! {
             let cell = |point| Cell::Decimal { value: extract(point), decimals: 4 };
             position.map_or(Cell::Empty, cell)
         };
-        "clues" t!("column-facility-clues") => Cell::text(code(&facility.name));
+        "clues" t!("column-facility-clues") => Cell::text(last_segment(&facility.name));
         "display_name" t!("column-facility-display-name") => Cell::text(&facility.display_name);
-        "institution" t!("column-facility-institution") => Cell::text(code(&facility.institution));
+        "institution" t!("column-facility-institution") => Cell::text(last_segment(&facility.institution));
         "level" t!("column-facility-level") => labels::level(facility.level);
         "status" t!("column-facility-status") => labels::facility_status(facility.status);
         "service_count" t!("column-facility-service-count") =>
@@ -127,7 +127,7 @@ sheet! {
     /// A facility's services, nested in its record.
     SERVICES services(facility: &v1::Facility, beds: &[v1::Capacity], now: Moment) {
         "services" t!("column-services-services") =>
-            Cell::Records(SERVICE_DETAILS.with(service_rows(facility, beds, now)));
+            Cell::Records(SERVICE_DETAILS.with_rows(service_rows(facility, beds, now)));
     }
 }
 

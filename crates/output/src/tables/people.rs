@@ -24,14 +24,14 @@ sheet! {
         "institution_codes" t!("column-person-institution-codes") =>
             texts(&person.institution_codes);
         "affiliations" t!("column-person-affiliations") =>
-            Cell::Records(AFFILIATION.with(affiliations));
+            Cell::Records(AFFILIATION.with_rows(affiliations));
         "credential_generation" t!("column-person-credential-generation") => generation;
         "credential_status" t!("column-person-credential-status") => status;
         "credential_until_date" t!("column-person-credential-until-date") => until;
         "links" t!("column-person-links") => Cell::Count(person.links.into());
         "merged_from" t!("column-person-merged-from") => list(merged);
         "representatives" t!("column-person-representatives") =>
-            Cell::Records(REPRESENTATION.with(person.representatives.iter().map(representation)));
+            Cell::Records(REPRESENTATION.with_rows(person.representatives.iter().map(representation)));
     }
 }
 

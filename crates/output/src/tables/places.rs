@@ -8,7 +8,7 @@ use crate::formats::{Cell, Row};
 use crate::sheet;
 use i18n::t;
 use ledger::model::Moment;
-use wire::names::code;
+use wire::names::last_segment;
 use wire::v1;
 
 sheet! {
@@ -75,7 +75,7 @@ sheet! {
         "place" t!("column-place-place") => Cell::text(&candidate.place);
         "display_name" t!("column-place-display-name") =>
             Cell::text(&candidate.facility_display_name);
-        "institution" t!("column-place-institution") => Cell::text(code(&candidate.institution));
+        "institution" t!("column-place-institution") => Cell::text(last_segment(&candidate.institution));
         "kind" t!("column-place-kind") => labels::kind(candidate.kind.as_ref());
         "distance_metres" t!("column-place-distance-metres") =>
             distance(candidate.distance_metres);

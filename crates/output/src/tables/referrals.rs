@@ -7,7 +7,7 @@ use crate::sheet;
 use i18n::t;
 use i18n::{Language, Texts};
 use prost_types::Timestamp;
-use wire::names::code;
+use wire::names::last_segment;
 use wire::v1;
 
 sheet! {
@@ -28,10 +28,10 @@ sheet! {
         "owner" t!("column-referral-owner") =>
             optional_label(message.owner, labels::referral_owner);
         "owner_facility" t!("column-referral-owner-facility") =>
-            Cell::text(code(&message.owner_facility));
-        "origin" t!("column-referral-origin") => Cell::text(code(&message.origin));
+            Cell::text(last_segment(&message.owner_facility));
+        "origin" t!("column-referral-origin") => Cell::text(last_segment(&message.origin));
         "person" t!("column-referral-person") => bookings::person(&message.person);
-        "known_at" t!("column-referral-known-at") => Cell::text(code(&message.known_at));
+        "known_at" t!("column-referral-known-at") => Cell::text(last_segment(&message.known_at));
         "request_time" t!("column-referral-request-time") => time(&message.request_time);
         "since_time" t!("column-referral-since-time") => time(&message.since_time);
         "deadline_time" t!("column-referral-deadline-time") => time(&message.deadline_time);
@@ -92,7 +92,7 @@ fn optional_label(number: i32, label: fn(i32) -> Cell) -> Cell {
 }
 
 pub(super) fn records<T>(sheet: &TableSchema<T>, rows: impl IntoIterator<Item = Row<T>>) -> Cell {
-    let rows = sheet.with(rows);
+    let rows = sheet.with_rows(rows);
     if rows.is_empty() { Cell::Empty } else { Cell::Records(rows) }
 }
 
@@ -195,7 +195,7 @@ sheet! {
         "need" t!("column-asked-offer-need") => need_cell(pending.need.as_ref());
         "urgency" t!("column-asked-offer-urgency") =>
             optional_label(pending.urgency, labels::triage);
-        "origin" t!("column-asked-offer-origin") => Cell::text(code(&pending.origin));
+        "origin" t!("column-asked-offer-origin") => Cell::text(last_segment(&pending.origin));
         "place" t!("column-asked-offer-place") => Cell::text(&offer.place);
         "kind" t!("column-asked-offer-kind") => labels::offer_kind(offer.kind);
         "deadline_time" t!("column-asked-offer-deadline-time") =>

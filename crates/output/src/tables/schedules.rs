@@ -6,7 +6,7 @@ use crate::formats::{Cell, Row};
 use crate::sheet;
 use i18n::{Message, t};
 use prost_types::Timestamp;
-use wire::names::code;
+use wire::names::last_segment;
 use wire::v1;
 
 enum_labels! {
@@ -98,7 +98,7 @@ pub fn visit_start(
 /// participants' bookings.
 #[must_use]
 pub fn first_booking_id(teleconsultation: &v1::Teleconsultation) -> Option<u64> {
-    teleconsultation.bookings.iter().filter_map(|name| code(name).parse().ok()).min()
+    teleconsultation.bookings.iter().filter_map(|name| last_segment(name).parse().ok()).min()
 }
 
 sheet! {
@@ -129,7 +129,7 @@ sheet! {
     /// A service's counts of attended visits and no-shows, and the overbooking that results from
     /// them.
     pub ATTENDANCE attendance(schedule: &v1::Schedule) {
-        "service" t!("column-attendance-service") => Cell::text(code(&schedule.service));
+        "service" t!("column-attendance-service") => Cell::text(last_segment(&schedule.service));
         "fulfilled" t!("column-attendance-fulfilled") => Cell::Count(schedule.fulfilled.into());
         "no_shows" t!("column-attendance-no-shows") => Cell::Count(schedule.no_shows.into());
         "overbooking_percent" t!("column-attendance-overbooking-percent") =>
@@ -143,7 +143,7 @@ sheet! {
     /// A shift, with the same columns as the input file from which shifts are published.
     pub SHIFT shift(schedule: &v1::Schedule, shift: &v1::Shift) {
         let reserved = shift.quotas.unwrap_or_default();
-        "service" t!("column-shift-service") => Cell::text(code(&schedule.service));
+        "service" t!("column-shift-service") => Cell::text(last_segment(&schedule.service));
         "days" t!("column-shift-days") =>
             Cell::List(shift.weekdays.iter().copied().map(slots::weekday).collect());
         "from" t!("column-shift-from") => time_of_day_cell(shift.from_minute);
@@ -175,7 +175,7 @@ pub const BLOCKED_BY: &str = "cupo schedule close";
 sheet! {
     /// A closure, an extra session or a public holiday.
     pub EXCEPTION exception(schedule: &v1::Schedule, entry: &v1::ScheduleException, source: &str) {
-        "service" t!("column-exception-service") => Cell::text(code(&schedule.service));
+        "service" t!("column-exception-service") => Cell::text(last_segment(&schedule.service));
         "kind" t!("column-exception-kind") => match (source, entry.slot_minutes) {
             ("", 0) if entry.practitioner > 0 => label("absent", t!("word-schedule-absent")),
             ("" | BLOCKED_BY, 0) => label("closed", t!("word-schedule-closed")),
@@ -285,7 +285,7 @@ sheet! {
         "slot_start_time" t!("column-practitioner-visit-slot-start-time") =>
             time(&entry.slot_start_time);
         "slot_end_time" t!("column-practitioner-visit-slot-end-time") => time(&entry.slot_end_time);
-        "service" t!("column-practitioner-visit-service") => Cell::text(code(&entry.service));
+        "service" t!("column-practitioner-visit-service") => Cell::text(last_segment(&entry.service));
         "name" t!("column-practitioner-visit-name") => Cell::text(&entry.name);
         "status" t!("column-practitioner-visit-status") =>
             super::labels::commitment_status(entry.status);

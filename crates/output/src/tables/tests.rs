@@ -57,7 +57,7 @@ fn bed_counts_appear_under_their_keys() {
             .iter()
             .position(|column| column.key == key)
             .expect("the column exists");
-        rows[row][at].field()
+        rows[row][at].to_csv_field()
     };
     let numbers = ["available", "committed", "registered", "reserved_beds", "automatic"];
     assert_eq!(numbers.map(|key| actual(0, key)), ["7", "2", "30", "4", "true"]);
@@ -157,7 +157,7 @@ fn service_kind_has_labels() {
         actual.to_display_text(Language::Es),
         "cama, cuidados intensivos, pediátricos, aislamiento, ventilador"
     );
-    assert_eq!(actual.field(), "bed intensive paediatric isolation ventilator");
+    assert_eq!(actual.to_csv_field(), "bed intensive paediatric isolation ventilator");
     let actual = kind(v1::service_kind::Kind::Outpatient(v1::Specialty::Cardiology.into()));
     assert_eq!(actual.to_display_text(Language::En), "outpatient visit, cardiology");
 }
@@ -172,7 +172,7 @@ fn need_uses_service_labels() {
     let kind = Some(v1::need::Kind::Bed(bed));
     let need = v1::Need { kind, sex: v1::Sex::Female.into(), ..v1::Need::default() };
     let pending = v1::AskedOffer { need: Some(need), ..v1::AskedOffer::default() };
-    assert_eq!(pending_offer(&pending)[2].field(), "bed intensive ventilator female");
+    assert_eq!(pending_offer(&pending)[2].to_csv_field(), "bed intensive ventilator female");
 }
 
 #[test]
@@ -189,7 +189,10 @@ fn unresponsive_server_keeps_its_row() {
     let entry = v1::Member { id: 2, address: "127.0.0.1:7402".into(), voter: true };
     let silent = ServerStatus::Unresponsive { member: Some(&entry), last_error };
     let row = member("127.0.0.1:7402", &silent, Language::Es);
-    assert_eq!((row[0].field(), row[1].field()), ("2".into(), "127.0.0.1:7402".into()));
+    assert_eq!(
+        (row[0].to_csv_field(), row[1].to_csv_field()),
+        ("2".into(), "127.0.0.1:7402".into())
+    );
     assert!(row.contains(&Cell::text("nadie escucha ahí")), "{row:?}");
 }
 
@@ -197,9 +200,9 @@ fn unresponsive_server_keeps_its_row() {
 fn removed_node_is_reported_as_removed() {
     let status = v1::GetStatusResponse { node_id: 3, revision: 7, ..Default::default() };
     let row = member("h:3", &ServerStatus::NonMember { status: &status }, Language::En);
-    assert_eq!(row[0].field(), "3");
-    assert_eq!(row[2].field(), "false");
-    assert!(row.iter().any(|cell| cell.field().contains("removed")), "{row:?}");
+    assert_eq!(row[0].to_csv_field(), "3");
+    assert_eq!(row[2].to_csv_field(), "false");
+    assert!(row.iter().any(|cell| cell.to_csv_field().contains("removed")), "{row:?}");
 }
 
 #[test]

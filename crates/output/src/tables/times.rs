@@ -28,20 +28,20 @@ pub fn time(time: Option<&Timestamp>, zone: &str) -> Cell {
 /// so that times can be compared.
 #[must_use]
 pub fn moment(time: Option<&Timestamp>, zone: &str) -> Cell {
-    let Some(moment) = read(time) else { return Cell::Empty };
-    let zone = Zone::parse(zone).unwrap_or(Zone::CAPITAL);
+    let Some(moment) = to_moment(time) else { return Cell::Empty };
+    let zone = Zone::parse(zone).unwrap_or(Zone::MEXICO_CITY);
     let (timestamp, local) = (rfc3339::format(moment), rfc3339::format_local(moment, zone));
     Cell::Time { timestamp, local, zone: zone.name() }
 }
 
-fn read(time: Option<&Timestamp>) -> Option<Moment> {
+fn to_moment(time: Option<&Timestamp>) -> Option<Moment> {
     wire::time::moment("", time?).ok()
 }
 
 /// Returns the age of a timestamp at `now`.
 #[must_use]
 pub fn age(time: Option<&Timestamp>, now: Moment) -> Cell {
-    read(time).map_or(Cell::Empty, |moment| Cell::Age { seconds: now.seconds_since(moment) })
+    to_moment(time).map_or(Cell::Empty, |moment| Cell::Age { seconds: now.seconds_since(moment) })
 }
 
 /// Returns the weekday of a `YYYY-MM-DD` date, from 1 for Monday, or 0 if the date is invalid.
@@ -68,10 +68,10 @@ pub fn zone_label(zone: &str) -> Texts<String> {
         ("Jua", "Juá"),
         ("Bahia", "Bahía de"),
     ];
-    let texts = match Zone::parse(zone).unwrap_or(Zone::CAPITAL) {
-        Zone::CAPITAL => t!("output-mexico-city").into(),
+    let texts = match Zone::parse(zone).unwrap_or(Zone::MEXICO_CITY) {
+        Zone::MEXICO_CITY => t!("output-mexico-city").into(),
         zone => {
-            let city = wire::names::code(zone.name()).replace('_', " ");
+            let city = wire::names::last_segment(zone.name()).replace('_', " ");
             let city =
                 accents.iter().fold(city, |city, (bare, accented)| city.replace(bare, accented));
             Texts::untranslated(city)

@@ -4,7 +4,7 @@ use super::{labels, times};
 use crate::formats::Cell;
 use crate::sheet;
 use i18n::t;
-use wire::names::code;
+use wire::names::last_segment;
 use wire::v1;
 
 sheet! {
@@ -15,8 +15,8 @@ sheet! {
             beds.beds.as_ref().map_or(Cell::Empty, |counted| Cell::Count(extract(counted).into()))
         };
         let facility = beds.name.split("/services/").next().unwrap_or_default();
-        "clues" t!("column-ward-clues") => Cell::text(code(facility));
-        "service" t!("column-ward-service") => Cell::text(code(&beds.name));
+        "clues" t!("column-ward-clues") => Cell::text(last_segment(facility));
+        "service" t!("column-ward-service") => Cell::text(last_segment(&beds.name));
         "free" t!("column-ward-free") => count(|beds| beds.free);
         "occupied" t!("column-ward-occupied") => count(|beds| beds.occupied);
         "dirty" t!("column-ward-dirty") => count(|beds| beds.dirty);

@@ -94,7 +94,7 @@ impl Network for Mesh {
         let peer = peer.ok_or_else(|| Unreachable::NotSent { reason: String::from("down") })?;
         let response = tokio::time::timeout_at(until, peer.handle_peer_call(call, body)).await;
         let response =
-            response.map_err(|_| Unreachable::Unknown { reason: String::from("late") })?;
+            response.map_err(|_| Unreachable::OutcomeUnknown { reason: String::from("late") })?;
         response.map_err(|error| Unreachable::NotSent { reason: error.to_string() })
     }
 }

@@ -24,7 +24,7 @@ pub struct KeyCheck {
     /// their tokens need, and the number of such people.
     pub missing: Option<(u32, u64)>,
     /// Whether any person has a token whose key version is among the keys being checked.
-    pub any_present: bool,
+    pub any_key_in_use: bool,
     /// Whether some person has tokens for the keys being checked, but no fingerprint was recorded
     /// for any of those key versions, so the keys cannot be verified.
     pub unverified: bool,
@@ -33,7 +33,11 @@ pub struct KeyCheck {
 /// Compares the fingerprints of the `given` identity keys with those `recorded` with the data, for
 /// the key versions that people's tokens use. Scans every person in the ledger.
 #[must_use]
-pub fn compare(view: &View, recorded: &Fingerprints, given: &Fingerprints) -> KeyCheck {
+pub fn compare_fingerprints(
+    view: &View,
+    recorded: &Fingerprints,
+    given: &Fingerprints,
+) -> KeyCheck {
     let differs = |version: &u32| {
         recorded.get(version).zip(given.get(version)).is_some_and(|(old, new)| old != new)
     };
@@ -50,7 +54,7 @@ pub fn compare(view: &View, recorded: &Fingerprints, given: &Fingerprints) -> Ke
         }
         let present = || versions().filter(|version| given.contains_key(version));
         if present().next().is_some() {
-            fit.any_present = true;
+            fit.any_key_in_use = true;
             fit.unverified |= !present().any(|version| recorded.contains_key(&version));
         } else if let Some(version) = versions().filter(|version| !was_retired(version)).max() {
             fit.missing.get_or_insert((version, 0)).1 += 1;
@@ -98,11 +102,15 @@ mod tests {
     #[track_caller]
     fn fit(versions: &[&[u8]], recorded: &[(u32, u64)], given: &[(u32, u64)]) -> KeyCheck {
         let [recorded, given] = [recorded, given].map(|keys| keys.iter().copied().collect());
-        compare(&people(versions), &recorded, &given)
+        compare_fingerprints(&people(versions), &recorded, &given)
     }
 
-    const FITS: KeyCheck =
-        KeyCheck { mismatched_version: None, missing: None, any_present: true, unverified: false };
+    const FITS: KeyCheck = KeyCheck {
+        mismatched_version: None,
+        missing: None,
+        any_key_in_use: true,
+        unverified: false,
+    };
     const ONE: (u32, u64) = (1, 11);
     const TWO: (u32, u64) = (2, 22);
 

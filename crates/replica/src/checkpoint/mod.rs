@@ -39,7 +39,7 @@ const COMMITMENTS_PER_CHUNK: u64 = 2_048;
 const ENDED_PER_CHUNK: u64 = 16_384;
 /// The average number of cached responses per checkpoint chunk, for requests identified by a UUID
 /// (`RequestId::Unique`). Each takes about 50 bytes.
-const UNIQUES_PER_CHUNK: u128 = 4_096;
+const UNIQUE_REQUESTS_PER_CHUNK: u128 = 4_096;
 /// The average number of bulk streams (sequences of numbered requests) per checkpoint chunk, about
 /// 35 bytes each.
 const STREAMS_PER_CHUNK: u128 = 4_096;
@@ -47,21 +47,21 @@ const STREAMS_PER_CHUNK: u128 = 4_096;
 const REFERRALS_PER_CHUNK: u64 = 512;
 /// The maximum number of cached responses of one bulk stream that are stored together in one
 /// checkpoint record, called a run. Each response takes about 35 bytes.
-const RECEIPTS_PER_RUN: u64 = 1_024;
-/// The average number of runs (see [`RECEIPTS_PER_RUN`]) per chunk.
+const STREAM_OUTCOMES_PER_RUN: u64 = 1_024;
+/// The average number of runs (see [`STREAM_OUTCOMES_PER_RUN`]) per chunk.
 const RUNS_PER_CHUNK: u128 = 8;
 
-/// Passes a ledger's records to `add` in chunks, each named after its table and first record.
+/// Passes a ledger's records to `emit_chunk` in chunks, each named after its table and first record.
 /// Returns the encoded metadata: the counters that belong to no record.
 ///
 /// # Errors
-/// The first error that `add` returns.
+/// The first error that `emit_chunk` returns.
 pub fn write<E>(
     ledger: &Ledger,
-    add: impl FnMut(&str, &[u8]) -> Result<(), E>,
+    emit_chunk: impl FnMut(&str, &[u8]) -> Result<(), E>,
 ) -> Result<Vec<u8>, E> {
     let mut chunker =
-        Chunker { chunk: ChunkWriter::new(), name: String::new(), region: ("", 0), add };
+        Chunker { chunk: ChunkWriter::new(), name: String::new(), region: ("", 0), emit_chunk };
     write_catalogue(ledger, &mut chunker)?;
     write_commitments(ledger, &mut chunker)?;
     write_requests(ledger, &mut chunker)?;
@@ -75,7 +75,7 @@ pub fn write<E>(
 ///
 /// # Errors
 /// Fails if the bytes are invalid or were written by a newer version.
-pub fn meta(bytes: &[u8]) -> Result<Meta, DecodeError> {
+pub fn read_checkpoint_meta(bytes: &[u8]) -> Result<Meta, DecodeError> {
     decode_meta(bytes)
 }
 
@@ -111,7 +111,7 @@ fn write_commitments<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
         let record = Record::Commitment { number, commitment: commitment.clone() };
         chunker.put(region.into(), &record)?;
     }
-    for (number, commitment) in ledger.ended_from(0) {
+    for (number, commitment) in ledger.ended_commitments_from(0) {
         let region = number / ENDED_PER_CHUNK;
         chunker.put(region.into(), &Record::Ended { number, commitment })?;
     }
@@ -127,7 +127,7 @@ fn write_requests<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
 ) -> Result<(), E> {
     let mut region = 0;
     for (unique, receipt) in ledger.unique_requests_from(0) {
-        if unique.is_multiple_of(UNIQUES_PER_CHUNK) {
+        if unique.is_multiple_of(UNIQUE_REQUESTS_PER_CHUNK) {
             region = unique;
         }
         chunker.put(region, &Record::Unique { unique, receipt: receipt.clone() })?;
@@ -144,7 +144,7 @@ fn write_requests<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     for (stream, content) in ledger.streams() {
         let mut receipts = content.outcomes.iter_from(0).peekable();
         while let Some((first, _)) = receipts.peek() {
-            let run = first / RECEIPTS_PER_RUN;
+            let run = first / STREAM_OUTCOMES_PER_RUN;
             // This key decides whether a new chunk starts here. Stream IDs end in random bits, so
             // the key is pseudo-random, yet the same in every checkpoint.
             let boundary_key = stream.wrapping_add(run.into());
@@ -153,7 +153,7 @@ fn write_requests<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
             }
             let mut run_receipts = Vec::new();
             while let Some((sequence, receipt)) =
-                receipts.next_if(|(sequence, _)| sequence / RECEIPTS_PER_RUN == run)
+                receipts.next_if(|(sequence, _)| sequence / STREAM_OUTCOMES_PER_RUN == run)
             {
                 run_receipts.push(StreamReceipt { sequence, receipt: receipt.clone() });
             }
@@ -182,7 +182,7 @@ struct Chunker<F> {
     /// The table and the region (range of IDs) of the last record. A record from another table or
     /// region starts a new chunk.
     region: (&'static str, u128),
-    add: F,
+    emit_chunk: F,
 }
 
 impl<F> Chunker<F> {
@@ -210,7 +210,7 @@ impl<F> Chunker<F> {
         F: FnMut(&str, &[u8]) -> Result<(), E>,
     {
         if !self.name.is_empty() {
-            (self.add)(&self.name, self.chunk.bytes())?;
+            (self.emit_chunk)(&self.name, self.chunk.bytes())?;
             self.name.clear();
             self.chunk.restart();
         }
@@ -331,37 +331,43 @@ impl Restoration {
     fn restore_record(&mut self, record: Record) -> Result<(), RestorationError> {
         let restorer = &mut self.restorer;
         match record {
-            Record::Institution { code, institution } => restorer.institution(code, institution),
-            Record::Facility { number, facility } => restorer.facility(number, facility)?,
-            Record::Service { number, service } => restorer.service(number, service)?,
-            Record::Agenda { number, agenda } => restorer.agenda(number, agenda)?,
-            Record::Commitment { number, commitment } => restorer.commitment(number, commitment)?,
-            Record::Ended { number, commitment } => restorer.ended(number, commitment)?,
-            Record::Unique { unique, receipt } => restorer.unique(unique, receipt)?,
-            Record::Stream { stream, first, used } => restorer.stream(stream, first, used)?,
+            Record::Institution { code, institution } => {
+                restorer.load_institution(code, institution)
+            }
+            Record::Facility { number, facility } => restorer.load_facility(number, facility)?,
+            Record::Service { number, service } => restorer.load_service(number, service)?,
+            Record::Agenda { number, agenda } => restorer.load_agenda(number, agenda)?,
+            Record::Commitment { number, commitment } => {
+                restorer.load_commitment(number, commitment)?
+            }
+            Record::Ended { number, commitment } => {
+                restorer.load_ended_commitment(number, commitment)?
+            }
+            Record::Unique { unique, receipt } => restorer.load_unique_outcome(unique, receipt)?,
+            Record::Stream { stream, first, used } => restorer.load_stream(stream, first, used)?,
             Record::StreamReceipts { stream, receipts } => {
                 for StreamReceipt { sequence, receipt } in receipts {
-                    restorer.stream_outcome(stream, sequence, receipt)?;
+                    restorer.load_stream_outcome(stream, sequence, receipt)?;
                 }
             }
-            Record::Person { number, person } => restorer.person(number, person)?,
-            Record::Feed { institution, feed } => restorer.feed(institution, feed),
+            Record::Person { number, person } => restorer.load_person(number, person)?,
+            Record::Feed { institution, feed } => restorer.load_feed(institution, feed),
             Record::Voided { until, person, generation } => {
-                restorer.revoked_credential(until, person, generation);
+                restorer.load_revoked_credential(until, person, generation);
             }
-            Record::Policy { version, policy } => restorer.policy(version, policy)?,
-            Record::Consent { number, consent } => restorer.consent(number, consent)?,
-            Record::Order { number, order } => restorer.order(number, order)?,
+            Record::Policy { version, policy } => restorer.load_policy(version, policy)?,
+            Record::Consent { number, consent } => restorer.load_consent(number, consent)?,
+            Record::Order { number, order } => restorer.load_order(number, order)?,
             Record::ConsentRequest { number, request } => {
-                restorer.consent_request(number, request)?;
+                restorer.load_consent_request(number, request)?;
             }
             Record::Justification { number, owed: justification } => {
-                restorer.justification(number, justification)?
+                restorer.load_justification(number, justification)?
             }
-            Record::Envelope { number, envelope } => restorer.envelope(number, envelope)?,
-            Record::Referral { number, referral } => restorer.referral(number, referral)?,
-            Record::LoginsEnded { author, at } => restorer.revocation(author, at),
-            Record::Calendar { owner, calendar } => restorer.calendar(owner, calendar),
+            Record::Envelope { number, envelope } => restorer.load_envelope(number, envelope)?,
+            Record::Referral { number, referral } => restorer.load_referral(number, referral)?,
+            Record::LoginsEnded { author, at } => restorer.load_revocation(author, at),
+            Record::Calendar { owner, calendar } => restorer.load_calendar(owner, calendar),
         }
         Ok(())
     }

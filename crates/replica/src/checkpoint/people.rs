@@ -11,7 +11,7 @@ use ledger::model::{CommitmentId, ConsentId, ConsentRequestId, JustificationId, 
 const PEOPLE_PER_CHUNK: u32 = 1 << 12;
 /// The number of expiry days whose revoked credentials share one checkpoint chunk. Each revoked
 /// credential takes about 25 bytes.
-const VOIDED_DAYS_PER_CHUNK: u16 = 8;
+const REVOCATION_DAYS_PER_CHUNK: u16 = 8;
 /// Policy versions per chunk. Each takes a few kilobytes and never changes.
 const POLICIES_PER_CHUNK: u32 = 32;
 /// Consents per chunk, about 60 bytes each.
@@ -28,11 +28,11 @@ pub(super) fn write<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     ledger: &Ledger,
     chunker: &mut Chunker<F>,
 ) -> Result<(), E> {
-    write_register(ledger, chunker)?;
+    write_person_records(ledger, chunker)?;
     write_legal_bases(ledger, chunker)
 }
 
-fn write_register<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
+fn write_person_records<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     ledger: &Ledger,
     chunker: &mut Chunker<F>,
 ) -> Result<(), E> {
@@ -50,11 +50,11 @@ fn write_register<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     for (owner, calendar) in ledger.calendars() {
         chunker.put(0, &Record::Calendar { owner, calendar })?;
     }
-    for (institution, feed) in ledger.feeds() {
+    for (institution, feed) in ledger.affiliation_feeds() {
         chunker.put(0, &Record::Feed { institution, feed })?;
     }
     for (until, person, generation) in ledger.revoked_credentials() {
-        let region = until.0 / VOIDED_DAYS_PER_CHUNK;
+        let region = until.0 / REVOCATION_DAYS_PER_CHUNK;
         chunker.put(region.into(), &Record::Voided { until, person, generation })?;
     }
     Ok(())

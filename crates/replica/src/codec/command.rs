@@ -5,7 +5,7 @@ use super::field::{many, maybe, one, put_value};
 use super::limits::ENTRY_BYTES_MAX;
 use super::message::{Message, Oneof, messages, nested};
 use super::value::Format;
-use super::wire::{Input, next_key, skip, write_bytes, write_key};
+use super::wire::{Input, next_key, skip_unknown_field, write_bytes, write_key};
 use bytes::Bytes;
 use ledger::limits::COMMANDS_PER_ENTRY_MAX;
 use ledger::model::{Moment, RequestId};
@@ -61,7 +61,7 @@ pub fn decode_command(bytes: &[u8]) -> Result<Command, DecodeError> {
 /// Panics if there are no commands, or too many for one entry.
 #[must_use]
 pub fn encode_entry(moment: Moment, commands: &[Command]) -> Bytes {
-    assert_count(commands.len());
+    assert_command_count(commands.len());
     let mut out = Vec::with_capacity(16 + COMMAND_BYTES_TYPICAL * commands.len());
     write_entry_header(moment, &mut out);
     for command in commands {
@@ -77,7 +77,7 @@ pub fn encode_entry(moment: Moment, commands: &[Command]) -> Bytes {
 /// Panics if there are no commands, or too many for one entry.
 #[must_use]
 pub fn assemble_entry(moment: Moment, commands: &[Bytes]) -> Bytes {
-    assert_count(commands.len());
+    assert_command_count(commands.len());
     let bytes: usize = commands.iter().map(|command| command.len() + 6).sum();
     let mut out = Vec::with_capacity(16 + bytes);
     write_entry_header(moment, &mut out);
@@ -110,7 +110,7 @@ fn read_entry(mut input: Input<'_>) -> Result<(Moment, Vec<Command>), DecodeErro
                 DecodeError::check_size("commands", commands.len() + 1, COMMANDS_PER_ENTRY_MAX)?;
                 many::merge(&mut commands, wire, &mut input).map_err(|e| e.within("commands"))?;
             }
-            _ => skip(number, wire, &mut input)?,
+            _ => skip_unknown_field(number, wire, &mut input)?,
         }
     }
     one::finish(format).map_err(|error| error.within("format"))?;
@@ -125,7 +125,7 @@ fn write_entry_header(moment: Moment, out: &mut Vec<u8>) {
     one::put(2, &moment, out);
 }
 
-fn assert_count(commands: usize) {
+fn assert_command_count(commands: usize) {
     assert!(commands > 0, "an entry has at least one command");
     assert!(
         commands <= COMMANDS_PER_ENTRY_MAX,
@@ -181,7 +181,7 @@ impl Message for Command {
                     None if OPERATION_FIELDS.contains(&number) => {
                         return Err(DecodeError::newer(u64::from(number)).within("act"));
                     }
-                    None => skip(number, wire, input)?,
+                    None => skip_unknown_field(number, wire, input)?,
                 },
             }
         }

@@ -5,7 +5,10 @@ use super::field::{added, maybe, one};
 use super::limits::EVENTS_BYTES_MAX;
 use super::message::{Oneof, choices};
 use super::value::Format;
-use super::wire::{Input, expect, next_key, read_delimited, skip, write_delimited, write_key};
+use super::wire::{
+    Input, check_wire_type, next_key, read_delimited, skip_unknown_field, write_delimited,
+    write_key,
+};
 use bytes::Bytes;
 use ledger::model::{Moment, Revision};
 use ledger::{Event, EventKind};
@@ -60,7 +63,7 @@ fn read_events(mut input: Input<'_>) -> Result<Vec<Event>, DecodeError> {
             2 => one::merge(&mut revision, wire, &mut input).map_err(|e| e.within("revision"))?,
             3 => one::merge(&mut moment, wire, &mut input).map_err(|e| e.within("moment"))?,
             4 => {
-                expect(wire, WireType::LengthDelimited)?;
+                check_wire_type(wire, WireType::LengthDelimited)?;
                 let fields = read_delimited(&mut input)?;
                 let base = Base {
                     revision: revision.unwrap_or_default(),
@@ -68,7 +71,7 @@ fn read_events(mut input: Input<'_>) -> Result<Vec<Event>, DecodeError> {
                 };
                 events.push(read_event(fields, base).map_err(|e| e.within("events"))?);
             }
-            _ => skip(number, wire, &mut input)?,
+            _ => skip_unknown_field(number, wire, &mut input)?,
         }
     }
     one::finish(format).map_err(|error| error.within("format"))?;
@@ -103,7 +106,7 @@ fn read_event(mut input: Input<'_>, base: Base) -> Result<Event, DecodeError> {
                 None if matches!(number, 1..=9 | 20..=255) => {
                     return Err(DecodeError::newer(u64::from(number)).within("happening"));
                 }
-                None => skip(number, wire, input)?,
+                None => skip_unknown_field(number, wire, input)?,
             },
         }
     }

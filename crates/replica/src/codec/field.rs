@@ -3,7 +3,7 @@
 
 use super::error::DecodeError;
 use super::value::Value;
-use super::wire::{Input, expect, read_delimited, write_delimited, write_key};
+use super::wire::{Input, check_wire_type, read_delimited, write_delimited, write_key};
 use prost::encoding::WireType;
 use std::collections::BTreeSet;
 
@@ -23,7 +23,7 @@ pub(super) fn start<F: Default>(_: Input<'_>) -> F {
 /// A singular field. A zero value is omitted.
 pub(super) mod one {
     pub(in crate::codec) use super::start;
-    use super::{DecodeError, Input, Value, WireType, expect, put_value};
+    use super::{DecodeError, Input, Value, WireType, check_wire_type, put_value};
 
     #[inline]
     pub(in crate::codec) fn put<V: Value>(number: u32, value: &V, out: &mut Vec<u8>) {
@@ -38,7 +38,7 @@ pub(super) mod one {
         wire: WireType,
         input: &mut Input<'_>,
     ) -> Result<(), DecodeError> {
-        expect(wire, V::WIRE)?;
+        check_wire_type(wire, V::WIRE)?;
         *decoded = Some(V::read(input)?);
         Ok(())
     }
@@ -88,8 +88,8 @@ pub(super) mod added {
 pub(super) mod many {
     pub(in crate::codec) use super::start;
     use super::{
-        Collection, DecodeError, Input, Value, WireType, expect, read_delimited, write_delimited,
-        write_key,
+        Collection, DecodeError, Input, Value, WireType, check_wire_type, read_delimited,
+        write_delimited, write_key,
     };
 
     #[inline]
@@ -115,7 +115,7 @@ pub(super) mod many {
             decoded.add(Value::read(input)?);
             return Ok(());
         }
-        expect(wire, WireType::LengthDelimited)?;
+        check_wire_type(wire, WireType::LengthDelimited)?;
         let mut packed = read_delimited(input)?;
         while !packed.is_empty() {
             decoded.add(Value::read(&mut packed)?);
@@ -151,7 +151,7 @@ pub(super) mod fixed {
 pub(super) mod inline {
     use super::{DecodeError, Input, WireType};
     use crate::codec::message::Message;
-    use crate::codec::wire::skip;
+    use crate::codec::wire::skip_unknown_field;
 
     /// Returns the bytes of the whole enclosing message as the decoding state, so that `finish` can
     /// read them again for the inlined fields.
@@ -168,7 +168,7 @@ pub(super) mod inline {
         wire: WireType,
         input: &mut Input<'_>,
     ) -> Result<(), DecodeError> {
-        skip(1, wire, input)
+        skip_unknown_field(1, wire, input)
     }
 
     pub(in crate::codec) fn finish<M: Message>(message_bytes: Input<'_>) -> Result<M, DecodeError> {
@@ -181,7 +181,7 @@ pub(super) mod choice {
     pub(in crate::codec) use super::inline::{merge, start};
     use super::{DecodeError, Input};
     use crate::codec::message::Oneof;
-    use crate::codec::wire::{next_key, skip};
+    use crate::codec::wire::{next_key, skip_unknown_field};
 
     pub(in crate::codec) fn put<C: Oneof>(_: u32, value: &C, out: &mut Vec<u8>) {
         value.put(out);
@@ -196,7 +196,7 @@ pub(super) mod choice {
                 Some(decoded) => chosen = Some(decoded),
                 None => {
                     missing = DecodeError::newer(u64::from(number));
-                    skip(number, wire, &mut message_bytes)?;
+                    skip_unknown_field(number, wire, &mut message_bytes)?;
                 }
             }
         }

@@ -40,7 +40,7 @@ macro_rules! read_fields {
             match number {
                 $($number => crate::codec::field::$mode::merge(&mut $field, wire, &mut input)
                     .map_err(|error| error.within(stringify!($field)))?,)*
-                _ => crate::codec::wire::skip(number, wire, &mut input)?,
+                _ => crate::codec::wire::skip_unknown_field(number, wire, &mut input)?,
             }
         }
         $make {
@@ -176,7 +176,7 @@ macro_rules! choices {
                             Ok($value.map(Self::$variant))
                         )?
                         $(
-                            crate::codec::wire::expect(
+                            crate::codec::wire::check_wire_type(
                                 wire, prost::encoding::WireType::LengthDelimited,
                             )?;
                             let fields = crate::codec::wire::read_delimited(input)?;

@@ -5,9 +5,9 @@ use super::field::{many, one, put_value};
 use super::limits::RESPONSES_BYTES_MAX;
 use super::message::{Message, Oneof, choice_messages, choices, messages, nested};
 use super::value::{Format, Value, listed};
-use super::wire::{Input, next_key, read_delimited, skip, write_bytes};
+use super::wire::{Input, next_key, read_delimited, skip_unknown_field, write_bytes};
 use bytes::Bytes;
-use ledger::limits::{COMMANDS_PER_ENTRY_MAX, ITEMS_MAX};
+use ledger::limits::{COMMANDS_PER_ENTRY_MAX, HOLD_ITEMS_MAX};
 use ledger::{Applied, Done, Granted, Limit, Outcome, Rejection};
 use prost::encoding::WireType;
 
@@ -49,7 +49,7 @@ fn read_results(mut input: Input<'_>) -> Result<Vec<Applied>, DecodeError> {
                 DecodeError::check_size("applied", applied.len() + 1, COMMANDS_PER_ENTRY_MAX)?;
                 many::merge(&mut applied, wire, &mut input).map_err(|e| e.within("applied"))?;
             }
-            _ => skip(number, wire, &mut input)?,
+            _ => skip_unknown_field(number, wire, &mut input)?,
         }
     }
     one::finish(format).map_err(|error| error.within("format"))?;
@@ -155,7 +155,7 @@ bounds! {
 /// Encodes which candidate place was chosen for each item of a hold, as one index byte per item,
 /// without trailing zeros. Usually a hold has one item and gets its first candidate, so nothing is
 /// written.
-impl Value for [u8; ITEMS_MAX] {
+impl Value for [u8; HOLD_ITEMS_MAX] {
     const WIRE: WireType = WireType::LengthDelimited;
 
     fn is_zero(&self) -> bool {
@@ -169,13 +169,13 @@ impl Value for [u8; ITEMS_MAX] {
 
     fn read(input: &mut Input<'_>) -> Result<Self, DecodeError> {
         let bytes = read_delimited(input)?;
-        let mut choices = [0; ITEMS_MAX];
+        let mut choices = [0; HOLD_ITEMS_MAX];
         let used = choices.get_mut(..bytes.len()).ok_or_else(DecodeError::out_of_bounds)?;
         used.copy_from_slice(bytes);
         Ok(choices)
     }
 
     fn absent() -> Result<Self, DecodeError> {
-        Ok([0; ITEMS_MAX])
+        Ok([0; HOLD_ITEMS_MAX])
     }
 }

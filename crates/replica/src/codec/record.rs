@@ -5,7 +5,7 @@ use super::field::one;
 use super::limits::CHUNK_BYTES_MAX;
 use super::message::{Message, Oneof, choices, messages, nested};
 use super::value::Format;
-use super::wire::{Input, next_key, skip};
+use super::wire::{Input, next_key, skip_unknown_field};
 use ledger::model::{
     Agenda, AgendaId, Author, Calendar, CalendarOwner, Commitment, CommitmentExtras, CommitmentId,
     Consent, ConsentId, ConsentRequest, ConsentRequestId, Day, Envelope, EnvelopeKey, EnvelopeKeys,
@@ -138,7 +138,7 @@ fn next_record(
         } else if TABLE_FIELDS.contains(&number) {
             return Err(DecodeError::newer(u64::from(number)).within("table"));
         } else {
-            skip(number, wire, input)?;
+            skip_unknown_field(number, wire, input)?;
         }
     }
     Ok(None)

@@ -129,7 +129,7 @@ listed! {
             .map(Self::Refused),
     };
     Stage: stage => match stage {
-        Self::Closed(reason) => CLOSED + reason as u8,
+        Self::Closed(reason) => CLOSED_BASE + reason as u8,
         open => open.number(),
     }, number => match number {
         1 => Some(Self::Requested),
@@ -142,7 +142,7 @@ listed! {
         8 => Some(Self::Admitted),
         9 => Some(Self::ReturnOwed),
         10 => Some(Self::Returned),
-        _ => number.checked_sub(CLOSED).and_then(CloseReason::from_number).map(Self::Closed),
+        _ => number.checked_sub(CLOSED_BASE).and_then(CloseReason::from_number).map(Self::Closed),
     };
 }
 
@@ -151,7 +151,7 @@ listed! {
 const DECLINED_BASE: u8 = 10;
 
 /// The wire number of `Stage::Closed` is this constant plus the number of its `CloseReason`.
-const CLOSED: u8 = 20;
+const CLOSED_BASE: u8 = 20;
 
 impl Value for InitialOffering {
     const WIRE: WireType = Offering::WIRE;

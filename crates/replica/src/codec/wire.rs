@@ -17,7 +17,11 @@ pub(super) fn next_key(input: &mut Input<'_>) -> Result<Option<(u32, WireType)>,
 }
 
 /// Skips a field that this version does not know.
-pub(super) fn skip(number: u32, wire: WireType, input: &mut Input<'_>) -> Result<(), DecodeError> {
+pub(super) fn skip_unknown_field(
+    number: u32,
+    wire: WireType,
+    input: &mut Input<'_>,
+) -> Result<(), DecodeError> {
     Ok(skip_field(wire, number, input, DecodeContext::default())?)
 }
 
@@ -40,7 +44,7 @@ pub(super) fn read_delimited<'a>(input: &mut Input<'a>) -> Result<Input<'a>, Dec
 }
 
 /// Fails if a field has an unexpected wire type.
-pub(super) fn expect(actual: WireType, expected: WireType) -> Result<(), DecodeError> {
+pub(super) fn check_wire_type(actual: WireType, expected: WireType) -> Result<(), DecodeError> {
     if actual == expected { Ok(()) } else { Err(DecodeError::malformed()) }
 }
 

@@ -40,7 +40,7 @@ pub(crate) struct Inner {
     pub history: Arc<History>,
     pub readers: StoreReaders,
     pub checkpointed_index: watch::Receiver<u64>,
-    pub log: mpsc::Sender<writer::Request>,
+    pub log_writer: mpsc::Sender<writer::Request>,
     pub journal: mpsc::Sender<journal::Request>,
     pub stopping: watch::Sender<bool>,
 }
@@ -77,14 +77,14 @@ impl Inner {
 
     fn admit(&self, forwarded: bool) -> Result<(), ProposeError> {
         // While a leader with a full disk transfers leadership, do not fail forwarded commands with
-        // `Full`. They are returned to their senders instead, which retry on the next leader.
+        // `DiskFull`. They are returned to their senders instead, which retry on the next leader.
         let skips_disk_check = forwarded && self.core.gate.is_transferring_leadership();
         if self.core.gate.is_stopping() {
             Err(ProposeError::Stopping)
         } else if self.core.gate.is_diverged() {
             Err(ProposeError::Diverged)
-        } else if self.core.gate.is_full() && !skips_disk_check {
-            Err(ProposeError::Full)
+        } else if self.core.gate.is_disk_full() && !skips_disk_check {
+            Err(ProposeError::DiskFull)
         } else if self.core.metrics.borrow().membership_config.log_id().is_none() {
             Err(ProposeError::NotReady)
         } else {
@@ -112,7 +112,9 @@ impl Inner {
             tracing::error!("raft had already stopped before shutdown");
         }
         let (done, synced) = oneshot::channel();
-        if self.log.send(writer::Request::Finish(done)).await.is_err() || synced.await.is_err() {
+        if self.log_writer.send(writer::Request::Finish(done)).await.is_err()
+            || synced.await.is_err()
+        {
             tracing::error!("failed to sync the raft log during shutdown");
         }
         let (done, synced) = oneshot::channel();
@@ -157,9 +159,9 @@ impl Inner {
                 purged: metrics.purged.map_or(0, |id| id.index),
             },
             indexed_revision: self.history.revision().ok(),
-            age: self.core.published.age(Instant::now()),
-            queued: self.proposal_queue.commands(),
-            disk_full: self.core.gate.is_full(),
+            staleness: self.core.published.staleness(Instant::now()),
+            queued_commands: self.proposal_queue.commands(),
+            disk_full: self.core.gate.is_disk_full(),
             clock_skewed: self.core.gate.is_clock_skewed(),
             diverged: self.core.gate.is_diverged(),
         }
@@ -171,7 +173,7 @@ impl Inner {
         let own = self.settings.node;
         let status = |member: Member| {
             let (revision, level) = if member.id == own {
-                (Some(self.core.published.position().revision), Some(self.core.level))
+                (Some(self.core.published.position().revision), Some(self.core.supported_level))
             } else {
                 let peer_status = peer_status.get(&member.id);
                 (

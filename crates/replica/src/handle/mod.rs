@@ -14,7 +14,7 @@ use crate::error::{
 };
 use crate::handle::inner::Inner;
 use crate::history::{
-    EventPage, HistoryError, HistoryPage, HistoryQuery, HistoryToken, Trail, Tree,
+    AuditTrailKey, EventPage, HistoryError, HistoryPage, HistoryQuery, HistoryToken, Tree,
 };
 use crate::journal::leaves::Leaves;
 use crate::limits::{CALL_BYTES_MAX, CALL_COMMANDS_MAX, NO_QUORUM_RETRY};
@@ -85,7 +85,7 @@ impl Replica {
         let count = commands.len();
         if count == 0 || count > CALL_COMMANDS_MAX || bytes > CALL_BYTES_MAX {
             let (count_max, bytes_bound) = (CALL_COMMANDS_MAX, CALL_BYTES_MAX);
-            return Err(ProposeError::Size { count, count_max, bytes, bytes_bound });
+            return Err(ProposeError::InvalidCallSize { count, count_max, bytes, bytes_bound });
         }
         self.inner.submit(commands, has_request_ids, false, deadline).await
     }
@@ -99,7 +99,7 @@ impl Replica {
     ) -> Result<(), ProposeError> {
         match self.read(Consistency::Linearizable, deadline).await {
             Ok(view) if view.level() >= level => Ok(()),
-            Ok(_) => Err(ProposeError::Level { level }),
+            Ok(_) => Err(ProposeError::FeatureLevelTooLow { level }),
             Err(_) => Err(ProposeError::NoQuorum { retry_after: NO_QUORUM_RETRY }),
         }
     }
@@ -121,7 +121,8 @@ impl Replica {
         deadline: Instant,
     ) -> Result<FeatureLevel, RaiseError> {
         let level = levels::common_level(&self.member_levels().await)?;
-        let raised = self.propose(vec![levels::raise(level, author)], deadline).await?;
+        let raised =
+            self.propose(vec![levels::raise_level_command(level, author)], deadline).await?;
         match raised.into_iter().next().map(|applied| applied.outcome) {
             Some(Outcome::Rejected(rejection)) => Err(RaiseError::Rejected(rejection)),
             _ => Ok(level),
@@ -138,7 +139,7 @@ impl Replica {
     /// applied while `read` runs, so use [`Replica::view`] for anything but a quick lookup. Holding
     /// a view does not block log entries, but forces the ledger to copy any data that it changes
     /// while the view is held.
-    pub fn look_up<T>(&self, read: impl FnOnce(&View) -> T) -> T {
+    pub fn with_latest_view<T>(&self, read: impl FnOnce(&View) -> T) -> T {
         self.inner.core.published.with_ledger(read)
     }
 
@@ -240,38 +241,38 @@ impl Replica {
     ///
     /// # Errors
     /// Same as [`Replica::history`].
-    pub fn trail(
+    pub fn audit_trail_events(
         &self,
-        trail: Trail,
+        trail: AuditTrailKey,
         last: Revision,
         after: Option<&HistoryToken>,
         limit: usize,
     ) -> Result<EventPage, HistoryError> {
-        self.inner.history.trail(trail, last, after, limit)
+        self.inner.history.audit_trail_events(trail, last, after, limit)
     }
 
     /// Returns a page of a referral's events, oldest first.
     ///
     /// # Errors
     /// Same as [`Replica::history`].
-    pub fn referral(
+    pub fn referral_events(
         &self,
         referral: ReferralId,
         after: Option<&HistoryToken>,
         limit: usize,
     ) -> Result<EventPage, HistoryError> {
-        self.inner.history.referral(referral, after, limit)
+        self.inner.history.referral_events(referral, after, limit)
     }
 
     /// Calls `read` with the journal's Merkle tree, as indexed so far.
     ///
     /// # Errors
     /// Same as [`Replica::history`], or the error that `read` returns.
-    pub fn tree<T>(
+    pub fn with_merkle_tree<T>(
         &self,
         read: impl FnOnce(&Tree<'_>) -> Result<T, HistoryError>,
     ) -> Result<T, HistoryError> {
-        self.inner.history.tree(read)
+        self.inner.history.with_merkle_tree(read)
     }
 
     /// Returns the first revision that the journal retains.
@@ -284,7 +285,7 @@ impl Replica {
     /// that contains revision `from` to the current end. Starts at the first retained batch if
     /// `from` was pruned.
     #[must_use]
-    pub fn leaves(&self, from: Revision) -> Leaves {
+    pub fn journal_leaves(&self, from: Revision) -> Leaves {
         Leaves::new(&self.inner.readers.journal, from)
     }
 
@@ -325,10 +326,10 @@ impl Replica {
     pub async fn backup_checkpoint(&self) -> Result<Option<CheckpointBackup>, String> {
         let Some(newest) = self.newest_checkpoint()? else { return Ok(None) };
         let deadline = Instant::now() + HISTORY_TIMEOUT;
-        let mut note = self.inner.history.note_after(newest.revision());
+        let mut note = self.inner.history.journal_note_after(newest.revision());
         while note.is_none() && Instant::now() < deadline {
             tokio::time::sleep(HISTORY_POLL_INTERVAL).await;
-            note = self.inner.history.note_after(newest.revision());
+            note = self.inner.history.journal_note_after(newest.revision());
         }
         let core = &self.inner.core;
         newest.with_cluster_info(core.cluster_identity.cluster, note, &core.identity_keys).map(Some)
@@ -379,10 +380,10 @@ impl Replica {
     }
 
     /// Returns the time since this node's ledger state was last confirmed to be up to date. This is
-    /// the same value as [`Status::age`], without building the whole status, for callers that check
+    /// the same value as [`Status::staleness`], without building the whole status, for callers that check
     /// it on every request.
     #[must_use]
-    pub fn age(&self) -> Option<Duration> {
-        self.inner.core.published.age(Instant::now())
+    pub fn staleness(&self) -> Option<Duration> {
+        self.inner.core.published.staleness(Instant::now())
     }
 }

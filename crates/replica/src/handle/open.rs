@@ -22,7 +22,7 @@ use store::log::{LogOptions, LogReader, ScannedLog};
 use tokio::sync::mpsc;
 
 /// The opened stores, and the log position of the newest checkpoint.
-pub(crate) struct Opened {
+pub(crate) struct OpenedStores {
     pub meta: Meta,
     pub log: mpsc::Sender<writer::Request>,
     pub log_reader: LogReader,
@@ -37,13 +37,13 @@ pub(crate) struct Opened {
 const CHECKPOINT_QUEUE_MAX: usize = 64;
 
 /// Opens the stores and starts their writers. The ledger restored from the checkpoint is returned
-/// outside `Opened`, so that it has a single owner: the ledger is copy-on-write, and a second
+/// outside `OpenedStores`, so that it has a single owner: the ledger is copy-on-write, and a second
 /// reference would force a copy on every change.
 pub(crate) fn open(
     settings: &Settings,
     dependencies: &Dependencies,
     tasks: &Supervisor,
-) -> Result<(Ledger, Opened), StartError> {
+) -> Result<(Ledger, OpenedStores), StartError> {
     let segment_bytes = settings.segment_bytes;
     let log_options = LogOptions { segment_bytes, ..LogOptions::default() };
     let log = check_compatibility(settings, dependencies, &log_options)?.open()?;
@@ -55,19 +55,26 @@ pub(crate) fn open(
 
     let (log_reader, journal_reader) = (log.reader(), journal.reader());
     let checkpoint_reader = checkpoints.reader();
-    let (log, job) = worker_job(LogWriter::new(log, dependencies.fatal.clone()), LOG_QUEUE_MAX);
+    let (log, job) = worker_job(LogWriter::new(log, dependencies.on_fatal.clone()), LOG_QUEUE_MAX);
     tasks.start(&*dependencies.background, "log", job, OnPanic::StopNode);
-    let writer = JournalWriter::new(journal, dependencies.fatal.clone());
+    let writer = JournalWriter::new(journal, dependencies.on_fatal.clone());
     let (journal, job) = worker_job(writer, JOURNAL_QUEUE_MAX);
     tasks.start(&*dependencies.background, "journal", job, OnPanic::StopNode);
     let (checkpoint_worker, job) = worker_job(
-        CheckpointWorker::new(checkpoints, dependencies.fatal.clone()),
+        CheckpointWorker::new(checkpoints, dependencies.on_fatal.clone()),
         CHECKPOINT_QUEUE_MAX,
     );
     tasks.start(&*dependencies.background, "checkpoint", job, OnPanic::StopNode);
     let checkpoints = checkpoint_reader;
-    let opened =
-        Opened { meta, log, log_reader, journal, journal_reader, checkpoint_worker, checkpoints };
+    let opened = OpenedStores {
+        meta,
+        log,
+        log_reader,
+        journal,
+        journal_reader,
+        checkpoint_worker,
+        checkpoints,
+    };
     Ok((ledger, opened))
 }
 
@@ -84,13 +91,16 @@ fn check_compatibility(
     let mut covered = 0;
     if let Some(newest) = Checkpoints::newest(&*dependencies.disk, "checkpoints")? {
         let number = newest.number;
-        let newer = |reason| StartError::Newer { place: format!("checkpoint {number}"), reason };
+        let newer = |reason| StartError::NeedsNewerVersion {
+            place: format!("checkpoint {number}"),
+            reason,
+        };
         let metadata = CheckpointMetaMessage::of(&newest);
-        let metadata = metadata.map_err(|reason| StartError::Checkpoint { number, reason })?;
-        match checkpoint::meta(&metadata.ledger) {
-            Ok(meta) => {
-                crate::raft::level_check::check_level(meta.level, settings.level).map_err(newer)?
-            }
+        let metadata =
+            metadata.map_err(|reason| StartError::UnusableCheckpoint { number, reason })?;
+        match checkpoint::read_checkpoint_meta(&metadata.ledger) {
+            Ok(meta) => crate::raft::level_check::check_level(meta.level, settings.supported_level)
+                .map_err(newer)?,
             Err(error @ DecodeError::Newer { .. }) => return Err(newer(error.to_string())),
             // Other errors are reported when the checkpoint is restored.
             Err(_) => {}
@@ -98,7 +108,7 @@ fn check_compatibility(
         covered = metadata.meta().last_log_id.map_or(0, |last| last.index);
     }
     let log = ScannedLog::read(dependencies.disk.clone(), "log", options)?;
-    check_tail(&log.reader(), covered, settings.level)?;
+    check_tail(&log.reader(), covered, settings.supported_level)?;
     Ok(log)
 }
 
@@ -110,7 +120,7 @@ fn restore(
     let Some(newest) = checkpoints.latest() else {
         return Ok((Ledger::new(settings.incarnation), Meta::default()));
     };
-    let to_error = |reason| StartError::Checkpoint { number: newest.number, reason };
+    let to_error = |reason| StartError::UnusableCheckpoint { number: newest.number, reason };
     let metadata = CheckpointMetaMessage::of(&newest).map_err(to_error)?;
     let ledger = checkpoint_worker::restore(checkpoints, &metadata, &newest.chunks);
     let ledger = ledger.map_err(|error| to_error(error.to_string()))?;

@@ -54,20 +54,22 @@ impl Inner {
         match call {
             PeerCall::Handshake => Ok(encode(&self.handshake())),
             PeerCall::Vote => {
-                self.vote(decode_message(body)?).await.map(|message| encode(&message))
+                self.handle_vote(decode_message(body)?).await.map(|message| encode(&message))
             }
             PeerCall::Append => {
-                self.append(decode_message(body)?).await.map(|message| encode(&message))
+                self.handle_append(decode_message(body)?).await.map(|message| encode(&message))
             }
-            PeerCall::Offer => {
-                self.offer(decode_message(body)?).await.map(|message| encode(&message))
-            }
+            PeerCall::Offer => self
+                .handle_checkpoint_offer(decode_message(body)?)
+                .await
+                .map(|message| encode(&message)),
             PeerCall::Chunk => {
-                self.chunk(decode_message(body)?).await.map(|message| encode(&message))
+                self.handle_chunk(decode_message(body)?).await.map(|message| encode(&message))
             }
-            PeerCall::Install => {
-                self.install(from, decode_message(body)?).await.map(|message| encode(&message))
-            }
+            PeerCall::Install => self
+                .handle_install(from, decode_message(body)?)
+                .await
+                .map(|message| encode(&message)),
             PeerCall::Journal => {
                 let request: JournalRequestMessage = decode_message(body)?;
                 self.journal_page(request.after)
@@ -76,7 +78,7 @@ impl Inner {
                 self.handle_forward(decode_message(body)?).await.map(|message| encode(&message))
             }
             PeerCall::ReadIndex => {
-                let index = read::confirm(&self.core).await;
+                let index = read::confirm_leadership(&self.core).await;
                 let confirmed = index.is_some();
                 Ok(encode(&ReadIndexMessage { confirmed, index: index.unwrap_or(0) }))
             }
@@ -92,7 +94,7 @@ impl Inner {
             PeerCall::Membership => {
                 let message: ChangeMessage = decode_message(body)?;
                 let change = message
-                    .change()
+                    .into_change()
                     .ok_or_else(|| malformed("the request specifies no membership change"))?;
                 let result = self.membership_manager.apply_on_leader(change).await;
                 Ok(encode(&ChangeResponseMessage::from(result)))
@@ -102,11 +104,11 @@ impl Inner {
 
     /// Returns the encoded page of the journal that follows a revision.
     fn journal_page(&self, after: u64) -> Result<Bytes, PeerError> {
-        let page = self.checkpoint_receiver.page(after);
+        let page = self.checkpoint_receiver.read_journal_page(after);
         // Stop this node if its journal is unreadable: it must not stay the leader of followers
         // that need that journal.
         if let Some(fatal) = page.as_ref().err().and_then(Fatal::from_read_error) {
-            (self.core.fatal)(fatal);
+            (self.core.on_fatal)(fatal);
         }
         page.map(|message| encode(&message)).map_err(unavailable)
     }
@@ -124,7 +126,7 @@ impl Inner {
     /// list records for it. Otherwise a node that lost its disk could vote twice in a term, and
     /// forget entries that it had acknowledged. (This is raft safety guard G5.)
     fn check_store(&self, call: PeerCall, header: PeerHeader) -> Result<(), PeerError> {
-        if !call.is_consensus() || header.store == self.settings.store {
+        if !call.is_consensus() || header.target_store_id == self.settings.store_id {
             return Ok(());
         }
         tracing::error!(
@@ -136,18 +138,26 @@ impl Inner {
         // that this store replaced an older one. If the store is empty, the caller knows an earlier
         // store of this node, so the node must have lost its data and has to stop.
         if !self.is_initialised() {
-            (self.core.fatal)(Fatal::DiskLost { node: self.settings.node });
+            (self.core.on_fatal)(Fatal::DiskLost { node: self.settings.node });
         }
-        Err(PeerError::OtherStore)
+        Err(PeerError::StoreIdMismatch)
     }
 
-    async fn vote(&self, message: VoteRequestMessage) -> Result<VoteResponseMessage, PeerError> {
-        let request = message.request().ok_or_else(|| malformed("a required field is missing"))?;
+    async fn handle_vote(
+        &self,
+        message: VoteRequestMessage,
+    ) -> Result<VoteResponseMessage, PeerError> {
+        let request =
+            message.into_request().ok_or_else(|| malformed("a required field is missing"))?;
         self.core.raft.vote(request).await.map(Into::into).map_err(unavailable)
     }
 
-    async fn append(&self, message: AppendMessage) -> Result<AppendResponseMessage, PeerError> {
-        let request = message.request().ok_or_else(|| malformed("a required field is missing"))?;
+    async fn handle_append(
+        &self,
+        message: AppendMessage,
+    ) -> Result<AppendResponseMessage, PeerError> {
+        let request =
+            message.into_request().ok_or_else(|| malformed("a required field is missing"))?;
         // Heartbeats are still accepted, because a node with a full disk is not dead.
         if !request.entries.is_empty() && self.core.gate.is_out_of_space() {
             return Err(unavailable("the disk is full"));
@@ -156,24 +166,27 @@ impl Inner {
         if !matches!(response, AppendEntriesResponse::HigherVote(_)) {
             self.leadership_transfer.record_leader_contact();
         }
-        Ok(AppendResponseMessage::new(&response, self.core.clocks.local().micros()))
+        Ok(AppendResponseMessage::new(&response, self.core.clocks.local_time().micros()))
     }
 
-    async fn offer(&self, message: OfferMessage) -> Result<MissingChunksMessage, PeerError> {
+    async fn handle_checkpoint_offer(
+        &self,
+        message: OfferMessage,
+    ) -> Result<MissingChunksMessage, PeerError> {
         let missing =
-            self.checkpoint_receiver.offer(message.manifest).await.map_err(unavailable)?;
+            self.checkpoint_receiver.begin_install(message.manifest).await.map_err(unavailable)?;
         let hashes = missing.iter().map(|hash| Bytes::copy_from_slice(hash)).collect();
         Ok(MissingChunksMessage { hashes })
     }
 
-    async fn chunk(&self, message: ChunkMessage) -> Result<EmptyMessage, PeerError> {
+    async fn handle_chunk(&self, message: ChunkMessage) -> Result<EmptyMessage, PeerError> {
         let hash =
             message.hash[..].try_into().map_err(|_| malformed("a hash must have 32 bytes"))?;
-        self.checkpoint_receiver.accept(hash, message.bytes).await.map_err(unavailable)?;
+        self.checkpoint_receiver.accept_chunk(hash, message.bytes).await.map_err(unavailable)?;
         Ok(EmptyMessage {})
     }
 
-    async fn install(
+    async fn handle_install(
         &self,
         from: NodeId,
         message: OfferMessage,
@@ -185,8 +198,10 @@ impl Inner {
             return Err(malformed("the sender's address is missing"));
         }
         let leader = Member { id: from, address: message.leader_address };
-        let prepared =
-            self.checkpoint_receiver.prepared(&message.manifest, &leader).map_err(unavailable)?;
+        let prepared = self
+            .checkpoint_receiver
+            .poll_prepared_ledger(&message.manifest, &leader)
+            .map_err(unavailable)?;
         let Some(ledger) = prepared else {
             return Ok(InstallResponseMessage { vote: None });
         };

@@ -4,7 +4,7 @@ use crate::core::Core;
 use crate::error::StartError;
 use crate::gate::Gate;
 use crate::handle::inner::Inner;
-use crate::handle::open::{Opened, open};
+use crate::handle::open::{OpenedStores, open};
 use crate::history::{History, IndexingRate, JournalFollower};
 use crate::journal;
 use crate::limits::CATCH_UP_QUEUE_MAX;
@@ -49,19 +49,20 @@ pub(crate) async fn start(
     settings: Settings,
     dependencies: Dependencies,
 ) -> Result<Inner, StartError> {
-    let tasks = supervisor(&settings, &dependencies);
+    let tasks = new_supervisor(&settings, &dependencies);
     let (ledger, opened) = open(&settings, &dependencies, &tasks)?;
     let (pending, requeued) = PendingProposals::new();
     let context = state_machine_context(&settings, &dependencies, &opened, ledger, pending);
     let checkpointed_index = context.checkpointed_index.subscribe();
-    let (store, started) = (settings.store, dependencies.clock.now().micros());
+    let (store, started) = (settings.store_id, dependencies.clock.now().micros());
     let last_entry = last_held_entry(&opened);
     let run = ProcessRun { store, started, last_entry, ..ProcessRun::default() };
     let core = start_raft(&settings, &dependencies, &opened, &context, &tasks).await?;
     let stopping = watch::Sender::new(false);
 
     let (submissions, incoming) = mpsc::unbounded_channel();
-    let proposer = Proposer { core: core.clone(), waiting: context.pending, incoming, requeued };
+    let proposer =
+        Proposer { core: core.clone(), pending_proposals: context.pending, incoming, requeued };
     tasks.spawn("proposer", proposer.run());
     let (reader, rounds) = Reader::new(core.clone(), settings.election.heartbeat);
     tasks.spawn("read-index", rounds.run());
@@ -78,7 +79,7 @@ pub(crate) async fn start(
         peers: Arc::new(Mutex::default()),
     };
     tasks.spawn("pulse", gossip.clone().run());
-    start_housekeeper(&settings, &dependencies, &opened, &core, context.growth, &stopping);
+    start_housekeeper(&settings, &dependencies, &opened, &core, context.log_growth, &stopping);
     let journal = opened.journal_reader;
     let readers =
         StoreReaders { checkpoints: opened.checkpoints.clone(), journal: journal.clone() };
@@ -109,7 +110,7 @@ pub(crate) async fn start(
         history,
         readers,
         checkpointed_index,
-        log: opened.log,
+        log_writer: opened.log,
         journal: opened.journal,
         stopping,
     })
@@ -118,14 +119,14 @@ pub(crate) async fn start(
 fn start_housekeeper(
     settings: &Settings,
     dependencies: &Dependencies,
-    opened: &Opened,
+    opened: &OpenedStores,
     core: &Core,
-    growth: Arc<LogGrowth>,
+    log_growth: Arc<LogGrowth>,
     stopping: &watch::Sender<bool>,
 ) {
     let housekeeper = Housekeeper {
         core: core.clone(),
-        growth,
+        log_growth,
         policy: settings.checkpoint,
         journal: opened.journal.clone(),
         disk: dependencies.disk.clone(),
@@ -135,10 +136,10 @@ fn start_housekeeper(
     housekeeper.start();
 }
 
-fn supervisor(settings: &Settings, dependencies: &Dependencies) -> Supervisor {
+fn new_supervisor(settings: &Settings, dependencies: &Dependencies) -> Supervisor {
     Supervisor::new(
         TaskFailures::new(settings.node, dependencies.clock.clone()),
-        dependencies.fatal.clone(),
+        dependencies.on_fatal.clone(),
     )
 }
 
@@ -146,16 +147,16 @@ fn supervisor(settings: &Settings, dependencies: &Dependencies) -> Supervisor {
 fn state_machine_context(
     settings: &Settings,
     dependencies: &Dependencies,
-    opened: &Opened,
+    opened: &OpenedStores,
     ledger: Ledger,
     pending: PendingProposals,
 ) -> StateMachineContext {
     let digests = Digests::default();
     digests.reset(ledger.revision());
-    let last = state_machine::last(opened.meta.last_log_id);
-    let published = PublishedState::new(ledger, last, settings.ring);
+    let last = state_machine::to_last_applied(opened.meta.last_log_id);
+    let published = PublishedState::new(ledger, last, settings.event_buffer);
     StateMachineContext {
-        level: settings.level,
+        level: settings.supported_level,
         published: Arc::new(published),
         digests: Arc::new(digests),
         pending: Arc::new(pending),
@@ -163,14 +164,14 @@ fn state_machine_context(
         checkpoint_worker: opened.checkpoint_worker.clone(),
         checkpoints: opened.checkpoints.clone(),
         checkpointed_index: Arc::new(watch::Sender::new(last.index)),
-        growth: Arc::new(LogGrowth::default()),
-        fatal: dependencies.fatal.clone(),
+        log_growth: Arc::new(LogGrowth::default()),
+        on_fatal: dependencies.on_fatal.clone(),
     }
 }
 
 /// Returns the index of the last log entry that this node holds, in its log or its newest
 /// checkpoint.
-fn last_held_entry(opened: &Opened) -> u64 {
+fn last_held_entry(opened: &OpenedStores) -> u64 {
     let state = opened.log_reader.state();
     let purged = state.purge.map_or(0, |(index, _)| index);
     let covered = opened.meta.last_log_id.map_or(0, |last| last.index);
@@ -181,11 +182,12 @@ fn last_held_entry(opened: &Opened) -> u64 {
 async fn start_raft(
     settings: &Settings,
     dependencies: &Dependencies,
-    opened: &Opened,
+    opened: &OpenedStores,
     context: &StateMachineContext,
     tasks: &Supervisor,
 ) -> Result<Core, StartError> {
-    let config = config::config(settings).map_err(|reason| StartError::Settings { reason })?;
+    let config =
+        config::config(settings).map_err(|reason| StartError::InvalidSettings { reason })?;
     let node = settings.node;
     let clocks = Arc::new(Clocks::new(node, dependencies.clock.clone()));
     let peers =
@@ -207,7 +209,7 @@ async fn start_raft(
         heartbeat: settings.election.heartbeat,
         early_send,
         metrics: Arc::default(),
-        fatal: dependencies.fatal.clone(),
+        on_fatal: dependencies.on_fatal.clone(),
     };
     let metrics_cell = network.metrics.clone();
     let raft = Raft::new(node.0, config, network, log, machine).await;
@@ -218,8 +220,8 @@ async fn start_raft(
     Ok(Core {
         node,
         cluster_identity: settings.cluster_identity,
-        store: settings.store,
-        level: settings.level,
+        store_id: settings.store_id,
+        supported_level: settings.supported_level,
         residency: settings.residency.clone(),
         identity_keys: Arc::new(settings.identity_keys.clone()),
         metrics: raft.metrics(),
@@ -229,7 +231,7 @@ async fn start_raft(
         published: context.published.clone(),
         gate: Arc::new(Gate::new()),
         tasks: tasks.clone(),
-        fatal: dependencies.fatal.clone(),
+        on_fatal: dependencies.on_fatal.clone(),
     })
 }
 
@@ -247,9 +249,10 @@ fn start_history(
     let rate = IndexingRate { events_per_second, ..IndexingRate::default() };
     let indexer = Indexer::new(JournalFollower::new(history.clone(), rate), reader);
     let (indexer, job) = worker_job(indexer, 1);
-    tasks.start(&*dependencies.background, indexer::TASK, job, OnPanic::SkipBatch);
+    tasks.start(&*dependencies.background, indexer::TASK_NAME, job, OnPanic::SkipBatch);
     let failures = tasks.failures().clone();
-    let driver = indexer::Driver { indexer, journal, published, checkpoints, rate, failures };
+    let driver =
+        indexer::IndexScheduler { indexer, journal, published, checkpoints, rate, failures };
     tasks.spawn("history-driver", driver.drive(stopping.subscribe()));
     history
 }

@@ -12,13 +12,13 @@ pub enum HistoryError {
     NotReady,
     /// A page token belongs to another query.
     #[error("the page token belongs to another query; start again without one")]
-    ForeignToken,
+    TokenOfOtherQuery,
     /// The index is behind the revision of a page token, because it is being rebuilt.
     #[error(
         "the history is at revision {revision} and the page token at {requested}; try again \
          when it has caught up"
     )]
-    Behind {
+    IndexBehind {
         /// The revision that the index has reached.
         revision: u64,
         /// The page token's revision.
@@ -26,7 +26,7 @@ pub enum HistoryError {
     },
     /// The requested revisions have been pruned.
     #[error("the journal is retained only from revision {first}")]
-    Removed {
+    Pruned {
         /// The first retained revision.
         first: u64,
     },
@@ -35,7 +35,7 @@ pub enum HistoryError {
         "the journal starts at revision {first} but the history is at {revision}; replace \
          this node, so that it fetches the whole journal from a peer"
     )]
-    JournalBegins {
+    JournalStartsTooLate {
         /// The journal's first revision.
         first: u64,
         /// The revision that the index has reached.
@@ -60,7 +60,7 @@ pub enum HistoryError {
 impl From<StoreError> for HistoryError {
     fn from(error: StoreError) -> Self {
         match error {
-            StoreError::Removed { first } => Self::Removed { first },
+            StoreError::Pruned { first } => Self::Pruned { first },
             other => Self::Journal(other),
         }
     }

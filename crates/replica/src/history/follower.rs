@@ -3,7 +3,7 @@
 use super::error::HistoryError;
 use super::pruned_prefix::PrunedPrefix;
 use super::tree::TreeState;
-use super::{History, Trail, key, trail};
+use super::{AuditTrailKey, History, key, trail};
 use crate::codec::{decode_events, encode_events};
 use ledger::model::{Moment, Revision};
 use ledger::{Event, EventKind};
@@ -11,8 +11,8 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 use store::StoreError;
-use store::index::{Change, Index, IndexError, Mark};
-use store::journal::{Batch, JournalReader, chain};
+use store::index::{Change, Index, IndexError, IndexedPosition};
+use store::journal::{Batch, JournalReader, next_chain_head};
 
 /// The rate limit for an index that is catching up, so that it does not starve other work.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,7 +47,7 @@ pub struct StepResult {
     /// The revision that the index has reached.
     pub revision: u64,
     /// The number of revisions by which the index lags the journal's durable end.
-    pub behind: u64,
+    pub revisions_behind: u64,
     /// Whether the index was discarded and is being rebuilt.
     pub rebuilt: bool,
 }
@@ -88,7 +88,7 @@ impl JournalFollower {
                 tracing::warn!(%error, "history: index is unusable; rebuilding it");
                 self.rebuild(journal)
             }
-            Err(HistoryError::Index(error @ IndexError::Store(StoreError::Full { .. }))) => {
+            Err(HistoryError::Index(error @ IndexError::Store(StoreError::DiskFull { .. }))) => {
                 // Close the index, so that the next step reopens it. After a failed write, sled
                 // writes nothing more even if space is freed, and its in-memory state may be ahead
                 // of its files.
@@ -105,8 +105,8 @@ impl JournalFollower {
     /// Fails if a new index cannot be created.
     pub fn rebuild(&mut self, journal: &JournalReader) -> Result<StepResult, HistoryError> {
         self.history.replace(|storage| Ok(storage.recreate()?))?;
-        let behind = journal.end().revision;
-        Ok(StepResult { events: 0, revision: 0, behind, rebuilt: true })
+        let revisions_behind = journal.end().revision;
+        Ok(StepResult { events: 0, revision: 0, revisions_behind, rebuilt: true })
     }
 
     /// Performs one step. Returns `None` if the index does not match the journal.
@@ -129,7 +129,7 @@ impl JournalFollower {
             .as_ref()
             .is_some_and(|journal_start| journal_start.mark.revision > pruned.mark.revision)
         {
-            return match journal_start.filter(|_| mark == Mark::GENESIS) {
+            return match journal_start.filter(|_| mark == IndexedPosition::GENESIS) {
                 Some(journal_start) => {
                     Self::initialise(index, &journal_start, end.revision).map(Some)
                 }
@@ -146,7 +146,7 @@ impl JournalFollower {
             let step = StepResult {
                 events: backfilled,
                 revision: mark.revision,
-                behind: backfill_lag,
+                revisions_behind: backfill_lag,
                 rebuilt: false,
             };
             return Ok(matches_journal.then_some(step));
@@ -164,8 +164,8 @@ impl JournalFollower {
         pending.changes.clear();
         self.changes = pending.changes;
         let (events, revision) = (pending.events + backfilled, pending.mark.revision);
-        let behind = end.revision.saturating_sub(revision).max(backfill_lag);
-        Ok(Some(StepResult { events, revision, behind, rebuilt: false }))
+        let revisions_behind = end.revision.saturating_sub(revision).max(backfill_lag);
+        Ok(Some(StepResult { events, revision, revisions_behind, rebuilt: false }))
     }
 
     /// Initialises an empty index at the journal's start.
@@ -179,8 +179,8 @@ impl JournalFollower {
             pruned.mark,
         )?;
         let revision = pruned.mark.revision;
-        let behind = end.saturating_sub(revision);
-        Ok(StepResult { events: 0, revision, behind, rebuilt: false })
+        let revisions_behind = end.saturating_sub(revision);
+        Ok(StepResult { events: 0, revision, revisions_behind, rebuilt: false })
     }
 
     /// Reads the journal batches after `mark` (the last indexed position) and collects their index
@@ -188,7 +188,7 @@ impl JournalFollower {
     fn read_batches(
         &mut self,
         journal: &JournalReader,
-        mark: Mark,
+        mark: IndexedPosition,
         tree: TreeState,
     ) -> Result<Option<PendingChanges>, HistoryError> {
         let changes = std::mem::take(&mut self.changes);
@@ -197,9 +197,9 @@ impl JournalFollower {
             let batch = batch?;
             if pending.batches == 0 && !continues_chain(&batch, mark) {
                 let begins_later = batch.first > mark.revision + 1;
-                if begins_later && mark == Mark::GENESIS {
+                if begins_later && mark == IndexedPosition::GENESIS {
                     let (first, revision) = (batch.first, mark.revision);
-                    return Err(HistoryError::JournalBegins { first, revision });
+                    return Err(HistoryError::JournalStartsTooLate { first, revision });
                 }
                 return Ok(None);
             }
@@ -215,9 +215,9 @@ impl JournalFollower {
 
 /// Returns whether `batch` continues the hash chain from `mark`, the last indexed position. If it
 /// does, the index matches the journal up to that position.
-fn continues_chain(batch: &Batch, mark: Mark) -> bool {
+fn continues_chain(batch: &Batch, mark: IndexedPosition) -> bool {
     batch.first == mark.revision + 1
-        && chain(&mark.head, batch.first, batch.last, &batch.payload) == batch.head
+        && next_chain_head(&mark.head, batch.first, batch.last, &batch.payload) == batch.head
 }
 
 /// The index changes collected in one step.
@@ -227,7 +227,7 @@ struct PendingChanges {
     /// The number of journal batches read. Batches count towards the step's work limit as well as
     /// events, because most bed reports change nothing and so produce batches without events.
     batches: usize,
-    mark: Mark,
+    mark: IndexedPosition,
     tree: TreeState,
 }
 
@@ -236,8 +236,8 @@ impl PendingChanges {
         let events = decode_events(&batch.payload)
             .map_err(|source| HistoryError::Unreadable { revision: batch.first, source })?;
         for (event, ordinal) in with_ordinals(&events) {
-            self.changes.extend(keys(event, ordinal).map(|(key, has_value)| {
-                let value = if has_value { value_of(event) } else { Vec::new() };
+            self.changes.extend(index_keys(event, ordinal).map(|(key, has_value)| {
+                let value = if has_value { encode_index_value(event) } else { Vec::new() };
                 Change::Put { key, value }
             }));
         }
@@ -245,7 +245,7 @@ impl PendingChanges {
         self.changes.push(self.tree.append(batch, events.len() as u64, moment));
         self.events += events.len();
         self.batches += 1;
-        self.mark = Mark { revision: batch.last, head: batch.head };
+        self.mark = IndexedPosition { revision: batch.last, head: batch.head };
         Ok(())
     }
 }
@@ -260,39 +260,42 @@ pub(super) fn with_ordinals(events: &[Event]) -> impl Iterator<Item = (&Event, u
     })
 }
 
-pub(super) fn value_of(event: &Event) -> Vec<u8> {
+pub(super) fn encode_index_value(event: &Event) -> Vec<u8> {
     encode_events(std::slice::from_ref(event)).to_vec()
 }
 
 /// Returns the index keys of an event. Each comes with a flag: true if the encoded event is stored
 /// as the key's value, false if the value is empty.
-pub(super) fn keys(event: &Event, ordinal: u32) -> impl Iterator<Item = (Vec<u8>, bool)> {
+pub(super) fn index_keys(event: &Event, ordinal: u32) -> impl Iterator<Item = (Vec<u8>, bool)> {
     let person_key = event
         .kind
         .person()
-        .map(|person| (key::person_event(person, event.revision, ordinal), true));
+        .map(|person| (key::person_event_key(person, event.revision, ordinal), true));
     // A merge event is also indexed under the surviving person, so that a reader of that person's
     // history learns the duplicate's ID, under which the duplicate's events are stored.
     let merged = match event.kind {
         EventKind::PersonsMerged { into, .. } => Some(into),
         _ => None,
     };
-    let merged = merged.map(|into| (key::person_event(into, event.revision, ordinal), true));
+    let merged = merged.map(|into| (key::person_event_key(into, event.revision, ordinal), true));
     let commitment = event.kind.commitment();
-    let commitment_key = commitment.map(|id| (key::event(id, event.revision, ordinal), true));
+    let commitment_key =
+        commitment.map(|id| (key::commitment_event_key(id, event.revision, ordinal), true));
     let referral = match event.kind {
         EventKind::Referral { referral, .. } => Some(referral),
         _ => None,
     };
-    let referral_key = referral.map(|id| (key::referral(id, event.revision, ordinal), true));
+    let referral_key =
+        referral.map(|id| (key::referral_event_key(id, event.revision, ordinal), true));
     let (mut of_person, mut of_facility) = (None, None);
     if let (Some(id), EventKind::Granted { person, start, .. }) = (commitment, &event.kind) {
-        of_person = person.map(|person| (key::person(person, event.revision, id), false));
+        of_person =
+            person.map(|person| (key::person_booking_key(person, event.revision, id), false));
         let when = if *start == Moment::ZERO { event.moment } else { *start };
-        of_facility = event.facility.map(|at| (key::facility(at, when, id), false));
+        of_facility = event.facility.map(|at| (key::facility_booking_key(at, when, id), false));
     }
-    let trails =
-        Trail::of(event).map(move |trail| (key::trail(trail, event.revision, ordinal), true));
+    let trails = AuditTrailKey::of(event)
+        .map(move |trail| (key::trail_event_key(trail, event.revision, ordinal), true));
     [person_key, merged, commitment_key, referral_key, of_person, of_facility]
         .into_iter()
         .flatten()

@@ -4,22 +4,22 @@
 //! about. The person and facility indexes point to commitments by key alone. The Merkle tree has
 //! one value per leaf.
 
-use super::Trail;
+use super::AuditTrailKey;
 use ledger::model::{CommitmentId, FacilityId, Moment, PersonId, ReferralId, Revision};
 
 /// The key prefix for a commitment's events. It is followed by the commitment ID, the revision, and
 /// the event's ordinal within the revision.
-const EVENT: u8 = b'c';
+const COMMITMENT_EVENT: u8 = b'c';
 /// The key prefix for a person's bookings. It is followed by the person ID, the revision (bitwise
 /// inverted, so that the newest sort first), and the commitment ID.
-const OF_PERSON: u8 = b'p';
+const PERSON_BOOKING: u8 = b'p';
 /// The key prefix for the bookings at a facility, in time order. It is followed by the facility ID,
 /// the timestamp, and the commitment ID.
-const OF_FACILITY: u8 = b'f';
+const FACILITY_BOOKING: u8 = b'f';
 
 /// The key prefix for a referral's events. It is followed by the referral ID, the revision, and the
 /// event's ordinal within the revision.
-const OF_REFERRAL: u8 = b'r';
+const REFERRAL_EVENT: u8 = b'r';
 /// The key prefix for the events about a person. It is followed by the person ID, the revision
 /// (bitwise inverted, so that the newest sort first), and the event's ordinal within the revision.
 const PERSON_EVENT: u8 = b's';
@@ -41,13 +41,17 @@ const COMMITMENT_BYTES: usize = 8;
 
 /// Returns the prefix of all events of a commitment.
 pub(super) fn commitment_prefix(commitment: CommitmentId) -> Vec<u8> {
-    concat(&[&[EVENT], &commitment.0.to_be_bytes()])
+    concat(&[&[COMMITMENT_EVENT], &commitment.0.to_be_bytes()])
 }
 
 /// Returns the key of one event of a commitment. `ordinal` is needed because a commitment may have
 /// several events at one revision: timers that expire at a log entry's timestamp fire at the
 /// revision of that entry's first command.
-pub(super) fn event(commitment: CommitmentId, revision: Revision, ordinal: u32) -> Vec<u8> {
+pub(super) fn commitment_event_key(
+    commitment: CommitmentId,
+    revision: Revision,
+    ordinal: u32,
+) -> Vec<u8> {
     let mut key = commitment_prefix(commitment);
     key.extend(revision.0.to_be_bytes());
     key.extend(ordinal.to_be_bytes());
@@ -56,11 +60,15 @@ pub(super) fn event(commitment: CommitmentId, revision: Revision, ordinal: u32) 
 
 /// Returns the prefix of all bookings of a person.
 pub(super) fn person_prefix(person: PersonId) -> Vec<u8> {
-    concat(&[&[OF_PERSON], &person.0.get().to_be_bytes()])
+    concat(&[&[PERSON_BOOKING], &person.0.get().to_be_bytes()])
 }
 
 /// Returns the key of a person's booking that was granted at this revision.
-pub(super) fn person(person: PersonId, granted: Revision, commitment: CommitmentId) -> Vec<u8> {
+pub(super) fn person_booking_key(
+    person: PersonId,
+    granted: Revision,
+    commitment: CommitmentId,
+) -> Vec<u8> {
     let mut key = person_prefix(person);
     key.extend((!granted.0).to_be_bytes());
     key.extend(commitment.0.to_be_bytes());
@@ -69,7 +77,7 @@ pub(super) fn person(person: PersonId, granted: Revision, commitment: Commitment
 
 /// Returns the prefix of all bookings at a facility.
 pub(super) fn facility_prefix(facility: FacilityId) -> Vec<u8> {
-    concat(&[&[OF_FACILITY], &facility.0.to_be_bytes()])
+    concat(&[&[FACILITY_BOOKING], &facility.0.to_be_bytes()])
 }
 
 /// Returns a key that sorts just before a facility's bookings at or after this time.
@@ -81,20 +89,24 @@ pub(super) fn facility_start_key(facility: FacilityId, moment: Moment) -> Vec<u8
 
 /// Returns the key of a booking at a facility. The time is a slot's start, or when a bed was
 /// granted.
-pub(super) fn facility(facility: FacilityId, moment: Moment, commitment: CommitmentId) -> Vec<u8> {
+pub(super) fn facility_booking_key(
+    facility: FacilityId,
+    moment: Moment,
+    commitment: CommitmentId,
+) -> Vec<u8> {
     let mut key = facility_start_key(facility, moment);
     key.extend(commitment.0.to_be_bytes());
     key
 }
 
 /// Returns the prefix of all events about a person.
-pub(super) fn person_events(person: PersonId) -> Vec<u8> {
+pub(super) fn person_events_prefix(person: PersonId) -> Vec<u8> {
     concat(&[&[PERSON_EVENT], &person.0.get().to_be_bytes()])
 }
 
 /// Returns the key of one event about a person.
-pub(super) fn person_event(person: PersonId, revision: Revision, ordinal: u32) -> Vec<u8> {
-    let mut key = person_events(person);
+pub(super) fn person_event_key(person: PersonId, revision: Revision, ordinal: u32) -> Vec<u8> {
+    let mut key = person_events_prefix(person);
     key.extend((!revision.0).to_be_bytes());
     key.extend(ordinal.to_be_bytes());
     key
@@ -102,11 +114,15 @@ pub(super) fn person_event(person: PersonId, revision: Revision, ordinal: u32) -
 
 /// Returns the prefix of all events of a referral.
 pub(super) fn referral_prefix(referral: ReferralId) -> Vec<u8> {
-    concat(&[&[OF_REFERRAL], &referral.0.to_be_bytes()])
+    concat(&[&[REFERRAL_EVENT], &referral.0.to_be_bytes()])
 }
 
 /// Returns the key of one event of a referral.
-pub(super) fn referral(referral: ReferralId, revision: Revision, ordinal: u32) -> Vec<u8> {
+pub(super) fn referral_event_key(
+    referral: ReferralId,
+    revision: Revision,
+    ordinal: u32,
+) -> Vec<u8> {
     let mut key = referral_prefix(referral);
     key.extend(revision.0.to_be_bytes());
     key.extend(ordinal.to_be_bytes());
@@ -114,41 +130,41 @@ pub(super) fn referral(referral: ReferralId, revision: Revision, ordinal: u32) -
 }
 
 /// Returns the prefix of all events of a trail.
-pub(super) fn trail_prefix(trail: Trail) -> Vec<u8> {
+pub(super) fn trail_prefix(trail: AuditTrailKey) -> Vec<u8> {
     match trail {
-        Trail::Author(author) => {
+        AuditTrailKey::Author(author) => {
             concat(&[&[TRAIL, b'a', author.role as u8], &author.principal.to_be_bytes()])
         }
-        Trail::Facility(at) => concat(&[&[TRAIL, b'f'], &at.0.to_be_bytes()]),
-        Trail::Withdrawals => vec![TRAIL, b'w'],
-        Trail::Agenda(agenda) => concat(&[&[TRAIL, b'g'], &agenda.0.to_be_bytes()]),
-        Trail::Schedule(service) => concat(&[&[TRAIL, b's'], &service.0.to_be_bytes()]),
+        AuditTrailKey::Facility(at) => concat(&[&[TRAIL, b'f'], &at.0.to_be_bytes()]),
+        AuditTrailKey::Withdrawals => vec![TRAIL, b'w'],
+        AuditTrailKey::Agenda(agenda) => concat(&[&[TRAIL, b'g'], &agenda.0.to_be_bytes()]),
+        AuditTrailKey::Schedule(service) => concat(&[&[TRAIL, b's'], &service.0.to_be_bytes()]),
     }
 }
 
 /// Returns the key from which to scan an audit trail for its events at or before `revision`. Trails
 /// sort newest first, so it sorts just before those events.
-pub(super) fn trail_through(trail: Trail, revision: Revision) -> Vec<u8> {
+pub(super) fn trail_scan_start(trail: AuditTrailKey, revision: Revision) -> Vec<u8> {
     concat(&[&trail_prefix(trail), &(!revision.0).to_be_bytes()])
 }
 
 /// Returns the key of one event of a trail.
-pub(super) fn trail(trail: Trail, revision: Revision, ordinal: u32) -> Vec<u8> {
-    concat(&[&trail_through(trail, revision), &(!ordinal).to_be_bytes()])
+pub(super) fn trail_event_key(trail: AuditTrailKey, revision: Revision, ordinal: u32) -> Vec<u8> {
+    concat(&[&trail_scan_start(trail, revision), &(!ordinal).to_be_bytes()])
 }
 
 /// Returns the key that stores the revision up to which trails are complete.
-pub(super) fn trails_complete() -> Vec<u8> {
+pub(super) fn trails_complete_key() -> Vec<u8> {
     vec![TRAILS_COMPLETE]
 }
 
 /// Returns the key of a tree leaf, counting from 0.
-pub(super) fn leaf(number: u64) -> Vec<u8> {
+pub(super) fn leaf_key(number: u64) -> Vec<u8> {
     concat(&[&[LEAF], &number.to_be_bytes()])
 }
 
 /// Returns the key of the tree's current state.
-pub(super) fn tree() -> Vec<u8> {
+pub(super) fn tree_state_key() -> Vec<u8> {
     vec![TREE]
 }
 
@@ -159,7 +175,7 @@ pub(super) fn pruned_prefix() -> Vec<u8> {
 
 /// Returns the commitment ID at the end of a person or facility key, or `None` if the key is too
 /// short.
-pub(super) fn commitment(key: &[u8]) -> Option<CommitmentId> {
+pub(super) fn parse_commitment_id(key: &[u8]) -> Option<CommitmentId> {
     let bytes: &[u8; COMMITMENT_BYTES] = key.last_chunk()?;
     Some(CommitmentId(u64::from_be_bytes(*bytes)))
 }
@@ -182,30 +198,30 @@ mod tests {
         let who = PersonId(NonZeroU128::MIN);
         let (one, two) = (CommitmentId(255), CommitmentId(256));
         check(&[
-            event(one, Revision(255), 0),
-            event(one, Revision(256), 0),
-            event(one, Revision(256), 1),
-            event(one, Revision(256), 256),
-            event(two, Revision(1), 0),
+            commitment_event_key(one, Revision(255), 0),
+            commitment_event_key(one, Revision(256), 0),
+            commitment_event_key(one, Revision(256), 1),
+            commitment_event_key(one, Revision(256), 256),
+            commitment_event_key(two, Revision(1), 0),
         ]);
         check(&[
-            person(who, Revision(256), one),
-            person(who, Revision(255), one),
-            person(who, Revision(255), two),
-            person(who, Revision(0), two),
+            person_booking_key(who, Revision(256), one),
+            person_booking_key(who, Revision(255), one),
+            person_booking_key(who, Revision(255), two),
+            person_booking_key(who, Revision(0), two),
         ]);
         let (first, second) = (ReferralId(255), ReferralId(256));
         check(&[
-            referral(first, Revision(255), 1),
-            referral(first, Revision(256), 0),
-            referral(second, Revision(1), 0),
+            referral_event_key(first, Revision(255), 1),
+            referral_event_key(first, Revision(256), 0),
+            referral_event_key(second, Revision(1), 0),
         ]);
         let at = FacilityId(7);
         check(&[
             facility_start_key(at, Moment::from_micros(255)),
-            facility(at, Moment::from_micros(255), two),
+            facility_booking_key(at, Moment::from_micros(255), two),
             facility_start_key(at, Moment::from_micros(256)),
-            facility(at, Moment::from_micros(256), one),
+            facility_booking_key(at, Moment::from_micros(256), one),
         ]);
     }
 
@@ -213,11 +229,14 @@ mod tests {
     fn keys_end_with_their_commitment_id() {
         let id = CommitmentId(0x0102_0304_0506_0708);
         let who = PersonId(NonZeroU128::MAX);
-        assert_eq!(commitment(&person(who, Revision(3), id)), Some(id));
-        assert_eq!(commitment(&facility(FacilityId(1), Moment::MAX, id)), Some(id));
-        assert_eq!(commitment(&[1, 2, 3]), None);
-        assert!(person(who, Revision(3), id).starts_with(&person_prefix(who)));
-        let from = facility(FacilityId(1), Moment::MAX, id);
+        assert_eq!(parse_commitment_id(&person_booking_key(who, Revision(3), id)), Some(id));
+        assert_eq!(
+            parse_commitment_id(&facility_booking_key(FacilityId(1), Moment::MAX, id)),
+            Some(id)
+        );
+        assert_eq!(parse_commitment_id(&[1, 2, 3]), None);
+        assert!(person_booking_key(who, Revision(3), id).starts_with(&person_prefix(who)));
+        let from = facility_booking_key(FacilityId(1), Moment::MAX, id);
         assert!(from.starts_with(&facility_prefix(FacilityId(1))));
     }
 }

@@ -1,8 +1,8 @@
 //! A read model of the history of bookings (by person, by facility and time, or by ID) and of
 //! referrals. It indexes the journal asynchronously, at its own pace.
 //!
-//! Start at [`History::query`], [`History::person_events`], [`History::referral`],
-//! [`History::trail`], [`History::tree`], [`JournalFollower::step`] and [`JournalFollower::prune`].
+//! Start at [`History::query`], [`History::person_events`], [`History::referral_events`],
+//! [`History::audit_trail_events`], [`History::with_merkle_tree`], [`JournalFollower::step`] and [`JournalFollower::prune`].
 //!
 //! Invariants:
 //! - Every response gives the revision up to which it is complete.
@@ -34,7 +34,7 @@ pub use prune::{PruneResult, Retention};
 pub(crate) use pruned_prefix::note_without_tree;
 pub use query::{HistoryEntry, HistoryPage, HistoryQuery, HistorySubject, HistoryToken};
 pub use storage::{DirectoryStorage, IndexStorage, MemoryStorage};
-pub use trail::Trail;
+pub use trail::AuditTrailKey;
 pub use tree::{Leaf, Tree, TreeHead};
 
 use std::sync::atomic::{AtomicBool, Ordering};

@@ -5,14 +5,14 @@
 use super::{History, key};
 use audit::{Frontier, Hash};
 use ledger::model::{Moment, Revision};
-use store::index::{Change, Index, IndexError, Mark};
+use store::index::{Change, Index, IndexError, IndexedPosition};
 use store::journal::JournalEnd;
 
 /// The summary of the pruned part of the tree.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct PrunedPrefix {
     /// The last pruned revision, and the head of the journal's hash chain at that revision.
-    pub mark: Mark,
+    pub mark: IndexedPosition,
     /// The number of pruned events.
     pub events: u64,
     /// The timestamp of the last pruned event.
@@ -27,7 +27,7 @@ impl PrunedPrefix {
     /// Returns the empty summary, for a journal that has never been pruned.
     pub fn genesis() -> Self {
         let (frontier, moment) = (Frontier::default(), Moment::ZERO);
-        Self { mark: Mark::GENESIS, events: 0, moment, frontier }
+        Self { mark: IndexedPosition::GENESIS, events: 0, moment, frontier }
     }
 
     /// Reads the summary of the pruned batches from an index. Returns the empty summary if none is
@@ -42,13 +42,13 @@ impl PrunedPrefix {
     }
 
     /// Returns the first retained revision.
-    pub const fn first(&self) -> Revision {
+    pub const fn first_retained(&self) -> Revision {
         Revision(self.mark.revision + 1)
     }
 
     /// Returns the root of the `index`-th subtree of `2^level` pruned leaves. Returns `None` unless
     /// it is one of the largest complete subtrees (peaks), because only their roots are kept.
-    pub fn node(&self, level: u32, index: u64) -> Option<Hash> {
+    pub fn subtree_root(&self, level: u32, index: u64) -> Option<Hash> {
         let size = self.frontier.size();
         let mut peaks = self.frontier.peaks().iter();
         let mut begin = 0;
@@ -79,7 +79,7 @@ impl PrunedPrefix {
         let (peaks, rest) = peaks.as_chunks();
         rest.is_empty().then_some(())?;
         Some(Self {
-            mark: Mark { revision: at(0)?, head: head.try_into().ok()? },
+            mark: IndexedPosition { revision: at(0)?, head: head.try_into().ok()? },
             events: at(1)?,
             moment: Moment::from_micros(at(2)?),
             frontier: Frontier::new(at(3)?, peaks.to_vec())?,
@@ -95,18 +95,18 @@ impl PrunedPrefix {
 /// Returns the journal note (an encoded [`PrunedPrefix`]) for a journal that starts at `base`, when
 /// the Merkle tree over the earlier batches is unknown. The tree starts again from empty.
 pub(crate) fn note_without_tree(base: JournalEnd, events: u64, moment: Moment) -> Vec<u8> {
-    let mark = Mark { revision: base.revision, head: base.head };
+    let mark = IndexedPosition { revision: base.revision, head: base.head };
     PrunedPrefix { mark, events, moment, frontier: Frontier::default() }.encode()
 }
 
 impl History {
     /// Returns the journal note (an encoded [`PrunedPrefix`]) for a journal that starts after
     /// `revision`, if an indexed batch ends at that revision.
-    pub(crate) fn note_after(&self, revision: Revision) -> Option<Vec<u8>> {
-        let note = self.tree(|tree| {
+    pub(crate) fn journal_note_after(&self, revision: Revision) -> Option<Vec<u8>> {
+        let note = self.with_merkle_tree(|tree| {
             let leaf = tree.leaf_of(revision)?.filter(|leaf| leaf.last == revision);
             let Some(leaf) = leaf else { return Ok(None) };
-            let mark = Mark { revision: revision.0, head: leaf.head };
+            let mark = IndexedPosition { revision: revision.0, head: leaf.head };
             let (events, moment) = (leaf.events, leaf.moment);
             let frontier = tree.frontier(leaf.number + 1)?;
             Ok(frontier.map(|frontier| PrunedPrefix { mark, events, moment, frontier }.encode()))

@@ -6,7 +6,7 @@ use crate::codec::decode_events;
 use ledger::Event;
 use ledger::model::{CommitmentId, FacilityId, Moment, PersonId, Revision};
 use std::sync::atomic::Ordering;
-use store::index::{Index, IndexError, Pair};
+use store::index::{Index, IndexError, KeyValue};
 
 /// A history query.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -15,7 +15,7 @@ pub struct HistoryQuery {
     pub subject: HistorySubject,
     /// For a query by person: the IDs of duplicate person records that were merged into that
     /// person. Their bookings are included.
-    pub merged: Vec<PersonId>,
+    pub merged_person_ids: Vec<PersonId>,
     /// The previous page's token. `None` for the first page.
     pub after: Option<HistoryToken>,
     /// The maximum number of entries, clamped to the range from 1 to [`PAGE_ENTRIES_MAX`].
@@ -127,7 +127,8 @@ fn read_page(index: &dyn Index, query: &HistoryQuery) -> Result<HistoryPage, His
     match query.subject {
         HistorySubject::Commitment(commitment) => events_page(index, &range, commitment),
         HistorySubject::Person(_) => {
-            let merged: Vec<_> = query.merged.iter().map(|id| key::person_prefix(*id)).collect();
+            let merged: Vec<_> =
+                query.merged_person_ids.iter().map(|id| key::person_prefix(*id)).collect();
             bookings_page(index, &range, &merged, |_| true)
         }
         HistorySubject::Facility { facility, until, .. } => {
@@ -171,11 +172,11 @@ impl PageRange {
             let matches_query = token.key.starts_with(&prefix)
                 && after.as_ref().is_none_or(|after| token.key >= *after);
             if !matches_query {
-                return Err(HistoryError::ForeignToken);
+                return Err(HistoryError::TokenOfOtherQuery);
             }
             if token.revision > revision {
                 let (revision, requested) = (revision.0, token.revision.0);
-                return Err(HistoryError::Behind { revision, requested });
+                return Err(HistoryError::IndexBehind { revision, requested });
             }
             revision = token.revision;
             after = Some(token.key.clone());
@@ -191,7 +192,7 @@ impl PageRange {
         &self,
         index: &dyn Index,
         merged: &[Vec<u8>],
-    ) -> Result<Vec<Pair>, IndexError> {
+    ) -> Result<Vec<KeyValue>, IndexError> {
         let mut pairs = index.range(&self.prefix, self.after.as_deref(), self.limit)?;
         if merged.is_empty() {
             return Ok(pairs);
@@ -214,7 +215,7 @@ impl PageRange {
     }
 
     /// Returns the token for the next page, if this page is full.
-    pub(super) fn next(&self, read: usize, last: Option<&[u8]>) -> Option<HistoryToken> {
+    pub(super) fn next_page_token(&self, read: usize, last: Option<&[u8]>) -> Option<HistoryToken> {
         let last = last.filter(|_| read as u64 == self.limit)?;
         Some(HistoryToken { revision: self.revision, key: last.to_vec() })
     }
@@ -226,7 +227,7 @@ fn events_page(
     commitment: CommitmentId,
 ) -> Result<HistoryPage, HistoryError> {
     let pairs = index.range(&range.prefix, range.after.as_deref(), range.limit)?;
-    let next = range.next(pairs.len(), pairs.last().map(|(key, _)| key.as_slice()));
+    let next = range.next_page_token(pairs.len(), pairs.last().map(|(key, _)| key.as_slice()));
     let events = read_events(pairs, range.revision)?;
     let entries =
         if events.is_empty() { Vec::new() } else { vec![HistoryEntry { commitment, events }] };
@@ -241,10 +242,10 @@ fn bookings_page(
 ) -> Result<HistoryPage, HistoryError> {
     let pairs = range.read(index, merged)?;
     let last = pairs.last().map(|(key, _)| key.as_slice()).filter(|key| within(key));
-    let next = range.next(pairs.len(), last);
+    let next = range.next_page_token(pairs.len(), last);
     let mut entries = Vec::with_capacity(pairs.len());
     for (key, _) in pairs.iter().take_while(|(key, _)| within(key)) {
-        let Some(commitment) = key::commitment(key) else { continue };
+        let Some(commitment) = key::parse_commitment_id(key) else { continue };
         let more_pairs =
             index.range(&key::commitment_prefix(commitment), None, ENTRY_EVENTS_MAX as u64)?;
         let events = read_events(more_pairs, range.revision)?;
@@ -259,7 +260,7 @@ fn bookings_page(
 
 /// Decodes the events in index values, up to `revision`.
 pub(super) fn read_events(
-    pairs: Vec<Pair>,
+    pairs: Vec<KeyValue>,
     revision: Revision,
 ) -> Result<Vec<Event>, HistoryError> {
     let mut events = Vec::with_capacity(pairs.len());

@@ -1,7 +1,7 @@
 //! Storage backends for the history index.
 
 use std::path::PathBuf;
-use store::index::{Index, IndexError, Mark, MemoryIndex, SledIndex};
+use store::index::{Index, IndexError, IndexedPosition, MemoryIndex, SledIndex};
 
 /// Opens the history index, and recreates it when it is unusable.
 pub trait IndexStorage: Send + Sync {
@@ -31,7 +31,7 @@ impl IndexStorage for DirectoryStorage {
         // Accept any mark (last indexed journal position) here. `JournalFollower` checks the mark
         // against the journal later, because after a restart the journal may not have reached the
         // mark's revision yet.
-        let accept_any_mark = |_: &Mark| true;
+        let accept_any_mark = |_: &IndexedPosition| true;
         Ok(Box::new(SledIndex::open(&self.path, &accept_any_mark)?))
     }
 

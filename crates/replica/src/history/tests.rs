@@ -24,7 +24,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 use store::StoreError;
 use store::disk::MemoryDisk;
-use store::index::{Change, Index, IndexError, Mark, MemoryIndex, Pair};
+use store::index::{Change, Index, IndexError, IndexedPosition, KeyValue, MemoryIndex};
 use store::journal::{Journal, JournalOptions, JournalReader};
 
 pub(super) const PACE: IndexingRate =
@@ -76,7 +76,7 @@ impl World {
         };
         let merge = MergePersons { duplicate: people[0], into: people[1] };
         let operations = [enter(people[0]), enter(people[1]), Operation::MergePersons(merge)];
-        let commands = operations.map(Command::unkeyed);
+        let commands = operations.map(Command::without_request_id);
         let country = &mut self.country;
         country.ledger.apply(country.ledger.moment(), &commands, &mut country.events);
         self.write();
@@ -113,8 +113,10 @@ impl World {
             }),
             Operation::CloseReferral(CloseReferral { referral, exit: EarlyCloseReason::Withdrawn }),
         ];
-        let commands = operations
-            .map(|operation| Command { author: Some(desk), ..Command::unkeyed(operation) });
+        let commands = operations.map(|operation| Command {
+            author: Some(desk),
+            ..Command::without_request_id(operation)
+        });
         let country = &mut self.country;
         let applied = country.ledger.apply(country.ledger.moment(), &commands, &mut country.events);
         assert!(
@@ -183,7 +185,7 @@ pub(super) fn catch_up(follower: &mut JournalFollower, journal: &JournalReader) 
     loop {
         let step = follower.step(journal).expect("the journal is readable");
         steps.push(step);
-        if step.behind == 0 {
+        if step.revisions_behind == 0 {
             return steps;
         }
         assert!(steps.len() < 1_000, "the follower did not catch up: {step:?}");
@@ -191,7 +193,7 @@ pub(super) fn catch_up(follower: &mut JournalFollower, journal: &JournalReader) 
 }
 
 fn query(subject: HistorySubject, limit: usize) -> HistoryQuery {
-    HistoryQuery { subject, merged: Vec::new(), after: None, limit }
+    HistoryQuery { subject, merged_person_ids: Vec::new(), after: None, limit }
 }
 
 /// Reads all pages, passing tokens through their byte encoding as a client would.
@@ -214,7 +216,7 @@ fn ids(entries: &[HistoryEntry]) -> Vec<u64> {
 }
 
 /// Returns every key and value of the index, and its mark.
-fn contents(history: &History) -> (BTreeMap<Vec<u8>, Vec<u8>>, Mark) {
+fn contents(history: &History) -> (BTreeMap<Vec<u8>, Vec<u8>>, IndexedPosition) {
     let index = history.index();
     let index = index.as_deref().expect("the index is open");
     let (mut pairs, mut after) = (BTreeMap::new(), None::<Vec<u8>>);
@@ -343,16 +345,16 @@ fn page_token_pins_its_revision_and_query() {
         until: Moment::MAX,
     };
     let foreign = HistoryQuery { after: first.next.clone(), ..query(elsewhere, 5) };
-    assert!(matches!(history.query(&foreign), Err(HistoryError::ForeignToken)));
+    assert!(matches!(history.query(&foreign), Err(HistoryError::TokenOfOtherQuery)));
     let later =
         HistorySubject::Facility { facility: FacilityId(3), from: Moment::MAX, until: Moment::MAX };
     let early = HistoryQuery { after: first.next.clone(), ..query(later, 5) };
-    assert!(matches!(history.query(&early), Err(HistoryError::ForeignToken)));
+    assert!(matches!(history.query(&early), Err(HistoryError::TokenOfOtherQuery)));
     assert_eq!(HistoryToken::from_bytes(&[0; 7]), None);
 
     follower.rebuild(&world.reader()).expect("the in-memory write succeeds");
     let again = HistoryQuery { after: first.next, ..query(everything, 5) };
-    assert!(matches!(history.query(&again), Err(HistoryError::Behind { revision: 0, .. })));
+    assert!(matches!(history.query(&again), Err(HistoryError::IndexBehind { revision: 0, .. })));
 }
 
 #[test]
@@ -369,13 +371,13 @@ fn steps_are_bounded_and_report_their_lag() {
     assert!(steps.len() > 3, "{steps:?}");
     let end = world.journal.end().revision;
     for step in &steps {
-        assert_eq!(step.revision + step.behind, end);
+        assert_eq!(step.revision + step.revisions_behind, end);
         assert!(!step.rebuilt);
     }
     let events: usize = steps.iter().map(|step| step.events).sum();
     assert_eq!(events, world.events.len());
     assert_eq!(history.revision().expect("the index is open"), Revision(end));
-    let idle = StepResult { events: 0, revision: end, behind: 0, rebuilt: false };
+    let idle = StepResult { events: 0, revision: end, revisions_behind: 0, rebuilt: false };
     assert_eq!(follower.step(&world.reader()).expect("the journal is readable"), idle);
 
     assert_eq!(PACE.sleep_after(0), Duration::ZERO);
@@ -397,15 +399,18 @@ fn rebuilt_index_equals_incrementally_built_one() {
     let original = contents(&history);
     assert!(original.0.len() > 1_000);
     let step = follower.rebuild(&world.reader()).expect("the in-memory write succeeds");
-    assert_eq!((step.revision, step.behind, step.rebuilt), (0, world.journal.end().revision, true));
-    assert_eq!(contents(&history), (BTreeMap::new(), Mark::GENESIS));
+    assert_eq!(
+        (step.revision, step.revisions_behind, step.rebuilt),
+        (0, world.journal.end().revision, true)
+    );
+    assert_eq!(contents(&history), (BTreeMap::new(), IndexedPosition::GENESIS));
     catch_up(&mut follower, &world.reader());
     assert_eq!(contents(&history), original);
 }
 
 /// Test storage whose index opens as if it were built up to the given journal position, and
 /// contains one undecodable event.
-struct PreparedStorage(Mark);
+struct PreparedStorage(IndexedPosition);
 
 const LEFT_OVER: [u8; 9] = *b"c\0\0\0\0\0\0\0\x09";
 
@@ -415,7 +420,7 @@ impl IndexStorage for PreparedStorage {
         let change = Change::Put { key: LEFT_OVER.to_vec(), value: vec![0x08, 2] };
         // Store the state of an empty Merkle tree, because the follower rebuilds an index that has
         // no tree state.
-        let tree = Change::Put { key: super::key::tree(), value: vec![0; 24] };
+        let tree = Change::Put { key: super::key::tree_state_key(), value: vec![0; 24] };
         index.apply_batch(&[change, tree], self.0)?;
         Ok(index)
     }
@@ -446,10 +451,10 @@ impl IndexStorage for FullDiskIndex {
 }
 
 impl Index for FullDiskIndex {
-    fn apply_batch(&self, changes: &[Change], mark: Mark) -> Result<(), IndexError> {
+    fn apply_batch(&self, changes: &[Change], mark: IndexedPosition) -> Result<(), IndexError> {
         let full = self.full.load(Ordering::Relaxed);
         if self.failed.fetch_or(full, Ordering::Relaxed) || full {
-            return Err(StoreError::Full { file: String::from("the index") }.into());
+            return Err(StoreError::DiskFull { file: String::from("the index") }.into());
         }
         self.inner.apply_batch(changes, mark)
     }
@@ -463,7 +468,7 @@ impl Index for FullDiskIndex {
         prefix: &[u8],
         after: Option<&[u8]>,
         limit: u64,
-    ) -> Result<Vec<Pair>, IndexError> {
+    ) -> Result<Vec<KeyValue>, IndexError> {
         self.inner.range(prefix, after, limit)
     }
 
@@ -471,7 +476,7 @@ impl Index for FullDiskIndex {
         self.inner.flush()
     }
 
-    fn mark(&self) -> Result<Mark, IndexError> {
+    fn mark(&self) -> Result<IndexedPosition, IndexError> {
         self.inner.mark()
     }
 }
@@ -507,9 +512,9 @@ fn index_with_a_mismatched_mark_is_rebuilt() {
         .map(|batch| batch.expect("the journal is readable").last)
         .collect();
     for mark in [
-        Mark { revision: revisions[2], head: [7; 32] },
-        Mark { revision: revisions[2] - 1, head: [7; 32] },
-        Mark { revision: end.revision, head: [7; 32] },
+        IndexedPosition { revision: revisions[2], head: [7; 32] },
+        IndexedPosition { revision: revisions[2] - 1, head: [7; 32] },
+        IndexedPosition { revision: end.revision, head: [7; 32] },
     ] {
         let (history, mut follower) = open(PreparedStorage(mark));
         let steps = catch_up(&mut follower, &world.reader());
@@ -524,7 +529,7 @@ fn index_is_rebuilt_after_a_reader_finds_corruption() {
     let first = world.reader().read_from(1).next().expect("there are events");
     let first = first.expect("the journal is readable");
     let (history, mut follower) =
-        open(PreparedStorage(Mark { revision: first.last, head: first.head }));
+        open(PreparedStorage(IndexedPosition { revision: first.last, head: first.head }));
     let steps = catch_up(&mut follower, &world.reader());
     assert!(
         steps.iter().all(|step| !step.rebuilt),
@@ -546,7 +551,7 @@ fn index_ahead_of_a_rewound_journal_waits_for_it() {
     let ahead = world.reader();
     let heads: Vec<_> =
         ahead.read_from(1).map(|batch| batch.expect("the journal is readable")).collect();
-    let mark = Mark { revision: heads[4].last, head: heads[4].head };
+    let mark = IndexedPosition { revision: heads[4].last, head: heads[4].head };
     let payloads: Vec<_> = heads.iter().map(|b| (b.first, b.last, b.payload.clone())).collect();
     world.journal = journal();
     let (history, mut follower) = open(PreparedStorage(mark));

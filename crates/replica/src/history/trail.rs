@@ -4,7 +4,7 @@
 //! indexed. Such an index stays in use while the missing entries are added from the journal
 //! (backfilled).
 
-use super::follower::{value_of, with_ordinals};
+use super::follower::{encode_index_value, with_ordinals};
 use super::pruned_prefix::PrunedPrefix;
 use super::{EventPage, History, HistoryError, HistoryToken, key};
 use crate::codec::decode_events;
@@ -17,7 +17,7 @@ use store::journal::JournalReader;
 /// auditors omit bed reports and the release of new slots, which make up most of the journal and
 /// concern no person.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Trail {
+pub enum AuditTrailKey {
     /// The actions and reads of a staff member. Citizens' actions are indexed under the person.
     Author(Author),
     /// The events at a facility, and the actions and reads of its staff.
@@ -25,14 +25,14 @@ pub enum Trail {
     /// Revoked consents.
     Withdrawals,
     /// The events that publish, block, unblock or drop an agenda's slots. This trail and
-    /// [`Trail::Schedule`] may be incomplete: they lack the events that were indexed by older
+    /// [`AuditTrailKey::Schedule`] may be incomplete: they lack the events that were indexed by older
     /// versions of cupo, which did not support calendar sequence numbers.
     Agenda(AgendaId),
     /// The publications of a service's schedule.
     Schedule(ServiceId),
 }
 
-impl Trail {
+impl AuditTrailKey {
     /// Returns the trails that an event belongs to.
     pub(super) fn of(event: &Event) -> impl Iterator<Item = Self> {
         let is_routine = matches!(
@@ -72,11 +72,11 @@ impl History {
     /// [`History::person_events`].
     ///
     /// # Errors
-    /// Same as [`History::query`], and [`HistoryError::Behind`] until trails are backfilled up to
+    /// Same as [`History::query`], and [`HistoryError::IndexBehind`] until trails are backfilled up to
     /// `last`.
-    pub fn trail(
+    pub fn audit_trail_events(
         &self,
-        trail: Trail,
+        trail: AuditTrailKey,
         last: Revision,
         after: Option<&HistoryToken>,
         limit: usize,
@@ -84,11 +84,11 @@ impl History {
         let requested = self.revision()?.min(last).0;
         let revision = complete_through(self.index().as_deref().ok_or(HistoryError::NotReady)?)?;
         if revision < requested {
-            return Err(HistoryError::Behind { revision, requested });
+            return Err(HistoryError::IndexBehind { revision, requested });
         }
-        self.events(
+        self.read_event_page(
             key::trail_prefix(trail),
-            Some(key::trail_through(trail, last)),
+            Some(key::trail_scan_start(trail, last)),
             &[],
             after,
             limit,
@@ -98,13 +98,13 @@ impl History {
 
 /// Returns the revision up to which an index's trails are complete.
 pub(super) fn complete_through(index: &dyn Index) -> Result<u64, HistoryError> {
-    let stored = index.get(&key::trails_complete())?.and_then(|bytes| bytes.try_into().ok());
+    let stored = index.get(&key::trails_complete_key())?.and_then(|bytes| bytes.try_into().ok());
     Ok(stored.map_or(0, u64::from_be_bytes).max(PrunedPrefix::read(index)?.mark.revision))
 }
 
 /// Returns the change that marks trails as complete up to `revision`.
 pub(super) fn mark_complete(revision: u64) -> Change {
-    Change::Put { key: key::trails_complete(), value: revision.to_be_bytes().to_vec() }
+    Change::Put { key: key::trails_complete_key(), value: revision.to_be_bytes().to_vec() }
 }
 
 /// Adds the missing trail keys for about `max_events` events that are already indexed. Returns the
@@ -124,8 +124,9 @@ pub(super) fn backfill(
         let events = decode_events(&batch.payload)
             .map_err(|source| HistoryError::Unreadable { revision: batch.first, source })?;
         for (event, ordinal) in with_ordinals(&events) {
-            let keys = Trail::of(event).map(|trail| key::trail(trail, event.revision, ordinal));
-            changes.extend(keys.map(|key| Change::Put { key, value: value_of(event) }));
+            let keys = AuditTrailKey::of(event)
+                .map(|trail| key::trail_event_key(trail, event.revision, ordinal));
+            changes.extend(keys.map(|key| Change::Put { key, value: encode_index_value(event) }));
         }
         (through, count) = (batch.last, count + events.len() + 1);
         if through >= mark.revision || count >= max_events {

@@ -11,7 +11,7 @@ use bytes::Bytes;
 use ledger::{Event, Ledger};
 use std::sync::Arc;
 use store::StoreError;
-use store::journal::{Head, Journal, JournalStart, chain};
+use store::journal::{Head, Journal, JournalStart, next_chain_head};
 use tokio::sync::oneshot;
 
 /// A request to the journal writer.
@@ -75,7 +75,7 @@ pub(crate) fn chain_events(
     let pages = Page::split(first, last, events, JOURNAL_BATCH_BYTES);
     for (page, events) in &pages {
         let before = ledger.journal();
-        let head = chain(&before.head, page.first, page.last, &page.payload);
+        let head = next_chain_head(&before.head, page.first, page.last, &page.payload);
         ledger.set_journal_head(ledger::Journal {
             events: before.events + events.len() as u64,
             head,
@@ -86,13 +86,13 @@ pub(crate) fn chain_events(
 
 pub(crate) struct JournalWriter {
     journal: Journal,
-    fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
-    failed: Option<String>,
+    on_fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
+    first_failure: Option<String>,
 }
 
 impl JournalWriter {
-    pub fn new(journal: Journal, fatal: Arc<dyn Fn(Fatal) + Send + Sync>) -> Self {
-        Self { journal, fatal, failed: None }
+    pub fn new(journal: Journal, on_fatal: Arc<dyn Fn(Fatal) + Send + Sync>) -> Self {
+        Self { journal, on_fatal, first_failure: None }
     }
 
     /// Appends a page, unless the journal already has it. A node that fetched the journal from a
@@ -106,14 +106,14 @@ impl JournalWriter {
 
     /// Prunes expired segments. A full disk only postpones this, and duplicate requests are
     /// ignored.
-    fn remove(&mut self, through: u64, note: Vec<u8>) -> Result<(), StoreError> {
+    fn prune_segments(&mut self, through: u64, note: Vec<u8>) -> Result<(), StoreError> {
         match self.journal.remove_through(through, note) {
             Ok(()) => {
                 tracing::info!(through, "journal: pruned the oldest segments");
                 Ok(())
             }
             Err(StoreError::OutOfOrder { .. }) => Ok(()),
-            Err(error @ StoreError::Full { .. }) => {
+            Err(error @ StoreError::DiskFull { .. }) => {
                 tracing::warn!(%error, "journal: failed to prune the oldest segments; will retry");
                 Ok(())
             }
@@ -129,7 +129,7 @@ impl JournalWriter {
         match request {
             Request::Append(page) => self.append(&page)?,
             Request::BackgroundSync => self.journal.sync()?,
-            Request::Remove(through, note) => self.remove(through, note)?,
+            Request::Remove(through, note) => self.prune_segments(through, note)?,
             Request::Reset(beginning) => {
                 tracing::info!(
                     revision = beginning.base.revision,
@@ -157,7 +157,7 @@ impl Worker for JournalWriter {
 
     fn work(&mut self, requests: Vec<Request>, completions: &mut Completions) {
         for request in requests {
-            if let Some(reason) = self.failed.clone() {
+            if let Some(reason) = self.first_failure.clone() {
                 if let Request::Sync(done) = request {
                     completions.push(move || drop(done.send(Err(reason))));
                 }
@@ -166,8 +166,8 @@ impl Worker for JournalWriter {
             if let Err(error) = self.handle(request, completions) {
                 let reason = error.to_string();
                 tracing::error!(%reason, "journal: write failed");
-                self.failed = Some(reason.clone());
-                (self.fatal)(Fatal::Disk { reason });
+                self.first_failure = Some(reason.clone());
+                (self.on_fatal)(Fatal::DiskFailed { reason });
             }
         }
     }

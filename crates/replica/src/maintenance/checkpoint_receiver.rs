@@ -19,7 +19,7 @@ use store::limits::NOTE_BYTES_MAX;
 use tokio::sync::{mpsc, oneshot};
 
 /// The maximum number of hashes of missing checkpoint chunks that one response lists.
-const HASHES_MAX: usize = 4_096;
+const MISSING_HASHES_MAX: usize = 4_096;
 /// The timeout for fetching one page of the journal.
 const PAGE_TIMEOUT: Duration = Duration::from_secs(5);
 
@@ -96,7 +96,7 @@ impl JournalStartMessage {
         }
     }
 
-    fn read(&self) -> Option<JournalStart> {
+    fn to_journal_start(&self) -> Option<JournalStart> {
         let head = <[u8; 32]>::try_from(&self.head[..]).ok()?;
         let previous_digest = <[u8; 32]>::try_from(&self.previous_digest[..]).ok()?;
         let base = JournalEnd { revision: self.revision, head };
@@ -127,18 +127,18 @@ impl CheckpointReceiver {
         Self { checkpoint_worker, journal, reader, peers, state: Arc::default() }
     }
 
-    /// Starts or resumes an install, and returns the hashes of up to [`HASHES_MAX`] chunks that are
+    /// Starts or resumes an install, and returns the hashes of up to [`MISSING_HASHES_MAX`] chunks that are
     /// still missing.
     ///
     /// # Errors
     /// The reason why the checkpoint cannot be accepted.
-    pub async fn offer(&self, manifest: Bytes) -> Result<Vec<Hash>, String> {
+    pub async fn begin_install(&self, manifest: Bytes) -> Result<Vec<Hash>, String> {
         if self.is_in_progress(&manifest) {
             return Ok(Vec::new());
         }
         let mut missing =
             self.call_worker(|reply| checkpoint_worker::Request::Begin(manifest, reply)).await?;
-        missing.truncate(HASHES_MAX);
+        missing.truncate(MISSING_HASHES_MAX);
         Ok(missing)
     }
 
@@ -146,7 +146,7 @@ impl CheckpointReceiver {
     ///
     /// # Errors
     /// Fails if it is not one of the missing chunks.
-    pub async fn accept(&self, hash: Hash, bytes: Bytes) -> Result<(), String> {
+    pub async fn accept_chunk(&self, hash: Hash, bytes: Bytes) -> Result<(), String> {
         self.call_worker(|reply| checkpoint_worker::Request::Accept(hash, bytes, reply)).await
     }
 
@@ -156,7 +156,11 @@ impl CheckpointReceiver {
     /// # Errors
     /// The reason why preparation failed. The leader then starts over by offering the checkpoint
     /// again.
-    pub fn prepared(&self, manifest: &Bytes, from: &Member) -> Result<Option<Box<Ledger>>, String> {
+    pub fn poll_prepared_ledger(
+        &self,
+        manifest: &Bytes,
+        from: &Member,
+    ) -> Result<Option<Box<Ledger>>, String> {
         let mut state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
         match std::mem::take(&mut *state) {
             State::Ready(ready, ledger) if ready == manifest => return Ok(Some(ledger)),
@@ -228,7 +232,7 @@ impl CheckpointReceiver {
         let mut after = after;
         if let Some(beginning) = &page.beginning {
             let valid = beginning
-                .read()
+                .to_journal_start()
                 .filter(|start| (after + 1..=wanted).contains(&start.base.revision));
             let beginning =
                 valid.ok_or("the start of the leader's journal is invalid for this checkpoint")?;
@@ -259,7 +263,7 @@ impl CheckpointReceiver {
     ///
     /// # Errors
     /// Fails if the journal cannot be read.
-    pub fn page(&self, after: u64) -> Result<JournalMessage, StoreError> {
+    pub fn read_journal_page(&self, after: u64) -> Result<JournalMessage, StoreError> {
         let mut batches = Vec::new();
         let mut bytes = 0;
         let beginning = self.reader.beginning();

@@ -20,7 +20,7 @@ use tokio::sync::{mpsc, watch};
 /// The housekeeping tasks of a node.
 pub(crate) struct Housekeeper {
     pub core: Core,
-    pub growth: Arc<LogGrowth>,
+    pub log_growth: Arc<LogGrowth>,
     pub policy: CheckpointPolicy,
     pub journal: mpsc::Sender<journal::Request>,
     pub disk: Arc<dyn Disk>,
@@ -31,22 +31,22 @@ pub(crate) struct Housekeeper {
 impl Housekeeper {
     /// Starts all housekeeping tasks.
     pub fn start(self) {
-        let Self { core, growth, policy, journal, disk, free_bytes_min, stopping } = self;
+        let Self { core, log_growth, policy, journal, disk, free_bytes_min, stopping } = self;
         let (raft, gate, tasks) = (core.raft, core.gate, core.tasks);
-        let checkpoints = async move { take_checkpoints(&raft, &growth, policy).await };
+        let checkpoints = async move { take_checkpoints(&raft, &log_growth, policy).await };
         tasks.spawn("checkpoint-timer", until_stop(stopping.clone(), checkpoints));
         let sync = async move { sync_journal(&journal).await };
         tasks.spawn("journal-sync", until_stop(stopping.clone(), sync));
         let failures = tasks.failures().clone();
         let space =
             async move { monitor_disk_space(&*disk, &gate, free_bytes_min, &failures).await };
-        tasks.spawn(DISK_SPACE, until_stop(stopping.clone(), space));
-        tasks.spawn("consensus-monitor", monitor_raft(core.metrics, stopping, core.fatal));
+        tasks.spawn(DISK_SPACE_TASK, until_stop(stopping.clone(), space));
+        tasks.spawn("consensus-monitor", monitor_raft(core.metrics, stopping, core.on_fatal));
     }
 }
 
 /// The name of the task that measures free disk space.
-const DISK_SPACE: &str = "disk-space";
+const DISK_SPACE_TASK: &str = "disk-space";
 
 /// Runs a task until this node stops.
 async fn until_stop(mut stopping: watch::Receiver<bool>, task: impl Future<Output = ()>) {
@@ -91,8 +91,8 @@ async fn monitor_disk_space(
 ) {
     loop {
         match disk.free_bytes() {
-            Ok(free) => gate.set_space(free, free_bytes_min),
-            Err(error) => failures.record(DISK_SPACE, "", &error),
+            Ok(free) => gate.set_free_space(free, free_bytes_min),
+            Err(error) => failures.record(DISK_SPACE_TASK, "", &error),
         }
         tokio::time::sleep(FREE_BYTES_INTERVAL).await;
     }
@@ -115,6 +115,6 @@ async fn monitor_raft(
     drop(failed);
     if !*stopping.borrow() {
         tracing::error!(%reason, "raft stopped unexpectedly");
-        fatal(Fatal::Raft { reason });
+        fatal(Fatal::RaftStopped { reason });
     }
 }

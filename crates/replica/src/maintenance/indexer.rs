@@ -33,7 +33,7 @@ pub(crate) enum Request {
 }
 
 /// The name of the job that indexes the journal.
-pub(crate) const TASK: &str = "history";
+pub(crate) const TASK_NAME: &str = "history";
 
 /// The polling interval once the index has caught up with the journal.
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
@@ -75,7 +75,7 @@ impl Worker for Indexer {
 }
 
 /// The task that schedules indexing and pruning.
-pub(crate) struct Driver {
+pub(crate) struct IndexScheduler {
     pub indexer: mpsc::Sender<Request>,
     pub journal: mpsc::Sender<journal::Request>,
     pub published: Arc<PublishedState>,
@@ -87,7 +87,7 @@ pub(crate) struct Driver {
 /// The error returned when the node is stopping.
 struct Stopping;
 
-impl Driver {
+impl IndexScheduler {
     /// Requests steps until the node stops.
     pub async fn drive(self, mut stopping: watch::Receiver<bool>) {
         let mut retention_due = Instant::now();
@@ -106,7 +106,7 @@ impl Driver {
         let delay =
             |events: usize| self.rate.sleep_after(events).max(started.elapsed() * SLEEP_PER_WORK);
         let Some(step) = self.call(Request::Step).await? else { return Ok(RETRY_DELAY) };
-        if step.behind > 0 {
+        if step.revisions_behind > 0 {
             return Ok(delay(step.events));
         }
         if Instant::now() < *retention_due {
@@ -151,6 +151,6 @@ impl Driver {
         // If the indexer panicked, the reply was dropped, and the supervisor has already recorded
         // the failure.
         let Ok(result) = response.await else { return Ok(None) };
-        Ok(result.inspect_err(|error| self.failures.record(TASK, "", error)).ok())
+        Ok(result.inspect_err(|error| self.failures.record(TASK_NAME, "", error)).ok())
     }
 }

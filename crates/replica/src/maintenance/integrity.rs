@@ -24,7 +24,7 @@ pub struct IntegrityReport {
     /// The state's incrementally maintained digest.
     pub digest: Digest,
     /// The digest recomputed from every record.
-    pub recomputed: Digest,
+    pub recomputed_digest: Digest,
     /// The number of checkpoint bytes that were verified.
     pub checkpoint_bytes: u64,
     /// The last journal revision that was verified, or 0 if there is no journal.
@@ -52,18 +52,19 @@ impl IntegrityReport {
         newest: &Checkpoint,
     ) -> Result<(), String> {
         let metadata = CheckpointMetaMessage::of(newest)?;
-        let ledger_meta = checkpoint::meta(&metadata.ledger).map_err(|error| error.to_string())?;
+        let ledger_meta = checkpoint::read_checkpoint_meta(&metadata.ledger)
+            .map_err(|error| error.to_string())?;
         (self.revision, self.digest) = (ledger_meta.revision, ledger_meta.digest);
         self.checkpoint_bytes = reader.verify().map_err(|error| error.describe())?;
         let ledger = checkpoint_worker::restore(reader, &metadata, &newest.chunks);
-        self.recomputed = ledger.map_err(|error| error.to_string())?.recomputed_digest();
+        self.recomputed_digest = ledger.map_err(|error| error.to_string())?.recomputed_digest();
         Ok(())
     }
 
     /// Returns whether the check found no problem.
     #[must_use]
     pub fn is_intact(&self) -> bool {
-        self.digest == self.recomputed && self.corruption.is_none()
+        self.digest == self.recomputed_digest && self.corruption.is_none()
     }
 }
 
@@ -74,15 +75,15 @@ impl StoreReaders {
         let mut report = IntegrityReport {
             revision: view.revision(),
             digest: view.digest(),
-            recomputed: view.recomputed_digest(),
+            recomputed_digest: view.recomputed_digest(),
             ..IntegrityReport::default()
         };
-        let read = self.read(&mut report);
+        let read = self.verify_disk(&mut report);
         report.corruption = read.err().map(|error| error.to_string());
         report
     }
 
-    fn read(&self, report: &mut IntegrityReport) -> Result<(), StoreError> {
+    fn verify_disk(&self, report: &mut IntegrityReport) -> Result<(), StoreError> {
         report.checkpoint_bytes = self.checkpoints.verify()?;
         report.journal_revision = Revision(self.journal.verify()?.revision);
         Ok(())
@@ -106,7 +107,7 @@ mod tests {
         let mut backup = Checkpoints::open(Arc::new(disk.clone()), "copy").unwrap();
         assert_eq!(IntegrityReport::of_checkpoints(&backup.reader()), None);
         let country = SyntheticCountry::new(3);
-        let mut writer = backup.write().unwrap();
+        let mut writer = backup.begin_checkpoint().unwrap();
         let add = |name: &str, bytes: &[u8]| writer.add(name, bytes).map(drop);
         let ledger_meta = checkpoint::write(&country.ledger, add).unwrap();
         let metadata = CheckpointMetaMessage {
@@ -117,7 +118,7 @@ mod tests {
         let check = || IntegrityReport::of_checkpoints(&backup.reader()).unwrap();
         assert!(check().is_intact(), "{:?}", check());
         let (revision, digest) = (country.ledger.revision(), country.ledger.digest());
-        assert_eq!((check().revision, check().recomputed), (revision, digest));
+        assert_eq!((check().revision, check().recomputed_digest), (revision, digest));
         let pack = "copy/00000001.pack";
         disk.corrupt(pack, disk.size(pack).unwrap() / 2, 4).unwrap();
         let corruption = check().corruption.unwrap_or_default();
@@ -136,7 +137,7 @@ mod tests {
             let disk = MemoryDisk::new(1);
             let shared: Arc<dyn Disk> = Arc::new(disk.clone());
             let mut checkpoints = Checkpoints::open(shared.clone(), "checkpoints").unwrap();
-            let mut writer = checkpoints.write().unwrap();
+            let mut writer = checkpoints.begin_checkpoint().unwrap();
             writer.add("a", &[7; 500]).unwrap();
             writer.finish(b"").unwrap();
             let mut journal = Journal::open(shared, "journal", &JournalOptions::default()).unwrap();

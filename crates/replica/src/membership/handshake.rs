@@ -50,16 +50,23 @@ const TIMEOUT: Duration = Duration::from_secs(2);
 impl HandshakeMessage {
     /// Builds the handshake of a node with these settings.
     pub fn new(settings: &Settings, initialised: bool) -> Self {
-        let Settings { node, cluster_identity, store, residency, level, identity_keys, .. } =
-            settings;
+        let Settings {
+            node,
+            cluster_identity,
+            store_id,
+            residency,
+            supported_level,
+            identity_keys,
+            ..
+        } = settings;
         Self {
             node: node.0,
             cluster: Bytes::copy_from_slice(&cluster_identity.cluster.to_be_bytes()),
             fingerprint: Bytes::copy_from_slice(&cluster_identity.fingerprint),
             initialised,
-            store: encode_store_id(*store),
+            store: encode_store_id(*store_id),
             jurisdiction: residency.local.to_string(),
-            level: level.0.into(),
+            level: supported_level.0.into(),
             identity_keys: identity_keys.clone(),
         }
     }
@@ -89,10 +96,10 @@ impl HandshakeMessage {
             return Err(MembershipError::OtherCluster { id });
         }
         if self.fingerprint[..] != cluster_identity.fingerprint {
-            return Err(MembershipError::OtherFingerprint { id });
+            return Err(MembershipError::ConfigMismatch { id });
         }
         if self.node != id.0 {
-            return Err(MembershipError::OtherNode { expected: id, found: NodeId(self.node) });
+            return Err(MembershipError::NodeIdMismatch { expected: id, found: NodeId(self.node) });
         }
         let found = self.jurisdiction.parse();
         if !found.is_ok_and(|found| residence.allowed.contains(&found)) {
@@ -101,7 +108,11 @@ impl HandshakeMessage {
         }
         let supported = self.level();
         if supported < current_level {
-            return Err(MembershipError::TooOld { id, known: supported, in_force: current_level });
+            return Err(MembershipError::VersionTooOld {
+                id,
+                known: supported,
+                in_force: current_level,
+            });
         }
         if let Some(version) = mismatched_key_version(identity_keys, &self.identity_keys) {
             return Err(MembershipError::OtherIdentityKeys { id, version });
@@ -129,7 +140,7 @@ pub(crate) fn reported_level(level: u32) -> FeatureLevel {
 ///
 /// # Errors
 /// Fails if the member is unreachable or its identity does not match.
-pub(crate) async fn request(
+pub(crate) async fn request_handshake(
     core: &Core,
     member: &Member,
 ) -> Result<HandshakeMessage, MembershipError> {

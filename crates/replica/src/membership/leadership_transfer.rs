@@ -41,13 +41,13 @@ pub(crate) struct LeadershipTransfer {
 const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(1);
 /// An extra wait after the old leader's lease expires on this node, because it may expire slightly
 /// later on other followers.
-const MARGIN: Duration = Duration::from_millis(10);
+const LEASE_EXPIRY_MARGIN: Duration = Duration::from_millis(10);
 /// The maximum number of elections that a node starts when the outgoing leader asks it to take
 /// over.
-const ATTEMPTS: u32 = 8;
+const ELECTION_ATTEMPTS_MAX: u32 = 8;
 /// How long a node with a nearly full disk waits for other nodes to campaign first, measured in
 /// leader leases since the leader's last message. It is long enough for two elections.
-const DEFER_LEASES: u32 = 4;
+const CAMPAIGN_DELAY_LEASES: u32 = 4;
 
 impl LeadershipTransfer {
     /// Transfers leadership. Returns false if this node still leads, or no follower could take
@@ -131,18 +131,21 @@ impl LeadershipTransfer {
     pub fn has_recent_leader(&self) -> bool {
         let last_leader_contact =
             *self.last_leader_contact.lock().unwrap_or_else(PoisonError::into_inner);
-        last_leader_contact.is_some_and(|at| at.elapsed() < self.lease * DEFER_LEASES)
+        last_leader_contact.is_some_and(|at| at.elapsed() < self.lease * CAMPAIGN_DELAY_LEASES)
     }
 
     /// Starts an election as soon as the outgoing leader's lease expires.
     pub fn campaign(&self, term: u64) {
         let this = self.clone();
         self.core.tasks.spawn("election", async move {
-            for _ in 0..ATTEMPTS {
+            for _ in 0..ELECTION_ATTEMPTS_MAX {
                 let last_leader_contact =
                     *this.last_leader_contact.lock().unwrap_or_else(PoisonError::into_inner);
                 if let Some(last_leader_contact) = last_leader_contact {
-                    tokio::time::sleep_until(last_leader_contact + this.lease + MARGIN).await;
+                    tokio::time::sleep_until(
+                        last_leader_contact + this.lease + LEASE_EXPIRY_MARGIN,
+                    )
+                    .await;
                 }
                 let mut metrics = this.core.metrics.clone();
                 let has_new_leader = |metrics: &Metrics| {
@@ -153,9 +156,10 @@ impl LeadershipTransfer {
                 {
                     return;
                 }
-                let elected = tokio::time::timeout(MARGIN * 8, metrics.wait_for(has_new_leader))
-                    .await
-                    .is_ok();
+                let elected =
+                    tokio::time::timeout(LEASE_EXPIRY_MARGIN * 8, metrics.wait_for(has_new_leader))
+                        .await
+                        .is_ok();
                 if elected {
                     return;
                 }

@@ -16,9 +16,9 @@ pub(crate) async fn query_members(core: &Core) -> Vec<MemberLevel> {
     let members = members::members(&core.metrics.borrow());
     let queries = members.into_iter().map(|member| async {
         let supported = if member.id == core.node {
-            Ok(core.level)
+            Ok(core.supported_level)
         } else {
-            let handshake = handshake::request(core, &member).await;
+            let handshake = handshake::request_handshake(core, &member).await;
             handshake.map(|handshake| handshake.level()).map_err(|error| error.to_string())
         };
         MemberLevel { member, supported }
@@ -41,13 +41,13 @@ pub(crate) fn common_level(members: &[MemberLevel]) -> Result<FeatureLevel, Rais
     } else if behind.is_empty() {
         Ok(level)
     } else {
-        Err(RaiseError::Behind { level, behind })
+        Err(RaiseError::MembersBehind { level, behind })
     }
 }
 
 /// Returns the command that raises the level.
-pub(crate) fn raise(to: FeatureLevel, author: Option<Author>) -> Command {
-    Command { author, ..Command::unkeyed(Operation::RaiseLevel(RaiseLevel { to })) }
+pub(crate) fn raise_level_command(to: FeatureLevel, author: Option<Author>) -> Command {
+    Command { author, ..Command::without_request_id(Operation::RaiseLevel(RaiseLevel { to })) }
 }
 
 #[cfg(test)]
@@ -87,8 +87,8 @@ mod tests {
 
     #[test]
     fn newer_command_waits_and_older_version_rejects_it() {
-        let raise = raise(FeatureLevel(2), None);
-        let commands = [Command::unkeyed(Operation::Tick), raise];
+        let raise = raise_level_command(FeatureLevel(2), None);
+        let commands = [Command::without_request_id(Operation::Tick), raise];
         assert_eq!(missing_level(&commands, FeatureLevel::FIRST), None);
         assert_eq!(missing_level(&commands, FeatureLevel(0)), Some(FeatureLevel::FIRST));
         assert_eq!(check(&commands, FeatureLevel(2)), Ok(()));

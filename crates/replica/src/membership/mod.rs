@@ -54,23 +54,23 @@ impl MembershipManager {
         check_members(&members, self.core.node)?;
         let mut nodes = BTreeMap::new();
         for member in members {
-            let mut store = self.core.store;
+            let mut store_id = self.core.store_id;
             if member.id != self.core.node {
-                let handshake = handshake::request(&self.core, &member).await?;
+                let handshake = handshake::request_handshake(&self.core, &member).await?;
                 if handshake.initialised {
-                    return Err(MembershipError::Initialized);
+                    return Err(MembershipError::AlreadyInitialized);
                 }
-                store = handshake.store();
+                store_id = handshake.store();
             }
-            nodes.insert(member.id.0, Node { address: member.address, store });
+            nodes.insert(member.id.0, Node { address: member.address, store_id });
         }
         match self.core.raft.initialize(nodes).await {
             Ok(()) => {}
             Err(RaftError::APIError(InitializeError::NotAllowed(_))) => {
-                return Err(MembershipError::Initialized);
+                return Err(MembershipError::AlreadyInitialized);
             }
             Err(RaftError::APIError(InitializeError::NotInMembers(error))) => {
-                return Err(MembershipError::Members { reason: error.to_string() });
+                return Err(MembershipError::InvalidMembers { reason: error.to_string() });
             }
             Err(RaftError::Fatal(_)) => return Err(MembershipError::Stopping),
         }
@@ -103,7 +103,7 @@ impl MembershipManager {
             let reason = error.to_string();
             MembershipError::Unreachable { id: leader.id, reason }
         })?;
-        response.result()
+        response.into_result()
     }
 
     /// Performs a change on the leader.
@@ -121,7 +121,7 @@ impl MembershipManager {
                 let current_members = members::members(&self.core.metrics.borrow());
                 if !current_members.iter().any(|m| m.id == dead) && !current_members.contains(&new)
                 {
-                    return Err(MembershipError::Unknown { id: dead });
+                    return Err(MembershipError::NotAMember { id: dead });
                 }
                 self.catch_up(&new).await?;
                 let voters = members::voters(&self.core.metrics.borrow()).into_iter();
@@ -133,7 +133,7 @@ impl MembershipManager {
             }
             Change::Remove(id) => {
                 if !members::members(&self.core.metrics.borrow()).iter().any(|m| m.id == id) {
-                    return Err(MembershipError::Unknown { id });
+                    return Err(MembershipError::NotAMember { id });
                 }
                 if members::voters(&self.core.metrics.borrow()).contains(&id) {
                     let ids = BTreeSet::from([id.0]);
@@ -153,33 +153,33 @@ impl MembershipManager {
     /// Adds a node as a learner or, if it is already a member and still has its data, updates its
     /// address. Then waits until the node has caught up with the log.
     async fn catch_up(&self, member: &Member) -> Result<(), MembershipError> {
-        let store = handshake::request(&self.core, member).await?.store();
+        let store_id = handshake::request_handshake(&self.core, member).await?.store();
         let (members, recorded) = {
             let metrics = self.core.metrics.borrow();
             let recorded = metrics.membership_config.membership().get_node(&member.id.0);
-            (members::members(&metrics), recorded.map(|node| node.store))
+            (members::members(&metrics), recorded.map(|node| node.store_id))
         };
         let others = members.iter().find(|m| m.id != member.id && m.address == member.address);
         if let Some(existing) = others {
-            return Err(MembershipError::Duplicate { existing: existing.clone() });
+            return Err(MembershipError::DuplicateMember { existing: existing.clone() });
         }
         // A known member that reports a different store ID has lost its data and its votes, so it
         // must rejoin under a new node ID.
-        if recorded.is_some_and(|recorded| recorded != store) {
-            return Err(MembershipError::Duplicate { existing: member.clone() });
+        if recorded.is_some_and(|recorded| recorded != store_id) {
+            return Err(MembershipError::DuplicateMember { existing: member.clone() });
         }
         if recorded.is_some() && !members.contains(member) {
-            let node = Node { address: member.address.clone(), store };
+            let node = Node { address: member.address.clone(), store_id };
             let moved = BTreeMap::from([(member.id.0, node)]);
             self.change_membership(ChangeMembers::SetNodes(moved), true).await?;
         }
         let members = members::members(&self.core.metrics.borrow());
         if members.len() >= MEMBERS_MAX && !members.contains(member) {
             let reason = format!("the cluster already has {MEMBERS_MAX} members");
-            return Err(MembershipError::Members { reason });
+            return Err(MembershipError::InvalidMembers { reason });
         }
         if !members.contains(member) {
-            let node = Node { address: member.address.clone(), store };
+            let node = Node { address: member.address.clone(), store_id };
             let nodes = BTreeMap::from([(member.id.0, node)]);
             self.change_membership(ChangeMembers::AddNodes(nodes), true).await?;
         }
@@ -251,14 +251,14 @@ fn to_membership_error(error: ClientWriteError<u64, Node>) -> MembershipError {
             MembershipError::NoQuorum { retry_after: NO_QUORUM_RETRY }
         }
         ClientWriteError::ChangeMembershipError(ChangeMembershipError::LearnerNotFound(error)) => {
-            MembershipError::Unknown { id: NodeId(error.node_id) }
+            MembershipError::NotAMember { id: NodeId(error.node_id) }
         }
         ClientWriteError::ChangeMembershipError(ChangeMembershipError::InProgress(_)) => {
             let reason = String::from("another change is in progress");
             MembershipError::Incomplete { reason }
         }
         ClientWriteError::ChangeMembershipError(error) => {
-            MembershipError::Members { reason: error.to_string() }
+            MembershipError::InvalidMembers { reason: error.to_string() }
         }
     }
 }
@@ -277,7 +277,7 @@ fn check_members(members: &[Member], own: NodeId) -> Result<(), MembershipError>
     } else {
         return Ok(());
     };
-    Err(MembershipError::Members { reason })
+    Err(MembershipError::InvalidMembers { reason })
 }
 
 /// A membership change, forwarded to the leader.
@@ -304,7 +304,7 @@ impl From<Change> for ChangeMessage {
 
 impl ChangeMessage {
     /// Decodes the change. Returns `None` if the message specifies none.
-    pub fn change(self) -> Option<Change> {
+    pub fn into_change(self) -> Option<Change> {
         let member =
             |message: MemberMessage| Member { id: NodeId(message.id), address: message.address };
         match (self.join, self.remove) {
@@ -341,31 +341,31 @@ impl From<Result<(), MembershipError>> for ChangeResponseMessage {
         let message = |kind| Self { kind, ..Self::default() };
         match result {
             Ok(()) => message(0),
-            Err(Error::Initialized) => message(1),
+            Err(Error::AlreadyInitialized) => message(1),
             Err(Error::NoQuorum { .. }) => message(2),
-            Err(Error::Duplicate { existing }) => {
+            Err(Error::DuplicateMember { existing }) => {
                 let member = MemberMessage { id: existing.id.0, address: existing.address };
                 Self { member: Some(member), ..message(3) }
             }
-            Err(Error::Unknown { id }) => Self { member: node(id), ..message(4) },
+            Err(Error::NotAMember { id }) => Self { member: node(id), ..message(4) },
             Err(Error::Unreachable { id, reason }) => {
                 Self { member: node(id), reason, ..message(5) }
             }
-            Err(Error::OtherNode { expected, found }) => {
+            Err(Error::NodeIdMismatch { expected, found }) => {
                 Self { member: node(expected), other: found.0, ..message(6) }
             }
             Err(Error::OtherCluster { id }) => Self { member: node(id), ..message(7) },
-            Err(Error::OtherFingerprint { id }) => Self { member: node(id), ..message(8) },
-            Err(Error::Members { reason }) => Self { reason, ..message(9) },
+            Err(Error::ConfigMismatch { id }) => Self { member: node(id), ..message(8) },
+            Err(Error::InvalidMembers { reason }) => Self { reason, ..message(9) },
             Err(Error::Incomplete { reason }) => Self { reason, ..message(10) },
             Err(Error::Stopping) => message(11),
             Err(Error::OutsideJurisdiction { id, found, allowed }) => {
                 let member = MemberMessage { id: id.0, address: found };
                 Self { member: Some(member), reason: allowed, ..message(12) }
             }
-            Err(Error::TooOld { id, known: supported, in_force }) => {
+            Err(Error::VersionTooOld { id, known: supported, in_force }) => {
                 let levels = u64::from(in_force.0) << 16 | u64::from(supported.0);
-                let reason = Error::TooOld { id, known: supported, in_force }.to_string();
+                let reason = Error::VersionTooOld { id, known: supported, in_force }.to_string();
                 Self { member: node(id), other: levels, reason, ..message(13) }
             }
             Err(Error::OtherIdentityKeys { id, version }) => {
@@ -380,21 +380,21 @@ impl ChangeResponseMessage {
     ///
     /// # Errors
     /// The reason why the change failed.
-    pub fn result(self) -> Result<(), MembershipError> {
+    pub fn into_result(self) -> Result<(), MembershipError> {
         use MembershipError as Error;
         let member = self.member.unwrap_or_default();
         let id = NodeId(member.id);
         Err(match self.kind {
             0 => return Ok(()),
-            1 => Error::Initialized,
+            1 => Error::AlreadyInitialized,
             2 => Error::NoQuorum { retry_after: NO_QUORUM_RETRY },
-            3 => Error::Duplicate { existing: Member { id, address: member.address } },
-            4 => Error::Unknown { id },
+            3 => Error::DuplicateMember { existing: Member { id, address: member.address } },
+            4 => Error::NotAMember { id },
             5 => Error::Unreachable { id, reason: self.reason },
-            6 => Error::OtherNode { expected: id, found: NodeId(self.other) },
+            6 => Error::NodeIdMismatch { expected: id, found: NodeId(self.other) },
             7 => Error::OtherCluster { id },
-            8 => Error::OtherFingerprint { id },
-            9 => Error::Members { reason: self.reason },
+            8 => Error::ConfigMismatch { id },
+            9 => Error::InvalidMembers { reason: self.reason },
             11 => Error::Stopping,
             12 => {
                 let (found, allowed) = (member.address, self.reason);
@@ -402,7 +402,11 @@ impl ChangeResponseMessage {
             }
             13 => {
                 let level = |bits: u64| FeatureLevel(u16::try_from(bits & 0xffff).unwrap_or(0));
-                Error::TooOld { id, known: level(self.other), in_force: level(self.other >> 16) }
+                Error::VersionTooOld {
+                    id,
+                    known: level(self.other),
+                    in_force: level(self.other >> 16),
+                }
             }
             14 => {
                 let version = u32::try_from(self.other).unwrap_or(0);
@@ -425,24 +429,24 @@ mod tests {
         let existing = Member { id, address: String::from("there") };
         let rows = [
             Ok(()),
-            Err(Error::Initialized),
+            Err(Error::AlreadyInitialized),
             Err(Error::NoQuorum { retry_after: NO_QUORUM_RETRY }),
-            Err(Error::Duplicate { existing }),
-            Err(Error::Unknown { id }),
+            Err(Error::DuplicateMember { existing }),
+            Err(Error::NotAMember { id }),
             Err(Error::Unreachable { id, reason: reason.clone() }),
-            Err(Error::OtherNode { expected: id, found: NodeId(5) }),
+            Err(Error::NodeIdMismatch { expected: id, found: NodeId(5) }),
             Err(Error::OtherCluster { id }),
-            Err(Error::OtherFingerprint { id }),
-            Err(Error::Members { reason: reason.clone() }),
+            Err(Error::ConfigMismatch { id }),
+            Err(Error::InvalidMembers { reason: reason.clone() }),
             Err(Error::Incomplete { reason }),
             Err(Error::Stopping),
             Err(Error::OutsideJurisdiction { id, found: "US".into(), allowed: "MX".into() }),
-            Err(Error::TooOld { id, known: FeatureLevel(2), in_force: FeatureLevel(3) }),
+            Err(Error::VersionTooOld { id, known: FeatureLevel(2), in_force: FeatureLevel(3) }),
             Err(Error::OtherIdentityKeys { id, version: 2 }),
         ];
         for row in rows {
             let bytes = ChangeResponseMessage::from(row.clone()).encode_to_vec();
-            assert_eq!(ChangeResponseMessage::decode(&bytes[..]).unwrap().result(), row);
+            assert_eq!(ChangeResponseMessage::decode(&bytes[..]).unwrap().into_result(), row);
         }
     }
 

@@ -27,7 +27,7 @@ impl Clocks {
     }
 
     /// Returns this node's wall-clock time.
-    pub fn local(&self) -> Moment {
+    pub fn local_time(&self) -> Moment {
         self.clock.now()
     }
 
@@ -47,7 +47,7 @@ impl Clocks {
         let mut samples = self.samples.lock().unwrap_or_else(PoisonError::into_inner);
         let is_best = samples.get(&node).is_none_or(|best| {
             let age = now.saturating_sub(best.received_at);
-            age > CLOCK_SAMPLE_WINDOW || plus(best.moment, age) <= moment
+            age > CLOCK_SAMPLE_WINDOW || add_duration(best.moment, age) <= moment
         });
         if is_best {
             samples.insert(node, Sample { moment, received_at: now });
@@ -58,7 +58,7 @@ impl Clocks {
     /// if there are too few clock samples.
     pub fn quorum_time(&self, voters: &[NodeId]) -> Option<Moment> {
         let majority = voters.len() / 2 + 1;
-        self.estimates(voters).into_iter().rev().nth(majority - 1)
+        self.estimate_voter_times(voters).into_iter().rev().nth(majority - 1)
     }
 
     /// Returns whether this node's clock is too far from the median of the voters' clocks for it to
@@ -66,17 +66,17 @@ impl Clocks {
     /// their clocks is wrong, and whichever node leads, its timestamps cannot run far ahead of a
     /// majority of the clocks.
     pub fn is_skewed(&self, voters: &[NodeId]) -> bool {
-        let estimates = self.estimates(voters);
+        let estimates = self.estimate_voter_times(voters);
         if estimates.len() < 3 {
             return false;
         }
         let median = estimates[estimates.len() / 2];
-        let skew = self.local().micros().abs_diff(median.micros());
+        let skew = self.local_time().micros().abs_diff(median.micros());
         Duration::from_micros(skew) > CLOCK_SKEW_MAX
     }
 
     /// Estimates each voter's current time, in ascending order.
-    fn estimates(&self, voters: &[NodeId]) -> Vec<Moment> {
+    fn estimate_voter_times(&self, voters: &[NodeId]) -> Vec<Moment> {
         let now = self.clock.monotonic();
         let samples = self.samples.lock().unwrap_or_else(PoisonError::into_inner);
         let estimate = |voter: &NodeId| {
@@ -85,7 +85,7 @@ impl Clocks {
             }
             let sample = samples.get(voter)?;
             let age = now.saturating_sub(sample.received_at);
-            (age <= CLOCK_SAMPLE_AGE_MAX).then(|| plus(sample.moment, age))
+            (age <= CLOCK_SAMPLE_AGE_MAX).then(|| add_duration(sample.moment, age))
         };
         let mut estimates: Vec<_> = voters.iter().filter_map(estimate).collect();
         estimates.sort_unstable();
@@ -94,7 +94,7 @@ impl Clocks {
 }
 
 /// Adds a duration to a timestamp, saturating.
-pub(crate) fn plus(moment: Moment, time: Duration) -> Moment {
+pub(crate) fn add_duration(moment: Moment, time: Duration) -> Moment {
     let micros = u64::try_from(time.as_micros()).unwrap_or(u64::MAX);
     Moment::from_micros(moment.micros().saturating_add(micros))
 }

@@ -19,7 +19,7 @@ pub(crate) struct PeerHeader {
     /// The sending node.
     pub from: NodeId,
     /// The id of the target's data store; 0 matches any.
-    pub store: u128,
+    pub target_store_id: u128,
 }
 
 /// Encodes a message with its header, addressed to the given store id (0 for any).
@@ -58,11 +58,11 @@ pub(crate) fn split_header(
         return Err(PeerError::OtherCluster);
     }
     if body.split_to(32)[..] != identity.fingerprint {
-        return Err(PeerError::OtherFingerprint);
+        return Err(PeerError::ConfigMismatch);
     }
     let from = NodeId(body.get_u64());
-    let store = body.get_u128();
-    Ok((PeerHeader { from, store }, body))
+    let target_store_id = body.get_u128();
+    Ok((PeerHeader { from, target_store_id }, body))
 }
 
 /// Decodes a message.
@@ -82,7 +82,7 @@ mod tests {
         let identity = ClusterIdentity { cluster: 7, fingerprint: [1; 32] };
         let encoded = encode_with_header(&identity, NodeId(3), 5, &String::from("hello"));
         let (header, body) = split_header(&identity, encoded.clone()).unwrap();
-        assert_eq!(header, PeerHeader { from: NodeId(3), store: 5 });
+        assert_eq!(header, PeerHeader { from: NodeId(3), target_store_id: 5 });
         assert_eq!(decode_message::<String>(body).unwrap(), "hello");
         let rows = [
             (ClusterIdentity { cluster: 8, ..identity }, encoded.clone(), "another cluster"),

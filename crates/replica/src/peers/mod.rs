@@ -20,7 +20,7 @@ pub(crate) struct Peers {
     cluster_identity: ClusterIdentity,
     node: NodeId,
     /// The store ID that the called node must have. 0 accepts any.
-    store: u128,
+    target_store_id: u128,
     /// Runs the calls that continue in the background.
     pub tasks: Supervisor,
 }
@@ -32,12 +32,12 @@ impl Peers {
         node: NodeId,
         tasks: Supervisor,
     ) -> Self {
-        Self { network, cluster_identity, node, store: 0, tasks }
+        Self { network, cluster_identity, node, target_store_id: 0, tasks }
     }
 
     /// Returns a client whose calls are accepted only by a node with this store ID.
-    pub fn to_store(&self, store: u128) -> Self {
-        Self { store, ..self.clone() }
+    pub fn with_target_store(&self, target_store_id: u128) -> Self {
+        Self { target_store_id, ..self.clone() }
     }
 
     /// Calls a node and decodes its response.
@@ -51,11 +51,16 @@ impl Peers {
         message: &impl Message,
         timeout: Duration,
     ) -> Result<A, Unreachable> {
-        let body =
-            header::encode_with_header(&self.cluster_identity, self.node, self.store, message);
+        let body = header::encode_with_header(
+            &self.cluster_identity,
+            self.node,
+            self.target_store_id,
+            message,
+        );
         let deadline = Instant::now() + timeout;
         let response = self.send(to, call, body, deadline).await?;
-        A::decode(response).map_err(|error| Unreachable::Unknown { reason: error.to_string() })
+        A::decode(response)
+            .map_err(|error| Unreachable::OutcomeUnknown { reason: error.to_string() })
     }
 
     /// Sends a call and enforces the deadline, without relying on the network to do so.
@@ -69,7 +74,9 @@ impl Peers {
         let response = self.network.call(to, call, body, deadline);
         match tokio::time::timeout_at(deadline, response).await {
             Ok(response) => response,
-            Err(_) => Err(Unreachable::Unknown { reason: String::from("the deadline passed") }),
+            Err(_) => {
+                Err(Unreachable::OutcomeUnknown { reason: String::from("the deadline passed") })
+            }
         }
     }
 }

@@ -46,20 +46,20 @@ impl ForwardResponseMessage {
             Ok(applied) => return Self { kind: 0, applied: codec::encode_applied(applied) },
             Err(ProposeError::Overloaded { .. }) => 2,
             Err(ProposeError::OutcomeUnknown) => 3,
-            Err(ProposeError::Full) => 4,
+            Err(ProposeError::DiskFull) => 4,
             Err(ProposeError::Diverged) => 5,
             Err(ProposeError::NoQuorum { .. }) => 6,
             Err(
                 ProposeError::NotReady
                 | ProposeError::Stopping
-                | ProposeError::Size { .. }
-                | ProposeError::Level { .. },
+                | ProposeError::InvalidCallSize { .. }
+                | ProposeError::FeatureLevelTooLow { .. },
             ) => 1,
         };
         Self { kind, applied: Bytes::new() }
     }
 
-    fn outcome(self, expected: usize) -> ForwardOutcome {
+    fn into_outcome(self, expected: usize) -> ForwardOutcome {
         match self.kind {
             0 => match codec::decode_applied(&self.applied) {
                 Ok(applied) if applied.len() == expected => ForwardOutcome::Applied(applied),
@@ -67,7 +67,7 @@ impl ForwardResponseMessage {
             },
             1 => ForwardOutcome::NotAccepted,
             2 => ForwardOutcome::Error(ProposeError::Overloaded { retry_after: OVERLOADED_RETRY }),
-            4 => ForwardOutcome::Error(ProposeError::Full),
+            4 => ForwardOutcome::Error(ProposeError::DiskFull),
             5 => ForwardOutcome::Error(ProposeError::Diverged),
             6 => ForwardOutcome::Error(ProposeError::NoQuorum { retry_after: NO_QUORUM_RETRY }),
             _ => ForwardOutcome::Unknown,
@@ -89,7 +89,7 @@ pub(crate) enum ForwardOutcome {
 
 /// How long to keep waiting for the old leader after a new one is elected, so that it can still
 /// respond for commands that it had committed.
-const GRACE: Duration = Duration::from_millis(100);
+const OLD_LEADER_GRACE: Duration = Duration::from_millis(100);
 
 /// Forwards a group of calls to the leader. Waits for the response until the latest of the callers'
 /// deadlines, or until a new leader is elected. In that case the old leader may have lost power or
@@ -107,26 +107,26 @@ pub(crate) async fn forward(core: Core, leader: Member, group: Vec<Submission>) 
     let response: Result<ForwardResponseMessage, _> = tokio::select! {
         biased;
         response = core.peers.call(&leader, PeerCall::Forward, &message, wait) => response,
-        () = leader_replaced(core.metrics.clone(), term) => {
-            Err(Unreachable::Unknown { reason: String::from("another leader was elected") })
+        () = wait_for_new_leader(core.metrics.clone(), term) => {
+            Err(Unreachable::OutcomeUnknown { reason: String::from("another leader was elected") })
         }
     };
     let outcome = match response {
-        Ok(response) => response.outcome(count),
+        Ok(response) => response.into_outcome(count),
         Err(Unreachable::NotSent { .. }) => ForwardOutcome::NotAccepted,
-        Err(Unreachable::Unknown { .. }) => ForwardOutcome::Unknown,
+        Err(Unreachable::OutcomeUnknown { .. }) => ForwardOutcome::Unknown,
     };
     ForwardResult { group, outcome }
 }
 
 /// Completes shortly after a leader is elected in a later term, which may be the same node.
-async fn leader_replaced(mut metrics: watch::Receiver<Metrics>, term: u64) {
+async fn wait_for_new_leader(mut metrics: watch::Receiver<Metrics>, term: u64) {
     let succeeded = metrics.wait_for(|now| now.current_term > term && now.current_leader.is_some());
     if succeeded.await.is_err() {
         // This node is shutting down. The shutdown itself notifies the callers, so never complete.
         return std::future::pending().await;
     }
-    tokio::time::sleep(GRACE).await;
+    tokio::time::sleep(OLD_LEADER_GRACE).await;
 }
 
 /// A forwarded group and its result.

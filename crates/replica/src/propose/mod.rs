@@ -36,7 +36,7 @@ use tokio::sync::mpsc;
 /// The proposer's channels and shared components.
 pub(crate) struct Proposer {
     pub core: Core,
-    pub waiting: Arc<PendingProposals>,
+    pub pending_proposals: Arc<PendingProposals>,
     pub incoming: mpsc::UnboundedReceiver<Submission>,
     pub requeued: mpsc::UnboundedReceiver<Vec<Submission>>,
 }
@@ -46,10 +46,10 @@ struct ProposerState {
     queue: VecDeque<Submission>,
     /// The groups of commands in flight in this node's current term as leader. Each future yields
     /// the group's ticket (its ID in `PendingProposals`) and whether openraft accepted the group.
-    groups: FuturesUnordered<BoxFuture<'static, (u64, bool)>>,
+    groups_in_flight: FuturesUnordered<BoxFuture<'static, (u64, bool)>>,
     /// The groups still in flight from this node's earlier terms as leader.
     previous_groups: FuturesUnordered<BoxFuture<'static, (u64, bool)>>,
-    forwards: FuturesUnordered<BoxFuture<'static, ForwardResult>>,
+    forwards_in_flight: FuturesUnordered<BoxFuture<'static, ForwardResult>>,
     /// The term in which this node leads, and its timestamper for that term.
     timestamper: Option<(u64, Timestamper)>,
     /// The earliest time at which commands are forwarded again.
@@ -85,19 +85,19 @@ impl Proposer {
             let wake = self.next_wakeup(&role, &state);
             tokio::select! {
                 biased;
-                Some((ticket, accepted)) = state.groups.next(), if !state.groups.is_empty() => {
+                Some((ticket, accepted)) = state.groups_in_flight.next(), if !state.groups_in_flight.is_empty() => {
                     if !accepted {
-                        self.waiting.withdraw(ticket);
+                        self.pending_proposals.withdraw(ticket);
                     }
                 }
                 Some((ticket, accepted)) = state.previous_groups.next(),
                     if !state.previous_groups.is_empty() =>
                 {
                     if !accepted {
-                        self.waiting.withdraw(ticket);
+                        self.pending_proposals.withdraw(ticket);
                     }
                 }
-                Some(result) = state.forwards.next(), if !state.forwards.is_empty() => {
+                Some(result) = state.forwards_in_flight.next(), if !state.forwards_in_flight.is_empty() => {
                     let retry = result.respond();
                     state.requeue(retry);
                 }
@@ -132,7 +132,7 @@ impl Proposer {
     async fn gather(&mut self, state: &mut ProposerState) {
         let mut waiting = 0;
         for _ in 0..GATHER_YIELDS_MAX {
-            if !state.groups.is_empty() || state.queue.len() == waiting {
+            if !state.groups_in_flight.is_empty() || state.queue.len() == waiting {
                 break;
             }
             waiting = state.queue.len();
@@ -177,7 +177,7 @@ impl Proposer {
             Role::Leader(..) => state.return_forwarded(),
             Role::Follower(leader) => {
                 state.stop_leading();
-                while state.forwards.len() < FORWARDS_IN_FLIGHT_MAX
+                while state.forwards_in_flight.len() < FORWARDS_IN_FLIGHT_MAX
                     && state.retry_at <= Instant::now()
                 {
                     let group = state.next_group();
@@ -185,7 +185,7 @@ impl Proposer {
                         break;
                     }
                     let forward = forward::forward(self.core.clone(), leader.clone(), group);
-                    state.forwards.push(Box::pin(forward));
+                    state.forwards_in_flight.push(Box::pin(forward));
                 }
             }
             Role::NoLeader => state.stop_leading(),
@@ -201,20 +201,22 @@ impl Proposer {
         let moment = timestamper.next_timestamp(&self.core.clocks, voters);
         let group = state.next_group();
         let commands: Vec<Bytes> = if group.is_empty() {
-            if !self.is_due(moment) || state.next_tick > Instant::now() || !state.groups.is_empty()
+            if !self.is_timer_due(moment)
+                || state.next_tick > Instant::now()
+                || !state.groups_in_flight.is_empty()
             {
                 return false;
             }
-            vec![codec::encode_command(&Command::unkeyed(Operation::Tick))]
+            vec![codec::encode_command(&Command::without_request_id(Operation::Tick))]
         } else {
             group.iter().flat_map(|submission| submission.commands.iter().cloned()).collect()
         };
         state.next_tick = Instant::now() + TICK_INTERVAL_MIN;
         state.timestamper = Some((term, timestamper));
         let entry = codec::assemble_entry(moment, &commands);
-        let ticket = self.waiting.register(group);
+        let ticket = self.pending_proposals.register(group);
         let proposed = self.core.raft.client_write_ff(Proposal { entry, ticket, term }).await;
-        state.groups.push(match proposed {
+        state.groups_in_flight.push(match proposed {
             Ok(written) => Box::pin(async move {
                 // The state machine responds to callers when it applies the entry. An error means
                 // that openraft rejected the group, or removed it from the log.
@@ -229,8 +231,8 @@ impl Proposer {
         true
     }
 
-    fn is_due(&self, now: Moment) -> bool {
-        self.core.published.position().due.is_some_and(|due| due <= now)
+    fn is_timer_due(&self, now: Moment) -> bool {
+        self.core.published.position().next_timer_due.is_some_and(|due| due <= now)
     }
 
     /// Returns when to wake up if nothing else happens.
@@ -238,11 +240,11 @@ impl Proposer {
         let now = Instant::now();
         match role {
             Role::Leader(..) if state.timestamper.is_none() => now + POLL_INTERVAL,
-            Role::Leader(..) if state.groups.is_empty() => {
-                let due = self.core.published.position().due;
+            Role::Leader(..) if state.groups_in_flight.is_empty() => {
+                let due = self.core.published.position().next_timer_due;
                 let far = now + Duration::from_secs(60);
                 due.map_or(far, |due| {
-                    let wait = due.micros().saturating_sub(self.core.clocks.local().micros());
+                    let wait = due.micros().saturating_sub(self.core.clocks.local_time().micros());
                     let wake = now + Duration::from_micros(wait).min(Duration::from_secs(60));
                     wake.max(state.next_tick).max(now + Duration::from_millis(1))
                 })
@@ -258,9 +260,9 @@ impl ProposerState {
     fn new(now: Instant) -> Self {
         Self {
             queue: VecDeque::new(),
-            groups: FuturesUnordered::new(),
+            groups_in_flight: FuturesUnordered::new(),
             previous_groups: FuturesUnordered::new(),
-            forwards: FuturesUnordered::new(),
+            forwards_in_flight: FuturesUnordered::new(),
             timestamper: None,
             retry_at: now,
             next_tick: now,
@@ -278,7 +280,8 @@ impl ProposerState {
                 commands >= PIPELINED_GROUP_COMMANDS_MIN
             })
         };
-        self.groups.is_empty() || (self.groups.len() < GROUPS_IN_FLIGHT_MAX && is_large())
+        self.groups_in_flight.is_empty()
+            || (self.groups_in_flight.len() < GROUPS_IN_FLIGHT_MAX && is_large())
     }
 
     /// Takes the next group (the commands for one log entry) from the queue: as many queued calls
@@ -324,7 +327,7 @@ impl ProposerState {
     /// applied or overwritten.
     fn stop_leading(&mut self) {
         if self.timestamper.take().is_some() {
-            self.previous_groups.extend(std::mem::take(&mut self.groups));
+            self.previous_groups.extend(std::mem::take(&mut self.groups_in_flight));
         }
         self.return_forwarded();
     }
@@ -343,7 +346,9 @@ impl ProposerState {
     }
 
     fn is_idle(&self) -> bool {
-        self.queue.is_empty() && self.groups.is_empty() && self.forwards.is_empty()
+        self.queue.is_empty()
+            && self.groups_in_flight.is_empty()
+            && self.forwards_in_flight.is_empty()
     }
 }
 

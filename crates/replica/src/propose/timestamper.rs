@@ -3,7 +3,7 @@
 
 use crate::limits::CLOCK_AHEAD_MAX;
 use crate::member::NodeId;
-use crate::peers::clocks::{Clocks, plus};
+use crate::peers::clocks::{Clocks, add_duration};
 use ledger::model::Moment;
 use std::time::Duration;
 
@@ -13,9 +13,9 @@ pub(crate) struct Timestamper {
     /// The last timestamp assigned.
     last: Moment,
     /// The time at the start of this leader's term, as confirmed by the clocks of a majority of the
-    /// voters. `base_at` is the monotonic time of that instant.
-    base: Moment,
-    base_at: Duration,
+    /// voters. `term_start_monotonic` is the monotonic time of that instant.
+    term_start: Moment,
+    term_start_monotonic: Duration,
 }
 
 impl Timestamper {
@@ -23,18 +23,19 @@ impl Timestamper {
     /// known to confirm the time.
     pub fn begin(last: Moment, clocks: &Clocks, voters: &[NodeId]) -> Option<Self> {
         let quorum = clocks.quorum_time(voters)?;
-        let base = last.max(clocks.local().min(quorum));
-        Some(Self { last, base, base_at: clocks.monotonic() })
+        let term_start = last.max(clocks.local_time().min(quorum));
+        Some(Self { last, term_start, term_start_monotonic: clocks.monotonic() })
     }
 
     /// Returns the next timestamp: the local time, but not before the last timestamp, and at most
-    /// [`CLOCK_AHEAD_MAX`] ahead of both the quorum time and `base` plus the monotonic time elapsed
+    /// [`CLOCK_AHEAD_MAX`] ahead of both the quorum time and `term_start` plus the monotonic time elapsed
     /// since.
     pub fn next_timestamp(&mut self, clocks: &Clocks, voters: &[NodeId]) -> Moment {
-        let elapsed = clocks.monotonic().saturating_sub(self.base_at);
-        let by_elapsed = plus(plus(self.base, elapsed), CLOCK_AHEAD_MAX);
-        let by_quorum = clocks.quorum_time(voters).map_or(by_elapsed, |q| plus(q, CLOCK_AHEAD_MAX));
-        let moment = clocks.local().min(by_elapsed).min(by_quorum).max(self.last);
+        let elapsed = clocks.monotonic().saturating_sub(self.term_start_monotonic);
+        let by_elapsed = add_duration(add_duration(self.term_start, elapsed), CLOCK_AHEAD_MAX);
+        let by_quorum =
+            clocks.quorum_time(voters).map_or(by_elapsed, |q| add_duration(q, CLOCK_AHEAD_MAX));
+        let moment = clocks.local_time().min(by_elapsed).min(by_quorum).max(self.last);
         assert!(moment >= self.last, "timestamps never go backwards");
         self.last = moment;
         moment
@@ -84,7 +85,7 @@ mod tests {
         clock.set(9_000_000);
         clock.advance(Duration::from_secs(2));
         let timestamp = timestamper.next_timestamp(&clocks, &VOTERS);
-        assert_eq!(timestamp, plus(Moment::from_seconds(1_002), CLOCK_AHEAD_MAX));
+        assert_eq!(timestamp, add_duration(Moment::from_seconds(1_002), CLOCK_AHEAD_MAX));
         clock.set(1_001);
         assert_eq!(timestamper.next_timestamp(&clocks, &VOTERS), timestamp);
     }

@@ -38,7 +38,7 @@ pub(crate) type Reply<T> = oneshot::Sender<Result<T, WorkerError>>;
 pub(crate) enum WorkerError {
     /// The disk is full. The request can be retried.
     #[error("the disk is full")]
-    Full,
+    DiskFull,
     /// Any other error.
     #[error("{0}")]
     Other(String),
@@ -46,14 +46,14 @@ pub(crate) enum WorkerError {
 
 pub(crate) struct CheckpointWorker {
     checkpoints: Checkpoints,
-    fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
-    /// Whether a failed sync has been reported to `fatal`.
+    on_fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
+    /// Whether a failed sync has been reported to `on_fatal`.
     failure_reported: bool,
 }
 
 impl CheckpointWorker {
-    pub fn new(checkpoints: Checkpoints, fatal: Arc<dyn Fn(Fatal) + Send + Sync>) -> Self {
-        Self { checkpoints, fatal, failure_reported: false }
+    pub fn new(checkpoints: Checkpoints, on_fatal: Arc<dyn Fn(Fatal) + Send + Sync>) -> Self {
+        Self { checkpoints, on_fatal, failure_reported: false }
     }
 
     /// Writes a checkpoint, unless one at the same or a later log position exists. A peer's later
@@ -75,12 +75,12 @@ impl CheckpointWorker {
         // Cross-check the incrementally maintained digest by recomputing it from scratch.
         let revision = ledger.revision().0;
         if ledger.recomputed_digest() != ledger.digest() {
-            (self.fatal)(Fatal::Diverged { revision });
+            (self.on_fatal)(Fatal::Diverged { revision });
             return Err(WorkerError::Other(String::from(
                 "the ledger's digest does not match its records",
             )));
         }
-        let mut writer = self.checkpoints.write()?;
+        let mut writer = self.checkpoints.begin_checkpoint()?;
         let add = |name: &str, bytes: &[u8]| writer.add(name, bytes).map(drop);
         let ledger_meta = checkpoint::write(ledger, add)?;
         let metadata = CheckpointMetaMessage {
@@ -94,10 +94,10 @@ impl CheckpointWorker {
     /// Deletes old checkpoints and the chunks that only they need. If there is no disk space to
     /// copy the chunks that must be kept, this is retried after the next checkpoint.
     fn collect_garbage(&mut self) {
-        if let Err(error) = self.checkpoints.collect() {
+        if let Err(error) = self.checkpoints.collect_garbage() {
             tracing::warn!(%error, "checkpoint: failed to remove old checkpoints; will retry");
             if let Some(fatal) = Fatal::from_read_error(&error) {
-                (self.fatal)(fatal);
+                (self.on_fatal)(fatal);
             }
         }
     }
@@ -110,7 +110,7 @@ impl CheckpointWorker {
             && !self.failure_reported
         {
             self.failure_reported = true;
-            (self.fatal)(Fatal::Disk { reason: error.to_string() });
+            (self.on_fatal)(Fatal::DiskFailed { reason: error.to_string() });
         }
     }
 
@@ -135,7 +135,7 @@ impl CheckpointWorker {
         self.resume(manifest)?;
         let (meta, chunks) = self
             .checkpoints
-            .installing()
+            .pending_install()
             .ok_or_else(|| WorkerError::Other(String::from("no install is in progress")))?;
         let metadata = CheckpointMetaMessage::decode(meta).map_err(WorkerError::other)?;
         let reader = self.checkpoints.reader();
@@ -145,7 +145,7 @@ impl CheckpointWorker {
             if let LoadError::Read(error) = &error
                 && let Some(fatal) = Fatal::from_read_error(error)
             {
-                (self.fatal)(fatal);
+                (self.on_fatal)(fatal);
             }
             WorkerError::other(error)
         })
@@ -188,7 +188,7 @@ impl WorkerError {
 impl From<StoreError> for WorkerError {
     fn from(error: StoreError) -> Self {
         match error {
-            StoreError::Full { .. } => Self::Full,
+            StoreError::DiskFull { .. } => Self::DiskFull,
             other => Self::other(other),
         }
     }

@@ -39,7 +39,7 @@ pub(crate) struct Node {
     pub address: String,
     /// The ID of the data store that the member had when it joined. A node with the same node ID
     /// but another store ID has lost its data and its votes.
-    pub store: u128,
+    pub store_id: u128,
 }
 
 /// A group of commands proposed as one log entry.
@@ -97,6 +97,6 @@ pub(crate) fn read_error(error: impl fmt::Display) -> RaftStorageError {
 }
 
 /// Converts a state machine failure to an openraft error.
-pub(crate) fn machine_error(error: impl fmt::Display) -> RaftStorageError {
+pub(crate) fn state_machine_error(error: impl fmt::Display) -> RaftStorageError {
     StorageIOError::write_state_machine(AnyError::error(error.to_string())).into()
 }

@@ -16,7 +16,7 @@ pub(crate) fn missing_level(
 /// # Errors
 /// Names the unsupported level.
 pub(crate) fn check(commands: &[Command], supported: FeatureLevel) -> Result<(), String> {
-    commands.iter().map(Command::level).try_for_each(|level| check_level(level, supported))
+    commands.iter().map(Command::required_level).try_for_each(|level| check_level(level, supported))
 }
 
 /// Like [`check`], for a single level.

@@ -183,7 +183,7 @@ impl From<&Membership<u64, Node>> for MembershipMessage {
         let members = members.map(|(id, node)| MemberRecordMessage {
             id: *id,
             address: node.address.clone(),
-            store: encode_store_id(node.store),
+            store: encode_store_id(node.store_id),
         });
         Self { voters: voters.collect(), members: members.collect() }
     }
@@ -191,7 +191,7 @@ impl From<&Membership<u64, Node>> for MembershipMessage {
 
 impl From<MemberRecordMessage> for Node {
     fn from(message: MemberRecordMessage) -> Self {
-        Self { address: message.address, store: decode_store_id(&message.store) }
+        Self { address: message.address, store_id: decode_store_id(&message.store) }
     }
 }
 
@@ -230,7 +230,7 @@ impl From<&Entry> for EntryMessage {
 
 impl EntryMessage {
     /// Converts to an entry. Returns `None` if the log ID is missing.
-    pub fn entry(self) -> Option<Entry> {
+    pub fn into_entry(self) -> Option<Entry> {
         let payload = match self.content {
             None => EntryPayload::Blank,
             Some(ContentMessage::Commands(entry)) => {
@@ -255,12 +255,16 @@ impl From<AppendEntriesRequest<RaftTypes>> for AppendMessage {
 
 impl AppendMessage {
     /// Converts to a request. Returns `None` if a required field is missing.
-    pub fn request(self) -> Option<AppendEntriesRequest<RaftTypes>> {
+    pub fn into_request(self) -> Option<AppendEntriesRequest<RaftTypes>> {
         Some(AppendEntriesRequest {
             vote: self.vote?.into(),
             prev_log_id: self.previous.map(Into::into),
             leader_commit: self.committed.map(Into::into),
-            entries: self.entries.into_iter().map(EntryMessage::entry).collect::<Option<_>>()?,
+            entries: self
+                .entries
+                .into_iter()
+                .map(EntryMessage::into_entry)
+                .collect::<Option<_>>()?,
         })
     }
 }
@@ -278,7 +282,7 @@ impl AppendResponseMessage {
     }
 
     /// Converts to a response. Returns `None` if the message is invalid.
-    pub fn response(self) -> Option<AppendEntriesResponse<u64>> {
+    pub fn into_response(self) -> Option<AppendEntriesResponse<u64>> {
         match (self.kind, self.vote) {
             (1, _) => Some(AppendEntriesResponse::Success),
             (2, _) => Some(AppendEntriesResponse::PartialSuccess(self.matching.map(Into::into))),
@@ -297,7 +301,7 @@ impl From<VoteRequest<u64>> for VoteRequestMessage {
 
 impl VoteRequestMessage {
     /// Converts to a request. Returns `None` if the vote is missing.
-    pub fn request(self) -> Option<VoteRequest<u64>> {
+    pub fn into_request(self) -> Option<VoteRequest<u64>> {
         Some(VoteRequest::new(self.vote?.into(), self.last.map(Into::into)))
     }
 }
@@ -314,7 +318,7 @@ impl From<VoteResponse<u64>> for VoteResponseMessage {
 
 impl VoteResponseMessage {
     /// Converts to a response. Returns `None` if the vote is missing.
-    pub fn response(self) -> Option<VoteResponse<u64>> {
+    pub fn into_response(self) -> Option<VoteResponse<u64>> {
         let vote: Vote = self.vote?.into();
         Some(VoteResponse::new(vote, self.last.map(Into::into), self.granted))
     }

@@ -42,7 +42,7 @@ pub(crate) struct NetworkFactory {
     pub early_send: Arc<EarlySend>,
     /// The raft metrics, set once raft has started.
     pub metrics: Arc<OnceLock<watch::Receiver<Metrics>>>,
-    pub fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
+    pub on_fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
 }
 
 /// openraft's client for one peer.
@@ -52,7 +52,7 @@ pub(crate) struct RaftClient {
     checkpoints: CheckpointReader,
     heartbeat: Duration,
     metrics: Arc<OnceLock<watch::Receiver<Metrics>>>,
-    fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
+    on_fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
     to: Member,
 }
 
@@ -114,7 +114,7 @@ impl RaftNetworkFactory<RaftTypes> for NetworkFactory {
     type Network = RaftClient;
 
     async fn new_client(&mut self, target: u64, node: &Node) -> RaftClient {
-        let peers = self.peers.to_store(node.store);
+        let peers = self.peers.with_target_store(node.store_id);
         let to = Member { id: NodeId(target), address: node.address.clone() };
         let appends =
             AppendStream::new(peers.clone(), self.clocks.clone(), self.heartbeat, to.clone());
@@ -126,7 +126,7 @@ impl RaftNetworkFactory<RaftTypes> for NetworkFactory {
             checkpoints: self.checkpoints.clone(),
             heartbeat: self.heartbeat,
             metrics: self.metrics.clone(),
-            fatal: self.fatal.clone(),
+            on_fatal: self.on_fatal.clone(),
             to,
         }
     }
@@ -136,7 +136,7 @@ fn unreachable(error: &Unreachable) -> CallError {
     match error {
         // `Unreachable` makes openraft back off before it retries this peer.
         Unreachable::NotSent { .. } => RPCError::Unreachable(RaftUnreachable::new(error)),
-        Unreachable::Unknown { .. } => RPCError::Network(NetworkError::new(error)),
+        Unreachable::OutcomeUnknown { .. } => RPCError::Network(NetworkError::new(error)),
     }
 }
 
@@ -162,7 +162,7 @@ impl RaftNetwork<RaftTypes> for RaftClient {
         let message = VoteRequestMessage::from(request);
         let response = self.peers.call(&self.to, PeerCall::Vote, &message, option.hard_ttl()).await;
         let response: VoteResponseMessage = response.map_err(|error| unreachable(&error))?;
-        response.response().ok_or_else(invalid_response)
+        response.into_response().ok_or_else(invalid_response)
     }
 
     async fn full_snapshot(
@@ -178,7 +178,7 @@ impl RaftNetwork<RaftTypes> for RaftClient {
         };
         let unsent = |error| StreamingError::Unreachable(RaftUnreachable::new(&error));
         tokio::select! {
-            sent = self.send(vote, &snapshot.meta, &checkpoint) => sent.map_err(unsent),
+            sent = self.send_checkpoint(vote, &snapshot.meta, &checkpoint) => sent.map_err(unsent),
             error = self.send_heartbeats(vote) => Err(unsent(error)),
             closed = cancel => Err(StreamingError::Closed(closed)),
         }
@@ -206,7 +206,7 @@ impl RaftClient {
                 self.peers.call(&self.to, PeerCall::Append, &message, CALL_TIMEOUT).await;
             let Ok(response) = response else { continue };
             let response: AppendResponseMessage = response;
-            if let Some(AppendEntriesResponse::HigherVote(_)) = response.response() {
+            if let Some(AppendEntriesResponse::HigherVote(_)) = response.into_response() {
                 let reason = String::from("the peer knows a newer leader");
                 return Unreachable::NotSent { reason };
             }
@@ -220,7 +220,7 @@ impl RaftClient {
     }
 
     /// Sends the chunks that the peer lacks, and waits until it has installed the checkpoint.
-    async fn send(
+    async fn send_checkpoint(
         &self,
         vote: Vote,
         meta: &Meta,
@@ -260,7 +260,7 @@ impl RaftClient {
             // Stop this node if its checkpoint is corrupt. Otherwise the checkpoint would be
             // offered forever and never be installed.
             if let Some(fatal) = Fatal::from_read_error(&error) {
-                (self.fatal)(fatal);
+                (self.on_fatal)(fatal);
             }
             not_sent(error.to_string())
         })?;

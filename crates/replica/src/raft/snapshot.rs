@@ -4,7 +4,9 @@
 use crate::checkpoint::identity_keys::Fingerprints;
 use crate::journal;
 use crate::raft::checkpoint_worker;
-use crate::raft::config::{Node, RaftStorageError, RaftTypes, StoredMembership, machine_error};
+use crate::raft::config::{
+    Node, RaftStorageError, RaftTypes, StoredMembership, state_machine_error,
+};
 use crate::raft::messages::LogPositionMessage;
 use bytes::Bytes;
 use ledger::{Ledger, View};
@@ -88,18 +90,18 @@ impl RaftSnapshotBuilder<RaftTypes> for CheckpointBuilder {
             let (done, response) = oneshot::channel();
             let request =
                 checkpoint_worker::Request::Write(self.view.clone(), (&meta).into(), done);
-            self.checkpoint_worker.send(request).await.map_err(machine_error)?;
-            match response.await.map_err(machine_error)? {
+            self.checkpoint_worker.send(request).await.map_err(state_machine_error)?;
+            match response.await.map_err(state_machine_error)? {
                 Ok(checkpoint) => break checkpoint,
-                Err(checkpoint_worker::WorkerError::Full) => {
+                Err(checkpoint_worker::WorkerError::DiskFull) => {
                     tokio::time::sleep(DISK_FULL_RETRY_DELAY).await
                 }
                 Err(checkpoint_worker::WorkerError::Other(reason)) => {
-                    return Err(machine_error(reason));
+                    return Err(state_machine_error(reason));
                 }
             }
         };
-        let meta = CheckpointMetaMessage::of(&checkpoint).map_err(machine_error)?.meta();
+        let meta = CheckpointMetaMessage::of(&checkpoint).map_err(state_machine_error)?.meta();
         // The checkpoint is now durable, so allow the log to be purged up to the checkpoint's last
         // entry. This must not be allowed any earlier (guard G2 in `raft::log`).
         let index = meta.last_log_id.map_or(0, |id| id.index);
@@ -118,8 +120,9 @@ impl CheckpointBuilder {
     /// the log may be purged, and the journal could no longer be rebuilt.
     async fn sync_journal(&self) -> Result<(), RaftStorageError> {
         let (done, response) = oneshot::channel();
-        self.journal.send(journal::Request::Sync(done)).await.map_err(machine_error)?;
-        let (revision, head) = response.await.map_err(machine_error)?.map_err(machine_error)?;
+        self.journal.send(journal::Request::Sync(done)).await.map_err(state_machine_error)?;
+        let (revision, head) =
+            response.await.map_err(state_machine_error)?.map_err(state_machine_error)?;
         let expected = self.view.revision().0;
         assert!(revision >= expected, "the journal holds every entry that was applied");
         if revision == expected {

@@ -6,7 +6,7 @@ use crate::journal::{self, Page};
 use crate::peers::digests::Digests;
 use crate::raft::checkpoint_worker;
 use crate::raft::config::{
-    Entry, LogId, RaftStorageError, RaftTypes, StoredMembership, machine_error,
+    Entry, LogId, RaftStorageError, RaftTypes, StoredMembership, state_machine_error,
 };
 use crate::raft::pending::PendingProposals;
 use crate::raft::snapshot::{CheckpointBuilder, CheckpointMetaMessage, Meta, SnapshotHandle};
@@ -36,8 +36,8 @@ pub(crate) struct StateMachineContext {
     pub checkpoints: CheckpointReader,
     /// The last entry that a durable checkpoint covers.
     pub checkpointed_index: Arc<watch::Sender<u64>>,
-    pub growth: Arc<LogGrowth>,
-    pub fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
+    pub log_growth: Arc<LogGrowth>,
+    pub on_fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
 }
 
 /// The amount of log applied since the last checkpoint, with a notifier for changes.
@@ -96,15 +96,15 @@ impl StateMachine {
                             self.report_fatal(&entry.log_id, &panic_message(&**panic))
                         })
                         .ok()?;
-                    Some((applied, self.record(ledger, commands.len(), events)))
+                    Some((applied, self.record_events(ledger, commands.len(), events)))
                 });
                 let (applied, pages) =
-                    result.ok_or_else(|| machine_error("failed to apply an entry"))?;
+                    result.ok_or_else(|| state_machine_error("failed to apply an entry"))?;
                 for page in pages {
                     let append = journal::Request::Append(page);
-                    self.context.journal.send(append).await.map_err(machine_error)?;
+                    self.context.journal.send(append).await.map_err(state_machine_error)?;
                 }
-                self.context.growth.grow(proposal.entry.len() as u64);
+                self.context.log_growth.grow(proposal.entry.len() as u64);
                 let group = self.context.pending.take_applied(&entry.log_id);
                 (commands.len(), group.map(|group| (group, applied)))
             }
@@ -116,13 +116,13 @@ impl StateMachine {
     /// Adds a log entry's events to the journal's hash chain and to the buffer that watchers read,
     /// so that a reader that sees a revision can also watch from it. Returns the events as batches
     /// to append to the journal.
-    fn record(&self, ledger: &mut Ledger, commands: usize, events: Vec<Event>) -> Vec<Page> {
+    fn record_events(&self, ledger: &mut Ledger, commands: usize, events: Vec<Event>) -> Vec<Page> {
         let (last, moment) = (ledger.revision(), ledger.moment());
         let chained = journal::chain_events(ledger, commands, events);
         let pages = chained.into_iter().map(|(page, events)| {
-            let through = Revision(page.last);
-            let batch = EventBatch { through, moment, events: events.into() };
-            self.context.published.ring.push(batch, page.payload.len());
+            let last_revision = Revision(page.last);
+            let batch = EventBatch { last_revision, moment, events: events.into() };
+            self.context.published.recent_events.push(batch, page.payload.len());
             page
         });
         let pages = pages.collect();
@@ -132,7 +132,7 @@ impl StateMachine {
 
     /// Publishes the new position, then sends the results to the waiting callers.
     fn respond(&self, responses: Vec<Responses>) {
-        self.context.published.notify_applied(last(self.last_applied));
+        self.context.published.notify_applied(to_last_applied(self.last_applied));
         // Respond only now, so that a caller can read its own write on this node.
         for (group, mut applied) in responses {
             // Go through the submissions in reverse, so that each one's results are split off the
@@ -146,13 +146,13 @@ impl StateMachine {
 
     fn fatal_error(&self, at: &LogId, reason: &str) -> RaftStorageError {
         self.report_fatal(at, reason);
-        machine_error(reason)
+        state_machine_error(reason)
     }
 
     /// Stops this node because it cannot apply an entry.
     fn report_fatal(&self, at: &LogId, reason: &str) {
         tracing::error!(index = at.index, reason, "state machine: failed to apply an entry");
-        (self.context.fatal)(Fatal::Apply { index: at.index, reason: reason.to_owned() });
+        (self.context.on_fatal)(Fatal::ApplyFailed { index: at.index, reason: reason.to_owned() });
     }
 }
 
@@ -173,7 +173,7 @@ impl LogGrowth {
 }
 
 /// Converts the last applied log ID to a type that does not depend on openraft.
-pub(crate) fn last(applied: Option<LogId>) -> LastApplied {
+pub(crate) fn to_last_applied(applied: Option<LogId>) -> LastApplied {
     applied.map_or_else(LastApplied::default, |id| LastApplied {
         index: id.index,
         term: id.leader_id.term,
@@ -225,7 +225,7 @@ impl RaftStateMachine<RaftTypes> for StateMachine {
     }
 
     async fn get_snapshot_builder(&mut self) -> CheckpointBuilder {
-        self.context.growth.reset();
+        self.context.log_growth.reset();
         CheckpointBuilder {
             view: self.context.published.view(),
             last_applied: self.last_applied,
@@ -246,28 +246,28 @@ impl RaftStateMachine<RaftTypes> for StateMachine {
         snapshot: Box<SnapshotHandle>,
     ) -> Result<(), RaftStorageError> {
         let SnapshotHandle::Received(manifest, ledger) = *snapshot else {
-            return Err(machine_error("cannot install a checkpoint that was not received"));
+            return Err(state_machine_error("cannot install a checkpoint that was not received"));
         };
         let (done, response) = oneshot::channel();
         self.context
             .checkpoint_worker
             .send(checkpoint_worker::Request::Finish(manifest, done))
             .await
-            .map_err(machine_error)?;
-        response.await.map_err(machine_error)?.map_err(machine_error)?;
+            .map_err(state_machine_error)?;
+        response.await.map_err(state_machine_error)?.map_err(state_machine_error)?;
         let revision = ledger.revision();
         let old_ledger = self.context.published.modify(|own| {
-            self.context.published.ring.reset(revision);
+            self.context.published.recent_events.reset(revision);
             std::mem::replace(own, *ledger)
         });
         // Dropping the old ledger is slow, so do it outside the lock.
         drop(old_ledger);
         self.last_applied = meta.last_log_id;
         self.membership = meta.last_membership.clone();
-        self.context.growth.reset();
+        self.context.log_growth.reset();
         self.context.digests.reset(revision);
         self.respond(Vec::new());
-        let index = last(meta.last_log_id).index;
+        let index = to_last_applied(meta.last_log_id).index;
         self.context.pending.on_checkpoint_install(index);
         // Guard G2: the checkpoint is now durable, so the log may be purged up to it.
         self.context.checkpointed_index.send_replace(index);
@@ -280,7 +280,7 @@ impl RaftStateMachine<RaftTypes> for StateMachine {
         let Some(checkpoint) = self.context.checkpoints.latest() else {
             return Ok(None);
         };
-        let meta = CheckpointMetaMessage::of(&checkpoint).map_err(machine_error)?.meta();
+        let meta = CheckpointMetaMessage::of(&checkpoint).map_err(state_machine_error)?.meta();
         let snapshot = Box::new(SnapshotHandle::Stored(checkpoint));
         Ok(Some(Snapshot { meta, snapshot }))
     }

@@ -25,15 +25,15 @@ pub(crate) struct Submission {
     /// The caller's deadline.
     pub deadline: Instant,
     /// Whether an earlier attempt may have been applied.
-    uncertain: bool,
-    stage: Stage,
+    may_be_applied: bool,
+    stage: SubmissionStage,
     response: oneshot::Sender<SubmissionResult>,
     _permit: QueuePermit,
 }
 
 /// A call's progress, shared between the waiting caller and the task that sends it.
 #[derive(Clone, Debug)]
-pub(crate) struct Stage(Arc<AtomicU8>);
+pub(crate) struct SubmissionStage(Arc<AtomicU8>);
 
 /// The call is queued, and its commands have not left this node.
 const QUEUED: u8 = 0;
@@ -42,7 +42,7 @@ const IN_FLIGHT: u8 = 1;
 /// The caller gave up before the commands were sent, so they will never be sent.
 const ABANDONED: u8 = 2;
 
-impl Stage {
+impl SubmissionStage {
     /// Abandons the call. Returns true if nothing was applied and nothing will be.
     pub fn abandon(&self) -> bool {
         let change =
@@ -59,9 +59,9 @@ impl Submission {
         idempotent: bool,
         forwarded: bool,
         deadline: Instant,
-    ) -> (Self, Stage, oneshot::Receiver<SubmissionResult>) {
+    ) -> (Self, SubmissionStage, oneshot::Receiver<SubmissionResult>) {
         let (response, receiver) = oneshot::channel();
-        let stage = Stage(Arc::new(AtomicU8::new(QUEUED)));
+        let stage = SubmissionStage(Arc::new(AtomicU8::new(QUEUED)));
         let bytes = commands.iter().map(Bytes::len).sum();
         let submission = Self {
             commands,
@@ -69,7 +69,7 @@ impl Submission {
             idempotent,
             forwarded,
             deadline,
-            uncertain: false,
+            may_be_applied: false,
             stage: stage.clone(),
             response,
             _permit: permit,
@@ -85,21 +85,21 @@ impl Submission {
     /// Marks the call as queued again after an attempt that applied nothing, unless an earlier
     /// attempt has an unknown outcome.
     pub fn mark_queued(&self) {
-        if !self.uncertain {
+        if !self.may_be_applied {
             self.stage.0.store(QUEUED, Ordering::Release);
         }
     }
 
     /// Records that the outcome of this attempt is unknown.
     pub fn mark_uncertain(&mut self) {
-        self.uncertain = true;
+        self.may_be_applied = true;
     }
 
     /// Sends the response to the caller.
     pub fn respond(self, response: SubmissionResult) {
         // If an earlier attempt may have been applied, replace any error with `OutcomeUnknown`,
         // because every other error promises that nothing was applied.
-        let unknown = response.is_err() && self.uncertain;
+        let unknown = response.is_err() && self.may_be_applied;
         let response = if unknown { Err(ProposeError::OutcomeUnknown) } else { response };
         // Ignore a send error. It means that the caller has disconnected, and the caller can retry
         // with the same request ID.
@@ -189,7 +189,7 @@ mod tests {
         submission.mark_uncertain();
         submission.mark_queued();
         assert!(!stage.abandon(), "an earlier attempt may have been applied");
-        submission.respond(Err(ProposeError::Full));
+        submission.respond(Err(ProposeError::DiskFull));
         assert_eq!(response.await, Ok(Err(ProposeError::OutcomeUnknown)));
     }
 }

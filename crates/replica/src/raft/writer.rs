@@ -26,40 +26,40 @@ pub(crate) enum Request {
         flushed: LogFlushed<RaftTypes>,
     },
     /// Replace the vote.
-    Vote(Payload, Done),
+    Vote(Payload, ReplySender),
     /// Remove entries from this index on.
-    Truncate(u64, Done),
+    Truncate(u64, ReplySender),
     /// Purge entries up to this index. The payload is the encoded log ID of the last purged entry.
-    Purge(u64, Payload, Done),
+    Purge(u64, Payload, ReplySender),
     /// Sync and respond. This is the last request before the process exits.
-    Finish(Done),
+    Finish(ReplySender),
 }
 
 /// The channel for a request's result.
-pub(crate) type Done = oneshot::Sender<Result<(), String>>;
+pub(crate) type ReplySender = oneshot::Sender<Result<(), String>>;
 
 pub(crate) struct LogWriter {
     log: Log,
-    fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
+    on_fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
     /// The first failure. Every later request fails too, because the disk's content is unknown.
-    failed: Option<String>,
+    first_failure: Option<String>,
 }
 
 /// The work to do once a batch of requests is written.
 #[derive(Default)]
 struct BatchState {
     callbacks: Vec<Callback>,
-    reclaim: bool,
+    needs_reclaim: bool,
 }
 
 enum Callback {
     Flushed(LogFlushed<RaftTypes>),
-    Done(Done),
+    ReplySender(ReplySender),
 }
 
 impl LogWriter {
-    pub fn new(log: Log, fatal: Arc<dyn Fn(Fatal) + Send + Sync>) -> Self {
-        Self { log, fatal, failed: None }
+    pub fn new(log: Log, on_fatal: Arc<dyn Fn(Fatal) + Send + Sync>) -> Self {
+        Self { log, on_fatal, first_failure: None }
     }
 
     fn handle(&mut self, request: Request, batch: &mut BatchState) -> Result<(), StoreError> {
@@ -72,19 +72,19 @@ impl LogWriter {
                 self.log.append(first, &entries)?;
             }
             Request::Vote(vote, done) => {
-                batch.callbacks.push(Callback::Done(done));
+                batch.callbacks.push(Callback::ReplySender(done));
                 self.log.save_vote(&vote)?;
             }
             Request::Truncate(index, done) => {
-                batch.callbacks.push(Callback::Done(done));
+                batch.callbacks.push(Callback::ReplySender(done));
                 self.log.truncate_from(index)?;
             }
             Request::Purge(index, mark, done) => {
-                batch.callbacks.push(Callback::Done(done));
+                batch.callbacks.push(Callback::ReplySender(done));
                 self.log.purge_to(index, &mark)?;
-                batch.reclaim = true;
+                batch.needs_reclaim = true;
             }
-            Request::Finish(done) => batch.callbacks.push(Callback::Done(done)),
+            Request::Finish(done) => batch.callbacks.push(Callback::ReplySender(done)),
         }
         Ok(())
     }
@@ -101,7 +101,7 @@ impl LogWriter {
         }
         result?;
         self.log.sync()?;
-        if batch.reclaim {
+        if batch.needs_reclaim {
             // The purge mark is now durable, so the purged bytes may be deleted.
             self.log.reclaim()?;
         }
@@ -116,7 +116,7 @@ impl Request {
             Self::Vote(_, done)
             | Self::Truncate(_, done)
             | Self::Purge(_, _, done)
-            | Self::Finish(done) => Callback::Done(done),
+            | Self::Finish(done) => Callback::ReplySender(done),
         }
     }
 }
@@ -126,15 +126,15 @@ impl Worker for LogWriter {
 
     fn work(&mut self, requests: Vec<Request>, completions: &mut Completions) {
         let mut batch = BatchState::default();
-        if self.failed.is_some() {
+        if self.first_failure.is_some() {
             batch.callbacks.extend(requests.into_iter().map(Request::into_callback));
         } else if let Err(error) = self.write(requests, &mut batch) {
             let reason = error.to_string();
             tracing::error!(%reason, "raft log: write failed");
-            self.failed = Some(reason.clone());
-            (self.fatal)(Fatal::Disk { reason });
+            self.first_failure = Some(reason.clone());
+            (self.on_fatal)(Fatal::DiskFailed { reason });
         }
-        let result = match &self.failed {
+        let result = match &self.first_failure {
             Some(reason) => Err(reason.clone()),
             None => Ok(()),
         };
@@ -150,7 +150,7 @@ impl Callback {
         match self {
             Self::Flushed(flushed) => flushed.log_io_completed(result.map_err(io::Error::other)),
             // The caller may be gone. The request has been performed regardless.
-            Self::Done(done) => drop(done.send(result)),
+            Self::ReplySender(done) => drop(done.send(result)),
         }
     }
 }

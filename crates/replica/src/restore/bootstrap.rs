@@ -26,7 +26,7 @@ pub struct Bootstrap {
     /// The address at which peers reach the node.
     pub address: String,
     /// The ID of the node's new store.
-    pub store: u128,
+    pub store_id: u128,
     /// The new incarnation, which must be greater than that of every backup and data directory
     /// being restored from.
     pub incarnation: u64,
@@ -61,7 +61,8 @@ impl Recovery {
             journal.append(page.first, page.last, &page.payload)?;
         }
         let last = self.ledger.revision().0;
-        let first = numbers::begin(&mut self.ledger, bootstrap.incarnation, bootstrap.now);
+        let first =
+            numbers::begin_incarnation(&mut self.ledger, bootstrap.incarnation, bootstrap.now);
         self.ledger.adopt_newest_level();
         // Append one batch without events that covers all revisions between the recovered state and
         // the new incarnation's first revision. The hash chain thus continues, and no lost revision
@@ -78,7 +79,7 @@ impl Recovery {
     /// Copies the journal up to the initial checkpoint, or starts a new one there.
     fn write_history(&self, journal: &mut Journal) -> Result<(), StoreError> {
         if let Some(history) = &self.history {
-            match copy_journal(history, self.base.revision, journal) {
+            match copy_journal(history, self.journal_base.revision, journal) {
                 Err(error @ StoreError::Corrupt { .. }) => {
                     tracing::warn!(
                         %error, "restore: the earlier journal is corrupt and is left out"
@@ -87,19 +88,19 @@ impl Recovery {
                 copied => return copied,
             }
         }
-        if self.base.revision == 0 {
+        if self.journal_base.revision == 0 {
             return Ok(());
         }
-        let (base, note) = (self.base, self.note.clone());
+        let (base, note) = (self.journal_base, self.journal_note.clone());
         journal.reset_to(JournalStart { segment: 1, base, previous_digest: [0; 32], note })
     }
 
     fn write_checkpoint(&self, disk: &Arc<dyn Disk>, to: &Bootstrap) -> Result<(), StoreError> {
-        let index = self.last.map_or(1, |last| last.index.max(1));
+        let index = self.last_log_id.map_or(1, |last| last.index.max(1));
         // Record the checkpoint in raft term 0. It precedes all other terms, so every later leader
         // must be elected in the new incarnation.
         let last = Some(LogIdMessage { term: 0, node: 0, index });
-        let (id, store) = (to.node.0, encode_store_id(to.store));
+        let (id, store) = (to.node.0, encode_store_id(to.store_id));
         let membership = MembershipMessage {
             voters: vec![VotersMessage { ids: vec![id] }],
             members: vec![MemberRecordMessage { id, address: to.address.clone(), store }],
@@ -111,7 +112,7 @@ impl Recovery {
             id: format!("{}-{:016x}", self.ledger.revision(), self.ledger.digest().0),
         };
         let mut checkpoints = Checkpoints::open(disk.clone(), "checkpoints")?;
-        let mut writer = checkpoints.write()?;
+        let mut writer = checkpoints.begin_checkpoint()?;
         let add = |name: &str, bytes: &[u8]| writer.add(name, bytes).map(drop);
         let ledger_meta = checkpoint::write(&self.ledger, add)?;
         let metadata = CheckpointMetaMessage {

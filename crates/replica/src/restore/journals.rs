@@ -7,7 +7,7 @@ use crate::journal::Page;
 use bytes::Bytes;
 use ledger::model::Revision;
 use ledger::{EventKind, Journal, Ledger};
-use store::journal::{Batch, JournalEnd, JournalReader, chain};
+use store::journal::{Batch, JournalEnd, JournalReader, next_chain_head};
 
 /// Returns the end of a ledger's journal.
 pub(super) fn end_of(ledger: &Ledger) -> JournalEnd {
@@ -32,10 +32,10 @@ impl Recovery {
     pub(super) fn replay_journal(&mut self, opened: &[OpenedSource]) -> Result<(), RecoveryError> {
         let journals =
             || opened.iter().filter_map(|source| Some((&source.name, source.journal.as_ref()?)));
-        let histories = journals().filter(|(_, journal)| contains(journal, self.base));
+        let histories = journals().filter(|(_, journal)| contains(journal, self.journal_base));
         let longest = histories.min_by_key(|(_, journal)| journal.beginning().base.revision);
         self.history = longest.map(|(_, journal)| journal.clone());
-        self.report.has_history = self.history.is_some() || self.base.revision == 0;
+        self.report.has_history = self.history.is_some() || self.journal_base.revision == 0;
 
         let position = end_of(&self.ledger);
         let further = journals().filter(|(_, journal)| journal.end().revision > position.revision);
@@ -67,7 +67,7 @@ impl Recovery {
     ) -> Result<Result<(), String>, RecoveryError> {
         let (revision, journal) = (self.ledger.revision().0, self.ledger.journal());
         let Batch { first, last, head, payload } = batch;
-        if first != revision + 1 || chain(&journal.head, first, last, &payload) != head {
+        if first != revision + 1 || next_chain_head(&journal.head, first, last, &payload) != head {
             return Ok(Err(format!("revision {first} does not follow {revision}")));
         }
         let events = codec::decode_events(&payload).map_err(|error| decode_error(name, &error))?;

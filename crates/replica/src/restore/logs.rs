@@ -4,7 +4,7 @@ use super::{OpenedSource, Recovery, RecoveryError, decode_error};
 use crate::codec;
 use crate::journal::chain_events;
 use crate::raft::config::LogId;
-use crate::raft::log::{EntryReader, read_mark};
+use crate::raft::log::{EntryReader, decode_log_id};
 use ledger::Ledger;
 use ledger::model::Moment;
 use ledger::{Command, Event};
@@ -33,7 +33,7 @@ fn end_if_continues(log: &LogReader, from: Option<LogId>) -> Option<LogId> {
     let connects = match from {
         None => is_complete(log),
         Some(from) => {
-            let purged = state.purge.as_ref().and_then(|(_, mark)| read_mark(mark).ok());
+            let purged = state.purge.as_ref().and_then(|(_, mark)| decode_log_id(mark).ok());
             purged == Some(from) || id_at(from.index) == Some(from)
         }
     };
@@ -49,12 +49,12 @@ impl Recovery {
             opened.iter().filter(|source| source.incarnation == self.ledger.incarnation());
         let logs = same_incarnation.filter_map(|source| {
             let log = source.log.as_ref()?;
-            Some((end_if_continues(log, self.last)?, source, log))
+            Some((end_if_continues(log, self.last_log_id)?, source, log))
         });
         let Some((end, source, log)) = logs.max_by_key(|(end, ..)| *end) else { return Ok(()) };
-        let committed = log.state().committed.and_then(|mark| read_mark(&mark).ok());
+        let committed = log.state().committed.and_then(|mark| decode_log_id(&mark).ok());
         let reader = EntryReader::new(log.clone());
-        let mut next = self.last.map_or(0, |last| last.index + 1);
+        let mut next = self.last_log_id.map_or(0, |last| last.index + 1);
         while next <= end.index {
             let entries = match reader.read(next, end.index + 1, READ_BYTES) {
                 Ok(entries) if !entries.is_empty() => entries,
@@ -82,7 +82,7 @@ impl Recovery {
                     self.report.unconfirmed_entries += u64::from(Some(entry.log_id) > committed);
                 }
                 next = entry.log_id.index + 1;
-                self.last = Some(entry.log_id);
+                self.last_log_id = Some(entry.log_id);
             }
         }
         Ok(())

@@ -67,7 +67,7 @@ pub enum RecoveryError {
     },
     /// A newer version wrote the source.
     #[error("{name}: {reason}")]
-    Newer {
+    NeedsNewerVersion {
         /// The source's name.
         name: String,
         /// The format or feature that this version does not support.
@@ -90,17 +90,17 @@ pub enum RecoveryError {
 /// A recovered state, with a report on its sources.
 pub struct Recovery {
     ledger: Ledger,
-    last: Option<LogId>,
+    last_log_id: Option<LogId>,
     /// The journal batches produced by recovery after the checkpoint that it started from.
     pages: Vec<Page>,
     /// A surviving journal that leads up to the checkpoint that recovery started from, if there is
     /// one.
     history: Option<JournalReader>,
     /// The journal's revision and chain head at the checkpoint that recovery started from.
-    base: store::journal::JournalEnd,
+    journal_base: store::journal::JournalEnd,
     /// The note (`JournalStart::note`) for a new journal that starts at the checkpoint. It is used
     /// if no surviving journal leads up to the checkpoint.
-    note: Vec<u8>,
+    journal_note: Vec<u8>,
     report: RecoveryReport,
 }
 
@@ -163,7 +163,7 @@ pub fn recover(
     for source in sources {
         opened.push(open(source, cluster_of, &mut problems)?);
     }
-    let mut recovery = newest(&opened, problems)?;
+    let mut recovery = restore_newest_checkpoint(&opened, problems)?;
     recovery.replay_log(&opened)?;
     recovery.replay_journal(&opened)?;
     let Recovery { ledger, report, .. } = &mut recovery;
@@ -220,8 +220,8 @@ fn open_backup(
     reader.verify().map_err(|error| corrupt(error.describe()))?;
     let newest = reader.latest().ok_or_else(|| corrupt(String::from("it contains no backup")))?;
     let metadata = CheckpointMetaMessage::of(&newest).map_err(corrupt)?;
-    let ledger_meta =
-        checkpoint::meta(&metadata.ledger).map_err(|error| decode_error(&name, &error))?;
+    let ledger_meta = checkpoint::read_checkpoint_meta(&metadata.ledger)
+        .map_err(|error| decode_error(&name, &error))?;
     let expected = cluster_of(ledger_meta.incarnation).to_be_bytes();
     if !metadata.cluster.is_empty() && metadata.cluster[..] != expected {
         return Err(RecoveryError::OtherCluster { name });
@@ -241,13 +241,16 @@ fn open_backup(
 fn decode_error(name: &str, error: &DecodeError) -> RecoveryError {
     let (name, reason) = (name.to_owned(), error.to_string());
     match error {
-        DecodeError::Newer { .. } => RecoveryError::Newer { name, reason },
+        DecodeError::Newer { .. } => RecoveryError::NeedsNewerVersion { name, reason },
         _ => RecoveryError::Corrupt { name, reason },
     }
 }
 
 /// Restores the most advanced checkpoint, falling back to the next if it cannot be read.
-fn newest(opened: &[OpenedSource], mut problems: Vec<String>) -> Result<Recovery, RecoveryError> {
+fn restore_newest_checkpoint(
+    opened: &[OpenedSource],
+    mut problems: Vec<String>,
+) -> Result<Recovery, RecoveryError> {
     let mut candidates = Vec::new();
     for source in opened {
         let Some(reader) = &source.checkpoints else { continue };
@@ -255,7 +258,7 @@ fn newest(opened: &[OpenedSource], mut problems: Vec<String>) -> Result<Recovery
         let metadata = CheckpointMetaMessage::of(&checkpoint);
         let metadata = metadata
             .map_err(|reason| RecoveryError::Corrupt { name: source.name.clone(), reason })?;
-        let ledger_meta = checkpoint::meta(&metadata.ledger)
+        let ledger_meta = checkpoint::read_checkpoint_meta(&metadata.ledger)
             .map_err(|error| decode_error(&source.name, &error))?;
         candidates.push((ledger_meta.revision, &source.name, reader, checkpoint, metadata));
     }
@@ -289,21 +292,29 @@ fn newest(opened: &[OpenedSource], mut problems: Vec<String>) -> Result<Recovery
 impl Recovery {
     fn of(
         ledger: Ledger,
-        last: Option<LogId>,
+        last_log_id: Option<LogId>,
         note: Vec<u8>,
         source: &str,
         problems: Vec<String>,
     ) -> Self {
         let (source, source_revision) = (source.to_owned(), ledger.revision());
-        let base = journals::end_of(&ledger);
-        let note = if note.is_empty() {
-            note_without_tree(base, ledger.journal().events, ledger.moment())
+        let journal_base = journals::end_of(&ledger);
+        let journal_note = if note.is_empty() {
+            note_without_tree(journal_base, ledger.journal().events, ledger.moment())
         } else {
             note
         };
         let report =
             RecoveryReport { source, source_revision, problems, ..RecoveryReport::default() };
-        Self { ledger, last, pages: Vec::new(), history: None, base, note, report }
+        Self {
+            ledger,
+            last_log_id,
+            pages: Vec::new(),
+            history: None,
+            journal_base,
+            journal_note,
+            report,
+        }
     }
 
     /// Returns the report on what was recovered and what is known to be missing.

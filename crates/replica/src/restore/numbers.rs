@@ -18,9 +18,9 @@ const AGENDA_RANGES: u64 = 16;
 
 /// Starts the new incarnation of a ledger, and returns the number from which its revisions and IDs
 /// continue.
-pub(super) fn begin(ledger: &mut Ledger, incarnation: u64, now: Moment) -> u64 {
+pub(super) fn begin_incarnation(ledger: &mut Ledger, incarnation: u64, now: Moment) -> u64 {
     let first = first_number(ledger, incarnation, now);
-    let agendas = extra_agendas(incarnation.saturating_sub(ledger.incarnation()), now);
+    let agendas = agenda_ids_to_skip(incarnation.saturating_sub(ledger.incarnation()), now);
     ledger.begin_incarnation(incarnation, first, now);
     ledger.skip_agenda_ids(agendas);
     first
@@ -46,7 +46,7 @@ pub(super) fn first_number(ledger: &Ledger, incarnation: u64, now: Moment) -> u6
 /// IDs have too few bits to be derived from the clock, so each incarnation after the backup's gets
 /// its own range. The clock picks an offset in the first half of that range, which separates two
 /// restores that use the same incarnation number.
-fn extra_agendas(incarnations: u64, now: Moment) -> u32 {
+fn agenda_ids_to_skip(incarnations: u64, now: Moment) -> u32 {
     let range = u64::from(RESTORED_AGENDAS_SKIPPED);
     let earlier = incarnations.saturating_sub(1) % AGENDA_RANGES;
     let skipped = earlier * range + now.micros() / 1_000 % (range / 2);
@@ -62,7 +62,7 @@ mod tests {
     /// Restores a copy of a ledger, and returns its first number and first agenda number.
     fn restore(backup: &Ledger, incarnation: u64, now: Moment) -> (u64, u32) {
         let mut ledger = backup.clone();
-        let first = begin(&mut ledger, incarnation, now);
+        let first = begin_incarnation(&mut ledger, incarnation, now);
         assert_eq!(ledger.digest(), ledger.recomputed_digest());
         (first, ledger.meta().next_agenda)
     }
@@ -105,7 +105,7 @@ mod tests {
     fn second_restore_continues_numbers_regardless_of_clock() {
         let [mut ledger, _] = backups();
         let future = ledger.moment().plus_seconds(100 * 365 * 86_400);
-        let first = begin(&mut ledger, 2, future);
+        let first = begin_incarnation(&mut ledger, 2, future);
         assert!(first < 1 << 53, "exact in JavaScript");
         assert!(restore(&ledger, 3, Moment::ZERO).0 > first);
         assert!(restore(&ledger, u64::MAX, Moment::ZERO).0 < 1 << 53);

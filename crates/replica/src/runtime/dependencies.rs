@@ -3,7 +3,7 @@
 use crate::history::IndexStorage;
 use crate::member::Member;
 use crate::runtime::Instant;
-use crate::runtime::background::{Background, Threads};
+use crate::runtime::background::{BackgroundExecutor, ThreadExecutor};
 use crate::runtime::clock::{Clock, SystemClock};
 use crate::runtime::fatal::Fatal;
 use async_trait::async_trait;
@@ -22,10 +22,10 @@ pub struct Dependencies {
     /// The clock.
     pub clock: Arc<dyn Clock>,
     /// The executor for blocking work.
-    pub background: Arc<dyn Background>,
+    pub background: Arc<dyn BackgroundExecutor>,
     /// Called once when this node must stop. The binary then exits immediately and its process
     /// supervisor restarts it, because otherwise the node would appear alive while unable to work.
-    pub fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
+    pub on_fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
 }
 
 impl Dependencies {
@@ -35,10 +35,10 @@ impl Dependencies {
         disk: Arc<dyn store::disk::Disk>,
         index: Box<dyn IndexStorage>,
         network: Arc<dyn Network>,
-        fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
+        on_fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
     ) -> Self {
         let clock = Arc::new(SystemClock::default());
-        Self { disk, index, network, clock, background: Arc::new(Threads), fatal }
+        Self { disk, index, network, clock, background: Arc::new(ThreadExecutor), on_fatal }
     }
 }
 
@@ -136,7 +136,7 @@ pub enum Unreachable {
     },
     /// The request may have arrived, and its outcome is unknown.
     #[error("no response: {reason}")]
-    Unknown {
+    OutcomeUnknown {
         /// The cause of the failure.
         reason: String,
     },

@@ -1,7 +1,7 @@
 //! Errors after which a node must stop.
 
 use crate::member::NodeId;
-use crate::runtime::background::failures::PANICKED;
+use crate::runtime::background::failures::PANIC_MESSAGE;
 use store::StoreError;
 
 /// The reason why a node must stop.
@@ -9,7 +9,7 @@ use store::StoreError;
 pub enum Fatal {
     /// A disk operation failed.
     #[error("the disk failed: {reason}")]
-    Disk {
+    DiskFailed {
         /// The disk error.
         reason: String,
     },
@@ -67,7 +67,7 @@ pub enum Fatal {
     },
     /// An assertion failed while a command was applied, or an entry could not be read.
     #[error("entry {index} could not be applied: {reason}")]
-    Apply {
+    ApplyFailed {
         /// The entry's log index.
         index: u64,
         /// A description of the failure.
@@ -75,13 +75,13 @@ pub enum Fatal {
     },
     /// Raft stopped unexpectedly.
     #[error("raft stopped: {reason}; the process must be restarted")]
-    Raft {
+    RaftStopped {
         /// The error that raft reported.
         reason: String,
     },
     /// A background task that the node depends on has failed.
     #[error("background task {task} failed: {reason}")]
-    Task {
+    TaskFailed {
         /// The task's name.
         task: &'static str,
         /// A description of the failure.
@@ -94,7 +94,7 @@ impl Fatal {
     /// and location to stderr.
     #[must_use]
     pub fn panic_in(task: &'static str) -> Self {
-        Self::Task { task, reason: String::from(PANICKED) }
+        Self::TaskFailed { task, reason: String::from(PANIC_MESSAGE) }
     }
 
     /// Returns the fatal error for a failed disk read, if the failure is corruption.

@@ -43,7 +43,7 @@ struct TaskGroupState {
     tasks: Vec<AbortHandle>,
     rng: StdRng,
     /// When the task list grows to this length, finished tasks are removed from it.
-    sweep_at: usize,
+    sweep_threshold: usize,
 }
 
 /// The minimum length that the task list must reach before finished tasks are removed from it.
@@ -54,7 +54,11 @@ impl TaskGroup {
     #[must_use]
     pub fn new(seed: u64) -> Self {
         let rng = StdRng::seed_from_u64(seed);
-        Self(Arc::new(Mutex::new(TaskGroupState { tasks: Vec::new(), rng, sweep_at: SWEEP_MIN })))
+        Self(Arc::new(Mutex::new(TaskGroupState {
+            tasks: Vec::new(),
+            rng,
+            sweep_threshold: SWEEP_MIN,
+        })))
     }
 
     /// Spawns a task in this group. The tasks that it spawns belong to the group too.
@@ -64,9 +68,9 @@ impl TaskGroup {
     ) -> JoinHandle<T> {
         let handle = tokio::spawn(TASK_GROUP.scope(self.clone(), task));
         let mut state = self.state();
-        if state.tasks.len() >= state.sweep_at {
+        if state.tasks.len() >= state.sweep_threshold {
             state.tasks.retain(|task| !task.is_finished());
-            state.sweep_at = SWEEP_MIN.max(2 * state.tasks.len());
+            state.sweep_threshold = SWEEP_MIN.max(2 * state.tasks.len());
         }
         state.tasks.push(handle.abort_handle());
         handle

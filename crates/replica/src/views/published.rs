@@ -3,7 +3,7 @@
 
 use crate::runtime::Instant;
 use crate::settings::RingLimits;
-use crate::views::ring::Ring;
+use crate::views::ring::EventRing;
 use ledger::model::{FeatureLevel, Moment, Revision};
 use ledger::{Ledger, View};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -31,7 +31,7 @@ pub(crate) struct Position {
     /// The timestamp of the last applied entry.
     pub moment: Moment,
     /// The time at which the next timer expires.
-    pub due: Option<Moment>,
+    pub next_timer_due: Option<Moment>,
     /// The current feature level.
     pub level: FeatureLevel,
 }
@@ -43,7 +43,7 @@ impl Position {
             term,
             revision: ledger.revision(),
             moment: ledger.moment(),
-            due: ledger.next_due(),
+            next_timer_due: ledger.next_due(),
             level: ledger.level(),
         }
     }
@@ -54,7 +54,7 @@ pub(crate) struct PublishedState {
     state: Mutex<State>,
     position: watch::Sender<Position>,
     /// The buffer of recent events.
-    pub ring: Ring,
+    pub recent_events: EventRing,
     freshness: Mutex<Freshness>,
 }
 
@@ -81,11 +81,11 @@ struct Freshness {
 impl PublishedState {
     /// Publishes a node's initial state.
     pub fn new(ledger: Ledger, last: LastApplied, bounds: RingLimits) -> Self {
-        let ring = Ring::new(bounds, ledger.revision());
+        let recent_events = EventRing::new(bounds, ledger.revision());
         Self {
             position: watch::Sender::new(Position::of(&ledger, last)),
             state: Mutex::new(State { ledger, view: None }),
-            ring,
+            recent_events,
             freshness: Mutex::default(),
         }
     }
@@ -146,7 +146,7 @@ impl PublishedState {
     }
 
     /// Returns the view's maximum staleness, or `None` if no leader was ever confirmed.
-    pub fn age(&self, now: Instant) -> Option<Duration> {
+    pub fn staleness(&self, now: Instant) -> Option<Duration> {
         let freshness = self.freshness.lock().unwrap_or_else(PoisonError::into_inner);
         freshness.fresh_at.map(|fresh_at| now.saturating_duration_since(fresh_at))
     }
@@ -173,16 +173,16 @@ mod tests {
         let published = PublishedState::new(Ledger::new(1), LastApplied::default(), bounds);
         let start = Instant::now();
         let at = |seconds| start + Duration::from_secs(seconds);
-        assert_eq!(published.age(at(0)), None);
+        assert_eq!(published.staleness(at(0)), None);
         published.record_confirmation(at(1), 0);
-        assert_eq!(published.age(at(2)), Some(Duration::from_secs(1)));
+        assert_eq!(published.staleness(at(2)), Some(Duration::from_secs(1)));
         // The node lags: 5 entries are committed, and none is applied.
         published.record_confirmation(at(3), 5);
         published.record_confirmation(at(4), 9);
-        assert_eq!(published.age(at(4)), Some(Duration::from_secs(3)));
+        assert_eq!(published.staleness(at(4)), Some(Duration::from_secs(3)));
         published.notify_applied(LastApplied { index: 5, term: 1 });
-        assert_eq!(published.age(at(4)), Some(Duration::from_secs(1)));
+        assert_eq!(published.staleness(at(4)), Some(Duration::from_secs(1)));
         published.record_confirmation(at(5), 5);
-        assert_eq!(published.age(at(5)), Some(Duration::ZERO));
+        assert_eq!(published.staleness(at(5)), Some(Duration::ZERO));
     }
 }

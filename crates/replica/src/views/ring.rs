@@ -10,7 +10,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 #[derive(Clone, Debug)]
 pub struct EventBatch {
     /// The last revision that this batch covers, even if that revision has no events.
-    pub through: Revision,
+    pub last_revision: Revision,
     /// The entry's timestamp.
     pub moment: Moment,
     /// The events, in order.
@@ -18,7 +18,7 @@ pub struct EventBatch {
 }
 
 /// A ring buffer of recent events, limited by count and by bytes.
-pub(crate) struct Ring {
+pub(crate) struct EventRing {
     limits: RingLimits,
     state: Mutex<State>,
 }
@@ -28,12 +28,12 @@ struct State {
     events: usize,
     bytes: usize,
     /// The revision just before the first buffered one.
-    before: Revision,
+    base_revision: Revision,
     newest: Revision,
 }
 
 /// The result of a lookup in the ring.
-pub(crate) enum Lookup {
+pub(crate) enum RingLookup {
     /// The events of the next log entry after the requested revision.
     Next(EventBatch),
     /// There are no later entries.
@@ -43,14 +43,14 @@ pub(crate) enum Lookup {
     Evicted(Revision),
 }
 
-impl Ring {
+impl EventRing {
     /// Creates an empty ring for a state at `revision`.
     pub fn new(limits: RingLimits, revision: Revision) -> Self {
         let state = State {
             batches: VecDeque::new(),
             events: 0,
             bytes: 0,
-            before: revision,
+            base_revision: revision,
             newest: revision,
         };
         Self { limits, state: Mutex::new(state) }
@@ -59,8 +59,8 @@ impl Ring {
     /// Adds the next entry's events. `bytes` is their encoded size.
     pub fn push(&self, batch: EventBatch, bytes: usize) {
         let mut state = self.lock();
-        assert!(batch.through > state.newest, "revisions increase");
-        state.newest = batch.through;
+        assert!(batch.last_revision > state.newest, "revisions increase");
+        state.newest = batch.last_revision;
         state.events += batch.events.len();
         state.bytes += bytes;
         state.batches.push_back((batch, bytes));
@@ -75,7 +75,7 @@ impl Ring {
             };
             state.events -= oldest.events.len();
             state.bytes -= bytes;
-            state.before = oldest.through;
+            state.base_revision = oldest.last_revision;
         }
     }
 
@@ -84,22 +84,22 @@ impl Ring {
         let mut state = self.lock();
         state.batches.clear();
         (state.events, state.bytes) = (0, 0);
-        (state.before, state.newest) = (revision, revision);
+        (state.base_revision, state.newest) = (revision, revision);
     }
 
     /// Returns the first entry after a revision.
-    pub fn after(&self, revision: Revision) -> Lookup {
+    pub fn batch_after(&self, revision: Revision) -> RingLookup {
         let state = self.lock();
         if revision >= state.newest {
-            return Lookup::UpToDate;
+            return RingLookup::UpToDate;
         }
-        if revision < state.before {
-            return Lookup::Evicted(state.before);
+        if revision < state.base_revision {
+            return RingLookup::Evicted(state.base_revision);
         }
-        let next = state.batches.partition_point(|(batch, _)| batch.through <= revision);
+        let next = state.batches.partition_point(|(batch, _)| batch.last_revision <= revision);
         match state.batches.get(next) {
-            Some((batch, _)) => Lookup::Next(batch.clone()),
-            None => Lookup::UpToDate,
+            Some((batch, _)) => RingLookup::Next(batch.clone()),
+            None => RingLookup::UpToDate,
         }
     }
 
@@ -119,16 +119,16 @@ mod tests {
 
     fn empty_batch(through: u64) -> EventBatch {
         let moment = Moment::from_seconds(through);
-        EventBatch { through: Revision(through), moment, events: Arc::new([]) }
+        EventBatch { last_revision: Revision(through), moment, events: Arc::new([]) }
     }
 
     #[test]
     fn lookup_returns_next_entry_or_reports_eviction() {
-        let ring = Ring::new(RingLimits { events: 2, bytes: 100 }, Revision(10));
-        let text = |revision| match ring.after(Revision(revision)) {
-            Lookup::Next(next) => format!("next {}", next.through),
-            Lookup::UpToDate => String::from("nothing"),
-            Lookup::Evicted(before) => format!("gone {before}"),
+        let ring = EventRing::new(RingLimits { events: 2, bytes: 100 }, Revision(10));
+        let text = |revision| match ring.batch_after(Revision(revision)) {
+            RingLookup::Next(next) => format!("next {}", next.last_revision),
+            RingLookup::UpToDate => String::from("nothing"),
+            RingLookup::Evicted(before) => format!("gone {before}"),
         };
         assert_eq!((text(10), text(9)), ("nothing".into(), "gone 10".into()));
         ring.push(empty_batch(12), 10);

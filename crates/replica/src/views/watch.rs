@@ -5,7 +5,7 @@ use crate::error::WatchError;
 use crate::limits::WATCHERS_MAX;
 use crate::views::catch_up::{CatchUpPage, CatchUpRequest};
 use crate::views::published::PublishedState;
-use crate::views::ring::{EventBatch, Lookup};
+use crate::views::ring::{EventBatch, RingLookup};
 use ledger::model::Revision;
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -42,7 +42,7 @@ struct CatchUp {
     /// Entries not yet delivered.
     entries: VecDeque<EventBatch>,
     /// The position to continue reading from.
-    rest: Option<Batches>,
+    remaining_batches: Option<Batches>,
     /// A read in progress. Stored here so that it survives cancellation of the caller's future.
     pending_read: Option<oneshot::Receiver<Option<CatchUpPage>>>,
 }
@@ -73,12 +73,12 @@ impl WatchRegistry {
         let watch_count = self.watch_count.fetch_add(1, Ordering::Relaxed);
         let permit = WatchPermit(self.watch_count.clone());
         if watch_count >= WATCHERS_MAX {
-            return Err(WatchError::TooMany);
+            return Err(WatchError::TooManyWatchers);
         }
         let positions = self.published.subscribe();
-        let newest = self.published.ring.newest();
+        let newest = self.published.recent_events.newest();
         if after > newest {
-            return Err(WatchError::Ahead { newest });
+            return Err(WatchError::RevisionNotReached { newest });
         }
         // Reject a watch that starts before the latest restore, because the client may have seen
         // events that were lost in that restore.
@@ -86,11 +86,11 @@ impl WatchRegistry {
         if let Some(restored) = restored.filter(|restored| after.0 + 1 < restored.first) {
             return Err(WatchError::Compacted { first: Revision(restored.first) });
         }
-        let caught_up = match self.published.ring.after(after) {
-            Lookup::Evicted(ring_start) => {
+        let caught_up = match self.published.recent_events.batch_after(after) {
+            RingLookup::Evicted(ring_start) => {
                 self.check_journal_covers(after, ring_start).map(|()| false)?
             }
-            Lookup::Next(_) | Lookup::UpToDate => true,
+            RingLookup::Next(_) | RingLookup::UpToDate => true,
         };
         let catch_up = CatchUp::default();
         Ok(Watch { registry: self.clone(), positions, after, catch_up, caught_up, _permit: permit })
@@ -125,7 +125,7 @@ impl Watch {
             // that arrives in between still wakes the `select!` below.
             self.positions.borrow_and_update();
             if let Some(next) = self.poll_next().await? {
-                self.after = next.through;
+                self.after = next.last_revision;
                 return Ok(next);
             }
             tokio::select! {
@@ -144,15 +144,17 @@ impl Watch {
     }
 
     async fn poll_next(&mut self) -> Result<Option<EventBatch>, WatchError> {
-        match self.registry.published.ring.after(self.after) {
-            Lookup::UpToDate => Ok(None),
-            Lookup::Next(next) => {
+        match self.registry.published.recent_events.batch_after(self.after) {
+            RingLookup::UpToDate => Ok(None),
+            RingLookup::Next(next) => {
                 self.catch_up = CatchUp::default();
                 self.caught_up = true;
                 Ok(Some(events_after(next, self.after)))
             }
-            Lookup::Evicted(_) if self.caught_up => Err(WatchError::Slow { resume: self.after }),
-            Lookup::Evicted(ring_start) => self.next_from_journal(ring_start).await.map(Some),
+            RingLookup::Evicted(_) if self.caught_up => {
+                Err(WatchError::ConsumerTooSlow { resume: self.after })
+            }
+            RingLookup::Evicted(ring_start) => self.next_from_journal(ring_start).await.map(Some),
         }
     }
 
@@ -173,7 +175,7 @@ impl Watch {
                 let (reply, pending_read) = oneshot::channel();
                 slot.send(CatchUpRequest {
                     after: self.after,
-                    batches: catch_up.rest.take(),
+                    batches: catch_up.remaining_batches.take(),
                     reply,
                 });
                 catch_up.pending_read = Some(pending_read);
@@ -183,7 +185,7 @@ impl Watch {
             catch_up.pending_read = None;
             let CatchUpPage { entries, batches } =
                 batch.ok_or(WatchError::Compacted { first: ring_start.next() })?;
-            (catch_up.entries, catch_up.rest) = (entries, Some(batches));
+            (catch_up.entries, catch_up.remaining_batches) = (entries, Some(batches));
         }
     }
 }

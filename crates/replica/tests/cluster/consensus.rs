@@ -58,7 +58,7 @@ async fn empty_or_oversized_call_is_rejected() {
     let oversized = (0..8_193).map(|number| command(RequestId::Natural, number)).collect();
     for commands in [vec![], oversized] {
         let error = propose(&node, commands).await.unwrap_err();
-        assert!(matches!(error, ProposeError::Size { .. }), "{error}");
+        assert!(matches!(error, ProposeError::InvalidCallSize { .. }), "{error}");
     }
     let largest_batch = (0..8_192).map(|_| world.command()).collect();
     assert_eq!(propose(&node, largest_batch).await.unwrap().len(), 8_192);

@@ -116,7 +116,7 @@ async fn failed_sync_is_fatal() {
     let error = world.node(1).propose(vec![command], in_seconds(1)).await.unwrap_err();
     assert_eq!(error, ProposeError::OutcomeUnknown);
     let fatal = world.fatal.lock().unwrap().clone();
-    assert!(matches!(fatal[0], (1, Fatal::Disk { .. })), "{fatal:?}");
+    assert!(matches!(fatal[0], (1, Fatal::DiskFailed { .. })), "{fatal:?}");
 }
 
 #[tokio::test(start_paused = true)]
@@ -128,7 +128,7 @@ async fn full_disk_rejects_proposals_until_space_is_freed() {
     pause(1_000).await;
     let command = world.command();
     let error = propose(&world.node(1), vec![command.clone()]).await.unwrap_err();
-    assert_eq!(error, ProposeError::Full);
+    assert_eq!(error, ProposeError::DiskFull);
     world.disks[&1].set_capacity(None);
     pause(1_000).await;
     propose(&world.node(1), vec![command]).await.unwrap();
@@ -165,7 +165,7 @@ async fn leader_with_a_full_disk_transfers_leadership() {
     world.leader().await;
     let command = world.command();
     let error = propose(&world.node(first), vec![command]).await.unwrap_err();
-    assert_eq!(error, ProposeError::Full);
+    assert_eq!(error, ProposeError::DiskFull);
     world.assert_nothing_fatal();
 }
 

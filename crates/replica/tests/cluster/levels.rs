@@ -12,14 +12,14 @@ const OPERATOR: Option<Author> = Some(Author { principal: 1, role: Role::Operato
 
 /// Starts a cluster whose nodes support only the feature level of the first release.
 async fn old_cluster() -> World {
-    World::with_settings(3, |settings| settings.level = OLD).await
+    World::with_settings(3, |settings| settings.supported_level = OLD).await
 }
 
 /// Restarts a node as a binary that supports up to `level`.
 async fn restart_at_level(world: &mut World, id: u64, level: FeatureLevel) {
     world.stop(id).await;
     let mut settings = world.settings(id);
-    settings.level = level;
+    settings.supported_level = level;
     world.start_with(id, settings).await;
     pause(1_000).await;
     world.put(id).await;
@@ -59,7 +59,7 @@ async fn rolling_upgrade_is_reversible_until_level_is_raised() {
     let rejection = raise(&world.node(2)).await.unwrap_err().to_string();
     assert!(rejection.contains("node 3 does not respond"), "{rejection}");
     let mut settings = world.settings(3);
-    settings.level = NEW;
+    settings.supported_level = NEW;
     world.start_with(3, settings).await;
     let follower = world.follower().await;
     for _ in 0..2 {
@@ -93,10 +93,10 @@ async fn older_binary_rejects_newer_data_without_changing_it() {
         world.stop(2).await;
         let before = content(&world.disks[&2]);
         let mut old = world.settings(2);
-        old.level = OLD;
+        old.supported_level = OLD;
         let error =
             world.try_start_with(2, old).await.err().expect("the binary is too old to start");
-        assert!(matches!(error, StartError::Newer { .. }), "{error:?}");
+        assert!(matches!(error, StartError::NeedsNewerVersion { .. }), "{error:?}");
         let text = error.to_string();
         assert!(
             text.contains(location) && text.contains(&format!("feature level {NEW}")),
@@ -116,9 +116,9 @@ async fn node_below_the_feature_level_cannot_join() {
     let mut world = World::new(3).await;
     raise(&world.node(1)).await.unwrap();
     let mut old = world.settings(4);
-    old.level = OLD;
+    old.supported_level = OLD;
     world.start_with(4, old).await;
-    let too_old = MembershipError::TooOld { id: NodeId(4), known: OLD, in_force: NEW };
+    let too_old = MembershipError::VersionTooOld { id: NodeId(4), known: OLD, in_force: NEW };
     for id in 1..=3 {
         assert_eq!(world.node(id).join(member(4)).await, Err(too_old.clone()));
     }

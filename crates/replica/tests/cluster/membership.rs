@@ -43,7 +43,7 @@ async fn dead_node_is_replaced() {
     world.put(4).await;
     world.converge().await;
     let error = world.node(leader).remove(NodeId(dead)).await.unwrap_err();
-    assert_eq!(error, MembershipError::Unknown { id: NodeId(dead) });
+    assert_eq!(error, MembershipError::NotAMember { id: NodeId(dead) });
 }
 
 #[tokio::test(start_paused = true)]
@@ -75,7 +75,7 @@ async fn incompatible_nodes_cannot_join() {
         assert!(error.contains(expected), "{candidate:?}: {error}");
     }
     let again = node.initialize((1..=3).map(member).collect()).await.unwrap_err();
-    assert_eq!(again, MembershipError::Initialized);
+    assert_eq!(again, MembershipError::AlreadyInitialized);
 }
 
 #[tokio::test(start_paused = true)]
@@ -91,7 +91,7 @@ async fn voter_that_lost_its_disk_needs_a_new_id() {
     // Try to join before the old cluster contacts the node.
     world.mesh.set_isolated(lost, false);
     let error = world.node(leader).join(member(lost)).await.unwrap_err();
-    assert!(matches!(error, MembershipError::Duplicate { .. }), "{error}");
+    assert!(matches!(error, MembershipError::DuplicateMember { .. }), "{error}");
     pause(2_000).await;
     // By now the peers have called the wiped node, and it has detected that its data is lost.
     let fatal = world.fatal.lock().unwrap().clone();
@@ -144,7 +144,7 @@ async fn member_with_its_data_can_change_address() {
         let another = Member { id: NodeId(4), ..moved };
         world.start(4).await;
         let error = world.node(1).join(another).await.unwrap_err();
-        assert!(matches!(error, MembershipError::Duplicate { .. }), "{error}");
+        assert!(matches!(error, MembershipError::DuplicateMember { .. }), "{error}");
         world.put(id).await;
     }
     world.stop(4).await;

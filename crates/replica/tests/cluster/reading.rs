@@ -49,7 +49,7 @@ async fn partitioned_node_serves_only_stale_reads_within_max_age() {
     let error = node.read(Consistency::Linearizable, in_seconds(1)).await.unwrap_err();
     assert!(matches!(error, ReadError::NoQuorum { .. }), "{error}");
     let error = node.read(stale(1), in_seconds(1)).await.unwrap_err();
-    assert!(matches!(error, ReadError::TooOld { .. }), "{error}");
+    assert!(matches!(error, ReadError::TooStale { .. }), "{error}");
     node.read(stale(60), in_seconds(1)).await.unwrap();
 }
 
@@ -86,12 +86,12 @@ async fn watch_delivers_each_event_once_and_resumes() {
     }
     assert_eq!(received, (1..=10).collect::<Vec<_>>());
     let error = node.watch(Revision(99)).err();
-    assert_eq!(error, Some(WatchError::Ahead { newest: Revision(10) }));
+    assert_eq!(error, Some(WatchError::RevisionNotReached { newest: Revision(10) }));
 }
 
 #[tokio::test(start_paused = true)]
 async fn events_evicted_from_the_ring_come_from_the_journal() {
-    let mut world = World::with_settings(1, |settings| settings.ring.events = 4).await;
+    let mut world = World::with_settings(1, |settings| settings.event_buffer.events = 4).await;
     // Write more entries than one read of the journal returns.
     let last = CATCH_UP_ENTRIES_MAX as u64 + 40;
     for _ in 0..last {
@@ -109,18 +109,18 @@ async fn events_evicted_from_the_ring_come_from_the_journal() {
 
 #[tokio::test(start_paused = true)]
 async fn slow_watcher_is_disconnected_with_a_resume_revision() {
-    let mut world = World::with_settings(1, |settings| settings.ring.events = 4).await;
+    let mut world = World::with_settings(1, |settings| settings.event_buffer.events = 4).await;
     let mut watch = world.node(1).watch(Revision(0)).unwrap();
     world.put(1).await;
-    assert_eq!(watch.next().await.unwrap().through, Revision(1));
+    assert_eq!(watch.next().await.unwrap().last_revision, Revision(1));
     for _ in 0..10 {
         world.put(1).await;
     }
     let error = watch.next().await.err();
-    assert_eq!(error, Some(WatchError::Slow { resume: Revision(1) }));
+    assert_eq!(error, Some(WatchError::ConsumerTooSlow { resume: Revision(1) }));
     pause(1_000).await;
     let mut resumed = world.node(1).watch(Revision(1)).unwrap();
-    assert_eq!(resumed.next().await.unwrap().through, Revision(2));
+    assert_eq!(resumed.next().await.unwrap().last_revision, Revision(2));
 }
 
 #[tokio::test(start_paused = true)]
@@ -131,7 +131,7 @@ async fn watch_starting_inside_an_entry_gets_the_rest_of_it() {
     let mut watch = world.node(1).watch(Revision(2)).unwrap();
     let next = watch.next().await.unwrap();
     let received: Vec<u64> = next.events.iter().map(|event| event.revision.0).collect();
-    assert_eq!((received, next.through), (vec![3, 4, 5], Revision(5)));
+    assert_eq!((received, next.last_revision), (vec![3, 4, 5], Revision(5)));
 }
 
 #[tokio::test(start_paused = true)]

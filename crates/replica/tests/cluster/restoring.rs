@@ -33,7 +33,7 @@ async fn take_backup(replica: &Replica) -> MemoryDisk {
     let checkpoint = replica.backup_checkpoint().await.unwrap().unwrap();
     let disk = MemoryDisk::new(77);
     let mut backups = Checkpoints::open(Arc::new(disk.clone()), "copy").unwrap();
-    let mut writer = backups.write().unwrap();
+    let mut writer = backups.begin_checkpoint().unwrap();
     for index in 0..checkpoint.chunk_count() {
         let (name, bytes) = checkpoint.chunk(index).unwrap().unwrap();
         writer.add(name, &bytes).unwrap();
@@ -70,7 +70,7 @@ async fn assert_cluster_resumes(mut world: World, recovery: Recovery, seen: Revi
     claim_identity(&disk, "node", &identity).unwrap();
     let (node, address) = (NodeId(1), member(1).address);
     let now = Moment::from_seconds(1_800_000_100);
-    let bootstrap = Bootstrap { node, address, store: 99, incarnation: 2, now };
+    let bootstrap = Bootstrap { node, address, store_id: 99, incarnation: 2, now };
     let shared: Arc<dyn Disk> = Arc::new(disk.clone());
     let restoration = recovery.bootstrap(&shared, &bootstrap).unwrap();
     assert_eq!(restoration.last, summary.revision);
@@ -97,13 +97,13 @@ async fn assert_cluster_resumes(mut world: World, recovery: Recovery, seen: Revi
         assert!(node.check_integrity().is_intact());
         let lost_read =
             node.read(Consistency::AtLeast(summary.revision.next()), in_seconds(1)).await;
-        assert!(matches!(lost_read, Err(ReadError::Lost { .. })), "{:?}", lost_read.err());
+        assert!(matches!(lost_read, Err(ReadError::RevisionLost { .. })), "{:?}", lost_read.err());
         assert!(node.read(Consistency::AtLeast(summary.revision), in_seconds(1)).await.is_ok());
         let watched = node.watch(seen).err();
         assert_eq!(watched, Some(WatchError::Compacted { first: Revision(restoration.first) }));
         assert!(node.watch(Revision(restoration.first - 1)).is_ok());
         // The Merkle tree covers the journals of both incarnations.
-        let head = node.tree(|tree| tree.head_at(tree.size())).unwrap().unwrap();
+        let head = node.with_merkle_tree(|tree| tree.head_at(tree.size())).unwrap().unwrap();
         assert_eq!(head.revision, node.view().revision());
         assert_eq!(head.events, digest.events + 1);
     }

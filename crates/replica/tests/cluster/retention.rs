@@ -47,7 +47,7 @@ async fn set_retention(world: &mut World, days: u16, replaces: Option<u32>) {
     let operation =
         Operation::PutPolicy(PutPolicy { replaces: replaces.map(PolicyVersion), policy });
     let author = Some(Author { principal: 1, role: Role::Operator });
-    let command = Command { author, ..Command::unkeyed(operation) };
+    let command = Command { author, ..Command::without_request_id(operation) };
     let leader = world.leader().await;
     let applied = propose(&world.node(leader), vec![command]).await.unwrap();
     assert!(matches!(applied[0].outcome, Outcome::Done(_)), "{applied:?}");
@@ -74,8 +74,9 @@ async fn fill(world: &mut World, puts: usize) {
         // Send the command without a request ID, because the ID embeds a date, which would be too
         // old after the clocks were advanced.
         let Command { operation, .. } = world.command();
-        let applied =
-            propose(&world.node(leader), vec![Command::unkeyed(operation)]).await.unwrap();
+        let applied = propose(&world.node(leader), vec![Command::without_request_id(operation)])
+            .await
+            .unwrap();
         assert!(matches!(applied[0].outcome, Outcome::Done(_)), "{applied:?}");
     }
     for id in world.nodes() {
@@ -85,11 +86,11 @@ async fn fill(world: &mut World, puts: usize) {
 }
 
 fn first_revision(world: &World, id: u64) -> Revision {
-    world.node(id).tree(|tree| Ok(tree.first())).unwrap()
+    world.node(id).with_merkle_tree(|tree| Ok(tree.first_retained())).unwrap()
 }
 
 fn tree_head(world: &World, id: u64) -> TreeHead {
-    world.node(id).tree(|tree| tree.head_at(tree.size())).unwrap().unwrap()
+    world.node(id).with_merkle_tree(|tree| tree.head_at(tree.size())).unwrap().unwrap()
 }
 
 fn segments(world: &World, id: u64) -> Vec<String> {

@@ -3,7 +3,7 @@
 use crate::world::{World, pause};
 use replica::history::{IndexStorage, MemoryStorage};
 use replica::{
-    Dependencies, Fatal, Instant, Member, Network, PeerCall, Replica, SystemClock, Tasks,
+    Dependencies, Fatal, Instant, Member, Network, PeerCall, Replica, SystemClock, TaskExecutor,
     Unreachable,
 };
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -56,8 +56,8 @@ async fn start(
         index,
         network: Arc::new(FaultyNetwork),
         clock: Arc::new(SystemClock::default()),
-        background: Arc::new(Tasks),
-        fatal: Arc::new(move |error| errors.lock().unwrap().push(error)),
+        background: Arc::new(TaskExecutor),
+        on_fatal: Arc::new(move |error| errors.lock().unwrap().push(error)),
     };
     (Replica::start(world.settings(1), parts).await.unwrap(), fatal)
 }

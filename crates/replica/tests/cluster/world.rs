@@ -7,7 +7,7 @@ use ledger::{Applied, Command, Operation};
 use replica::history::MemoryStorage;
 use replica::{
     CheckpointPolicy, Clock, ClusterIdentity, Dependencies, ElectionTiming, Fatal, Instant, Member,
-    Network, NodeId, PeerCall, ProposeError, Replica, Role, Settings, StartError, Tasks,
+    Network, NodeId, PeerCall, ProposeError, Replica, Role, Settings, StartError, TaskExecutor,
     Unreachable,
 };
 use std::collections::{BTreeMap, BTreeSet};
@@ -83,12 +83,12 @@ impl Network for Link {
         let response = tokio::time::timeout_at(deadline, peer.handle_peer_call(call, body)).await;
         tokio::time::sleep(Duration::from_micros(200)).await;
         if self.mesh.is_isolated(self.from) || self.mesh.is_isolated(to.id.0) {
-            return Err(Unreachable::Unknown { reason: String::from("the link was cut") });
+            return Err(Unreachable::OutcomeUnknown { reason: String::from("the link was cut") });
         }
         match response {
             Ok(Ok(response)) => Ok(response),
             Ok(Err(error)) => Err(not_sent(&error.to_string())),
-            Err(_) => Err(Unreachable::Unknown { reason: String::from("timed out") }),
+            Err(_) => Err(Unreachable::OutcomeUnknown { reason: String::from("timed out") }),
         }
     }
 }
@@ -195,7 +195,7 @@ impl World {
             incarnation: u128::from(self.seeds),
             fingerprint: settings.cluster_identity.fingerprint,
         };
-        settings.store = claim_identity(&disk, "node", &identity).unwrap().incarnation;
+        settings.store_id = claim_identity(&disk, "node", &identity).unwrap().incarnation;
         let clock = SimulatedClock { start: self.start, skew_millis: AtomicI64::new(0) };
         let clock = self.clocks.entry(id).or_insert_with(|| Arc::new(clock)).clone();
         let epoch = self.mesh.epochs.fetch_add(1, Ordering::Relaxed);
@@ -206,8 +206,8 @@ impl World {
             index: Box::new(MemoryStorage),
             network: Arc::new(link),
             clock,
-            background: Arc::new(Tasks),
-            fatal: Arc::new(move |reason| fatal.lock().unwrap().push((id, reason))),
+            background: Arc::new(TaskExecutor),
+            on_fatal: Arc::new(move |reason| fatal.lock().unwrap().push((id, reason))),
         };
         let replica = Replica::start(settings, parts).await?;
         self.mesh.nodes.lock().unwrap().insert(id, (epoch, replica.clone()));
@@ -310,7 +310,7 @@ pub fn command(request: RequestId, number: u64) -> Command {
         code,
         institution: Institution::with_name(name),
     });
-    Command { request, ..Command::unkeyed(operation) }
+    Command { request, ..Command::without_request_id(operation) }
 }
 
 pub async fn propose(

@@ -41,11 +41,11 @@ impl<T: Positioned> From<Vec<T>> for KdTree<T> {
         let buckets = items.len().div_ceil(BUCKET_SIZE).next_power_of_two();
         let mut nodes = Vec::new();
         for node in 0..if items.is_empty() { 0 } else { 2 * buckets - 1 } {
-            let (first, end) = range(node, items.len());
+            let (first, end) = node_item_range(node, items.len());
             let bounds = Bounds::around(&items[first..end]);
             if node + 1 < buckets {
-                let axis = bounds.longest();
-                let middle = range(2 * node + 1, items.len()).1 - first;
+                let axis = bounds.longest_axis();
+                let middle = node_item_range(2 * node + 1, items.len()).1 - first;
                 items[first..end]
                     .select_nth_unstable_by(middle, |a, b| a.at()[axis].total_cmp(&b.at()[axis]));
             }
@@ -119,7 +119,7 @@ impl<T: Positioned> KdTree<T> {
         if first_half < self.nodes.len() {
             return NodeContents::Children([first_half, first_half + 1]);
         }
-        let (first, end) = range(node, self.items.len());
+        let (first, end) = node_item_range(node, self.items.len());
         NodeContents::Items(&self.items[first..end])
     }
 }
@@ -138,7 +138,7 @@ enum NodeContents<'a, T> {
 type QueueEntry = Reverse<(u64, usize)>;
 
 /// Returns the range of items that a node covers, given the total number of items.
-const fn range(node: usize, items: usize) -> (usize, usize) {
+const fn node_item_range(node: usize, items: usize) -> (usize, usize) {
     let halvings = (node + 1).ilog2();
     let place = node + 1 - (1 << halvings);
     ((items * place) >> halvings, (items * (place + 1)) >> halvings)
@@ -160,7 +160,7 @@ impl Bounds {
         })
     }
 
-    fn longest(&self) -> usize {
+    fn longest_axis(&self) -> usize {
         let length = |axis: &usize| self.max[*axis] - self.min[*axis];
         (0..3).max_by(|a, b| length(a).total_cmp(&length(b))).unwrap_or_default()
     }

@@ -21,7 +21,7 @@ pub struct ServiceIndex {
     services: Vec<Option<IndexedService>>,
     /// The number of services that were closed when the index was built, by class.
     closed_count: BTreeMap<ServiceClass, u32>,
-    measured: Arc<MeasuredTravelTimes>,
+    measured_times: Arc<MeasuredTravelTimes>,
     /// The positions of facilities, to find the municipality where a journey begins; empty without
     /// measured travel times.
     towns: KdTree<Town>,
@@ -67,7 +67,7 @@ impl IndexedService {
 
     /// Returns the distance from `point` in metres.
     pub fn metres_from(&self, point: &Point) -> u32 {
-        sphere::metres(sphere::chord_squared(&self.at, point))
+        sphere::chord_squared_to_metres(sphere::chord_squared(&self.at, point))
     }
 }
 
@@ -104,22 +104,22 @@ impl ServiceIndex {
             classes: classes.collect(),
             services,
             closed_count,
-            measured: Arc::default(),
+            measured_times: Arc::default(),
             towns: KdTree::default(),
         }
     }
 
     /// Adds measured travel times to the index.
     #[must_use]
-    pub fn with_measured(self, measured: Arc<MeasuredTravelTimes>) -> Self {
-        if measured.is_empty() {
+    pub fn with_measured(self, measured_times: Arc<MeasuredTravelTimes>) -> Self {
+        if measured_times.is_empty() {
             return self;
         }
         let indexed = self.services.iter().flatten();
         let towns: BTreeMap<FacilityId, Town> = indexed
             .map(|spot| (spot.facility, Town { at: spot.at, municipality: spot.municipality }))
             .collect();
-        Self { measured, towns: KdTree::from(Vec::from_iter(towns.into_values())), ..self }
+        Self { measured_times, towns: KdTree::from(Vec::from_iter(towns.into_values())), ..self }
     }
 
     /// Returns the catalogue revision that the index was built from. Rebuild the index when the
@@ -177,6 +177,6 @@ impl ServiceIndex {
         near: Option<Position>,
     ) -> Option<(&MeasuredTravelTimes, u16)> {
         let mut towns = self.towns.nearest(sphere::point(near?), |town, _| Some(town.municipality));
-        Some((&self.measured, towns.find_map(|(_, municipality)| municipality)?))
+        Some((&self.measured_times, towns.find_map(|(_, municipality)| municipality)?))
     }
 }

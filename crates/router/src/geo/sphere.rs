@@ -4,7 +4,7 @@
 use ledger::model::Position;
 
 /// The mean radius of the earth (IUGG), in metres.
-const EARTH_METRES: f64 = 6_371_008.8;
+const EARTH_RADIUS_METRES: f64 = 6_371_008.8;
 
 /// A point on the unit sphere.
 pub type Point = [f64; 3];
@@ -20,21 +20,21 @@ fn radians(degrees_e6: i32) -> f64 {
     (f64::from(degrees_e6) / 1e6).to_radians()
 }
 
-/// The threshold for using `near_asin`, as half the chord length on the unit sphere (a distance of
+/// The threshold for using `small_asin`, as half the chord length on the unit sphere (a distance of
 /// 127 km). Below it, the first terms of the Taylor series give the arcsine to within the last two
 /// bits.
-const NEAR: f64 = 0.01;
+const SMALL_ASIN_MAX: f64 = 0.01;
 
 /// Converts a squared chord length to the surface distance in metres.
-pub fn metres(chord_squared: f64) -> u32 {
+pub fn chord_squared_to_metres(chord_squared: f64) -> u32 {
     let half = (chord_squared.max(0.0).sqrt() / 2.0).min(1.0);
-    let angle = if half < NEAR { near_asin(half) } else { libm::asin(half) };
-    (2.0 * angle * EARTH_METRES + 0.5) as u32
+    let angle = if half < SMALL_ASIN_MAX { small_asin(half) } else { libm::asin(half) };
+    (2.0 * angle * EARTH_RADIUS_METRES + 0.5) as u32
 }
 
 /// Approximates the arcsine of a small value cheaply. This pays off because a search computes
 /// hundreds of distances, most of them short.
-fn near_asin(x: f64) -> f64 {
+fn small_asin(x: f64) -> f64 {
     let squared = x * x;
     x + x * squared * (1.0 / 6.0 + squared * (3.0 / 40.0 + squared * (15.0 / 336.0)))
 }
@@ -55,7 +55,11 @@ mod tests {
             let at = |(latitude_e6, longitude_e6)| point(Position { latitude_e6, longitude_e6 });
             let (a, b) = (at(from), at(to));
             let squared = chord_squared(&a, &b);
-            assert!(metres(squared).abs_diff(expected) <= tolerance, "{}", metres(squared));
+            assert!(
+                chord_squared_to_metres(squared).abs_diff(expected) <= tolerance,
+                "{}",
+                chord_squared_to_metres(squared)
+            );
         }
         check((19_432_608, -99_133_208), (19_432_608, -99_133_208), 0, 0);
         // Mexico City to Guadalajara, and to Tijuana.
@@ -63,12 +67,12 @@ mod tests {
         check((19_432_608, -99_133_208), (32_533_489, -117_018_204), 2_304_000, 10_000);
         // Points on either side of the date line are close.
         check((0, 179_999_000), (0, -179_999_000), 222, 2);
-        // The result is accurate on both sides of `NEAR`, where `metres` switches from the Taylor
+        // The result is accurate on both sides of `SMALL_ASIN_MAX`, where `chord_squared_to_metres` switches from the Taylor
         // series to the exact arcsine.
         for step in -50..50_i32 {
-            let half = NEAR + f64::from(step) * 1e-9;
-            let exact = 2.0 * libm::asin(half) * EARTH_METRES;
-            let actual = f64::from(metres(4.0 * half * half));
+            let half = SMALL_ASIN_MAX + f64::from(step) * 1e-9;
+            let exact = 2.0 * libm::asin(half) * EARTH_RADIUS_METRES;
+            let actual = f64::from(chord_squared_to_metres(4.0 * half * half));
             assert!((actual - exact).abs() <= 0.500_001, "{actual} {exact}");
         }
         // Antipodal points.

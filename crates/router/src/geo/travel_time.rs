@@ -9,12 +9,12 @@ use std::collections::BTreeMap;
 const TOWN_METRES: u64 = 10_000;
 
 /// The next part of a trip, driven at country-road speed, in metres.
-const COUNTRY_METRES: u64 = 50_000;
+const COUNTRY_ROAD_METRES: u64 = 50_000;
 
 /// Returns how many seconds a bed stays reserved for a patient with this travel time. That is
 /// `ARRIVAL_SECONDS_DEFAULT` or, if longer, the travel time plus half of that default, capped at
 /// `ARRIVAL_SECONDS_MAX`.
-pub(crate) fn arrival_seconds(travel_seconds: u32) -> u32 {
+pub(crate) fn bed_reservation_seconds(travel_seconds: u32) -> u32 {
     let half = ARRIVAL_SECONDS_DEFAULT / 2;
     travel_seconds.max(half).saturating_add(half).min(ARRIVAL_SECONDS_MAX)
 }
@@ -70,8 +70,9 @@ impl<'a> TravelEstimator<'a> {
     }
 
     /// Returns the travel time to a facility at this distance in this municipality.
-    pub fn seconds(&self, metres: u32, municipality: u16) -> u32 {
-        let detour = self.routing.detour(u8::try_from(municipality / 1_000).unwrap_or_default());
+    pub fn travel_seconds(&self, metres: u32, municipality: u16) -> u32 {
+        let detour =
+            self.routing.detour_permille_in(u8::try_from(municipality / 1_000).unwrap_or_default());
         let measured = self.measured.and_then(|(times, from)| times.0.get(&(from, municipality)));
         let by_day = match measured {
             // A measured time is between municipalities, but the facility may be at the far end of
@@ -97,16 +98,16 @@ impl<'a> TravelEstimator<'a> {
     fn drive_seconds(&self, metres: u32, detour_permille: u16) -> u64 {
         let road = u64::from(metres) * u64::from(detour_permille) / 1_000;
         let town = road.min(TOWN_METRES);
-        let country = (road - town).min(COUNTRY_METRES);
+        let country = (road - town).min(COUNTRY_ROAD_METRES);
         let highway = road - town - country;
-        seconds_at(town, self.routing.town_kmh)
-            + seconds_at(country, self.routing.country_kmh)
-            + seconds_at(highway, self.routing.highway_kmh)
+        seconds_at_speed(town, self.routing.town_kmh)
+            + seconds_at_speed(country, self.routing.country_kmh)
+            + seconds_at_speed(highway, self.routing.highway_kmh)
     }
 
     /// Returns the travel time in a straight line at highway speed.
     fn straight_line_seconds(&self, metres: u32) -> u64 {
-        seconds_at(metres.into(), self.routing.highway_kmh)
+        seconds_at_speed(metres.into(), self.routing.highway_kmh)
     }
 
     fn adjust_for_night(&self, seconds: u64) -> u64 {
@@ -114,7 +115,7 @@ impl<'a> TravelEstimator<'a> {
     }
 }
 
-fn seconds_at(metres: u64, kmh: u16) -> u64 {
+fn seconds_at_speed(metres: u64, kmh: u16) -> u64 {
     metres * 18 / (5 * u64::from(kmh.max(1)))
 }
 
@@ -148,7 +149,7 @@ mod tests {
         fn check(metres: u32, municipality: u16, hour: u64, expected: u32) {
             let routing = Routing::standard();
             let roads = TravelEstimator::new(&routing, None, Some(MEXICO_CITY), at(hour));
-            assert_eq!(roads.seconds(metres, municipality), expected);
+            assert_eq!(roads.travel_seconds(metres, municipality), expected);
         }
         // 18:00 UTC is noon in Mexico City, and 08:00 UTC is 02:00.
         check(0, 9_001, 18, 0);
@@ -164,11 +165,11 @@ mod tests {
         let routing = Routing::standard();
         let times: MeasuredTravelTimes = [((9_001, 15_058), 2_000)].into_iter().collect();
         let from = |town| TravelEstimator::new(&routing, Some((&times, town)), None, at(18));
-        assert_eq!(from(9_001).seconds(20_000, 15_058), 2_000);
-        assert_eq!(from(9_001).seconds(80_000, 15_058), 3_600);
-        assert_eq!(from(9_002).seconds(20_000, 15_058), 1_200 + 1_020);
+        assert_eq!(from(9_001).travel_seconds(20_000, 15_058), 2_000);
+        assert_eq!(from(9_001).travel_seconds(80_000, 15_058), 3_600);
+        assert_eq!(from(9_002).travel_seconds(20_000, 15_058), 1_200 + 1_020);
         let estimated = TravelEstimator::new(&routing, None, None, at(18));
-        assert_eq!(estimated.seconds(20_000, 15_058), 1_200 + 1_020);
+        assert_eq!(estimated.travel_seconds(20_000, 15_058), 1_200 + 1_020);
         assert_eq!((times.len(), times.is_empty()), (1, false));
     }
 
@@ -193,7 +194,7 @@ mod tests {
             for measured in [None, Some((&times, 9_001))] {
                 let roads = TravelEstimator::new(&routing, measured, Some(MEXICO_CITY), at(hour));
                 let least = roads.min_seconds(metres);
-                prop_assert!(least <= roads.seconds(metres, municipality));
+                prop_assert!(least <= roads.travel_seconds(metres, municipality));
                 prop_assert!(least <= roads.min_seconds(metres + more));
             }
         }

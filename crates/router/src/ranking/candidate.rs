@@ -21,17 +21,17 @@ pub struct Candidate {
     /// The legal basis, if the place belongs to an institution other than the patient's.
     pub basis: Option<BasisKind>,
     /// The number of free places at the service, counted up to
-    /// [`FREE_COUNTED_MAX`](crate::limits::FREE_COUNTED_MAX).
-    pub free: u32,
+    /// [`FREE_PLACES_COUNTED_MAX`](crate::limits::FREE_PLACES_COUNTED_MAX).
+    pub free_places: u32,
     /// The time of the ward's last report. `None` for a slot.
     pub last_report: Option<Moment>,
     /// Whether that report is stale.
-    pub stale: bool,
+    pub is_report_stale: bool,
 }
 
 impl Candidate {
     /// Returns the sort key: the cost, then the service ID, so that the order is deterministic.
-    pub(crate) fn key(&self) -> (u32, ServiceId) {
+    pub(crate) fn sort_key(&self) -> (u32, ServiceId) {
         (self.cost.total(), self.service)
     }
 }

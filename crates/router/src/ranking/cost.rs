@@ -22,11 +22,11 @@ pub struct CostInputs {
     pub unreliability: u16,
     /// The ward's discrepancies: the number of beds reported or committed beyond those registered,
     /// plus the patient arrivals that its last report contradicts.
-    pub divergence: u32,
+    pub bed_discrepancies: u32,
     /// Whether the place belongs to an institution other than the patient's.
     pub crossing: bool,
     /// Whether the patient would be new to this facility, while already being known at another one.
-    pub newcomer: bool,
+    pub new_to_facility: bool,
 }
 
 /// The components of a candidate's cost, in seconds.
@@ -39,15 +39,15 @@ pub struct Cost {
     /// The penalty for the ward's occupancy.
     pub load: u32,
     /// The penalty for the age of the ward's last report.
-    pub age: u32,
+    pub report_age: u32,
     /// The penalty for offers declined or ignored despite reported free beds.
     pub unreliability: u32,
-    /// The penalty for the ward's discrepancies: see [`CostInputs::divergence`].
-    pub divergence: u32,
+    /// The penalty for the ward's discrepancies: see [`CostInputs::bed_discrepancies`].
+    pub bed_discrepancies: u32,
     /// The penalty for an institution other than the patient's.
     pub crossing: u32,
     /// The penalty for a facility where the patient is not known yet.
-    pub newcomer: u32,
+    pub new_to_facility: u32,
 }
 
 impl Cost {
@@ -66,19 +66,37 @@ impl Cost {
             travel,
             wait: permille(inputs.wait_seconds, routing.wait_permille),
             load: permille(routing.load_seconds, inputs.load_permille),
-            age: permille(inputs.report_age_seconds, routing.age_permille),
+            report_age: permille(inputs.report_age_seconds, routing.age_permille),
             unreliability: times(inputs.unreliability.into(), routing.decline_seconds),
-            divergence: times(inputs.divergence, routing.divergence_seconds),
+            bed_discrepancies: times(inputs.bed_discrepancies, routing.divergence_seconds),
             crossing: times(inputs.crossing.into(), routing.crossing_seconds),
-            newcomer: times(inputs.newcomer.into(), routing.newcomer_seconds),
+            new_to_facility: times(inputs.new_to_facility.into(), routing.newcomer_seconds),
         }
     }
 
     /// The sum, which orders candidates.
     #[must_use]
     pub fn total(&self) -> u32 {
-        let Self { travel, wait, load, age, unreliability, divergence, crossing, newcomer } = *self;
-        let parts = [travel, wait, load, age, unreliability, divergence, crossing, newcomer];
+        let Self {
+            travel,
+            wait,
+            load,
+            report_age,
+            unreliability,
+            bed_discrepancies,
+            crossing,
+            new_to_facility,
+        } = *self;
+        let parts = [
+            travel,
+            wait,
+            load,
+            report_age,
+            unreliability,
+            bed_discrepancies,
+            crossing,
+            new_to_facility,
+        ];
         parts.into_iter().fold(0, u32::saturating_add)
     }
 }
@@ -98,9 +116,9 @@ mod tests {
         load_permille: 500,
         report_age_seconds: 1_200,
         unreliability: 2,
-        divergence: 3,
+        bed_discrepancies: 3,
         crossing: true,
-        newcomer: true,
+        new_to_facility: true,
     };
 
     #[test]
@@ -110,11 +128,11 @@ mod tests {
             travel: 1_410,
             wait: 1_728,
             load: 300,
-            age: 300,
+            report_age: 300,
             unreliability: 600,
-            divergence: 360,
+            bed_discrepancies: 360,
             crossing: 300,
-            newcomer: 300,
+            new_to_facility: 300,
         };
         assert_eq!(cost, expected);
         assert_eq!(cost.total(), 5_298);
@@ -133,7 +151,7 @@ mod tests {
             wait_seconds: u32::MAX,
             report_age_seconds: u32::MAX,
             unreliability: u16::MAX,
-            divergence: u32::MAX,
+            bed_discrepancies: u32::MAX,
             ..INPUTS
         };
         assert_eq!(Cost::of(&inputs, &Routing::standard(), false).total(), u32::MAX);

@@ -1,7 +1,7 @@
 //! Checks one service against a query: it becomes a candidate, or is excluded for a reason.
 
 use crate::geo::service_index::IndexedService;
-use crate::geo::travel_time::{TravelEstimator, arrival_seconds};
+use crate::geo::travel_time::{TravelEstimator, bed_reservation_seconds};
 use crate::limits::SLOTS_SCANNED_MAX;
 use crate::ranking::candidate::Candidate;
 use crate::ranking::cost::{Cost, CostInputs};
@@ -91,7 +91,7 @@ impl<'a> Evaluator<'a> {
         if !self.query.need.suits_intake(service.intake) {
             return Err(Exclusion::OtherSex);
         }
-        let (place, start) = self.place(indexed.service, service)?;
+        let (place, start) = self.find_free_place(indexed.service, service)?;
         let cost_inputs = self.cost_inputs(indexed, service, start, metres);
         let basis = self.legal_basis(indexed, service, start, cost_inputs.travel_seconds)?;
         let cost_inputs = CostInputs { crossing: basis.is_some(), ..cost_inputs };
@@ -108,9 +108,9 @@ impl<'a> Evaluator<'a> {
             cost_inputs,
             cost: Cost::of(&cost_inputs, self.routing, self.emergency),
             basis: basis.map(|basis| basis.kind),
-            free: service.ward.as_ref().map_or(1, Ward::available),
+            free_places: service.ward.as_ref().map_or(1, Ward::available),
             last_report: service.ward.as_ref().map(|ward| ward.last_heard),
-            stale: u64::from(cost_inputs.report_age_seconds) > STALE_AFTER_SECONDS,
+            is_report_stale: u64::from(cost_inputs.report_age_seconds) > STALE_AFTER_SECONDS,
         })
     }
 
@@ -118,7 +118,7 @@ impl<'a> Evaluator<'a> {
     /// distance, a lower bound of the occupancy, and `opens`, a lower bound for the start of the
     /// first free slot.
     pub fn min_cost(&self, metres: Option<u32>, load_permille: u16, opens: Moment) -> u32 {
-        let travel_metres = metres.filter(|_| !self.query.is_remote());
+        let travel_metres = metres.filter(|_| !self.query.is_teleconsultation());
         let travel_seconds =
             travel_metres.map_or(0, |travel_metres| self.travel.min_seconds(travel_metres));
         let wait_seconds = saturate(opens.seconds_since(self.now));
@@ -139,7 +139,7 @@ impl<'a> Evaluator<'a> {
     }
 
     /// Returns the bed, or the first available slot and its start time.
-    fn place(
+    fn find_free_place(
         &self,
         id: ServiceId,
         service: &Service,
@@ -162,7 +162,7 @@ impl<'a> Evaluator<'a> {
                 let (slot, start) = if self.query.extra_visits.is_empty() {
                     self.first_slot(service, &self.query.intervals(self.view, service, window))?
                 } else {
-                    self.same_day(service, window)?[0]
+                    self.find_same_day_visits(service, window)?[0]
                 };
                 Ok((Place::Slot(slot), Some(start)))
             }
@@ -224,13 +224,13 @@ impl<'a> Evaluator<'a> {
         metres: Option<u32>,
     ) -> CostInputs {
         let ward = service.ward.as_ref();
-        let known_at = self.query.known_at;
+        let known_at = self.query.known_at_facility;
         // A teleconsultation involves no travel.
-        let travel_metres = metres.filter(|_| !self.query.is_remote());
+        let travel_metres = metres.filter(|_| !self.query.is_teleconsultation());
         CostInputs {
             metres: metres.unwrap_or_default(),
             travel_seconds: travel_metres.map_or(0, |travel_metres| {
-                self.travel.seconds(travel_metres, indexed.municipality)
+                self.travel.travel_seconds(travel_metres, indexed.municipality)
             }),
             wait_seconds: start.map_or(0, |start| saturate(start.seconds_since(self.now))),
             load_permille: match ward {
@@ -240,9 +240,9 @@ impl<'a> Evaluator<'a> {
             report_age_seconds: ward
                 .map_or(0, |ward| saturate(self.now.seconds_since(ward.last_heard))),
             unreliability: service.unreliability.count_at(self.now),
-            divergence: ward.map_or(0, divergence),
+            bed_discrepancies: ward.map_or(0, count_discrepancies),
             crossing: false,
-            newcomer: known_at.is_some_and(|known| known != indexed.facility),
+            new_to_facility: known_at.is_some_and(|known| known != indexed.facility),
         }
     }
 
@@ -257,7 +257,7 @@ impl<'a> Evaluator<'a> {
         travel_seconds: u32,
     ) -> LegalCheck {
         let (institution, now) = (indexed.institution, self.now);
-        let remote = self.query.is_remote();
+        let remote = self.query.is_teleconsultation();
         let purpose = if remote { Purpose::Teleconsultation } else { Purpose::Booking };
         let at = HoldTarget { institution, purpose, starts_at: now, valid_beyond: now, now };
         let default_arrival = now.plus_seconds(ARRIVAL_SECONDS_DEFAULT.into());
@@ -273,7 +273,7 @@ impl<'a> Evaluator<'a> {
         // The check above is for the current time. Check again for the time when the place would be
         // used: the legal basis may end before the visit or before a distant patient arrives, and
         // the patient's coverage may end before the day of the visit.
-        let arrival = now.plus_seconds(arrival_seconds(travel_seconds).into());
+        let arrival = now.plus_seconds(bed_reservation_seconds(travel_seconds).into());
         let visit = |start| HoldTarget { starts_at: start, valid_beyond: start, ..at };
         let known = self.query.requester.person.is_some();
         legal_check = match (legal_check, start) {
@@ -311,7 +311,8 @@ impl<'a> Evaluator<'a> {
         let request_consent = self.query.requester.request_consent && at.now == self.now;
         let request_consent =
             request_consent && !self.query.denied_institutions.contains(&at.institution);
-        let found = self.view.may_hold(&Requester { request_consent, ..self.query.requester }, at);
+        let found =
+            self.view.basis_for_hold(&Requester { request_consent, ..self.query.requester }, at);
         found.map_err(|rejection| match Exclusion::of(&rejection) {
             reason @ Exclusion::NeedsPermission => reason,
             _ => Exclusion::NotPermitted,
@@ -330,7 +331,7 @@ const fn wastes_isolation(service: ServiceKind, need: NeedKind) -> bool {
 
 /// Counts a ward's discrepancies: beds reported or committed beyond those registered, and arrivals
 /// that its report contradicts.
-fn divergence(ward: &Ward) -> u32 {
+fn count_discrepancies(ward: &Ward) -> u32 {
     let Registered::Confirmed(beds) = ward.registered else { return 0 };
     let claimed = ward.claim.map_or(0, |claim| claim.beds.saturating_sub(beds));
     let contradicted = ward.contradicted.0.unwrap_or(0);

@@ -11,7 +11,9 @@ pub(crate) mod same_day;
 use crate::geo::service_index::{IndexedService, ServiceIndex};
 use crate::geo::sphere;
 use crate::geo::travel_time::TravelEstimator;
-use crate::limits::{CANDIDATES_MAX, EXCLUSION_SCAN_MAX, FREE_COUNTED_MAX, SLOTS_SCANNED_MAX};
+use crate::limits::{
+    CANDIDATES_MAX, EXCLUSION_SCAN_MAX, FREE_PLACES_COUNTED_MAX, SLOTS_SCANNED_MAX,
+};
 use crate::ranking::candidate::Candidate;
 use crate::ranking::evaluate::{Evaluator, Prefilter, agendas, intervals_with_slots};
 use crate::ranking::exclusion::{Exclusion, ExclusionCounts};
@@ -76,7 +78,7 @@ pub(crate) fn search(
     search.run(index);
     let mut candidates = search.best;
     for candidate in candidates.iter_mut().filter(|_| query.count_free_slots) {
-        candidate.free = free(view, query, candidate, now);
+        candidate.free_places = count_free_places(view, query, candidate, now);
     }
     let with_others = candidates.iter().filter(|_| !query.extra_visits.is_empty());
     let extra_visits = with_others.map(|result| search.evaluator.extra_visits(result)).collect();
@@ -115,7 +117,7 @@ pub(crate) fn travel_seconds(
     let routing = view.policy().map_or(&default_routing, |(_, policy)| &policy.routing);
     let (near, entry) = (need.near?, index.service(service)?);
     let roads = TravelEstimator::new(routing, index.travel_times_from(Some(near)), Some(near), now);
-    Some(roads.seconds(entry.metres_from(&sphere::point(near)), entry.municipality))
+    Some(roads.travel_seconds(entry.metres_from(&sphere::point(near)), entry.municipality))
 }
 
 struct Search<'a> {
@@ -133,7 +135,7 @@ impl<'a> Search<'a> {
     fn run(&mut self, index: &ServiceIndex) {
         let query = self.evaluator.query;
         let class = query.need.kind.class();
-        let Some(near) = query.need.near.filter(|_| !query.is_remote()) else {
+        let Some(near) = query.need.near.filter(|_| !query.is_teleconsultation()) else {
             // Distance is irrelevant, so scan every service that may have free capacity.
             self.scan_available(index);
             return;
@@ -175,13 +177,13 @@ impl<'a> Search<'a> {
             if found.is_none() && !self.can_stop_early() {
                 continue;
             }
-            let metres = sphere::metres(squared);
+            let metres = sphere::chord_squared_to_metres(squared);
             // If all nearby services have waits of weeks, a place hours away could still be better.
             // So each step outward also advances through `by_time`, the national list of services
             // by earliest free slot, skipping the services that cannot rank among the best. The
             // next entry then bounds how soon any remaining service has a slot.
             if let NeedKind::Slot { earliest, .. } = prefilter.query.need.kind
-                && counter.is_none_or(|own| sphere::metres(own) < metres)
+                && counter.is_none_or(|own| sphere::chord_squared_to_metres(own) < metres)
             {
                 let is_out = |&(first_slot, id): &(Moment, ServiceId)| {
                     index.service(id).map(|entry| entry.metres_from(&from)).is_none_or(|distance| {
@@ -197,14 +199,14 @@ impl<'a> Search<'a> {
                     .map_or(self.first_slot_lower_bound, |(first_slot, _)| *first_slot);
                 self.first_slot_lower_bound = next.max(earliest);
             }
-            if self.is_beyond(metres) {
+            if self.can_stop_at(metres) {
                 break;
             }
             if let Some((entry, load)) = found {
                 self.consider(entry, Some(metres), load);
             }
         }
-        self.count_skipped(&skipped, |search, metres| search.is_beyond(metres));
+        self.count_skipped(&skipped, |search, metres| search.can_stop_at(metres));
     }
 
     /// Takes from `remaining` the first `limit` services that may have free capacity, and
@@ -237,7 +239,7 @@ impl<'a> Search<'a> {
         let (mut within, mut beyond) = (f64::NEG_INFINITY, f64::INFINITY);
         for (squared, reason) in skipped.iter().copied() {
             if within < squared && squared < beyond {
-                let outside = is_beyond(self, sphere::metres(squared));
+                let outside = is_beyond(self, sphere::chord_squared_to_metres(squared));
                 let edge = if outside { &mut beyond } else { &mut within };
                 *edge = squared;
             }
@@ -266,8 +268,8 @@ impl<'a> Search<'a> {
         match self.evaluator.evaluate(entry, metres) {
             Err(reason) => self.excluded.add(reason, 1),
             Ok(candidate) => {
-                let key = candidate.key();
-                let at = self.best.partition_point(|better| better.key() < key);
+                let key = candidate.sort_key();
+                let at = self.best.partition_point(|better| better.sort_key() < key);
                 if at < self.limit {
                     self.best.truncate(self.limit - 1);
                     self.best.insert(at, candidate);
@@ -290,7 +292,7 @@ impl<'a> Search<'a> {
     }
 
     /// Returns whether the search can stop at this distance.
-    fn is_beyond(&self, metres: u32) -> bool {
+    fn can_stop_at(&self, metres: u32) -> bool {
         self.can_stop_early() && (self.is_too_far(metres) || self.cannot_improve(metres))
     }
 
@@ -299,7 +301,7 @@ impl<'a> Search<'a> {
         let query = self.evaluator.query;
         let Query { radius_metres, max_travel_seconds, .. } = *query;
         // A teleconsultation involves no travel.
-        let travels = max_travel_seconds > 0 && !query.is_remote();
+        let travels = max_travel_seconds > 0 && !query.is_teleconsultation();
         (radius_metres > 0 && metres > radius_metres)
             || (travels && self.evaluator.travel.min_seconds(metres) > max_travel_seconds)
     }
@@ -352,7 +354,7 @@ impl<'a> Search<'a> {
             None::<()>
         });
         // Every service nearer than `end` has been visited.
-        let mut remaining = remaining.map(|(squared, _)| sphere::metres(squared));
+        let mut remaining = remaining.map(|(squared, _)| sphere::chord_squared_to_metres(squared));
         let end = remaining
             .find(|metres| visited.get() >= EXCLUSION_SCAN_MAX || is_beyond(self, *metres));
         drop(remaining);
@@ -363,12 +365,12 @@ impl<'a> Search<'a> {
 }
 
 /// Returns the number of free places at a candidate's service.
-fn free(view: &View, query: &Query, candidate: &Candidate, now: Moment) -> u32 {
+fn count_free_places(view: &View, query: &Query, candidate: &Candidate, now: Moment) -> u32 {
     let NeedKind::Slot { earliest, latest, .. } = query.need.kind else {
-        return candidate.free;
+        return candidate.free_places;
     };
     let Some(service) = view.service(candidate.service) else {
-        return candidate.free;
+        return candidate.free_places;
     };
     let from = earliest.max(Moment::from_micros(now.micros().saturating_add(1)));
     let intervals = query.intervals(view, service, [from, latest]);
@@ -381,11 +383,12 @@ fn free(view: &View, query: &Query, candidate: &Candidate, now: Moment) -> u32 {
         visited <= SLOTS_SCANNED_MAX
     });
     let slots = near.flat_map(|(agenda, from, until)| agenda.available_slots(from, until));
-    let (max_count, mut free) = (usize::try_from(FREE_COUNTED_MAX).unwrap_or(usize::MAX), 0_u32);
+    let (max_count, mut free) =
+        (usize::try_from(FREE_PLACES_COUNTED_MAX).unwrap_or(usize::MAX), 0_u32);
     for (_, _, places) in slots.take(max_count) {
         free = free.saturating_add(places.into());
     }
-    free.min(FREE_COUNTED_MAX)
+    free.min(FREE_PLACES_COUNTED_MAX)
 }
 
 #[cfg(test)]

@@ -43,7 +43,7 @@ pub struct Query {
     /// Only facilities of these institutions; empty for all.
     pub institutions: Vec<InstitutionCode>,
     /// The facility where the patient is already known.
-    pub known_at: Option<FacilityId>,
+    pub known_at_facility: Option<FacilityId>,
     /// Services that have already declined, sorted.
     pub skipped_services: Vec<ServiceId>,
     /// Institutions for which the patient has already denied consent. Consent is not requested for
@@ -54,7 +54,7 @@ pub struct Query {
     pub include_full: bool,
     /// Whether to count exclusion reasons for the services that the search skipped.
     pub count_exclusions: bool,
-    /// Whether to count each candidate's free slots. If not, `Candidate::free` is 1 for a slot.
+    /// Whether to count each candidate's free slots. If not, `Candidate::free_places` is 1 for a slot.
     pub count_free_slots: bool,
     /// The number of candidates to return, capped at
     /// [`CANDIDATES_MAX`](crate::limits::CANDIDATES_MAX).
@@ -76,7 +76,7 @@ impl Query {
             radius_metres: 0,
             max_travel_seconds: 0,
             institutions: Vec::new(),
-            known_at: None,
+            known_at_facility: None,
             skipped_services: Vec::new(),
             denied_institutions: Vec::new(),
             include_full: false,
@@ -110,7 +110,7 @@ impl Query {
     }
 
     /// Returns whether the query is for a teleconsultation.
-    pub(crate) const fn is_remote(&self) -> bool {
+    pub(crate) const fn is_teleconsultation(&self) -> bool {
         matches!(self.need.kind, NeedKind::Slot { remote: true, .. })
     }
 }

@@ -11,11 +11,11 @@ use ledger::model::{AvailabilitySummary, Moment, Need, NeedKind, ServiceId};
 use std::mem::take;
 
 /// The extension of the time window when searching for later slots: 60 days, in seconds.
-const LATER_SECONDS: u64 = 60 * 86_400;
+const WINDOW_EXTENSION_SECONDS: u64 = 60 * 86_400;
 
 /// The better places that relaxing the query would yield.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Remedies {
+pub struct Alternatives {
     /// The best place if the patient gave consent.
     pub with_consent: Option<Candidate>,
     /// The best place beyond the requested radius.
@@ -37,13 +37,13 @@ pub struct Remedies {
 /// Returns the best place for each relaxation of the query. A place is returned only if it beats
 /// the best candidate in `ranking`, or if `ranking` is empty.
 #[must_use]
-pub fn remedies(
+pub fn find_alternatives(
     index: &ServiceIndex,
     view: &View,
     query: &Query,
     now: Moment,
     ranking: &Ranking,
-) -> Remedies {
+) -> Alternatives {
     let best = ranking.candidates.first();
     let best_only = Query { limit: 1, count_exclusions: false, ..query.clone() };
     let better = |query: &Query, ignore_basis: bool| {
@@ -55,7 +55,7 @@ pub fn remedies(
         (best_only.radius_metres > 0).then(|| Query { radius_metres: 0, ..best_only.clone() });
     let any_time = match best_only.need.kind {
         NeedKind::Slot { specialty, remote, earliest, latest } => {
-            let latest = latest.plus_seconds(LATER_SECONDS);
+            let latest = latest.plus_seconds(WINDOW_EXTENSION_SECONDS);
             let kind = NeedKind::Slot { specialty, remote, earliest, latest };
             Some(Query { need: Need { kind, ..best_only.need }, ..best_only.clone() })
         }
@@ -90,7 +90,7 @@ pub fn remedies(
             NeedKind::Slot { .. } => false,
         })
     });
-    Remedies {
+    Alternatives {
         with_consent: denied.then(|| better(&best_only, true)).flatten(),
         farther: anywhere.and_then(|query| better(&query, false)),
         later: any_time.filter(|_| best.is_none()).and_then(|query| better(&query, false)),
@@ -122,5 +122,7 @@ fn waiting_list_service(
         is_eligible(entry).then_some(entry.service)
     });
     let mut near = all.take(EXCLUSION_SCAN_MAX).filter_map(|(_, service)| service);
-    near.find(|id| query.requester.person.is_none_or(|person| view.may_wait(*id, person, now)))
+    near.find(|id| {
+        query.requester.person.is_none_or(|person| view.may_join_waiting_list(*id, person, now))
+    })
 }

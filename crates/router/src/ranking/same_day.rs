@@ -12,7 +12,7 @@ type Visit = (SlotId, Moment);
 impl Evaluator<'_> {
     /// Returns a slot of this service and one for each extra visit, on the first day that has them
     /// all.
-    pub fn same_day(
+    pub fn find_same_day_visits(
         &self,
         service: &Service,
         window: [Moment; 2],
@@ -54,10 +54,11 @@ impl Evaluator<'_> {
         let NeedKind::Slot { earliest, latest, .. } = self.query.need.kind else { return vec![] };
         let next = Moment::from_micros(self.now.micros().saturating_add(1));
         let service = self.view.service(candidate.service);
-        let all = service.and_then(|other| self.same_day(other, [earliest.max(next), latest]).ok());
+        let all = service
+            .and_then(|other| self.find_same_day_visits(other, [earliest.max(next), latest]).ok());
         let others = all.into_iter().flatten().skip(1).filter_map(|(slot, _)| {
             let service = self.view.agenda(slot.agenda)?.service;
-            Some(Candidate { place: Place::Slot(slot), service, free: 1, ..*candidate })
+            Some(Candidate { place: Place::Slot(slot), service, free_places: 1, ..*candidate })
         });
         others.collect()
     }

@@ -12,21 +12,21 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// Maximum ended commitments scanned per pass; if there are more, only the newest are scanned.
 /// Places freed by the others are found when referrals are next planned as usual.
-const ENDED_MAX: u64 = 1_024;
+const ENDED_SCANNED_MAX: u64 = 1_024;
 
 /// Maximum waiting referrals scanned per service and pass, in queue order.
 const SCANNED_MAX: usize = 256;
 
 /// Maximum waiting referrals checked for a freed place in one pass, across all services. Each check
 /// takes a few microseconds.
-const CHECKED_MAX: usize = 1_024;
+const REFERRALS_CHECKED_MAX: usize = 1_024;
 
 /// The scan position in the queue of ended commitments. It is `None` before the first pass, which
 /// considers all referrals anyway.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct FreedPlaces(Option<u64>);
+pub(crate) struct FreedPlaceScanner(Option<u64>);
 
-impl FreedPlaces {
+impl FreedPlaceScanner {
     /// For each place freed since the last call, returns the first queued referral that could use
     /// it, skipping those already `served`.
     pub fn next_referrals(
@@ -38,7 +38,7 @@ impl FreedPlaces {
     ) -> Vec<ReferralId> {
         let ended = view.ended_total();
         let Some(seen) = self.0.replace(ended) else { return Vec::new() };
-        let newest = view.ended_from(seen.max(ended.saturating_sub(ENDED_MAX)));
+        let newest = view.ended_commitments_from(seen.max(ended.saturating_sub(ENDED_SCANNED_MAX)));
         let mut free: BTreeMap<ServiceId, usize> = BTreeMap::new();
         for (_, id) in newest {
             if let Some(service) = freed_service(view, id, now) {
@@ -47,7 +47,8 @@ impl FreedPlaces {
         }
         let (mut next, mut checked) = (BTreeSet::new(), 0);
         for (service, places) in free {
-            let waiting = view.queue_for(service, SCANNED_MAX).take(CHECKED_MAX - checked);
+            let waiting =
+                view.queue_for(service, SCANNED_MAX).take(REFERRALS_CHECKED_MAX - checked);
             let others = waiting.inspect(|_| checked += 1);
             let others = others.filter(|(id, _)| !next.contains(id) && !served.contains(id));
             let eligible = others

@@ -24,7 +24,7 @@ use std::sync::Arc;
 /// Returns the query for a searching referral, limited to its current search radius.
 pub(crate) fn current_query(view: &View, referral: &Referral, now: Moment) -> Option<Query> {
     let triage = referral.urgency().filter(|_| referral.stage == Stage::Searching)?;
-    let query = query(view, referral, triage, view.is_emergency(triage));
+    let query = build_query(view, referral, triage, view.is_emergency(triage));
     let search_radius = search_radius(view, referral, triage, &query, now);
     Some(Query {
         max_travel_seconds: search_radius.map_or(0, |search_radius| search_radius.travel_seconds()),
@@ -42,7 +42,7 @@ pub(crate) fn search(
     let none_available = view.available_service_count(referral.need.kind.class()) == 0;
     let usual = ReferralTimes::standard();
     let referral_times = referral_times(view).unwrap_or(&usual);
-    let answer_seconds = referral_times.answer.of(triage);
+    let answer_seconds = referral_times.answer.seconds_for(triage);
     let emergency = view.is_emergency(triage);
     // In an emergency, a full ward may also be acceptable.
     let needs_emergency_bed = emergency && matches!(referral.need.kind, NeedKind::Bed { .. });
@@ -55,7 +55,7 @@ pub(crate) fn search(
     {
         return None;
     }
-    let mut query = query(view, referral, triage, emergency);
+    let mut query = build_query(view, referral, triage, emergency);
     let mut ranking =
         match search_radius(view, referral, triage, &query, now).filter(|_| !none_available) {
             Some(search_radius) => search_radius.rank(index, view, &mut query, now),
@@ -69,7 +69,7 @@ pub(crate) fn search(
     let mut widened = false;
     if ranking.candidates.is_empty()
         && travel_seconds == 0
-        && may_widen(referral, &ranking, answer_seconds, now)
+        && may_offer_again(referral, &ranking, answer_seconds, now)
     {
         // As a last resort, include the services that declined earlier.
         query.skipped_services.clear();
@@ -95,10 +95,10 @@ pub(crate) fn search(
         mode: offer_mode,
         candidates: chosen.map(|candidate| candidate.place).collect(),
         seconds: 0,
-        arrival_seconds: arrival_seconds(ranking.candidates.iter().take(offer_count)),
+        arrival_seconds: longest_arrival_seconds(ranking.candidates.iter().take(offer_count)),
         widened,
         overcapacity,
-        decision: Arc::new(decision(view, &ranking, emergency, travel_seconds, now)),
+        decision: Arc::new(build_decision(view, &ranking, emergency, travel_seconds, now)),
     })
 }
 
@@ -114,7 +114,8 @@ fn search_radius(
     query: &Query,
     now: Moment,
 ) -> Option<SearchBoundary> {
-    let travels = query.need.near.is_some() && !query.is_remote() && !view.is_emergency(triage);
+    let travels =
+        query.need.near.is_some() && !query.is_teleconsultation() && !view.is_emergency(triage);
     let reach = referral_times(view)
         .and_then(|referral_times| referral_times.search_radius.0)
         .filter(|_| travels)?;
@@ -131,15 +132,15 @@ const fn offer_mode(triage: Triage, emergency: bool) -> OfferMode {
 
 /// Returns how many seconds a bed must stay reserved for the patient to reach any of these places,
 /// or 0 for the default.
-fn arrival_seconds<'a>(candidates: impl Iterator<Item = &'a Candidate>) -> u32 {
+fn longest_arrival_seconds<'a>(candidates: impl Iterator<Item = &'a Candidate>) -> u32 {
     let beds = candidates.filter(|candidate| matches!(candidate.place, Place::Bed(_)));
     let travel_seconds =
         beds.map(|candidate| candidate.cost_inputs.travel_seconds).max().unwrap_or(0);
-    let seconds = travel_time::arrival_seconds(travel_seconds);
+    let seconds = travel_time::bed_reservation_seconds(travel_seconds);
     if seconds == ARRIVAL_SECONDS_DEFAULT { 0 } else { seconds }
 }
 
-fn query(view: &View, referral: &Referral, triage: Triage, emergency: bool) -> Query {
+fn build_query(view: &View, referral: &Referral, triage: Triage, emergency: bool) -> Query {
     let mut skipped_services = referral.skipped_services.clone();
     skipped_services.sort_unstable();
     let declined = referral.offers.iter().filter(|offer| offer.answer == OfferAnswer::Declined);
@@ -164,14 +165,19 @@ fn query(view: &View, referral: &Referral, triage: Triage, emergency: bool) -> Q
             .then(|| referral.queue_priority()),
         skipped_services,
         denied_institutions: declined.filter_map(institution).collect(),
-        known_at: referral.known_at(),
+        known_at_facility: referral.known_at(),
         ..Query::new(referral.need, considered)
     }
 }
 
 /// Returns whether facilities that declined or did not answer may get another offer: there is at
 /// least one, and the answer timeout has elapsed since the last decision.
-fn may_widen(referral: &Referral, ranking: &Ranking, answer_seconds: u64, now: Moment) -> bool {
+fn may_offer_again(
+    referral: &Referral,
+    ranking: &Ranking,
+    answer_seconds: u64,
+    now: Moment,
+) -> bool {
     let last = referral.decision.as_ref().map_or(Moment::ZERO, |decision| decision.moment);
     ranking.excluded.count(Exclusion::Passed) > 0 && now.seconds_since(last) >= answer_seconds
 }
@@ -195,7 +201,7 @@ fn has_recent_empty_result(
     })
 }
 
-pub(crate) fn decision(
+pub(crate) fn build_decision(
     view: &View,
     ranking: &Ranking,
     emergency: bool,
@@ -208,7 +214,7 @@ pub(crate) fn decision(
         moment: now,
         policy: view.policy().map(|(version, _)| version),
         emergency,
-        rows: ranking.candidates.iter().take(DECISION_ROWS_MAX).map(row).collect(),
+        rows: ranking.candidates.iter().take(DECISION_ROWS_MAX).map(to_ranked_candidate).collect(),
         excluded: excluded
             .map(|(exclusion, count)| Excluded { reason: exclusion as u16, count })
             .collect(),
@@ -216,7 +222,7 @@ pub(crate) fn decision(
     }
 }
 
-pub(crate) fn row(candidate: &Candidate) -> RankedCandidate {
+pub(crate) fn to_ranked_candidate(candidate: &Candidate) -> RankedCandidate {
     let CostInputs {
         metres,
         travel_seconds,
@@ -224,9 +230,9 @@ pub(crate) fn row(candidate: &Candidate) -> RankedCandidate {
         load_permille,
         report_age_seconds,
         unreliability,
-        divergence,
+        bed_discrepancies,
         crossing,
-        newcomer,
+        new_to_facility,
     } = candidate.cost_inputs;
     RankedCandidate {
         service: candidate.service,
@@ -236,9 +242,9 @@ pub(crate) fn row(candidate: &Candidate) -> RankedCandidate {
         load_permille,
         report_age_seconds,
         unreliability,
-        divergence,
+        divergence: bed_discrepancies,
         crossing,
-        patient_known: !newcomer,
+        patient_known: !new_to_facility,
         cost: candidate.cost.total(),
     }
 }

@@ -14,12 +14,12 @@ impl Checkpoints {
     /// rewrites pack files in which less than half of the bytes are live. A chunk is live if it
     /// belongs to a remaining checkpoint, a checkpoint that a reader holds, or an install in
     /// progress. Returns the number of bytes freed.
-    pub fn collect(&mut self) -> Result<u64, StoreError> {
+    pub fn collect_garbage(&mut self) -> Result<u64, StoreError> {
         self.check_usable()?;
         let before = self.packed_bytes();
         self.retire_old()?;
         let live = self.live_bytes();
-        let packs = self.shared.read().packs.clone();
+        let packs = self.shared.read().pack_sizes.clone();
         let live_of = |pack: &u64| live.get(pack).copied().unwrap_or(0);
         let sparse: BTreeSet<u64> = packs
             .iter()
@@ -30,14 +30,20 @@ impl Checkpoints {
         // Delete a pack only if no live chunk is in it. Counting live bytes is not enough: a pack
         // with only empty chunks has no live bytes, but may still be needed.
         let referenced = self.referenced_packs();
-        let dead: Vec<u64> =
-            self.shared.read().packs.keys().copied().filter(|p| !referenced.contains(p)).collect();
+        let dead: Vec<u64> = self
+            .shared
+            .read()
+            .pack_sizes
+            .keys()
+            .copied()
+            .filter(|p| !referenced.contains(p))
+            .collect();
         self.remove_packs(&dead)?;
         Ok(before.saturating_sub(self.packed_bytes()))
     }
 
     pub(super) fn packed_bytes(&self) -> u64 {
-        self.shared.read().packs.values().sum()
+        self.shared.read().pack_sizes.values().sum()
     }
 
     /// Durably removes all but the newest two manifests.
@@ -113,7 +119,7 @@ impl Checkpoints {
     fn remove_packs(&mut self, packs: &[u64]) -> Result<(), StoreError> {
         for pack in packs {
             let mut state = self.shared.write();
-            state.packs.remove(pack);
+            state.pack_sizes.remove(pack);
             state.locations.retain(|_, location| location.pack != *pack);
             drop(state);
             self.disk.remove(&pack_file(&self.directory, *pack))?;

@@ -51,7 +51,7 @@ impl Checkpoints {
 
     /// Returns the metadata and the chunk list of the checkpoint being received from a peer, if
     /// any.
-    pub fn installing(&self) -> Option<(&[u8], &[Chunk])> {
+    pub fn pending_install(&self) -> Option<(&[u8], &[Chunk])> {
         let install = self.install.as_ref()?;
         Some((&install.manifest.meta, &install.manifest.chunks))
     }
@@ -60,14 +60,14 @@ impl Checkpoints {
     ///
     /// # Errors
     /// [`InstallError::ContentMismatch`] if the bytes do not have this hash,
-    /// [`InstallError::NotExpected`] if the chunk is not missing.
+    /// [`InstallError::UnexpectedData`] if the chunk is not missing.
     pub fn accept_chunk(&mut self, hash: &Hash, bytes: &[u8]) -> Result<(), InstallError> {
         self.check_usable()?;
         let what = || "a chunk".to_owned();
         let install = self.install.as_mut();
-        let mut install = install.ok_or_else(|| InstallError::NotExpected { what: what() })?;
+        let mut install = install.ok_or_else(|| InstallError::UnexpectedData { what: what() })?;
         let Some(length) = install.missing.get(hash).copied() else {
-            return Err(InstallError::NotExpected { what: what() });
+            return Err(InstallError::UnexpectedData { what: what() });
         };
         if bytes.len() != length as usize || Sha256::digest(bytes)[..] != hash[..] {
             return Err(InstallError::ContentMismatch { what: what() });
@@ -93,7 +93,7 @@ impl Checkpoints {
         self.check_usable()?;
         let what = || "the end of an install".to_owned();
         let missing = match &self.install {
-            None => return Err(InstallError::NotExpected { what: what() }),
+            None => return Err(InstallError::UnexpectedData { what: what() }),
             Some(install) => install.missing.len() as u64,
         };
         if missing > 0 {

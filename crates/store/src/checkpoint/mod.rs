@@ -38,7 +38,7 @@ pub struct Checkpoints {
     /// reader drops the checkpoint.
     retired: Vec<Weak<Checkpoint>>,
     /// The file whose sync failed. Once set, all writes are rejected.
-    failed: Option<String>,
+    failed_sync_file: Option<String>,
 }
 
 impl Checkpoints {
@@ -69,7 +69,7 @@ impl Checkpoints {
                 state.add_pack(number, scan_pack(&*disk, &file, number)?);
                 next_pack = next_pack.max(number + 1);
             } else if let Some(number) = parse_file_number(&name, ".part") {
-                if state.packs.contains_key(&number) {
+                if state.pack_sizes.contains_key(&number) {
                     // The intact chunks of this `.part` file were already copied to a finished
                     // pack, but power was lost before the file was removed.
                     disk.remove(&file)?;
@@ -97,8 +97,17 @@ impl Checkpoints {
         }
         let shared = Arc::new(Shared::new(disk.clone(), directory, state));
         let directory = directory.to_owned();
-        let (install, retired, failed) = (None, Vec::new(), None);
-        Ok(Self { disk, directory, shared, next_pack, next_checkpoint, install, retired, failed })
+        let (install, retired, failed_sync_file) = (None, Vec::new(), None);
+        Ok(Self {
+            disk,
+            directory,
+            shared,
+            next_pack,
+            next_checkpoint,
+            install,
+            retired,
+            failed_sync_file,
+        })
     }
 
     /// Returns the newest checkpoint in `directory`, if any, without modifying the directory. Some
@@ -108,7 +117,7 @@ impl Checkpoints {
     /// [`StoreError::Corrupt`] if its manifest fails verification.
     pub fn newest(disk: &dyn Disk, directory: &str) -> Result<Option<Checkpoint>, StoreError> {
         let names = match disk.list(directory) {
-            Err(StoreError::Missing { .. }) => return Ok(None),
+            Err(StoreError::FileNotFound { .. }) => return Ok(None),
             names => names?,
         };
         let number = names.iter().filter_map(|name| parse_file_number(name, ".manifest")).max();
@@ -125,14 +134,14 @@ impl Checkpoints {
     /// # Errors
     /// [`StoreError::SyncFailed`] after a failed sync, until the process restarts.
     pub fn check_usable(&self) -> Result<(), StoreError> {
-        match &self.failed {
+        match &self.failed_sync_file {
             Some(file) => Err(StoreError::SyncFailed { file: file.clone() }),
             None => Ok(()),
         }
     }
 
     /// Starts a checkpoint. It is not visible until [`CheckpointWriter::finish`].
-    pub fn write(&mut self) -> Result<CheckpointWriter<'_>, StoreError> {
+    pub fn begin_checkpoint(&mut self) -> Result<CheckpointWriter<'_>, StoreError> {
         self.check_usable()?;
         Ok(CheckpointWriter::new(self))
     }
@@ -170,7 +179,7 @@ impl Checkpoints {
 
     fn record_sync_failure<T>(&mut self, result: Result<T, StoreError>) -> Result<T, StoreError> {
         if let Err(StoreError::SyncFailed { file }) = &result {
-            self.failed = Some(file.clone());
+            self.failed_sync_file = Some(file.clone());
         }
         result
     }

@@ -14,7 +14,7 @@ use sha2::{Digest, Sha256};
 const MAGIC: [u8; 8] = *b"CUPOPCK\n";
 const FORMAT: u32 = 1;
 const HEADER_BYTES: usize = 24;
-const FRAME_BYTES: usize = 40;
+const FRAME_HEADER_BYTES: usize = 40;
 
 /// A chunk inside a pack.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -40,7 +40,7 @@ impl PackWriter {
         directory: &str,
         number: u64,
     ) -> Result<Self, StoreError> {
-        let file = disk.create(&part_file(directory, number))?;
+        let file = disk.create(&unfinished_pack_file(directory, number))?;
         let buffer = encode_header(number).to_vec();
         Ok(Self { number, file, buffer, written: 0, frames: Vec::new() })
     }
@@ -59,7 +59,7 @@ impl PackWriter {
         let length = bytes.len() as u32;
         self.buffer.extend_from_slice(&encode_frame(self.number, start, length, &hash));
         self.buffer.extend_from_slice(bytes);
-        self.frames.push(Frame { hash, offset: start + FRAME_BYTES as u64, length });
+        self.frames.push(Frame { hash, offset: start + FRAME_HEADER_BYTES as u64, length });
         Ok(())
     }
 
@@ -76,7 +76,7 @@ impl PackWriter {
     }
 
     /// Makes the pack durable and gives it its final name. May be retried after
-    /// [`StoreError::Full`].
+    /// [`StoreError::DiskFull`].
     pub(super) fn seal(
         &mut self,
         disk: &dyn Disk,
@@ -84,7 +84,10 @@ impl PackWriter {
     ) -> Result<Vec<Frame>, StoreError> {
         self.write()?;
         self.file.sync()?;
-        disk.rename(&part_file(directory, self.number), &pack_file(directory, self.number))?;
+        disk.rename(
+            &unfinished_pack_file(directory, self.number),
+            &pack_file(directory, self.number),
+        )?;
         disk.sync_directory(directory)?;
         Ok(std::mem::take(&mut self.frames))
     }
@@ -94,7 +97,7 @@ pub(super) fn pack_file(directory: &str, number: u64) -> String {
     join(directory, &format!("{number:08}.pack"))
 }
 
-pub(super) fn part_file(directory: &str, number: u64) -> String {
+pub(super) fn unfinished_pack_file(directory: &str, number: u64) -> String {
     join(directory, &format!("{number:08}.part"))
 }
 
@@ -123,7 +126,7 @@ pub(super) fn salvage(
     directory: &str,
     number: u64,
 ) -> Result<Vec<Frame>, StoreError> {
-    let file = part_file(directory, number);
+    let file = unfinished_pack_file(directory, number);
     let size = disk.size(&file)?;
     let (frames, end) = scan(disk, &file, number, size, true)?;
     if frames.is_empty() {
@@ -133,7 +136,7 @@ pub(super) fn salvage(
     let temporary = format!("{file}.tmp");
     match copy_prefix(disk, &file, end, &temporary) {
         Ok(()) => {}
-        Err(StoreError::Full { .. }) => {
+        Err(StoreError::DiskFull { .. }) => {
             tracing::info!(
                 %file, "checkpoint: not enough disk space to salvage an interrupted install"
             );
@@ -174,15 +177,15 @@ fn scan(
         return Ok((frames, 0));
     }
     let mut offset = HEADER_BYTES as u64;
-    let mut bytes = [0; FRAME_BYTES];
-    while disk.read_at(file, offset, &mut bytes)? == FRAME_BYTES {
+    let mut bytes = [0; FRAME_HEADER_BYTES];
+    while disk.read_at(file, offset, &mut bytes)? == FRAME_HEADER_BYTES {
         let length = u32::from_le_bytes(array_at(&bytes, 0));
         let hash: Hash = array_at(&bytes, 4);
-        let end = offset + FRAME_BYTES as u64 + u64::from(length);
+        let end = offset + FRAME_HEADER_BYTES as u64 + u64::from(length);
         let intact = bytes == encode_frame(number, offset, length, &hash)
             && u64::from(length) <= CHUNK_BYTES_MAX
             && end <= size;
-        let frame = Frame { hash, offset: offset + FRAME_BYTES as u64, length };
+        let frame = Frame { hash, offset: offset + FRAME_HEADER_BYTES as u64, length };
         if !intact || (verify_contents && read_chunk(disk, file, &frame)?.is_none()) {
             break;
         }
@@ -216,8 +219,8 @@ fn encode_header(number: u64) -> [u8; HEADER_BYTES] {
 
 /// Encodes the header that precedes a chunk in a pack. As with a segment's records, the checksum
 /// also covers the header's position: the pack number and the offset.
-fn encode_frame(number: u64, offset: u64, length: u32, hash: &Hash) -> [u8; FRAME_BYTES] {
-    let mut bytes = [0; FRAME_BYTES];
+fn encode_frame(number: u64, offset: u64, length: u32, hash: &Hash) -> [u8; FRAME_HEADER_BYTES] {
+    let mut bytes = [0; FRAME_HEADER_BYTES];
     bytes[..4].copy_from_slice(&length.to_le_bytes());
     bytes[4..36].copy_from_slice(hash);
     let mut hasher = crc32fast::Hasher::new();

@@ -32,11 +32,12 @@ impl Shared {
         loop {
             let location = self.read().locations.get(hash).copied();
             let hex: String = hash.iter().map(|byte| format!("{byte:02x}")).collect();
-            let location = location.ok_or(StoreError::Missing { file: format!("chunk {hex}") })?;
+            let location =
+                location.ok_or(StoreError::FileNotFound { file: format!("chunk {hex}") })?;
             let file = pack_file(&self.directory, location.pack);
             match read_chunk(&*self.disk, &file, &location.frame) {
                 // Garbage collection moved the chunk. Retry with its new location.
-                Err(StoreError::Missing { .. })
+                Err(StoreError::FileNotFound { .. })
                     if self.read().locations.get(hash) != Some(&location) => {}
                 Err(error) => return Err(error),
                 Ok(Some(bytes)) => return Ok(bytes),
@@ -54,7 +55,7 @@ impl Shared {
 pub(super) struct State {
     pub(super) locations: BTreeMap<Hash, ChunkLocation>,
     /// The total size of the chunks in each pack, referenced or not, in bytes.
-    pub(super) packs: BTreeMap<u64, u64>,
+    pub(super) pack_sizes: BTreeMap<u64, u64>,
     /// The retained checkpoints, oldest first.
     pub(super) checkpoints: Vec<Arc<Checkpoint>>,
 }
@@ -71,7 +72,7 @@ impl State {
         if frames.is_empty() {
             return;
         }
-        self.packs.insert(pack, frames.iter().map(|frame| u64::from(frame.length)).sum());
+        self.pack_sizes.insert(pack, frames.iter().map(|frame| u64::from(frame.length)).sum());
         let locations = frames.into_iter().map(|frame| (frame.hash, ChunkLocation { pack, frame }));
         self.locations.extend(locations);
     }
@@ -104,7 +105,7 @@ impl CheckpointReader {
     /// Reads and verifies the chunk with this hash.
     ///
     /// # Errors
-    /// [`StoreError::Missing`] if no checkpoint refers to it any more, [`StoreError::Corrupt`] if
+    /// [`StoreError::FileNotFound`] if no checkpoint refers to it any more, [`StoreError::Corrupt`] if
     /// its bytes do not match its hash.
     pub fn chunk(&self, hash: &Hash) -> Result<Vec<u8>, StoreError> {
         self.shared.chunk(hash)

@@ -16,7 +16,7 @@ fn chunk(name: u64) -> Vec<u8> {
 
 /// Writes a checkpoint with one test chunk for each number in `chunks`.
 fn write(checkpoints: &mut Checkpoints, chunks: &[u64]) -> Result<Arc<Checkpoint>, StoreError> {
-    let mut writer = checkpoints.write()?;
+    let mut writer = checkpoints.begin_checkpoint()?;
     for number in chunks {
         writer.add(&format!("chunk/{number}"), &chunk(*number))?;
     }
@@ -63,7 +63,7 @@ fn unfinished_checkpoint_leaves_no_files() {
     let mut checkpoints = open(&disk).expect("an empty disk opens");
     write(&mut checkpoints, &[1]).expect("the disk has free space");
     let used = disk.used_bytes();
-    let mut writer = checkpoints.write().expect("usable");
+    let mut writer = checkpoints.begin_checkpoint().expect("usable");
     writer.add("chunk", &chunk(9)).expect("the disk has free space");
     drop(writer);
     assert_eq!(disk.list("checkpoint").expect("the path exists").len(), 2);
@@ -79,11 +79,11 @@ fn gc_keeps_two_checkpoints_and_rewrites_sparse_packs() {
     let held = checkpoints.reader().latest().expect("a checkpoint exists");
     write(&mut checkpoints, &[1, 6]).expect("the disk has free space");
     write(&mut checkpoints, &[1, 7]).expect("the disk has free space");
-    checkpoints.collect().expect("garbage collection succeeds");
+    checkpoints.collect_garbage().expect("garbage collection succeeds");
     assert_eq!(files(&disk, ".manifest"), 2);
     assert_eq!(content(&checkpoints, &held).len(), 5, "a held checkpoint stays readable");
     drop(held);
-    assert!(checkpoints.collect().expect("garbage collection succeeds") > 1_000);
+    assert!(checkpoints.collect_garbage().expect("garbage collection succeeds") > 1_000);
     expect_latest(&checkpoints, &[1, 7]);
     disk.power_cut();
     let checkpoints = open(&disk).expect("sound");
@@ -114,7 +114,7 @@ fn install_fetches_only_missing_chunks_and_resumes() {
     // Restarting the install in the same process keeps the chunks already received.
     let missing = target.begin_install(&original.manifest).expect("sound");
     assert_eq!(missing.len(), 2);
-    target.collect().expect("garbage collection succeeds");
+    target.collect_garbage().expect("garbage collection succeeds");
     transfer(&source, &mut target, &missing);
     let installed = target.finish_install().expect("complete");
     assert_eq!(installed.manifest, original.manifest);
@@ -212,8 +212,8 @@ fn data_from_a_peer_is_verified() {
     let mut target = open(&MemoryDisk::new(2)).expect("an empty disk opens");
     let hash = original.chunks[0].hash;
     let unexpected = target.accept_chunk(&hash, &chunk(1)).err();
-    assert!(matches!(unexpected, Some(InstallError::NotExpected { .. })));
-    assert!(matches!(target.finish_install(), Err(InstallError::NotExpected { .. })));
+    assert!(matches!(unexpected, Some(InstallError::UnexpectedData { .. })));
+    assert!(matches!(target.finish_install(), Err(InstallError::UnexpectedData { .. })));
     let mut manifest = original.manifest.to_vec();
     manifest[20] ^= 1;
     let rejected = target.begin_install(&manifest).err();
@@ -262,7 +262,7 @@ fn full_disk_rejects_checkpoint_and_keeps_previous() {
         write(&mut checkpoints, &[1]).expect("the disk has free space");
         disk.set_capacity(Some(disk.used_bytes() + spare));
         let rejected = write(&mut checkpoints, &[2, 3]);
-        assert!(matches!(rejected, Err(StoreError::Full { .. })), "{spare}");
+        assert!(matches!(rejected, Err(StoreError::DiskFull { .. })), "{spare}");
         expect_latest(&checkpoints, &[1]);
         disk.set_capacity(None);
         write(&mut checkpoints, &[2, 4]).expect("the disk has free space again");
@@ -281,7 +281,7 @@ fn failed_sync_stops_all_writes() {
         assert!(matches!(failed, Err(StoreError::SyncFailed { .. })), "after {successes}");
         let rejected = write(&mut checkpoints, &[1]);
         assert!(matches!(rejected, Err(StoreError::SyncFailed { .. })), "after {successes}");
-        assert!(matches!(checkpoints.collect(), Err(StoreError::SyncFailed { .. })));
+        assert!(matches!(checkpoints.collect_garbage(), Err(StoreError::SyncFailed { .. })));
     }
 }
 
@@ -298,7 +298,7 @@ proptest! {
         for (chunks, collect, reopen) in history {
             write(&mut checkpoints, &chunks).expect("the disk has free space");
             if collect {
-                checkpoints.collect().expect("garbage collection succeeds");
+                checkpoints.collect_garbage().expect("garbage collection succeeds");
             }
             if reopen {
                 disk.power_cut();

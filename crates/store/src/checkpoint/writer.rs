@@ -2,7 +2,7 @@
 
 use super::Checkpoints;
 use super::manifest::{Checkpoint, Chunk, Hash, Manifest};
-use super::pack::{PackWriter, part_file};
+use super::pack::{PackWriter, unfinished_pack_file};
 use crate::error::StoreError;
 use crate::limits::{CHUNK_BYTES_MAX, CHUNK_NAME_BYTES_MAX, CHUNKS_MAX};
 use sha2::{Digest, Sha256};
@@ -67,7 +67,7 @@ impl<'a> CheckpointWriter<'a> {
 impl Drop for CheckpointWriter<'_> {
     fn drop(&mut self) {
         if let Some(pack) = self.pack.take() {
-            let file = part_file(&self.checkpoints.directory, pack.number());
+            let file = unfinished_pack_file(&self.checkpoints.directory, pack.number());
             if let Err(error) = self.checkpoints.disk.remove(&file) {
                 tracing::warn!(%file, %error, "checkpoint: failed to remove an unfinished pack; it \
                      stays until the next start");

@@ -36,7 +36,7 @@ impl OverlayDisk {
         if self.is_in_upper(file) {
             Ok(&self.upper)
         } else if self.hidden().contains(file) {
-            Err(StoreError::Missing { file: file.to_owned() })
+            Err(StoreError::FileNotFound { file: file.to_owned() })
         } else {
             Ok(&*self.lower)
         }
@@ -78,7 +78,7 @@ impl Disk for OverlayDisk {
     fn list(&self, directory: &str) -> Result<Vec<String>, StoreError> {
         let (lower, upper) = (self.lower.list(directory), self.upper.list(directory));
         let (lower, upper) = match (lower, upper) {
-            (Err(StoreError::Missing { .. }), upper) => (Vec::new(), upper?),
+            (Err(StoreError::FileNotFound { .. }), upper) => (Vec::new(), upper?),
             (lower, upper) => (lower?, upper.unwrap_or_default()),
         };
         let hidden = self.hidden();

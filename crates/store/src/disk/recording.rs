@@ -50,7 +50,7 @@ impl RecordingDisk {
 
     /// Returns the number of recorded changes. This is the largest useful `cut` argument of
     /// `crash_image`.
-    pub fn steps(&self) -> usize {
+    pub fn step_count(&self) -> usize {
         self.recording().steps.len()
     }
 

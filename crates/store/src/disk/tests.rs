@@ -80,7 +80,10 @@ fn all_disks_report_missing_files() {
             disk.remove("none"),
         ];
         for (row, result) in results.into_iter().enumerate() {
-            assert!(matches!(result, Err(StoreError::Missing { .. })), "row {row}: {result:?}");
+            assert!(
+                matches!(result, Err(StoreError::FileNotFound { .. })),
+                "row {row}: {result:?}"
+            );
         }
     });
 }
@@ -126,7 +129,8 @@ fn power_cut_tears_unsynced_overwrites() {
         handle.sync().expect("no fault is injected");
         recorder.sync_directory("").expect("no fault is injected");
         handle.write_at(1_000, &[2; 8_000]).expect("the path exists");
-        let image = recorder.crash_image(recorder.steps(), seed).expect("the recording replays");
+        let image =
+            recorder.crash_image(recorder.step_count(), seed).expect("the recording replays");
         let bytes = read_whole(&image, "file", 100_000).expect("the directory entry was synced");
         assert_eq!(bytes.len(), 10_000, "the length was durable");
         assert!(bytes[..1_000].iter().chain(&bytes[9_000..]).all(|byte| *byte == 0));
@@ -169,10 +173,10 @@ fn injected_faults_return_matching_errors() {
     disk.set_capacity(Some(15));
     assert_eq!(disk.free_bytes().expect("memory"), 5);
     let mut handle = disk.open("file").expect("the path exists");
-    assert!(matches!(handle.append(&[2; 6]), Err(StoreError::Full { .. })));
+    assert!(matches!(handle.append(&[2; 6]), Err(StoreError::DiskFull { .. })));
     assert_eq!(disk.used_bytes(), 15, "a partial write fills the disk, as on a real one");
     handle.write_at(5, &[3; 10]).expect("overwriting needs no free space");
-    assert!(matches!(handle.write_at(14, &[4; 2]), Err(StoreError::Full { .. })));
+    assert!(matches!(handle.write_at(14, &[4; 2]), Err(StoreError::DiskFull { .. })));
     disk.set_read_only(true);
     assert!(matches!(handle.append(&[2; 1]), Err(StoreError::ReadOnly { .. })));
     assert!(matches!(disk.create("other").map(drop), Err(StoreError::ReadOnly { .. })));
@@ -180,7 +184,10 @@ fn injected_faults_return_matching_errors() {
     disk.set_read_only(false);
     disk.fail_sync_after(0);
     assert!(matches!(handle.sync(), Err(StoreError::SyncFailed { .. })));
-    assert_eq!(disk.fault_counters(), FaultCounters { syncs: 1, full: 2, read_only: 3 });
+    assert_eq!(
+        disk.fault_counters(),
+        FaultCounters { failed_syncs: 1, disk_full_errors: 2, read_only_errors: 3 }
+    );
 }
 
 #[test]
@@ -203,7 +210,7 @@ fn failed_atomic_write_keeps_the_previous_file() {
     write_atomically(&disk, "", "name", b"former").expect("the disk has free space");
     disk.set_capacity(Some(disk.used_bytes() + 3));
     let result = write_atomically(&disk, "", "name", b"later");
-    assert!(matches!(result, Err(StoreError::Full { .. })));
+    assert!(matches!(result, Err(StoreError::DiskFull { .. })));
     assert_eq!(disk.list("").expect("memory"), ["name"]);
     disk.power_cut();
     assert_eq!(read_whole(&disk, "name", 10).expect("the path exists"), b"former");
@@ -225,9 +232,9 @@ proptest! {
             handle.append(&vec![total as u8; size]).expect("the disk has free space");
             handle.sync().expect("no fault is injected");
             total += size;
-            confirmed.push((disk.steps(), total));
+            confirmed.push((disk.step_count(), total));
         }
-        let cut = cut.min(disk.steps());
+        let cut = cut.min(disk.step_count());
         let image = disk.crash_image(cut, seed).expect("the recording replays");
         let synced = confirmed.iter().rfind(|(step, _)| *step <= cut).map_or(0, |(_, n)| *n);
         let whole = read_whole(&disk, "file", 100_000).expect("the path exists");

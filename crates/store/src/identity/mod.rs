@@ -9,10 +9,10 @@ use std::path::Path;
 /// The version of this crate's on-disk layout.
 pub const FORMAT: u32 = 1;
 
-const NAME: &str = "identity";
+const IDENTITY_FILE: &str = "identity";
 
 /// The lock file held by the process that uses a directory.
-const LOCK: &str = "lock";
+const LOCK_FILE: &str = "lock";
 
 /// The cluster and node that a data directory belongs to.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -83,10 +83,10 @@ pub enum IdentityError {
 
 /// Reads the identity of `directory`. Returns `None` if it has not been initialised.
 pub fn read_identity(disk: &dyn Disk, directory: &str) -> Result<Option<Identity>, IdentityError> {
-    let file = join(directory, NAME);
+    let file = join(directory, IDENTITY_FILE);
     match read_whole(disk, &file, IDENTITY_BYTES_MAX) {
         Ok(bytes) => decode(&bytes, &file).map(Some),
-        Err(StoreError::Missing { .. }) => Ok(None),
+        Err(StoreError::FileNotFound { .. }) => Ok(None),
         Err(error) => Err(error.into()),
     }
 }
@@ -109,8 +109,7 @@ pub fn claim_identity(
     };
     check_owner(&stored, expected)?;
     if stored.fingerprint != expected.fingerprint {
-        let (stored, expected) =
-            (hexadecimal(&stored.fingerprint), hexadecimal(&expected.fingerprint));
+        let (stored, expected) = (to_hex(&stored.fingerprint), to_hex(&expected.fingerprint));
         return Err(IdentityError::OtherFingerprint { found: stored, configured: expected });
     }
     Ok(stored)
@@ -146,7 +145,7 @@ fn check_owner(stored: &Identity, expected: &Identity) -> Result<(), IdentityErr
 }
 
 fn write(disk: &dyn Disk, directory: &str, identity: &Identity) -> Result<(), IdentityError> {
-    write_atomically(disk, directory, NAME, &encode(identity))?;
+    write_atomically(disk, directory, IDENTITY_FILE, &encode(identity))?;
     let written = read_identity(disk, directory)?;
     assert_eq!(written.as_ref(), Some(identity), "an identity reads back as it was written");
     Ok(())
@@ -163,7 +162,7 @@ pub struct DirectoryLock {
 impl DirectoryLock {
     /// Locks a directory without writing to it. Returns `None` if it has no lock file.
     pub fn acquire_existing(directory: &Path) -> Result<Option<Self>, IdentityError> {
-        let path = directory.join(LOCK);
+        let path = directory.join(LOCK_FILE);
         match File::open(&path) {
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(None),
             Err(error) => {
@@ -175,7 +174,7 @@ impl DirectoryLock {
 
     /// Locks `directory`, which must exist.
     pub fn acquire(directory: &Path) -> Result<Self, IdentityError> {
-        let path = directory.join(LOCK);
+        let path = directory.join(LOCK_FILE);
         let opened = OpenOptions::new().create(true).truncate(false).write(true).open(&path);
         let file = opened
             .map_err(|error| StoreError::from_io(&path.display().to_string(), "open", error))?;
@@ -189,7 +188,7 @@ impl DirectoryLock {
                 Err(IdentityError::Locked { directory: directory.display().to_string() })
             }
             Err(TryLockError::Error(error)) => {
-                let display_path = directory.join(LOCK).display().to_string();
+                let display_path = directory.join(LOCK_FILE).display().to_string();
                 Err(StoreError::from_io(&display_path, "lock", error).into())
             }
         }
@@ -200,7 +199,7 @@ impl DirectoryLock {
 /// corruption.
 fn encode(identity: &Identity) -> Vec<u8> {
     let Identity { cluster, node, incarnation, fingerprint } = identity;
-    let fingerprint = hexadecimal(fingerprint);
+    let fingerprint = to_hex(fingerprint);
     let body = format!(
         "cupo identity\nformat {FORMAT}\ncluster {cluster:032x}\nnode {node}\n\
          incarnation {incarnation:032x}\nfingerprint {fingerprint}\n"
@@ -231,7 +230,7 @@ fn decode(bytes: &[u8], file: &str) -> Result<Identity, IdentityError> {
     })
 }
 
-fn hexadecimal(bytes: &[u8]) -> String {
+fn to_hex(bytes: &[u8]) -> String {
     bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }
 

@@ -1,6 +1,6 @@
 //! An index in memory, for the simulator and for tests.
 
-use super::{Change, Index, IndexError, Mark, Pair, check_batch, check_limit};
+use super::{Change, Index, IndexError, IndexedPosition, KeyValue, check_batch, check_limit};
 use std::collections::BTreeMap;
 use std::ops::Bound;
 use std::sync::{PoisonError, RwLock};
@@ -14,13 +14,18 @@ pub struct MemoryIndex {
 #[derive(Debug)]
 struct Content {
     pairs: BTreeMap<Vec<u8>, Vec<u8>>,
-    mark: Mark,
+    mark: IndexedPosition,
 }
 
 impl MemoryIndex {
     /// An empty index at revision 0.
     pub fn new() -> Self {
-        Self { content: RwLock::new(Content { pairs: BTreeMap::new(), mark: Mark::GENESIS }) }
+        Self {
+            content: RwLock::new(Content {
+                pairs: BTreeMap::new(),
+                mark: IndexedPosition::GENESIS,
+            }),
+        }
     }
 }
 
@@ -31,7 +36,7 @@ impl Default for MemoryIndex {
 }
 
 impl Index for MemoryIndex {
-    fn apply_batch(&self, changes: &[Change], mark: Mark) -> Result<(), IndexError> {
+    fn apply_batch(&self, changes: &[Change], mark: IndexedPosition) -> Result<(), IndexError> {
         let mut content = self.content.write().unwrap_or_else(PoisonError::into_inner);
         check_batch(content.mark, changes, mark)?;
         for change in changes {
@@ -54,7 +59,7 @@ impl Index for MemoryIndex {
         prefix: &[u8],
         after: Option<&[u8]>,
         limit: u64,
-    ) -> Result<Vec<Pair>, IndexError> {
+    ) -> Result<Vec<KeyValue>, IndexError> {
         let limit = check_limit(limit)?;
         let start = match after {
             Some(after) if after >= prefix => Bound::Excluded(after),
@@ -66,7 +71,7 @@ impl Index for MemoryIndex {
         Ok(inside.map(|(key, value)| (key.clone(), value.clone())).collect())
     }
 
-    fn mark(&self) -> Result<Mark, IndexError> {
+    fn mark(&self) -> Result<IndexedPosition, IndexError> {
         Ok(self.content.read().unwrap_or_else(PoisonError::into_inner).mark)
     }
 

@@ -1,6 +1,6 @@
 //! An ordered key-value index that can be rebuilt from a checkpoint and the journal.
 //!
-//! The index stores a [`Mark`]: the last revision that it has indexed, and the journal's head hash
+//! The index stores a [`IndexedPosition`]: the last revision that it has indexed, and the journal's head hash
 //! at that revision. The index is unusable if it fails to open, is unexpectedly empty, or its mark
 //! does not match the journal. The caller then resets and rebuilds it, so no data is lost.
 
@@ -16,14 +16,14 @@ use crate::limits::{INDEX_KEY_BYTES_MAX, INDEX_RANGE_MAX, INDEX_VALUE_BYTES_MAX}
 
 /// The journal position up to which an index is built.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Mark {
+pub struct IndexedPosition {
     /// The last indexed revision.
     pub revision: u64,
     /// The head of the journal's hash chain at that revision.
     pub head: Head,
 }
 
-impl Mark {
+impl IndexedPosition {
     /// The mark of an empty index.
     pub const GENESIS: Self = Self { revision: 0, head: GENESIS };
 
@@ -82,7 +82,7 @@ pub enum IndexError {
 }
 
 /// A key with its value.
-pub type Pair = (Vec<u8>, Vec<u8>);
+pub type KeyValue = (Vec<u8>, Vec<u8>);
 
 /// An ordered map from bytes to bytes that tracks the revision it reflects.
 pub trait Index: Send + Sync {
@@ -93,7 +93,7 @@ pub trait Index: Send + Sync {
     /// [`IndexError::OutOfOrder`] unless `mark` has a higher revision than the stored mark, or
     /// equals the stored mark. An equal mark is allowed so that old entries can be pruned without
     /// indexing a new revision.
-    fn apply_batch(&self, changes: &[Change], mark: Mark) -> Result<(), IndexError>;
+    fn apply_batch(&self, changes: &[Change], mark: IndexedPosition) -> Result<(), IndexError>;
 
     /// Returns the value of a key.
     fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, IndexError>;
@@ -105,17 +105,21 @@ pub trait Index: Send + Sync {
         prefix: &[u8],
         after: Option<&[u8]>,
         limit: u64,
-    ) -> Result<Vec<Pair>, IndexError>;
+    ) -> Result<Vec<KeyValue>, IndexError>;
 
     /// Returns the journal position up to which the index is built.
-    fn mark(&self) -> Result<Mark, IndexError>;
+    fn mark(&self) -> Result<IndexedPosition, IndexError>;
 
     /// Makes all applied changes durable, if the index is persistent.
     fn flush(&self) -> Result<(), IndexError>;
 }
 
 /// Validates a batch. Every implementation calls this before changing anything.
-fn check_batch(current: Mark, changes: &[Change], mark: Mark) -> Result<(), IndexError> {
+fn check_batch(
+    current: IndexedPosition,
+    changes: &[Change],
+    mark: IndexedPosition,
+) -> Result<(), IndexError> {
     if mark.revision <= current.revision && mark != current {
         let (current, actual) = (current.revision, mark.revision);
         return Err(IndexError::OutOfOrder { current, actual });

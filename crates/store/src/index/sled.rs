@@ -1,6 +1,6 @@
 //! The sled-backed index, with workarounds for sled's failure modes.
 
-use super::{Change, Index, IndexError, Mark, Pair, check_batch, check_limit};
+use super::{Change, Index, IndexError, IndexedPosition, KeyValue, check_batch, check_limit};
 use crate::error::StoreError;
 use crate::limits::{INDEX_CACHE_BYTES, INDEX_SEGMENT_BYTES};
 use std::fs::{self, File};
@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
-/// The key under which the [`Mark`] is stored. All other keys are prefixed with [`KEY_PREFIX`]. The
+/// The key under which the [`IndexedPosition`] is stored. All other keys are prefixed with [`KEY_PREFIX`]. The
 /// mark and the data share one sled tree, because sled's batches are atomic only within a tree.
 const MARK_KEY: [u8; 1] = [0];
 const KEY_PREFIX: u8 = 1;
@@ -30,7 +30,10 @@ impl SledIndex {
     ///
     /// # Errors
     /// [`IndexError::Unusable`] if the caller must call [`SledIndex::reset`] and rebuild the index.
-    pub fn open(path: &Path, matches_journal: &dyn Fn(&Mark) -> bool) -> Result<Self, IndexError> {
+    pub fn open(
+        path: &Path,
+        matches_journal: &dyn Fn(&IndexedPosition) -> bool,
+    ) -> Result<Self, IndexError> {
         remove_if_exists(&with_suffix(path, "new"))?;
         remove_if_exists(&with_suffix(path, "old"))?;
         if !path.exists() {
@@ -53,12 +56,12 @@ impl SledIndex {
             fs::rename(path, &old_path).map_err(|error| io_error(path, "rename", error))?;
             remove_if_exists(&old_path)?;
         }
-        Self::open(path, &|mark| *mark == Mark::GENESIS)
+        Self::open(path, &|mark| *mark == IndexedPosition::GENESIS)
     }
 }
 
 impl Index for SledIndex {
-    fn apply_batch(&self, changes: &[Change], mark: Mark) -> Result<(), IndexError> {
+    fn apply_batch(&self, changes: &[Change], mark: IndexedPosition) -> Result<(), IndexError> {
         let _guard = self.write_lock.lock().unwrap_or_else(PoisonError::into_inner);
         check_batch(self.mark()?, changes, mark)?;
         let mut batch = sled::Batch::default();
@@ -82,7 +85,7 @@ impl Index for SledIndex {
         prefix: &[u8],
         after: Option<&[u8]>,
         limit: u64,
-    ) -> Result<Vec<Pair>, IndexError> {
+    ) -> Result<Vec<KeyValue>, IndexError> {
         let limit = check_limit(limit)?;
         let prefix_stored = stored_key(prefix);
         let start = match after {
@@ -100,14 +103,14 @@ impl Index for SledIndex {
         Ok(pairs)
     }
 
-    fn mark(&self) -> Result<Mark, IndexError> {
+    fn mark(&self) -> Result<IndexedPosition, IndexError> {
         let entry = self.database.get(MARK_KEY).map_err(unusable)?;
         // The mark is written when the index is created, so an index without one has lost its data.
         let bytes = entry.ok_or_else(|| IndexError::Unusable {
             reason: "it is unexpectedly empty".to_owned(),
         })?;
         let corrupt = || IndexError::Unusable { reason: "its mark is corrupt".to_owned() };
-        Mark::decode(&bytes).ok_or_else(corrupt)
+        IndexedPosition::decode(&bytes).ok_or_else(corrupt)
     }
 
     /// Flushes sled and then syncs its file, because sled's own flush only hands the data to the
@@ -124,7 +127,10 @@ impl Index for SledIndex {
 fn create(path: &Path) -> Result<(), IndexError> {
     let building = with_suffix(path, "new");
     let index = open_database(&building)?;
-    index.database.insert(MARK_KEY, Mark::GENESIS.encode().as_slice()).map_err(unusable)?;
+    index
+        .database
+        .insert(MARK_KEY, IndexedPosition::GENESIS.encode().as_slice())
+        .map_err(unusable)?;
     index.flush()?;
     drop(index);
     fs::rename(&building, path).map_err(|error| io_error(path, "rename", error))?;
@@ -217,7 +223,7 @@ fn io_error(path: &Path, operation: &'static str, error: std::io::Error) -> Stor
 fn unusable(error: sled::Error) -> IndexError {
     match error {
         sled::Error::Io(source) if source.kind() == std::io::ErrorKind::StorageFull => {
-            StoreError::Full { file: "the index".to_owned() }.into()
+            StoreError::DiskFull { file: "the index".to_owned() }.into()
         }
         error => IndexError::Unusable { reason: error.to_string() },
     }

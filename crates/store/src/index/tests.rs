@@ -1,6 +1,6 @@
 //! Tests that every `Index` implementation gives the same guarantees.
 
-use super::{Change, Index, IndexError, Mark, MemoryIndex, SledIndex};
+use super::{Change, Index, IndexError, IndexedPosition, MemoryIndex, SledIndex};
 use crate::error::StoreError;
 use proptest::prelude::*;
 use std::fs;
@@ -10,11 +10,11 @@ fn put(key: &[u8], value: &[u8]) -> Change {
     Change::Put { key: key.to_vec(), value: value.to_vec() }
 }
 
-fn mark(revision: u64) -> Mark {
-    Mark { revision, head: [revision as u8; 32] }
+fn mark(revision: u64) -> IndexedPosition {
+    IndexedPosition { revision, head: [revision as u8; 32] }
 }
 
-fn accept_any_mark(_: &Mark) -> bool {
+fn accept_any_mark(_: &IndexedPosition) -> bool {
     true
 }
 
@@ -62,7 +62,7 @@ fn rejected_batch_changes_nothing() {
     for_each_index(|index| {
         index.apply_batch(&[put(b"a", b"1")], mark(5)).expect("the batch is in order");
         let rows = [
-            (vec![put(b"a", b"2")], Mark { head: [9; 32], ..mark(5) }, "comes too late"),
+            (vec![put(b"a", b"2")], IndexedPosition { head: [9; 32], ..mark(5) }, "comes too late"),
             (vec![put(b"a", b"2")], mark(4), "comes too late"),
             (vec![put(b"a", b"2"), put(&[7; 1025], b"")], mark(6), "an index key"),
             (vec![put(b"a", b"2"), put(b"b", &[7; 65_537])], mark(6), "an index value"),
@@ -106,7 +106,7 @@ fn index_reopens_only_if_its_mark_matches_the_journal() {
     let other = SledIndex::open(&path, &|stored| *stored == mark(2));
     assert!(error_text(other).contains("not the journal's"));
     let fresh = SledIndex::reset(&path).expect("the index is created");
-    assert_eq!(fresh.mark().expect("usable"), Mark::GENESIS);
+    assert_eq!(fresh.mark().expect("usable"), IndexedPosition::GENESIS);
     assert!(keys(&fresh, b"", None, 10).is_empty());
     assert!(!directory.path().join("index.old").exists());
 }

@@ -11,10 +11,10 @@ pub type Head = [u8; 32];
 pub const GENESIS: Head = [0; 32];
 
 /// The domain separator for chain hashes.
-const DOMAIN: &[u8; 16] = b"cupo journal 1\n\0";
+const HASH_DOMAIN: &[u8; 16] = b"cupo journal 1\n\0";
 
 /// The only record kind in a journal. The value is stored on disk and must never change.
-pub(super) const BATCH: u8 = 1;
+pub(super) const BATCH_RECORD_KIND: u8 = 1;
 
 /// The size of the prefix before a batch's payload: first revision, last revision and head.
 pub(super) const PREFIX_BYTES: usize = 8 + 8 + 32;
@@ -22,9 +22,9 @@ pub(super) const PREFIX_BYTES: usize = 8 + 8 + 32;
 /// Returns the head after the batch of revisions `first..=last`: the SHA-256 of the domain, `head`,
 /// both revisions as 8 little-endian bytes each, and `payload`. The function is pure, so a replica
 /// can compute a head without writing.
-pub fn chain(head: &Head, first: u64, last: u64, payload: &[u8]) -> Head {
+pub fn next_chain_head(head: &Head, first: u64, last: u64, payload: &[u8]) -> Head {
     let mut hasher = Sha256::new();
-    hasher.update(DOMAIN);
+    hasher.update(HASH_DOMAIN);
     hasher.update(head);
     hasher.update(first.to_le_bytes());
     hasher.update(last.to_le_bytes());
@@ -70,7 +70,7 @@ pub(super) fn encode_prefix(first: u64, last: u64, head: &Head) -> [u8; PREFIX_B
 
 /// Decodes a record as a batch. The error describes what is invalid.
 pub(super) fn decode_batch(kind: u8, payload: &[u8]) -> Result<RawBatch<'_>, &'static str> {
-    if kind != BATCH {
+    if kind != BATCH_RECORD_KIND {
         return Err("a journal record of an unknown kind");
     }
     if payload.len() < PREFIX_BYTES {
@@ -87,18 +87,18 @@ pub(super) fn decode_batch(kind: u8, payload: &[u8]) -> Result<RawBatch<'_>, &'s
 
 #[cfg(test)]
 mod tests {
-    use super::{BATCH, GENESIS, chain, decode_batch, encode_prefix};
+    use super::{BATCH_RECORD_KIND, GENESIS, decode_batch, encode_prefix, next_chain_head};
 
     #[test]
     fn chain_hash_matches_golden_and_covers_all_inputs() {
-        let golden = chain(&GENESIS, 1, 2, b"payload");
+        let golden = next_chain_head(&GENESIS, 1, 2, b"payload");
         let hex: String = golden.iter().map(|byte| format!("{byte:02x}")).collect();
         assert_eq!(hex, "4fc466e16c62f00e9313d68689fe473017991d52e19b15cea86f2140fe4b0fc5");
         let others = [
-            chain(&[1; 32], 1, 2, b"payload"),
-            chain(&GENESIS, 2, 2, b"payload"),
-            chain(&GENESIS, 1, 3, b"payload"),
-            chain(&GENESIS, 1, 2, b"payloae"),
+            next_chain_head(&[1; 32], 1, 2, b"payload"),
+            next_chain_head(&GENESIS, 2, 2, b"payload"),
+            next_chain_head(&GENESIS, 1, 3, b"payload"),
+            next_chain_head(&GENESIS, 1, 2, b"payloae"),
         ];
         assert!(others.iter().all(|other| *other != golden));
     }
@@ -106,12 +106,24 @@ mod tests {
     #[test]
     fn invalid_batches_are_rejected_with_a_reason() {
         let rows = [
-            (BATCH, encode_prefix(1, 1, &GENESIS).to_vec(), None),
+            (BATCH_RECORD_KIND, encode_prefix(1, 1, &GENESIS).to_vec(), None),
             (2, encode_prefix(1, 1, &GENESIS).to_vec(), Some("unknown kind")),
-            (BATCH, vec![0; 47], Some("too short")),
-            (BATCH, encode_prefix(0, 1, &GENESIS).to_vec(), Some("impossible revisions")),
-            (BATCH, encode_prefix(3, 2, &GENESIS).to_vec(), Some("impossible revisions")),
-            (BATCH, encode_prefix(3, u64::MAX, &GENESIS).to_vec(), Some("impossible revisions")),
+            (BATCH_RECORD_KIND, vec![0; 47], Some("too short")),
+            (
+                BATCH_RECORD_KIND,
+                encode_prefix(0, 1, &GENESIS).to_vec(),
+                Some("impossible revisions"),
+            ),
+            (
+                BATCH_RECORD_KIND,
+                encode_prefix(3, 2, &GENESIS).to_vec(),
+                Some("impossible revisions"),
+            ),
+            (
+                BATCH_RECORD_KIND,
+                encode_prefix(3, u64::MAX, &GENESIS).to_vec(),
+                Some("impossible revisions"),
+            ),
         ];
         for (kind, bytes, expected) in rows {
             let error = decode_batch(kind, &bytes).err();

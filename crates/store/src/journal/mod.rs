@@ -12,20 +12,22 @@ mod salvage;
 mod start;
 mod verify;
 
-pub use batch::{Batch, GENESIS, Head, chain};
+pub use batch::{Batch, GENESIS, Head, next_chain_head};
 pub use reader::{Batches, JournalReader, SealedSegment};
 pub use start::JournalStart;
 
 use crate::disk::Disk;
 use crate::error::StoreError;
 use crate::limits::{RECORD_BYTES_MAX, SEGMENT_BYTES};
-use crate::segments::{HEADER_BYTES, Header, Replay, Scanned, Scanner, Segments, Stream, Tag};
-use batch::{BATCH, PREFIX_BYTES, decode_batch, encode_prefix};
+use crate::segments::{
+    HEADER_BYTES, Header, ReplayScope, ScanOutcome, Scanner, Segments, Stream, Tag,
+};
+use batch::{BATCH_RECORD_KIND, PREFIX_BYTES, decode_batch, encode_prefix};
 use reader::{SegmentInfo, Shared, View};
 use std::sync::Arc;
 
 /// The stream name stored in each segment.
-const STREAM: &str = "journal";
+const STREAM_NAME: &str = "journal";
 
 /// Journal settings. They must be equal on all nodes of a cluster, so that every node starts a new
 /// segment file at the same revisions.
@@ -71,7 +73,7 @@ impl Journal {
         options: &JournalOptions,
     ) -> Result<Self, StoreError> {
         let stream = Stream {
-            name: STREAM,
+            name: STREAM_NAME,
             directory: directory.to_owned(),
             extra_file: start::FILE,
             segment_bytes: options.segment_bytes,
@@ -92,7 +94,7 @@ impl Journal {
         disk.create_directory(&stream.directory)?;
         let beginning = Arc::new(JournalStart::read(&*disk, &stream)?);
         beginning.finish_pruning(&*disk, &stream)?;
-        let (first, replay) = (beginning.header(), Replay::LastSegment);
+        let (first, replay) = (beginning.header(), ReplayScope::LastSegment);
         let segments = Segments::open(disk.clone(), stream.clone(), first, replay, &mut visit)?;
         let active = segments.active();
         if before.is_some_and(|before| before != active.base) {
@@ -100,7 +102,7 @@ impl Journal {
             let reason = "the first batch does not continue the segment's base";
             return Err(StoreError::corrupt(&file, HEADER_BYTES as u64, reason));
         }
-        start::check(&beginning, &segments, &stream)?;
+        start::check_first_segment(&beginning, &segments, &stream)?;
         check_order(&segments, &stream)?;
         let end = end.unwrap_or(base_of(active));
         let shared = Arc::new(Shared::new(disk.clone(), stream.clone()));
@@ -139,9 +141,9 @@ impl Journal {
         let bytes = (payload.len() + PREFIX_BYTES) as u64;
         StoreError::check_limit("a journal batch", bytes, RECORD_BYTES_MAX)?;
         self.roll_if_due()?;
-        self.segments.prepare(bytes)?;
-        let head = chain(&self.end.head, first, last, payload);
-        self.segments.push(BATCH, &[&encode_prefix(first, last, &head), payload]);
+        self.segments.flush_if_full(bytes)?;
+        let head = next_chain_head(&self.end.head, first, last, payload);
+        self.segments.push(BATCH_RECORD_KIND, &[&encode_prefix(first, last, &head), payload]);
         self.end = JournalEnd { revision: last, head };
         assert!(self.end.revision >= expected);
         Ok(head)
@@ -173,7 +175,7 @@ impl Journal {
         drop(headers);
         let header = containing.ok_or_else(|| {
             let expected = self.beginning.base.revision;
-            StoreError::OutOfOrder { what: REWIND, expected, actual: revision }
+            StoreError::OutOfOrder { what: REWIND_TARGET_LABEL, expected, actual: revision }
         })?;
         let (offset, end) = self.find_end(&header, revision)?;
         self.shared.clear_read_positions();
@@ -195,11 +197,11 @@ impl Journal {
             Scanner::new(self.disk.clone(), file.clone(), header.number, offset, size);
         while end.revision < revision {
             let record = match scanner.advance()? {
-                Scanned::Record(record) => record,
-                Scanned::Invalid { offset, reason } => {
+                ScanOutcome::Record(record) => record,
+                ScanOutcome::Invalid { offset, reason } => {
                     return Err(StoreError::corrupt(&file, offset, reason));
                 }
-                Scanned::End => {
+                ScanOutcome::End => {
                     let reason = "the segment ends before its successor begins";
                     return Err(StoreError::corrupt(&file, size, reason));
                 }
@@ -208,7 +210,11 @@ impl Journal {
                 .map_err(|reason| StoreError::corrupt(&file, record.offset, reason))?;
             if batch.last > revision {
                 let expected = end.revision;
-                return Err(StoreError::OutOfOrder { what: REWIND, expected, actual: revision });
+                return Err(StoreError::OutOfOrder {
+                    what: REWIND_TARGET_LABEL,
+                    expected,
+                    actual: revision,
+                });
             }
             end = JournalEnd { revision: batch.last, head: batch.head };
             offset = scanner.offset();
@@ -222,7 +228,7 @@ impl Journal {
         }
         // The digest of the sealed segment goes into the next segment's header.
         self.segments.sync()?;
-        let digest = self.segments.digest().expect("the journal's stream is hashed");
+        let digest = self.segments.active_digest().expect("the journal's stream is hashed");
         self.segments.roll(self.end.revision, tag_of(&self.end.head, &digest), &[])?;
         self.publish_segments();
         Ok(())
@@ -246,13 +252,13 @@ impl Journal {
     /// Publishes the durable state to readers, reusing the current list of segments.
     fn publish(&self) {
         debug_assert!(!self.segments.is_dirty());
-        let (segments, active_end) = (self.segment_infos.clone(), self.segments.written());
+        let (segments, active_end) = (self.segment_infos.clone(), self.segments.written_bytes());
         let (beginning, end) = (self.beginning.clone(), self.end);
         self.shared.publish(View { beginning, segments, active_end, end });
     }
 }
 
-const REWIND: &str = "the revision to rewind to";
+const REWIND_TARGET_LABEL: &str = "the revision to rewind to";
 
 /// Checks that the segments' base revisions (the revision before each segment's first batch)
 /// increase from one segment to the next.

@@ -5,7 +5,7 @@ use super::batch::{Batch, decode_batch};
 use super::{Head, JournalEnd, JournalStart};
 use crate::disk::Disk;
 use crate::error::StoreError;
-use crate::segments::{HEADER_BYTES, Scanned, Scanner, Stream};
+use crate::segments::{HEADER_BYTES, ScanOutcome, Scanner, Stream};
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, RwLock};
 
@@ -87,13 +87,13 @@ impl Shared {
         self.read_positions.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Turns a missing-file error into `Removed` if segments in `view` have been pruned since the
+    /// Turns a missing-file error into `Pruned` if segments in `view` have been pruned since the
     /// view was taken. Other errors are unchanged.
     pub(super) fn map_pruned(&self, error: StoreError, view: &View) -> StoreError {
         let now = self.view().beginning.clone();
         match error {
-            StoreError::Missing { .. } if now.segment > view.beginning.segment => {
-                StoreError::Removed { first: now.base.revision + 1 }
+            StoreError::FileNotFound { .. } if now.segment > view.beginning.segment => {
+                StoreError::Pruned { first: now.base.revision + 1 }
             }
             other => other,
         }
@@ -163,7 +163,7 @@ impl JournalReader {
     }
 
     /// Returns the sealed segments, oldest first.
-    pub fn sealed(&self) -> Vec<SealedSegment> {
+    pub fn sealed_segments(&self) -> Vec<SealedSegment> {
         let view = self.shared.view();
         let pairs = view.segments.windows(2);
         let describe = |pair: &[SegmentInfo]| SealedSegment {
@@ -217,11 +217,11 @@ impl Batches {
                 continue;
             };
             match scanner.advance()? {
-                Scanned::End => self.scanner = None,
-                Scanned::Invalid { offset, reason } => {
+                ScanOutcome::End => self.scanner = None,
+                ScanOutcome::Invalid { offset, reason } => {
                     return Err(StoreError::corrupt(file, offset, reason));
                 }
-                Scanned::Record(record) => {
+                ScanOutcome::Record(record) => {
                     let batch = decode_batch(record.kind, record.payload)
                         .map_err(|reason| StoreError::corrupt(file, record.offset, reason))?;
                     if batch.last >= self.from {

@@ -1,6 +1,8 @@
 //! Salvages a journal that has missing or corrupt segments.
 
-use super::{Journal, JournalOptions, JournalStart, STREAM, base_of, previous_digest_of, start};
+use super::{
+    Journal, JournalOptions, JournalStart, STREAM_NAME, base_of, previous_digest_of, start,
+};
 use crate::disk::Disk;
 use crate::error::StoreError;
 use crate::segments::{Stream, list_segments, read_header, remove_segments_below};
@@ -19,7 +21,7 @@ impl Journal {
         options: &JournalOptions,
     ) -> Result<Option<Self>, StoreError> {
         let stream = Stream {
-            name: STREAM,
+            name: STREAM_NAME,
             directory: directory.to_owned(),
             extra_file: start::FILE,
             segment_bytes: options.segment_bytes,
@@ -28,7 +30,7 @@ impl Journal {
         };
         loop {
             let numbers = match list_segments(&**disk, &stream) {
-                Err(StoreError::Missing { .. }) => return Ok(None),
+                Err(StoreError::FileNotFound { .. }) => return Ok(None),
                 numbers => numbers?,
             };
             let Some(last) = numbers.last() else { return Ok(None) };

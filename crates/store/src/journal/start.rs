@@ -77,7 +77,7 @@ impl JournalStart {
     pub(super) fn read(disk: &dyn Disk, stream: &Stream) -> Result<Self, StoreError> {
         let file = join(&stream.directory, FILE);
         let size = match disk.size(&file) {
-            Err(StoreError::Missing { .. }) => return Ok(Self::genesis()),
+            Err(StoreError::FileNotFound { .. }) => return Ok(Self::genesis()),
             size => size?,
         };
         let max_bytes = (FIXED_BYTES + NOTE_BYTES_MAX + 4) as u64;
@@ -142,7 +142,7 @@ impl Journal {
             note,
         };
         self.segments.sync()?;
-        self.recording_failure(|journal| beginning.write(&*journal.disk, &journal.stream))?;
+        self.run_and_record_failure(|journal| beginning.write(&*journal.disk, &journal.stream))?;
         self.beginning = Arc::new(beginning);
         // Hide the segments from readers before deleting them.
         self.publish_segments();
@@ -162,7 +162,7 @@ impl Journal {
         StoreError::check_limit("a journal's note", length, NOTE_BYTES_MAX as u64)?;
         let segment = beginning.segment.max(self.segments.active().number + 1);
         let beginning = JournalStart { segment, ..beginning };
-        self.recording_failure(|journal| beginning.write(&*journal.disk, &journal.stream))?;
+        self.run_and_record_failure(|journal| beginning.write(&*journal.disk, &journal.stream))?;
         self.shared.clear_read_positions();
         self.segments.reset_to(beginning.header())?;
         self.end = beginning.base;
@@ -183,7 +183,7 @@ impl Journal {
         Ok(())
     }
 
-    fn recording_failure<T>(
+    fn run_and_record_failure<T>(
         &mut self,
         work: impl FnOnce(&Self) -> Result<T, StoreError>,
     ) -> Result<T, StoreError> {
@@ -193,7 +193,7 @@ impl Journal {
 }
 
 /// Checks that the first segment matches the recorded start.
-pub(super) fn check(
+pub(super) fn check_first_segment(
     beginning: &JournalStart,
     segments: &Segments,
     stream: &Stream,

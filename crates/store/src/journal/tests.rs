@@ -1,7 +1,8 @@
 //! Tests the journal's hash chain, truncation, sealing and corruption detection.
 
 use super::{
-    Batch, GENESIS, Journal, JournalEnd, JournalOptions, JournalStart, SealedSegment, chain,
+    Batch, GENESIS, Journal, JournalEnd, JournalOptions, JournalStart, SealedSegment,
+    next_chain_head,
 };
 use crate::disk::{Disk, MemoryDisk};
 use crate::error::StoreError;
@@ -37,10 +38,10 @@ fn read(journal: &Journal, revision: u64) -> Vec<Batch> {
 fn batches_read_back_from_any_revision() {
     let disk = filled(20);
     let journal = open(&disk).expect("sound");
-    assert!(journal.reader().sealed().len() >= 2);
+    assert!(journal.reader().sealed_segments().len() >= 2);
     let mut head = GENESIS;
     for batch in read(&journal, 0) {
-        head = chain(&head, batch.first, batch.last, &batch.payload);
+        head = next_chain_head(&head, batch.first, batch.last, &batch.payload);
         assert_eq!(batch.head, head);
     }
     assert_eq!(journal.end().head, head);
@@ -81,7 +82,7 @@ fn truncating_and_reappending_gives_the_same_head() {
         let disk = filled(20);
         let mut journal = open(&disk).expect("sound");
         let original_end = journal.end();
-        let sealed = journal.reader().sealed();
+        let sealed = journal.reader().sealed_segments();
         let end = journal.truncate_after(2 * retained).expect("the revision is a batch boundary");
         assert_eq!(end.revision, 2 * retained);
         disk.power_cut();
@@ -90,7 +91,7 @@ fn truncating_and_reappending_gives_the_same_head() {
         assert_eq!(read(&journal, 0).len() as u64, retained);
         fill(&mut journal, retained..20);
         assert_eq!(journal.end(), original_end);
-        let again = journal.reader().sealed();
+        let again = journal.reader().sealed_segments();
         let boundaries = |all: &[SealedSegment]| {
             all.iter()
                 .map(|segment| (segment.number, segment.first, segment.last, segment.head))
@@ -188,7 +189,7 @@ fn cached_read_positions_are_never_stale() {
 
 /// Removes the first `count` segments.
 fn remove(journal: &mut Journal, count: usize) -> Result<(), StoreError> {
-    let last = journal.reader().sealed()[count - 1].last;
+    let last = journal.reader().sealed_segments()[count - 1].last;
     journal.remove_through(last, vec![7; count])
 }
 
@@ -198,14 +199,15 @@ fn pruning_oldest_segments_keeps_the_rest_usable() {
     for count in 1..=3 {
         let disk = filled(40);
         let mut journal = open(&disk).expect("sound");
-        let (end, sealed, batches) = (journal.end(), journal.reader().sealed(), read(&journal, 0));
+        let (end, sealed, batches) =
+            (journal.end(), journal.reader().sealed_segments(), read(&journal, 0));
         let reading = journal.reader();
         let mut in_progress = reading.read_from(0);
         let last = sealed[count - 1].last;
         remove(&mut journal, count).expect("the segments are sealed");
         for _ in 0..2 {
             assert_eq!(journal.end(), end);
-            assert_eq!(journal.reader().sealed(), sealed[count..]);
+            assert_eq!(journal.reader().sealed_segments(), sealed[count..]);
             let retained: Vec<Batch> =
                 batches.iter().filter(|batch| batch.first > last).cloned().collect();
             assert_eq!(read(&journal, 0), retained, "reading starts at the first retained batch");
@@ -219,7 +221,7 @@ fn pruning_oldest_segments_keeps_the_rest_usable() {
         }
         assert!(matches!(
             in_progress.find_map(Result::err),
-            Some(StoreError::Removed { first }) if first == last + 1
+            Some(StoreError::Pruned { first }) if first == last + 1
         ));
         let result = journal.truncate_after(last - 2);
         assert!(matches!(result, Err(StoreError::OutOfOrder { expected, .. }) if expected == last));
@@ -228,7 +230,10 @@ fn pruning_oldest_segments_keeps_the_rest_usable() {
             last
         );
         fill(&mut journal, last / 2..40);
-        assert_eq!((journal.end(), journal.reader().sealed()), (end, sealed[count..].to_vec()));
+        assert_eq!(
+            (journal.end(), journal.reader().sealed_segments()),
+            (end, sealed[count..].to_vec())
+        );
         let head = journal.reader().verify().expect("sound");
         assert_eq!(head, end);
     }
@@ -237,14 +242,14 @@ fn pruning_oldest_segments_keeps_the_rest_usable() {
 #[test]
 fn only_whole_sealed_segments_can_be_pruned() {
     let mut journal = open(&filled(40)).expect("sound");
-    let sealed = journal.reader().sealed();
+    let sealed = journal.reader().sealed_segments();
     for revision in [0, 1, sealed[0].last - 2, sealed[1].last + 2, journal.end().revision, 900] {
         let result = journal.remove_through(revision, Vec::new());
         assert!(matches!(result, Err(StoreError::OutOfOrder { .. })), "{revision}");
     }
     let result = journal.remove_through(sealed[0].last, vec![0; 5_000]);
     assert!(matches!(result, Err(StoreError::TooLarge { .. })));
-    assert_eq!(journal.reader().sealed(), sealed);
+    assert_eq!(journal.reader().sealed_segments(), sealed);
 }
 
 #[test]
@@ -285,7 +290,7 @@ fn lagging_journal_resets_to_a_peers_start() {
         joining.sync().expect("the disk syncs");
         for _ in 0..2 {
             assert_eq!(joining.reader().beginning().base, beginning.base);
-            assert_eq!(joining.reader().sealed(), source.reader().sealed());
+            assert_eq!(joining.reader().sealed_segments(), source.reader().sealed_segments());
             assert_eq!(joining.reader().verify().expect("sound"), source.end());
             disk.power_cut();
             joining = open(&disk).expect("sound");

@@ -1,7 +1,7 @@
 //! Verifies the whole retained journal: every checksum, every link of the chain, and every segment
 //! digest.
 
-use super::batch::{chain, decode_batch};
+use super::batch::{decode_batch, next_chain_head};
 use super::reader::{JournalReader, Shared, View};
 use super::{Head, JournalEnd};
 use crate::disk::Disk;
@@ -18,7 +18,7 @@ impl JournalReader {
         loop {
             let view = self.shared.view();
             match self.verify_view(&view).map_err(|error| self.shared.map_pruned(error, &view)) {
-                Err(StoreError::Removed { .. }) => {}
+                Err(StoreError::Pruned { .. }) => {}
                 result => return result,
             }
         }
@@ -73,7 +73,7 @@ fn verify_segment(
         if batch.first != end.revision + 1 {
             return Err("a batch does not follow the previous one");
         }
-        let head: Head = chain(&end.head, batch.first, batch.last, batch.payload);
+        let head: Head = next_chain_head(&end.head, batch.first, batch.last, batch.payload);
         if head != batch.head {
             return Err("a batch's hash does not continue the chain");
         }

@@ -172,7 +172,7 @@ impl Log {
     /// Makes all earlier changes durable, with one write and one sync.
     ///
     /// # Errors
-    /// After [`StoreError::Full`], the changes are still in memory and the call may be retried.
+    /// After [`StoreError::DiskFull`], the changes are still in memory and the call may be retried.
     /// After [`StoreError::SyncFailed`], this log and its readers reject all further work.
     pub fn sync(&mut self) -> Result<(), StoreError> {
         let synced = self.segments.sync();
@@ -210,7 +210,7 @@ impl Log {
     /// Prepares the buffer and the segment for the next records. This is the only step of a change
     /// that can fail with a disk error, and it runs before anything is modified.
     fn reserve(&mut self, payload_bytes: u64) -> Result<(), StoreError> {
-        let result = self.roll_if_due().and_then(|()| self.segments.prepare(payload_bytes));
+        let result = self.roll_if_due().and_then(|()| self.segments.flush_if_full(payload_bytes));
         self.publish_status(&result);
         result
     }
@@ -241,11 +241,11 @@ impl Log {
         let mut state = self.shared.write();
         if self.segments.check_usable().is_err() {
             if let Err(StoreError::SyncFailed { file }) = self.segments.check_usable() {
-                state.failed = Some(file);
+                state.failed_sync_file = Some(file);
             }
         } else {
             debug_assert!(!matches!(result, Err(StoreError::SyncFailed { .. })));
-            state.set_written(self.segments.active().number, self.segments.written());
+            state.set_written(self.segments.active().number, self.segments.written_bytes());
         }
     }
 }

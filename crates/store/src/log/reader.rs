@@ -4,7 +4,7 @@ use super::Payload;
 use super::format::{Kind, split_index};
 use super::state::{Shared, State};
 use crate::error::StoreError;
-use crate::segments::{Position, Scanned, Scanner};
+use crate::segments::{Position, ScanOutcome, Scanner};
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -66,11 +66,11 @@ impl LogReader {
     /// [`StoreError::Corrupt`] if older data on disk fails verification.
     pub fn read(&self, range: Range<u64>, bytes_max: u64) -> Result<Vec<Entry>, StoreError> {
         let (plan, stored) = loop {
-            let plan = plan(&self.shared.read(), &range, bytes_max)?;
+            let plan = plan_read(&self.shared.read(), &range, bytes_max)?;
             match self.read_stored(range.start, &plan.stored) {
                 // A segment was deleted after planning, because its entries were purged or
                 // overwritten. Plan again.
-                Err(StoreError::Missing { .. }) if self.has_moved(range.start, &plan) => {}
+                Err(StoreError::FileNotFound { .. }) if self.has_moved(range.start, &plan) => {}
                 stored => break (plan, stored?),
             }
         };
@@ -84,7 +84,7 @@ impl LogReader {
     }
 
     /// Returns whether any entry of `plan` has moved or been removed.
-    fn has_moved(&self, first: u64, plan: &Plan) -> bool {
+    fn has_moved(&self, first: u64, plan: &ReadPlan) -> bool {
         let state = self.shared.read();
         let planned = (first..).zip(&plan.stored);
         planned.into_iter().any(|(index, position)| state.position(index) != Some(*position))
@@ -113,16 +113,16 @@ impl LogReader {
 }
 
 /// The entries that a read takes from disk, followed by those that it takes from the cache.
-struct Plan {
+struct ReadPlan {
     stored: Vec<Position>,
     cached: Vec<Payload>,
 }
 
-fn plan(state: &State, range: &Range<u64>, bytes_max: u64) -> Result<Plan, StoreError> {
-    if let Some(file) = &state.failed {
+fn plan_read(state: &State, range: &Range<u64>, bytes_max: u64) -> Result<ReadPlan, StoreError> {
+    if let Some(file) = &state.failed_sync_file {
         return Err(StoreError::SyncFailed { file: file.clone() });
     }
-    let mut plan = Plan { stored: Vec::new(), cached: Vec::new() };
+    let mut plan = ReadPlan { stored: Vec::new(), cached: Vec::new() };
     let mut bytes = 0_u64;
     for index in range.clone() {
         let Some(position) = state.position(index) else {
@@ -132,7 +132,7 @@ fn plan(state: &State, range: &Range<u64>, bytes_max: u64) -> Result<Plan, Store
         if bytes > bytes_max && index > range.start {
             break;
         }
-        match state.cached(index) {
+        match state.cached_entry(index) {
             Some(payload) => plan.cached.push(payload),
             None => plan.stored.push(position),
         }
@@ -149,7 +149,7 @@ fn read_entry(
     let offset = u64::from(position.offset);
     let corrupt = |reason| Err(StoreError::corrupt(file, offset, reason));
     match scanner.advance()? {
-        Scanned::Record(record) if record.kind == Kind::Entry as u8 => {
+        ScanOutcome::Record(record) if record.kind == Kind::Entry as u8 => {
             match split_index(record.payload) {
                 Some((stored_index, payload)) if stored_index == index => {
                     Ok(Payload::from(payload))
@@ -157,7 +157,9 @@ fn read_entry(
                 _ => corrupt("found a different entry at this entry's position"),
             }
         }
-        Scanned::Invalid { reason, .. } => corrupt(reason),
-        Scanned::Record(_) | Scanned::End => corrupt("found no entry at this entry's position"),
+        ScanOutcome::Invalid { reason, .. } => corrupt(reason),
+        ScanOutcome::Record(_) | ScanOutcome::End => {
+            corrupt("found no entry at this entry's position")
+        }
     }
 }

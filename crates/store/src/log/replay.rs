@@ -56,7 +56,7 @@ fn apply_indexed(
 }
 
 /// Validates the state after the last record. `oldest` is the first segment's number.
-pub(super) fn finish(state: &mut State, oldest: u64) -> Result<(), &'static str> {
+pub(super) fn validate_final_state(state: &mut State, oldest: u64) -> Result<(), &'static str> {
     if oldest > 1 && state.purge.is_none() {
         return Err("the log's first segments are missing, but there is no purge mark");
     }

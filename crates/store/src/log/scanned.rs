@@ -6,7 +6,7 @@ use super::{Log, LogOptions, replay};
 use crate::disk::Disk;
 use crate::error::StoreError;
 use crate::limits::PREALLOCATE_BYTES;
-use crate::segments::{Header, Replay, ScannedSegments, Stream};
+use crate::segments::{Header, ReplayScope, ScannedSegments, Stream};
 use std::sync::Arc;
 
 /// A log that has been fully read and verified, without modifying the disk. The caller can inspect
@@ -37,10 +37,14 @@ impl ScannedLog {
         let mut state = State::new(options.tail_bytes);
         let mut visit =
             |position, kind, payload: &[u8]| replay::apply(&mut state, position, kind, payload);
-        let segments =
-            ScannedSegments::read(disk.clone(), stream.clone(), Replay::Everything, &mut visit)?;
+        let segments = ScannedSegments::read(
+            disk.clone(),
+            stream.clone(),
+            ReplayScope::Everything,
+            &mut visit,
+        )?;
         let oldest = segments.oldest().unwrap_or(Header::first().number);
-        replay::finish(&mut state, oldest)
+        replay::validate_final_state(&mut state, oldest)
             .map_err(|reason| StoreError::corrupt(&stream.file(oldest), 0, reason))?;
         state.assert_invariants();
         Ok(Self { segments, shared: Arc::new(Shared::new(disk, stream, state)) })

@@ -39,12 +39,12 @@ pub(super) struct State {
     tail_bytes_max: u64,
     /// The segment and offset up to which records have been written to the file. Later entries can
     /// be read only from `tail`.
-    written: (u64, u64),
+    written_up_to: (u64, u64),
     pub(super) purge: Option<(u64, Payload)>,
     pub(super) vote: Option<Payload>,
     pub(super) committed: Option<Payload>,
     /// The file whose sync failed. Once set, all reads fail.
-    pub(super) failed: Option<String>,
+    pub(super) failed_sync_file: Option<String>,
 }
 
 impl State {
@@ -55,11 +55,11 @@ impl State {
             tail: VecDeque::new(),
             tail_bytes: 0,
             tail_bytes_max,
-            written: (u64::MAX, 0),
+            written_up_to: (u64::MAX, 0),
             purge: None,
             vote: None,
             committed: None,
-            failed: None,
+            failed_sync_file: None,
         }
     }
 
@@ -97,7 +97,7 @@ impl State {
     }
 
     /// Returns entry `index`, if it is cached.
-    pub(super) fn cached(&self, index: u64) -> Option<Payload> {
+    pub(super) fn cached_entry(&self, index: u64) -> Option<Payload> {
         let tail_first = self.first_index + (self.count() - self.tail.len() as u64);
         let offset = index.checked_sub(tail_first)?;
         self.tail.get(usize::try_from(offset).ok()?).cloned()
@@ -137,14 +137,14 @@ impl State {
     /// Records how far records have been written to the file, and evicts written entries from
     /// `tail` while it is over its size limit.
     pub(super) fn set_written(&mut self, segment: u64, offset: u64) {
-        self.written = (segment, offset);
+        self.written_up_to = (segment, offset);
         self.shrink_tail();
     }
 
     fn shrink_tail(&mut self) {
         while self.tail_bytes > self.tail_bytes_max {
             let oldest = self.positions[self.positions.len() - self.tail.len()];
-            if (u64::from(oldest.segment), oldest.end()) > self.written {
+            if (u64::from(oldest.segment), oldest.end()) > self.written_up_to {
                 return;
             }
             self.drop_oldest_of_tail();

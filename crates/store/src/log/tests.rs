@@ -232,11 +232,11 @@ fn full_disk_rejects_writes_and_log_recovers() {
     log.append(5, &[payload(5, 8)]).expect("the write succeeds");
     log.sync().expect("the entry fits in preallocated space");
     log.append(6, &[payload(6, 60)]).expect("the write succeeds");
-    assert!(matches!(log.sync(), Err(StoreError::Full { .. })));
+    assert!(matches!(log.sync(), Err(StoreError::DiskFull { .. })));
     disk.process_restart();
     let error = open_with(&disk, 200).err();
     assert!(
-        matches!(error, Some(StoreError::Full { .. })),
+        matches!(error, Some(StoreError::DiskFull { .. })),
         "rewriting the last segment needs free space"
     );
     disk.set_capacity(Some(2 * disk.used_bytes()));
@@ -355,7 +355,7 @@ proptest! {
     fn arbitrary_records_never_panic(
         records in prop::collection::vec((0_u8..8, any::<[u8; 2]>(), 0_usize..12), 0..40),
     ) {
-        use crate::segments::{Header, Replay, Segments, Stream};
+        use crate::segments::{Header, ReplayScope, Segments, Stream};
         let disk: Arc<dyn Disk> = Arc::new(MemoryDisk::new(1));
         let stream = Stream {
             name: "log",
@@ -365,7 +365,7 @@ proptest! {
             preallocate_bytes: 0,
             extra_file: "",
         };
-        let everything = Replay::Everything;
+        let everything = ReplayScope::Everything;
         let mut segments =
             Segments::open(disk.clone(), stream, Header::first(), everything, &mut |_, _, _| Ok(()))
                 .expect("an empty disk opens");

@@ -14,11 +14,11 @@ mod scan;
 
 pub(crate) use header::{HEADER_BYTES, Header, Tag, array_at, segment_format};
 pub(crate) use open::{
-    Replay, ScannedSegments, digest_of_file, for_each_block, list_segments, read_header,
+    ReplayScope, ScannedSegments, digest_of_file, for_each_block, list_segments, read_header,
     remove_segments_below, replay_segment,
 };
 pub(crate) use record::RECORD_HEADER_BYTES;
-pub(crate) use scan::{Scanned, Scanner};
+pub(crate) use scan::{ScanOutcome, Scanner};
 
 use crate::disk::{Disk, DiskFile, join};
 use crate::error::StoreError;
@@ -77,13 +77,13 @@ pub(crate) struct Segments {
     stream: Stream,
     /// The headers of the sealed (completed) segments, oldest first.
     sealed: VecDeque<Header>,
-    active: Active,
+    active: ActiveSegment,
     /// The file whose sync failed. Once set, all operations fail.
-    failed: Option<String>,
+    failed_sync_file: Option<String>,
 }
 
 /// The segment being appended to.
-struct Active {
+struct ActiveSegment {
     header: Header,
     file: Box<dyn DiskFile>,
     /// Records not yet written to the file.
@@ -110,7 +110,7 @@ impl Segments {
     }
 
     /// Returns the offset in the active segment's file at which the written records end.
-    pub(crate) fn written(&self) -> u64 {
+    pub(crate) fn written_bytes(&self) -> u64 {
         self.active.written
     }
 
@@ -131,7 +131,7 @@ impl Segments {
     }
 
     /// Returns the SHA-256 of the active segment's file, if the stream is hashed.
-    pub(crate) fn digest(&self) -> Option<[u8; 32]> {
+    pub(crate) fn active_digest(&self) -> Option<[u8; 32]> {
         debug_assert!(self.active.buffer.is_empty(), "the digest covers written bytes only");
         self.active.digest.clone().map(|digest| digest.finalize().into())
     }
@@ -142,14 +142,14 @@ impl Segments {
 
     /// Fails if an earlier sync has failed.
     pub(crate) fn check_usable(&self) -> Result<(), StoreError> {
-        match &self.failed {
+        match &self.failed_sync_file {
             Some(file) => Err(StoreError::SyncFailed { file: file.clone() }),
             None => Ok(()),
         }
     }
 
     /// Flushes the buffer if it is full, so that the next append only touches memory.
-    pub(crate) fn prepare(&mut self, payload_bytes: u64) -> Result<(), StoreError> {
+    pub(crate) fn flush_if_full(&mut self, payload_bytes: u64) -> Result<(), StoreError> {
         self.check_usable()?;
         StoreError::check_limit("the payload of one append", payload_bytes, APPEND_BYTES_MAX)?;
         if self.active.buffer.len() >= BUFFER_BYTES {
@@ -158,7 +158,7 @@ impl Segments {
         Ok(())
     }
 
-    /// Adds one record to the buffer. The caller must call [`Segments::prepare`] first.
+    /// Adds one record to the buffer. The caller must call [`Segments::flush_if_full`] first.
     pub(crate) fn push(&mut self, kind: u8, parts: &[&[u8]]) -> Position {
         let offset = self.size();
         let active = &mut self.active;
@@ -184,7 +184,7 @@ impl Segments {
             if active.file.truncate(active.written).is_err() {
                 // The failed write could not be undone. Part of it may be in the file and would be
                 // visible after a restart, so mark the stream as failed.
-                self.failed = Some(self.stream.file(active.header.number));
+                self.failed_sync_file = Some(self.stream.file(active.header.number));
             }
             return Err(error);
         }
@@ -250,11 +250,11 @@ impl Segments {
         assert!(header.number > self.active.header.number, "segment numbers are never reused");
         // Mark the stream as failed until the new segment exists, because the old content is being
         // discarded and must not be appended to.
-        self.failed = Some(self.stream.file(header.number));
+        self.failed_sync_file = Some(self.stream.file(header.number));
         let next = create_segment(&*self.disk, &self.stream, header, &[])?;
         let previous = std::mem::replace(&mut self.active, next);
         self.sealed.push_back(previous.header);
-        self.failed = None;
+        self.failed_sync_file = None;
         Ok(())
     }
 
@@ -271,20 +271,20 @@ impl Segments {
                 let synced = self.disk.sync_directory(&self.stream.directory);
                 // Mark the stream as failed until the truncation finishes: if any later step fails,
                 // the in-memory state no longer matches the files.
-                self.failed = Some(self.stream.file(later));
+                self.failed_sync_file = Some(self.stream.file(later));
                 synced?;
             }
             self.sealed.retain(|sealed| sealed.number < number);
             self.active = open::reopen(&*self.disk, &self.stream, header)?;
         }
         let file = self.stream.file(number);
-        self.failed = Some(file.clone());
+        self.failed_sync_file = Some(file.clone());
         self.active.file.truncate(offset)?;
         self.active.file.sync()?;
         self.active.written = offset;
         self.active.synced = offset;
         self.active.digest = open::digest_of(&*self.disk, &self.stream, &file, offset)?;
-        self.failed = None;
+        self.failed_sync_file = None;
         Ok(())
     }
 
@@ -294,7 +294,7 @@ impl Segments {
         result: Result<T, StoreError>,
     ) -> Result<T, StoreError> {
         if let Err(StoreError::SyncFailed { file }) = &result {
-            self.failed = Some(file.clone());
+            self.failed_sync_file = Some(file.clone());
         }
         result
     }
@@ -306,7 +306,7 @@ fn create_segment(
     stream: &Stream,
     header: Header,
     opening: &[(u8, &[&[u8]])],
-) -> Result<Active, StoreError> {
+) -> Result<ActiveSegment, StoreError> {
     assert!(stream.segment_bytes <= SEGMENT_BYTES_MAX);
     let file = stream.file(header.number);
     let temporary = format!("{file}.tmp");
@@ -325,7 +325,7 @@ fn create_segment(
     let size = bytes.len() as u64;
     let buffer = Vec::new();
     let (written, synced) = (size, size);
-    Ok(Active { header, file: handle, buffer, written, synced, preallocated_to: 0, digest })
+    Ok(ActiveSegment { header, file: handle, buffer, written, synced, preallocated_to: 0, digest })
 }
 
 fn file_name(number: u64) -> String {

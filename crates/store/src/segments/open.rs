@@ -2,8 +2,8 @@
 //! end of the last one.
 
 use super::header::{HEADER_BYTES, Header};
-use super::scan::{Scanned, Scanner, bytes_before_zeros, later_record_proves_corruption};
-use super::{Active, Position, Segments, Stream, create_segment, parse_segment_number};
+use super::scan::{ScanOutcome, Scanner, bytes_before_zeros, later_record_proves_corruption};
+use super::{ActiveSegment, Position, Segments, Stream, create_segment, parse_segment_number};
 use crate::disk::{Disk, join};
 use crate::error::StoreError;
 use crate::limits::{BLOCK_BYTES, SEGMENT_BYTES_MAX};
@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 /// How much of a stream is read and verified when it is opened.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Replay {
+pub(crate) enum ReplayScope {
     /// Every record.
     Everything,
     /// All headers, and the records of the last segment.
@@ -29,7 +29,7 @@ impl Segments {
         disk: Arc<dyn Disk>,
         stream: Stream,
         first: Header,
-        replay: Replay,
+        replay: ReplayScope,
         visit: &mut RecordVisitor<'_>,
     ) -> Result<Self, StoreError> {
         ScannedSegments::read(disk, stream, replay, visit)?.open_for_append(first)
@@ -51,7 +51,7 @@ impl ScannedSegments {
     pub(crate) fn read(
         disk: Arc<dyn Disk>,
         stream: Stream,
-        replay: Replay,
+        replay: ReplayScope,
         visit: &mut RecordVisitor<'_>,
     ) -> Result<Self, StoreError> {
         StoreError::check_limit("the segment size", stream.segment_bytes, SEGMENT_BYTES_MAX)?;
@@ -61,7 +61,7 @@ impl ScannedSegments {
         let mut sealed = VecDeque::with_capacity(numbers.len());
         for number in numbers {
             let header = read_header(&*disk, &stream, number)?;
-            if replay == Replay::Everything {
+            if replay == ReplayScope::Everything {
                 replay_segment(&disk, &stream.file(number), number, false, visit)?;
             }
             sealed.push_back(header);
@@ -94,7 +94,7 @@ impl ScannedSegments {
             Some((header, end)) => rewrite_last_segment(&*disk, &stream, header, end)?,
             None => create_segment(&*disk, &stream, first, &[])?,
         };
-        Ok(Segments { disk, stream, sealed, active, failed: None })
+        Ok(Segments { disk, stream, sealed, active, failed_sync_file: None })
     }
 }
 
@@ -170,14 +170,14 @@ pub(crate) fn replay_segment(
     let mut scanner = Scanner::new(disk.clone(), file.to_owned(), number, end, size);
     loop {
         match scanner.advance()? {
-            Scanned::End => return Ok(end),
-            Scanned::Invalid { offset, reason } => {
+            ScanOutcome::End => return Ok(end),
+            ScanOutcome::Invalid { offset, reason } => {
                 if allow_torn_tail && is_torn(&**disk, file, number, offset, size)? {
                     return Ok(offset);
                 }
                 return Err(StoreError::corrupt(file, offset, reason));
             }
-            Scanned::Record(record) => {
+            ScanOutcome::Record(record) => {
                 let to_u32 = |value: u64| u32::try_from(value).expect("a segment fits 32 bits");
                 let position = Position {
                     segment,
@@ -230,7 +230,7 @@ fn rewrite_last_segment(
     stream: &Stream,
     header: Header,
     end: u64,
-) -> Result<Active, StoreError> {
+) -> Result<ActiveSegment, StoreError> {
     let file = stream.file(header.number);
     let temporary = format!("{file}.tmp");
     let mut handle = disk.create(&temporary)?;
@@ -245,7 +245,7 @@ fn rewrite_last_segment(
     disk.rename(&temporary, &file)?;
     disk.sync_directory(&stream.directory)?;
     let (buffer, written, synced) = (Vec::new(), end, end);
-    Ok(Active { header, file: handle, buffer, written, synced, preallocated_to: 0, digest })
+    Ok(ActiveSegment { header, file: handle, buffer, written, synced, preallocated_to: 0, digest })
 }
 
 /// Opens an existing segment for appending.
@@ -253,12 +253,12 @@ pub(super) fn reopen(
     disk: &dyn Disk,
     stream: &Stream,
     header: Header,
-) -> Result<Active, StoreError> {
+) -> Result<ActiveSegment, StoreError> {
     let name = stream.file(header.number);
     let written = disk.size(&name)?;
     let file = disk.open(&name)?;
     let buffer = Vec::new();
-    Ok(Active { header, file, buffer, written, synced: 0, preallocated_to: 0, digest: None })
+    Ok(ActiveSegment { header, file, buffer, written, synced: 0, preallocated_to: 0, digest: None })
 }
 
 /// Returns the running SHA-256 of the first `size` bytes of `file`, if the stream is hashed.

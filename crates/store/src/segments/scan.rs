@@ -7,7 +7,7 @@ use crate::limits::BLOCK_BYTES;
 use std::sync::Arc;
 
 /// The result of reading at the scanner's position.
-pub(crate) enum Scanned<'a> {
+pub(crate) enum ScanOutcome<'a> {
     /// An intact record.
     Record(Record<'a>),
     /// The end of the scanned range, exactly at a record boundary.
@@ -63,12 +63,12 @@ impl Scanner {
     }
 
     /// Reads the record at the current position and moves past it.
-    pub(crate) fn advance(&mut self) -> Result<Scanned<'_>, StoreError> {
+    pub(crate) fn advance(&mut self) -> Result<ScanOutcome<'_>, StoreError> {
         let offset = self.offset;
         if offset >= self.end {
-            return Ok(Scanned::End);
+            return Ok(ScanOutcome::End);
         }
-        let bad = |reason| Ok(Scanned::Invalid { offset, reason });
+        let bad = |reason| Ok(ScanOutcome::Invalid { offset, reason });
         if !self.load(RECORD_HEADER_BYTES)? {
             return bad("a record header is truncated");
         }
@@ -84,10 +84,13 @@ impl Scanner {
         let start = self.start_in_block();
         let payload = &self.block[start + RECORD_HEADER_BYTES..start + total];
         if crc32fast::hash(payload) != header.payload_crc {
-            return Ok(Scanned::Invalid { offset, reason: "a record does not match its checksum" });
+            return Ok(ScanOutcome::Invalid {
+                offset,
+                reason: "a record does not match its checksum",
+            });
         }
         self.offset += header.bytes_total();
-        Ok(Scanned::Record(Record { offset, kind: header.kind, payload }))
+        Ok(ScanOutcome::Record(Record { offset, kind: header.kind, payload }))
     }
 
     fn start_in_block(&self) -> usize {

@@ -1,6 +1,6 @@
 //! Tests segment rolling, torn tails and corruption.
 
-use super::{HEADER_BYTES, Header, Position, RECORD_HEADER_BYTES, Replay, Segments, Stream};
+use super::{HEADER_BYTES, Header, Position, RECORD_HEADER_BYTES, ReplayScope, Segments, Stream};
 use crate::disk::{Disk, MemoryDisk};
 use crate::error::StoreError;
 use proptest::prelude::*;
@@ -27,7 +27,8 @@ fn open(disk: &MemoryDisk) -> Result<(Segments, Seen), StoreError> {
         Ok(())
     };
     let disk = Arc::new(disk.clone());
-    let segments = Segments::open(disk, stream(), Header::first(), Replay::Everything, &mut visit)?;
+    let segments =
+        Segments::open(disk, stream(), Header::first(), ReplayScope::Everything, &mut visit)?;
     Ok((segments, seen))
 }
 
@@ -35,7 +36,7 @@ fn push(segments: &mut Segments, payload: &[u8]) -> Result<(), StoreError> {
     if segments.should_roll() {
         segments.roll(0, [0; 64], &[])?;
     }
-    segments.prepare(payload.len() as u64)?;
+    segments.flush_if_full(payload.len() as u64)?;
     segments.push(1, &[payload]);
     Ok(())
 }
@@ -117,9 +118,9 @@ fn full_disk_rejects_sync_until_space_is_freed() {
     let (mut segments, _) = open(&disk).expect("sound");
     for spare in [0, 1, 30, 66] {
         disk.set_capacity(Some(disk.used_bytes() + spare));
-        segments.prepare(50).expect("the write succeeds");
+        segments.flush_if_full(50).expect("the write succeeds");
         segments.push(1, &[&[77; 50]]);
-        assert!(matches!(segments.sync(), Err(StoreError::Full { .. })), "{spare} bytes free");
+        assert!(matches!(segments.sync(), Err(StoreError::DiskFull { .. })), "{spare} bytes free");
         disk.set_capacity(None);
         segments.sync().expect("the disk has free space again");
     }
@@ -136,7 +137,7 @@ fn roll_on_full_disk_fails_without_data_loss() {
     for spare in [0, 1, HEADER_BYTES as u64 - 1] {
         disk.set_capacity(Some(disk.used_bytes() + spare));
         let result = segments.roll(0, [0; 64], &[]);
-        assert!(matches!(result, Err(StoreError::Full { .. })));
+        assert!(matches!(result, Err(StoreError::DiskFull { .. })));
         assert_eq!(segments.active().number, 2);
         disk.set_capacity(None);
     }
@@ -156,7 +157,7 @@ fn failed_sync_stops_all_work() {
         matches!(segments.sync(), Err(StoreError::SyncFailed { .. })),
         "the failure is permanent"
     );
-    assert!(matches!(segments.prepare(1), Err(StoreError::SyncFailed { .. })));
+    assert!(matches!(segments.flush_if_full(1), Err(StoreError::SyncFailed { .. })));
     assert!(matches!(segments.remove_oldest(), Err(StoreError::SyncFailed { .. })));
 }
 
@@ -176,12 +177,12 @@ fn truncate_can_reopen_a_sealed_segment() {
     assert_eq!(segments.active().number, 1);
     push(&mut segments, b"after").expect("the write succeeds");
     segments.sync().expect("the disk syncs");
-    let digest = segments.digest();
+    let digest = segments.active_digest();
     disk.power_cut();
     let (segments, seen) = open(&disk).expect("sound");
     assert_eq!(seen.len(), 3);
     assert_eq!(seen[2].1, b"after");
-    assert_eq!(segments.digest(), digest, "the running digest reflects the truncation");
+    assert_eq!(segments.active_digest(), digest, "the running digest reflects the truncation");
 }
 
 proptest! {

@@ -31,7 +31,7 @@ impl Subject for JournalSubject {
     ) -> Result<Vec<(usize, JournalGuarantee)>, StoreError> {
         let mut journal = open_journal(Arc::new(disk.clone()))?;
         let mut guarantee = JournalGuarantee { end: journal.end().revision, ..previous.clone() };
-        let mut guarantees = vec![(disk.steps(), guarantee.clone())];
+        let mut guarantees = vec![(disk.step_count(), guarantee.clone())];
         for _ in 0..rng.below(OPERATIONS_MAX) {
             if rng.below(10) == 0 {
                 // A truncation may take effect as soon as it starts, so lower the guaranteed end
@@ -39,7 +39,7 @@ impl Subject for JournalSubject {
                 let ends: Vec<u64> = guarantee.heads.keys().copied().collect();
                 let to = ends.get(rng.below(ends.len() as u64) as usize).copied().unwrap_or(0);
                 guarantee.end = guarantee.end.min(to);
-                guarantees.push((disk.steps(), guarantee.clone()));
+                guarantees.push((disk.step_count(), guarantee.clone()));
                 let inside =
                     matches!(journal.truncate_after(to), Err(StoreError::OutOfOrder { .. }));
                 assert!(!inside || guarantee.heads.contains_key(&to));
@@ -47,7 +47,7 @@ impl Subject for JournalSubject {
                 prune_some(&mut journal, rng)?;
             } else if rng.below(40) == 0 {
                 reset_past_end(&mut journal, &mut guarantee, rng)?;
-                guarantees.push((disk.steps(), guarantee.clone()));
+                guarantees.push((disk.step_count(), guarantee.clone()));
             } else {
                 let first = journal.end().revision + 1;
                 let last = first + rng.below(3);
@@ -58,7 +58,7 @@ impl Subject for JournalSubject {
             if rng.below(3) == 0 {
                 journal.sync()?;
                 guarantee.end = journal.end().revision;
-                guarantees.push((disk.steps(), guarantee.clone()));
+                guarantees.push((disk.step_count(), guarantee.clone()));
             }
         }
         let heads = guarantee.heads;
@@ -105,7 +105,7 @@ fn note(revision: u64) -> Vec<u8> {
 /// Prunes some of the oldest segments. Pruning does not change the last revision that must survive
 /// a power cut.
 fn prune_some(journal: &mut Journal, rng: &mut Random) -> Result<(), StoreError> {
-    let sealed = journal.reader().sealed();
+    let sealed = journal.reader().sealed_segments();
     match sealed.get(rng.below(sealed.len() as u64 + 1) as usize) {
         Some(segment) => journal.remove_through(segment.last, note(segment.last)),
         None => Ok(()),

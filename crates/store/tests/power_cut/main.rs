@@ -69,7 +69,7 @@ fn run<S: Subject>(seed: u64, fake_syncs: bool) -> Result<(), String> {
     for round in 0..3 {
         let guarantees = S::run_workload(&disk, &guarantee, &mut rng)
             .map_err(|error| format!("work in round {round}: {error}"))?;
-        let cut = rng.below(disk.steps() as u64 + 1) as usize;
+        let cut = rng.below(disk.step_count() as u64 + 1) as usize;
         // Take the last state that was confirmed durable before the power cut. If this round
         // confirmed none by then, the state from the previous round still applies.
         guarantee =
@@ -82,7 +82,7 @@ fn run<S: Subject>(seed: u64, fake_syncs: bool) -> Result<(), String> {
             let recovery = RecordingDisk::on_top_of(&image);
             S::check(Arc::new(recovery.clone()), &guarantee)
                 .map_err(|error| format!("recovery in round {round}: {error}"))?;
-            let cut = rng.below(recovery.steps() as u64 + 1) as usize;
+            let cut = rng.below(recovery.step_count() as u64 + 1) as usize;
             image = cut_at(&recovery, cut, &mut rng)?;
         }
         S::check(Arc::new(image.fork(seed)), &guarantee)
@@ -216,7 +216,7 @@ impl Subject for LogSubject {
         // relies on it too.
         let mut state = log_state(&log)?;
         state.written.clone_from(&previous.written);
-        let mut guarantees = vec![(disk.steps(), state.clone())];
+        let mut guarantees = vec![(disk.step_count(), state.clone())];
         for _ in 0..rng.below(OPERATIONS_MAX) {
             let previous_next = state.next;
             log_step(&mut log, &mut state, rng)?;
@@ -228,7 +228,7 @@ impl Subject for LogSubject {
             }
             if rng.below(3) == 0 {
                 log.sync()?;
-                guarantees.push((disk.steps(), state.clone()));
+                guarantees.push((disk.step_count(), state.clone()));
             }
         }
         // Writes made after a sync may also survive a power cut, so give every guarantee the full
@@ -285,7 +285,7 @@ impl Subject for AppendSubject {
     ) -> Result<Vec<(usize, u64)>, StoreError> {
         let mut log = open_log(Arc::new(disk.clone()))?;
         let mut next = log.reader().state().last.map_or(0, |last| last + 1);
-        let mut guarantees = vec![(disk.steps(), next)];
+        let mut guarantees = vec![(disk.step_count(), next)];
         for _ in 0..rng.below(OPERATIONS_MAX) {
             let mut bytes = next.to_le_bytes().to_vec();
             bytes.resize(8 + rng.below(3_000) as usize, 7);
@@ -293,7 +293,7 @@ impl Subject for AppendSubject {
             next += 1;
             if rng.below(3) == 0 {
                 log.sync()?;
-                guarantees.push((disk.steps(), next));
+                guarantees.push((disk.step_count(), next));
             }
         }
         Ok(guarantees)
@@ -353,19 +353,19 @@ impl Subject for CheckpointSubject {
     ) -> Result<Vec<(usize, CheckpointGuarantee)>, StoreError> {
         let mut checkpoints = open_checkpoints(Arc::new(disk.clone()))?;
         let mut newest = newest(&checkpoints);
-        let mut guarantees = vec![(disk.steps(), CheckpointGuarantee { newest })];
+        let mut guarantees = vec![(disk.step_count(), CheckpointGuarantee { newest })];
         for _ in 0..rng.below(OPERATIONS_MAX / 4) {
             if rng.below(3) == 0 {
-                checkpoints.collect()?;
+                checkpoints.collect_garbage()?;
                 continue;
             }
             newest += 1;
-            let mut writer = checkpoints.write()?;
+            let mut writer = checkpoints.begin_checkpoint()?;
             for slot in 0..12 {
                 writer.add(&format!("slot/{slot}"), &chunk(newest, slot))?;
             }
             writer.finish(&newest.to_le_bytes())?;
-            guarantees.push((disk.steps(), CheckpointGuarantee { newest }));
+            guarantees.push((disk.step_count(), CheckpointGuarantee { newest }));
         }
         Ok(guarantees)
     }
@@ -438,9 +438,9 @@ fn plain_appends_are_lost_only_when_syncs_are_fake() {
             for round in 1..=20_u64 {
                 file.append(&[round as u8; 700]).expect("the write succeeds");
                 file.sync().expect("no fault is injected");
-                confirmed.push((recorder.steps(), round));
+                confirmed.push((recorder.step_count(), round));
             }
-            let at = rng.below(recorder.steps() as u64 + 1) as usize;
+            let at = rng.below(recorder.step_count() as u64 + 1) as usize;
             let image =
                 recorder.crash_image(at, rng.below(u64::MAX)).expect("the recording replays");
             let synced = confirmed.iter().rfind(|(step, _)| *step <= at).map_or(0, |(_, r)| *r);

@@ -23,7 +23,7 @@ pub(crate) const BANDS: [(Measure, &[Band]); 4] = [
 
 /// The scoring bands of oxygen saturation: NEWS2 scale 1, then scale 2 (for patients with a target
 /// saturation of 88 to 92 %) without and with supplemental oxygen.
-pub(crate) const SATURATION: [&[Band]; 3] = [
+pub(crate) const SATURATION_BANDS: [&[Band]; 3] = [
     &[(91, 3), (93, 2), (95, 1), (i16::MAX, 0)],
     &[(83, 3), (85, 2), (87, 1), (i16::MAX, 0)],
     &[(83, 3), (85, 2), (87, 1), (92, 0), (94, 1), (96, 2), (i16::MAX, 3)],
@@ -36,9 +36,9 @@ pub(crate) struct Score {
     /// The sum of all points.
     pub total: u8,
     /// The highest score of a single parameter.
-    pub highest: u8,
+    pub highest_points: u8,
     /// The number of parameters recorded, out of seven.
-    pub recorded: u8,
+    pub recorded_parameters: u8,
 }
 
 impl Score {
@@ -49,14 +49,14 @@ impl Score {
     pub fn of(findings: &Findings) -> Self {
         let mut score = Self::default();
         for (measure, bands) in BANDS {
-            score.add(findings.measured(measure).map(|value| points(bands, value)));
+            score.add(findings.value_of(measure).map(|value| points(bands, value)));
         }
         let scale = match (findings.hypercapnia, findings.supplemental_oxygen) {
             (false, _) => 0,
             (true, Some(true)) => 2,
             (true, _) => 1,
         };
-        score.add(findings.oxygen_saturation.map(|value| points(SATURATION[scale], value)));
+        score.add(findings.oxygen_saturation.map(|value| points(SATURATION_BANDS[scale], value)));
         score
             .add(findings.supplemental_oxygen.map(|on_oxygen| u8::from(on_oxygen) * OXYGEN_POINTS));
         let is_alert = findings.consciousness.map(|level| level == Consciousness::Alert);
@@ -66,15 +66,15 @@ impl Score {
 
     /// Returns whether every parameter was recorded.
     pub const fn is_complete(self) -> bool {
-        self.recorded == Self::PARAMETERS
+        self.recorded_parameters == Self::PARAMETERS
     }
 
     fn add(&mut self, points: Option<u8>) {
         if let Some(points) = points {
             // Cannot overflow: there are seven parameters of at most three points.
             self.total += points;
-            self.highest = self.highest.max(points);
-            self.recorded += 1;
+            self.highest_points = self.highest_points.max(points);
+            self.recorded_parameters += 1;
         }
     }
 }

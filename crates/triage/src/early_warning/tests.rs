@@ -95,7 +95,8 @@ fn measures_score_as_in_the_chart() {
     for (measure, values) in chart {
         for (value, points) in values {
             let score = Score::of(&with(measure, *value));
-            let expected = Score { total: *points, highest: *points, recorded: 1 };
+            let expected =
+                Score { total: *points, highest_points: *points, recorded_parameters: 1 };
             assert_eq!(score, expected, "{measure:?} {value}");
         }
     }
@@ -149,7 +150,11 @@ fn missing_parameters_score_no_points() {
         let (supplemental_oxygen, consciousness) = (oxygen, consciousness);
         Score::of(&Findings { supplemental_oxygen, consciousness, ..Findings::default() })
     };
-    let score = |total, highest, recorded| Score { total, highest, recorded };
+    let score = |total, highest_points, recorded_parameters| Score {
+        total,
+        highest_points,
+        recorded_parameters,
+    };
     assert_eq!(score_for(None, None), score(0, 0, 0));
     assert_eq!(score_for(Some(false), None), score(0, 0, 1));
     assert_eq!(score_for(Some(true), None), score(2, 2, 1));

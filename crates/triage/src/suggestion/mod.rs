@@ -51,12 +51,12 @@ fn is_met(condition: Condition, findings: &Findings, score: Option<Score>) -> bo
         Condition::CompleteScore { from, to } => {
             score.is_some_and(|score| score.is_complete() && (from..=to).contains(&score.total))
         }
-        Condition::SingleParameterThree => score.is_some_and(|score| score.highest == 3),
+        Condition::SingleParameterThree => score.is_some_and(|score| score.highest_points == 3),
         Condition::Measured { measure, from, to } => {
-            findings.measured(measure).is_some_and(|value| (from..=to).contains(&value))
+            findings.value_of(measure).is_some_and(|value| (from..=to).contains(&value))
         }
         Condition::Outside { measure, from, to } => {
-            findings.measured(measure).is_some_and(|value| !(from..=to).contains(&value))
+            findings.value_of(measure).is_some_and(|value| !(from..=to).contains(&value))
         }
         Condition::ShockIndex { from, to } => {
             let index = findings.heart_rate.zip(findings.systolic).and_then(|(beats, systolic)| {

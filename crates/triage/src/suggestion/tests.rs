@@ -1,6 +1,6 @@
 //! Tests the suggestions of the rule table.
 
-use crate::early_warning::{BANDS, SATURATION};
+use crate::early_warning::{BANDS, SATURATION_BANDS};
 use crate::findings::bounds;
 use crate::findings::{Consciousness, Findings, Measure, Pregnancy, Sign};
 use crate::rule::Condition;
@@ -195,7 +195,7 @@ fn reasons_list_matching_rules_of_compatible_versions() {
 
 #[test]
 fn table_change_requires_a_new_version() {
-    let mut table = format!("{RULES:?}{BANDS:?}{SATURATION:?}");
+    let mut table = format!("{RULES:?}{BANDS:?}{SATURATION_BANDS:?}");
     // The fingerprint must cover the text of a rule's description, not its message ID, so
     // substitute the text.
     for rule in &RULES[..] {

@@ -8,7 +8,7 @@ use crate::request::fields::with;
 use crate::request::portal::HOME;
 use i18n::t;
 use maud::{Markup, html};
-use wire::names::code;
+use wire::names::last_segment;
 use wire::v1::{CommitmentStatus as Status, Disposal};
 
 /// Renders the page of the booking in the `id` field.
@@ -21,7 +21,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     // so search the patient's bookings for that one.
     if commitment.status() == Status::Transferred && commitment.transferred_to.is_empty() {
         let mut own = super::own_permissions(context).await?.commitments.into_iter();
-        successor = own.find(|entry| code(&entry.transferred_from) == commitment.id.to_string());
+        successor =
+            own.find(|entry| last_segment(&entry.transferred_from) == commitment.id.to_string());
     }
     let body = html! {
         @if let Some(new) = successor {
@@ -67,7 +68,7 @@ fn actions(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
         @if !commitment.transferred_from.is_empty() {
             p {
                 (t!(context, "web-citizen-replaces-number",
-                    number = code(&commitment.transferred_from)))
+                    number = last_segment(&commitment.transferred_from)))
             }
         }
         @if commitment.attending_time.is_some() {
@@ -100,7 +101,7 @@ fn actions(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
                 a.button href=(map.to_url("https://www.openstreetmap.org/")) { (t!(context,
                     "web-citizen-directions-map")) }
             }
-            (booking.print_or_cancel(context))
+            (booking.print_cancel_buttons(context))
         }
     }
 }
@@ -109,14 +110,15 @@ fn actions(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
 pub async fn decide(context: &RequestContext<'_>) -> PageResult {
     let disposal =
         if context.fields.has("keep") { Disposal::Keep } else { Disposal::Release }.into();
-    let (name, given) = (booking::name(context)?, consent::consent_statement(context));
+    let (name, given) =
+        (booking::requested_booking_name(context)?, consent::consent_statement(context));
     rpc_write!(context, Consents.decide_booking(DecideBookingRequest { name, disposal, given }))?;
     layout::redirect(&booking::url(context.fields.text("id")))
 }
 
 /// Confirms the patient's attendance.
 pub async fn attend(context: &RequestContext<'_>) -> PageResult {
-    let (name, attending) = (booking::name(context)?, Some(true));
+    let (name, attending) = (booking::requested_booking_name(context)?, Some(true));
     rpc_write!(context, Bookings.confirm_attendance(ConfirmAttendanceRequest { name, attending }))?;
     layout::redirect(&booking::url(context.fields.text("id")))
 }

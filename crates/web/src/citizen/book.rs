@@ -5,7 +5,7 @@ use crate::components::booking::{self, BookingView};
 use crate::components::datetime::{self, DAY_SECONDS};
 use crate::components::hours::{self, TimePreference};
 use crate::components::{forms, layout, places};
-use crate::limits::{AHEAD_DAYS, PLACES_SHOWN};
+use crate::limits::{PLACES_SHOWN, SEARCH_AHEAD_DAYS};
 use crate::request::calls::single_candidate;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
@@ -57,9 +57,9 @@ pub async fn next_question(context: &RequestContext<'_>) -> PageResult {
         let parts = TimePreference::ALL.iter().zip(0..);
         let parts = parts
             .map(|(part, number)| (context.translate(*part), next_url(context, "part", number)));
-        context.page(t!(context, "web-citizen-when-come"), forms::choices(parts))
+        context.page(t!(context, "web-citizen-when-come"), forms::link_list(parts))
     } else {
-        place(context).await
+        places_page(context).await
     }
 }
 
@@ -84,9 +84,9 @@ fn specialty_page(context: &RequestContext<'_>, field: &str) -> PageResult {
     others.sort();
     let (label, to) = toggle_remote_link(context);
     let body = html! {
-        (forms::choices(COMMON_SPECIALTIES.map(choice)))
+        (forms::link_list(COMMON_SPECIALTIES.map(choice)))
         details {
-            summary { (t!(context, "web-citizen-another-specialty")) } (forms::choices(others))
+            summary { (t!(context, "web-citizen-another-specialty")) } (forms::link_list(others))
         }
         @if field == "for" {
             p { a href=(to) { (label) } }
@@ -115,7 +115,7 @@ fn location_page(context: &RequestContext<'_>) -> PageResult {
                 @for state in &geography::STATES {
                     optgroup label=(state.name) { @for town in state.towns {
                         @let degrees = |hundredths| f64::from(hundredths) / 100.0;
-                        @let (north, east) = (degrees(town.north_e2), degrees(-town.west_e2));
+                        @let (north, east) = (degrees(town.north_centidegrees), degrees(-town.west_centidegrees));
                         option value=(format!("{north:.2},{east:.2}")) { (town.name) }
                     } }
                 }
@@ -127,11 +127,11 @@ fn location_page(context: &RequestContext<'_>) -> PageResult {
 }
 
 /// Builds the care need from the answers so far.
-pub fn need(context: &RequestContext<'_>) -> Result<v1::Need, PageError> {
-    let position = input::location::position(context.fields.text("near"));
+pub fn need_from_answers(context: &RequestContext<'_>) -> Result<v1::Need, PageError> {
+    let position = input::location::parse_position(context.fields.text("near"));
     let position = position.map_err(|error| context.invalid_input(&error))?;
     let before = context.fields.parsed("before").map(ledger::model::Moment::from_seconds);
-    let latest = before.unwrap_or(context.now.plus_seconds(AHEAD_DAYS * DAY_SECONDS));
+    let latest = before.unwrap_or(context.now.plus_seconds(SEARCH_AHEAD_DAYS * DAY_SECONDS));
     let latest_time = wire::time::timestamp(latest);
     let slot = v1::SlotNeed {
         specialty: context.required_field("for")?,
@@ -143,9 +143,10 @@ pub fn need(context: &RequestContext<'_>) -> Result<v1::Need, PageError> {
     Ok(v1::Need { kind: Some(kind(slot)), near: Some(position), ..Default::default() })
 }
 
-async fn place(context: &RequestContext<'_>) -> PageResult {
-    let (need, moves) = (Some(need(context)?), context.fields.has("move"));
-    let (need_label, also) = (context.need(need.as_ref()), context.fields.parsed::<i32>("also"));
+async fn places_page(context: &RequestContext<'_>) -> PageResult {
+    let (need, moves) = (Some(need_from_answers(context)?), context.fields.has("move"));
+    let (need_label, also) =
+        (context.need_label(need.as_ref()), context.fields.parsed::<i32>("also"));
     let search = async |hours| {
         rpc!(
             context,
@@ -172,7 +173,7 @@ async fn place(context: &RequestContext<'_>) -> PageResult {
         "" => None,
         service => Some(context.facility(service).await?),
     };
-    let options = alternatives(context, is_other_hour, remedies.nowhere);
+    let options = alternative_links(context, is_other_hour, remedies.nowhere);
     let sooner = context.fields.has("before");
     let later = remedies.later.filter(|_| !sooner && also.is_none());
     let body = html! {
@@ -206,13 +207,13 @@ async fn place(context: &RequestContext<'_>) -> PageResult {
         } @else {
             h2 { (t!(context, "web-citizen-none-work")) }
         }
-        (forms::choices(options))
+        (forms::link_list(options))
     };
     context.page(t!(context, "web-citizen-where-day"), body)
 }
 
 /// Returns links to other searches, for when none of the places shown suits the user.
-fn alternatives(
+fn alternative_links(
     context: &RequestContext<'_>,
     is_other_hour: bool,
     nowhere: bool,
@@ -257,17 +258,17 @@ fn candidate_card(
     html! {
         div.card {
             h2 { (place.facility_display_name) }
-            p { (places::institution(&place.institution)) " · " (context.travel_label(place)) }
+            p { (places::institution_label(&place.institution)) " · " (context.travel_label(place)) }
             @if needs_consent { p.hint { (t!(context, "web-citizen-belongs-another")) } }
             @if let Some(other) = place.same_day.first() {
                 @for candidate in [place, other] { p {
-                    (context.kind(candidate.kind)) br;
+                    (context.kind_label(candidate.kind)) br;
                     strong { (context.date_time(candidate.start_time, &candidate.time_zone)) }
                 } }
                 @let to = slot(place).with("then", slot(other)).to_url("check");
                 p { a.button href=(to) { (t!(context, "web-citizen-choose-two")) } }
             } @else {
-                (hours::days(context, &query, &place.days))
+                (hours::render_free_days(context, &query, &place.days))
                 p {
                     a href=(query.to_url("hours")) {
                         (t!(context, "web-citizen-more-days-facility"))
@@ -296,7 +297,7 @@ pub async fn check(context: &RequestContext<'_>) -> PageResult {
     }
     let facility = context.facility(context.fields.text("service")).await?;
     let start = ledger::model::Moment::from_micros(context.required_field("start")?);
-    let day = datetime::zone(&facility.time_zone).local(start).date;
+    let day = datetime::zone(&facility.time_zone).to_local(start).date;
     let query = context.fields.only(&["service", "ask", "move", "following", "then", "second"]);
     let query = query.with("day", day);
     let Some(slot) = slot.filter(|slot| !slot.blocked && slot.available > 0) else {
@@ -308,7 +309,7 @@ pub async fn check(context: &RequestContext<'_>) -> PageResult {
     let body = html! {
         @if query.has("second") { (forms::success(t!(context, "web-first-appointment-booked"))) }
         @if let Some(old) = &replaced {
-            dl.slip { (old.moved_to(context, &facility, &slot)) }
+            dl.slip { (old.slip_after_move(context, &facility, &slot)) }
             @let was = context.date_time(old.commitment.slot_start_time, old.zone());
             p {
                 (t!(context, "web-citizen-replaces-appointment", was,

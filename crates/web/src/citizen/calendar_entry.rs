@@ -22,6 +22,9 @@ pub async fn download(context: &RequestContext<'_>) -> PageResult {
         properties.push(("LOCATION", &booking.destination().display_name));
         properties.push(("DESCRIPTION", t!(context, "web-citizen-bring-credential-curp")));
     }
-    let text = icalendar::document(&[], &icalendar::event(context, &entry, &properties, true));
+    let text = icalendar::format_calendar(
+        &[],
+        &icalendar::format_event(context, &entry, &properties, true),
+    );
     layout::download(icalendar::MEDIA_TYPE, &format!("cupo-{}.ics", commitment.id), text)
 }

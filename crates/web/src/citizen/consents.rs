@@ -31,7 +31,7 @@ pub async fn list(context: &RequestContext<'_>) -> PageResult {
         Reverse((consent::is_in_force(context, entry), consent::is_staff_recorded(entry), entry.id))
     });
     let directory = context
-        .directory(permissions.consents.iter().map(|entry| &entry.recorded_at).collect())
+        .fetch_directory(permissions.consents.iter().map(|entry| &entry.recorded_at).collect())
         .await?;
     let body = html! {
         @if context.fields.has("reported") {
@@ -62,7 +62,7 @@ pub async fn list(context: &RequestContext<'_>) -> PageResult {
             } }
         } }
         @for entry in &permissions.orders { div.card {
-            (consent::scope(context, entry.scope.as_ref()))
+            (consent::render_scope(context, entry.scope.as_ref()))
             p {
                 (t!(context, "web-citizen-court-order-issued", case_number = entry.case_number,
                     issuer = entry.issuer))
@@ -104,7 +104,7 @@ pub async fn access_log(context: &RequestContext<'_>) -> PageResult {
             break;
         }
     }
-    let directory = events::directory(context, &all).await?;
+    let directory = events::fetch_facilities(context, &all).await?;
     let row = |entry: &v1::Event| {
         let [author_facility, target_facility] =
             [&entry.author_facility, &entry.facility].map(|name| directory.get(name));
@@ -115,7 +115,7 @@ pub async fn access_log(context: &RequestContext<'_>) -> PageResult {
         };
         html! { li { p {
             strong {
-                (events::role(context, entry.author))
+                (events::role_label(context, entry.author))
                 @if !author_facility.name.is_empty() { ", " (author_facility.display_name) }
             }
             br; (events::describe(context, entry))

@@ -15,7 +15,7 @@ use wire::v1::{self, CredentialStatus};
 const VALID_DAYS: u32 = 7;
 
 /// Fetches the user's registry record. Returns an empty one for an unverified account.
-pub async fn person(context: &RequestContext<'_>) -> Result<v1::Person, PageError> {
+pub async fn fetch_own_person(context: &RequestContext<'_>) -> Result<v1::Person, PageError> {
     if !context.caller.verified && context.acting_for.is_none() {
         return Ok(v1::Person::default());
     }
@@ -37,7 +37,7 @@ fn sign_credential(
         let current = person.credential.as_ref()?;
         let until = Day::parse(&current.until_date).filter(|until| issued < *until)?;
         (current.status() == CredentialStatus::Active).then_some(Credential {
-            person: wire::convert::request::person("", &person.number).ok()??,
+            person: wire::convert::request::parse_person_id("", &person.number).ok()??,
             generation: current.generation.try_into().ok()?,
             expires: issued.plus(VALID_DAYS)?.min(Day(until.0 - 1)),
             issued,
@@ -51,12 +51,12 @@ fn sign_credential(
 
 /// Renders the user's coverage and credential code.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
-    let person = person(context).await?;
+    let person = fetch_own_person(context).await?;
     let body = html! {
         @if !person.institution_codes.is_empty() {
             p {
                 (t!(context, "web-citizen-covered-institutions",
-                    institutions = places::institutions(&person.institution_codes)))
+                    institutions = places::institution_labels(&person.institution_codes)))
             }
         }
         @match sign_credential(context, &person) {
@@ -75,8 +75,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 
 /// Returns the QR code as a PNG.
 pub async fn picture(context: &RequestContext<'_>) -> PageResult {
-    let code =
-        sign_credential(context, &person(context).await?).map_err(|_| PageError::NotFound)?;
+    let code = sign_credential(context, &fetch_own_person(context).await?)
+        .map_err(|_| PageError::NotFound)?;
     let picture = QrImage::encode(&code).and_then(|picture| picture.png(4));
-    Ok(layout::content("image/png", picture.map_err(|_| PageError::NotFound)?))
+    Ok(layout::content_response("image/png", picture.map_err(|_| PageError::NotFound)?))
 }

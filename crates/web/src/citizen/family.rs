@@ -1,8 +1,8 @@
 //! Lets a citizen act for a child, a parent or a dependant. The usual citizen pages are then served
-//! under `for-KEY/`, where `KEY` identifies the representation.
+//! under `for-KEY/`, where `CA_KEY_FILE` identifies the representation.
 
 use super::credential;
-use crate::components::representatives::{self as shared, key};
+use crate::components::representatives::{self as shared, url_key};
 use crate::components::{forms, layout};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
@@ -27,8 +27,12 @@ const VERIFIED_PAGES: [&str; 6] =
 /// Switches the request to act for the represented person that its `for-KEY/` path identifies.
 /// Returns whether the requested page is available to representatives.
 pub fn act_for(context: &mut RequestContext<'_>) -> Result<bool, PageError> {
-    let representation =
-        context.caller.represents.iter().find(|entry| key(entry) == context.subject_key).cloned();
+    let representation = context
+        .caller
+        .represents
+        .iter()
+        .find(|entry| url_key(entry) == context.subject_key)
+        .cloned();
     let representation = representation.ok_or_else(|| {
         PageError::InvalidInput(t!(context, "web-citizen-not-represent-person").to_owned())
     })?;
@@ -57,28 +61,31 @@ pub fn is_page_available(context: &RequestContext<'_>, page: &str) -> bool {
 }
 
 /// Returns a link to this page for each person that the user represents.
-pub fn links(context: &RequestContext<'_>, page: &str) -> Vec<(String, String)> {
+pub fn represented_links(context: &RequestContext<'_>, page: &str) -> Vec<(String, String)> {
     let all = context.caller.represents.iter();
-    all.map(|entry| (shared::person(context, entry), format!("for-{}/{page}", key(entry))))
-        .collect()
+    all.map(|entry| {
+        (shared::represented_label(context, entry), format!("for-{}/{page}", url_key(entry)))
+    })
+    .collect()
 }
 
 /// Asks who the appointment is for. It is the first question for representatives.
 pub async fn choose_patient(context: &RequestContext<'_>) -> PageResult {
     let mut all = vec![(t!(context, "web-citizen-me").to_owned(), "book".to_owned())];
-    all.extend(links(context, "book"));
+    all.extend(represented_links(context, "book"));
     let body = html! {
-        (forms::choices(all)) p.hint { (t!(context, "web-citizen-book-child-mother-another")) }
+        (forms::link_list(all)) p.hint { (t!(context, "web-citizen-book-child-mother-another")) }
     };
     context.page(t!(context, "web-citizen-appointment-2"), body)
 }
 
 /// Renders the people that the user represents, and the user's representatives.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
-    let representatives = credential::person(context).await?.representatives;
+    let representatives = credential::fetch_own_person(context).await?.representatives;
     // The read above was linearizable, so the server has caught up and this second read is also up
     // to date.
-    let represented = crate::request::caller::caller(context, &context.token).await?.represents;
+    let represented =
+        crate::request::caller::fetch_caller(context, &context.token).await?.represents;
     let list = |title: Message, cards: Vec<Markup>| {
         html! {
             h2 { (context.translate(title)) }
@@ -87,9 +94,11 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         }
     };
     let card = |title: String, entry| shared::card(context, &title, entry, Fields::default());
-    let others = represented.iter().map(|entry| card(shared::person(context, entry), entry));
-    let own =
-        representatives.iter().map(|entry| card(shared::representative(context, entry), entry));
+    let others =
+        represented.iter().map(|entry| card(shared::represented_label(context, entry), entry));
+    let own = representatives
+        .iter()
+        .map(|entry| card(shared::representative_label(context, entry), entry));
     let body = html! {
         p { (t!(context, "web-citizen-book-child-mother-another")) }
         (list(t!("web-citizen-people-represent"), others.collect()))
@@ -100,7 +109,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 
 /// Ends a representation in which the user is either the representative or the represented person.
 pub async fn end_representation(context: &RequestContext<'_>) -> PageResult {
-    let mut all = credential::person(context).await?.representatives;
+    let mut all = credential::fetch_own_person(context).await?.representatives;
     all.extend_from_slice(&context.caller.represents);
     shared::end_representation(context, &all).await?;
     layout::redirect("family")

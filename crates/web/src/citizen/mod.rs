@@ -80,14 +80,14 @@ async fn home(context: &RequestContext<'_>) -> PageResult {
     all.sort_by_key(|entry| {
         (required_action(entry).is_none(), datetime::moment(entry.slot_start_time))
     });
-    let all = BookingView::visits(context, all).await?;
+    let all = BookingView::group_into_visits(context, all).await?;
     let without_people = true;
     let mut waiting = rpc_list!(
         context,
         Referrals.list_referrals(ListReferralsRequest { without_people }).referrals
     );
     waiting.retain(|entry| entry.stage() < Stage::Accepted);
-    let (is_own, others) = (context.acting_for.is_none(), family::links(context, ""));
+    let (is_own, others) = (context.acting_for.is_none(), family::represented_links(context, ""));
     let mut more = vec![
         (t!(context, "web-citizen-my-waiting-lists"), "waiting"),
         (t!(context, "web-appointments-calendar"), "subscription"),
@@ -107,17 +107,17 @@ async fn home(context: &RequestContext<'_>) -> PageResult {
             div.card {
                 h2 { (t!(context, "web-citizen-we-looking-place")) }
                 p {
-                    (context.need(entry.need.as_ref())) ": "
+                    (context.need_label(entry.need.as_ref())) ": "
                     (context.cell_text(labels::referral_stage(entry.stage)))
                 }
             }
         }
         p { a.button.main.wide href=(book) { (t!(context, "web-citizen-book-appointment-2")) } }
         @if !others.is_empty() {
-            h2 { (t!(context, "web-citizen-my-family")) } (forms::choices(others))
+            h2 { (t!(context, "web-citizen-my-family")) } (forms::link_list(others))
         }
         h2 { (t!(context, "web-citizen-more")) }
-        (forms::choices(more.into_iter().map(|(label, to)| (label, to.to_owned()))))
+        (forms::link_list(more.into_iter().map(|(label, to)| (label, to.to_owned()))))
     };
     context.page(
         if is_own {
@@ -145,7 +145,7 @@ fn card(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
                 strong { (capitalize(&context.zone_label(zone))) }
                 (teleconsultation::in_other_zones(context, entry.slot_start_time, zone))
             } }
-            p { (context.kind(booking.kind())) br; (booking.destination().display_name) }
+            p { (context.kind_label(booking.kind())) br; (booking.destination().display_name) }
         }
     }
 }

@@ -23,18 +23,18 @@ fn approximate_distance(from: v1::Position, latitude: f64, longitude: f64) -> u6
 /// Lists the nearest facilities of the user's institution that offer the service, whether or not
 /// they have free slots.
 pub async fn nearby_facilities(context: &RequestContext<'_>) -> PageResult {
-    let need = book::need(context)?;
-    let (need_label, from) = (context.need(Some(&need)), need.near.unwrap_or_default());
+    let need = book::need_from_answers(context)?;
+    let (need_label, from) = (context.need_label(Some(&need)), need.near.unwrap_or_default());
     let town = |item: &geography::Town| {
         approximate_distance(
             from,
-            f64::from(item.north_e2) / 100.0,
-            f64::from(-item.west_e2) / 100.0,
+            f64::from(item.north_centidegrees) / 100.0,
+            f64::from(-item.west_centidegrees) / 100.0,
         )
     };
     let state = STATES.iter().min_by_key(|state| state.towns.iter().map(town).min());
     let state = state.ok_or(PageError::NotFound)?;
-    let institutions = credential::person(context).await?.institution_codes;
+    let institutions = credential::fetch_own_person(context).await?.institution_codes;
     let mut all = rpc_list!(
         context,
         Catalogue
@@ -43,14 +43,14 @@ pub async fn nearby_facilities(context: &RequestContext<'_>) -> PageResult {
     );
     all.retain(|item| {
         institutions.is_empty()
-            || institutions.contains(&wire::names::code(&item.institution).to_owned())
+            || institutions.contains(&wire::names::last_segment(&item.institution).to_owned())
     });
     all.sort_by_key(|item| {
         item.position
             .map(|location| approximate_distance(from, location.latitude, location.longitude))
     });
     let offers = |item: &&v1::Service| {
-        item.status() == v1::ServiceStatus::Open && context.kind(item.kind) == need_label
+        item.status() == v1::ServiceStatus::Open && context.kind_label(item.kind) == need_label
     };
     let matches =
         all.iter().filter_map(|location| Some((location, location.services.iter().find(offers)?)));
@@ -75,7 +75,7 @@ fn card(
     service: &str,
     content: Markup,
 ) -> Markup {
-    let kind = context.kind(places::service_kind(facility, service));
+    let kind = context.kind_label(places::service_kind(facility, service));
     html! { div.card { h2 { (kind) } p { (places::facility_label(facility)) } (content) } }
 }
 
@@ -90,7 +90,7 @@ pub async fn my_lists(context: &RequestContext<'_>) -> PageResult {
         )?;
         let Some(entry) = list.waiters.first() else { continue };
         let last_date = LocalDate::parse(&entry.last_date)
-            .map_or_else(|_| entry.last_date.clone(), |date| context.day(date));
+            .map_or_else(|_| entry.last_date.clone(), |date| context.format_day(date));
         let content = html! {
             p { strong { (t!(context, "web-citizen-position", position = entry.position)) } }
             p { (t!(context, "web-citizen-we-offer-slots-up", last_date)) }

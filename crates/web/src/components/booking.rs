@@ -10,7 +10,7 @@ use crate::translation::capitalize;
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::{labels, schedules};
-use wire::names::code;
+use wire::names::last_segment;
 use wire::v1::{self, BasisKind, CommitmentStatus as Status, Modality};
 
 /// A hold or booking with its facility.
@@ -30,7 +30,7 @@ pub struct BookingView {
 }
 
 /// Returns the resource name of the booking in the `id` field.
-pub fn name(context: &RequestContext<'_>) -> Result<String, PageError> {
+pub fn requested_booking_name(context: &RequestContext<'_>) -> Result<String, PageError> {
     Ok(format!("bookings/{}", context.required_field::<u64>("id")?))
 }
 
@@ -108,11 +108,12 @@ impl BookingView {
     }
 
     /// Converts a patient's commitments to a list in which each teleconsultation is one visit.
-    pub async fn visits(
+    pub async fn group_into_visits(
         context: &RequestContext<'_>,
         all: Vec<v1::Commitment>,
     ) -> Result<Vec<Self>, PageError> {
-        let directory = context.directory(all.iter().map(|entry| &entry.service).collect()).await?;
+        let directory =
+            context.fetch_directory(all.iter().map(|entry| &entry.service).collect()).await?;
         let (ids, mut fetched): (Vec<_>, _) =
             (all.iter().map(|entry| entry.id).collect(), Vec::new());
         for commitment in all {
@@ -155,7 +156,7 @@ impl BookingView {
 
     /// Renders the slip lines (service, time and place) that the booking would have if it were
     /// moved to `slot`.
-    pub fn moved_to(
+    pub fn slip_after_move(
         &self,
         context: &RequestContext<'_>,
         facility: &v1::Facility,
@@ -163,7 +164,7 @@ impl BookingView {
     ) -> Markup {
         let (unit, is_from_home) = (self.home_facility().unwrap_or(facility), self.is_from_home());
         let (destination, time) = (if is_from_home { facility } else { unit }, slot.start_time);
-        lines(context, destination, slot.kind, (time, &unit.time_zone), is_from_home)
+        render_slip_lines(context, destination, slot.kind, (time, &unit.time_zone), is_from_home)
     }
 
     /// Returns the kind of service; for a teleconsultation, the specialist's.
@@ -240,7 +241,7 @@ impl BookingView {
             dl.slip {
                 dt { (t!(context, "web-booking-number")) } dd.large { (commitment.id) }
                 @let time = (commitment.slot_start_time, self.zone());
-                (lines(context, self.destination(), self.kind(), time, self.is_from_home()))
+                (render_slip_lines(context, self.destination(), self.kind(), time, self.is_from_home()))
                 @if commitment.practitioner > 0 && context.portal != Some(Portal::Citizen) {
                     dt {
                         (t!(context, "web-booking-practitioner"))
@@ -266,7 +267,8 @@ impl BookingView {
     /// Renders the next steps for an ended booking: a link to the booking that replaced it or, for
     /// staff, a button to undo the cancellation.
     fn follow_ups(&self, context: &RequestContext<'_>) -> Markup {
-        let (commitment, successor) = (&self.commitment, code(&self.commitment.transferred_to));
+        let (commitment, successor) =
+            (&self.commitment, last_segment(&self.commitment.transferred_to));
         let is_staff = matches!(context.portal, Some(Portal::Desk | Portal::Ward));
         html! {
             @if !successor.is_empty() {
@@ -295,7 +297,7 @@ impl BookingView {
             @if !self.commitment.replaces.is_empty() {
                 p {
                     (t!(context, "web-booking-confirming-replaces-appointment",
-                        number = code(&self.commitment.replaces)))
+                        number = last_segment(&self.commitment.replaces)))
                 }
             }
             div.actions {
@@ -308,7 +310,7 @@ impl BookingView {
     }
 
     /// Renders the buttons common to all bookings.
-    pub fn print_or_cancel(&self, context: &RequestContext<'_>) -> Markup {
+    pub fn print_cancel_buttons(&self, context: &RequestContext<'_>) -> Markup {
         html! {
             button type="button" data-print { (t!(context, "web-booking-print")) }
             @if !self.commitment.series.is_empty() {
@@ -332,10 +334,16 @@ pub fn slip_lines(
     start: Option<prost_types::Timestamp>,
 ) -> Markup {
     let kind = places::service_kind(facility, service);
-    lines(context, facility, kind, (start, &facility.time_zone), places::is_remote(kind))
+    render_slip_lines(
+        context,
+        facility,
+        kind,
+        (start, &facility.time_zone),
+        places::is_remote(kind),
+    )
 }
 
-fn lines(
+fn render_slip_lines(
     context: &RequestContext<'_>,
     facility: &v1::Facility,
     kind: Option<v1::ServiceKind>,
@@ -343,7 +351,7 @@ fn lines(
     is_from_home: bool,
 ) -> Markup {
     html! {
-        dt { (t!(context, "web-booking-what")) } dd { (context.kind(kind)) }
+        dt { (t!(context, "web-booking-what")) } dd { (context.kind_label(kind)) }
         @if start.is_some() {
             dt { (t!(context, "web-booking-when")) }
             dd {
@@ -360,12 +368,12 @@ fn lines(
             }))
         }
         dd {
-            strong { (facility.display_name) } br; (places::institution(&facility.institution))
+            strong { (facility.display_name) } br; (places::institution_label(&facility.institution))
             @if !facility.address.is_empty() && !is_from_home { br; (facility.address) }
         }
         @if !facility.telephone.is_empty() {
             dt { (t!(context, "web-booking-telephone")) } dd {
-                (forms::telephone(&facility.telephone))
+                (forms::telephone_link(&facility.telephone))
             }
         }
     }
@@ -377,14 +385,14 @@ fn redirect_to_booking(context: &RequestContext<'_>) -> PageResult {
 
 /// Confirms a hold, turning it into a booking.
 pub async fn confirm(context: &RequestContext<'_>) -> PageResult {
-    let (name, fencing) = (name(context)?, context.required_field("fencing")?);
+    let (name, fencing) = (requested_booking_name(context)?, context.required_field("fencing")?);
     rpc_write!(context, Bookings.confirm_hold(ConfirmHoldRequest { name, fencing }))?;
     redirect_to_booking(context)
 }
 
 /// Releases a hold.
 pub async fn release(context: &RequestContext<'_>) -> PageResult {
-    let (name, fencing) = (name(context)?, context.required_field("fencing")?);
+    let (name, fencing) = (requested_booking_name(context)?, context.required_field("fencing")?);
     rpc_write!(context, Bookings.release_hold(ReleaseHoldRequest { name, fencing }))?;
     redirect_to_booking(context)
 }
@@ -414,7 +422,7 @@ pub async fn confirm_cancellation(context: &RequestContext<'_>) -> PageResult {
 /// Cancels a booking, optionally with the `following` visits of its series, or undoes a
 /// cancellation if `undo` is set.
 pub async fn cancel(context: &RequestContext<'_>) -> PageResult {
-    let name = name(context)?;
+    let name = requested_booking_name(context)?;
     if context.fields.has("undo") {
         return undo_cancellation(context, name).await;
     }
@@ -436,7 +444,7 @@ async fn undo_cancellation(context: &RequestContext<'_>, name: String) -> PageRe
     if response.still_cancelled.is_empty() {
         return redirect_to_booking(context);
     }
-    let numbers: Vec<_> = response.still_cancelled.iter().map(|name| code(name)).collect();
+    let numbers: Vec<_> = response.still_cancelled.iter().map(|name| last_segment(name)).collect();
     let body = html! {
         (forms::alert(&t!(context, "web-booking-visits-series-remain",
             numbers = numbers.join(", "))))

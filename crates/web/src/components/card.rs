@@ -23,7 +23,7 @@ pub fn today(context: &RequestContext<'_>) -> Day {
 /// number, which is 0 for a CURP or an ID.
 pub fn identify(context: &RequestContext<'_>, text: &str) -> Result<(Person, u32), PageError> {
     let invalid = |text: Message| PageError::InvalidInput(context.translate(text).to_owned());
-    if let Ok(number) = values::person(text.trim()) {
+    if let Ok(number) = values::parse_person_id(text.trim()) {
         return Ok((Person::Number(Bytes::copy_from_slice(number.as_bytes())), 0));
     }
     if text.len() <= TYPED_CHARACTERS_MAX {
@@ -60,5 +60,5 @@ pub fn short_id(number: &[u8]) -> String {
 /// can select a patient.
 pub async fn demo_person(context: &RequestContext<'_>) -> Option<Uuid> {
     let token = crate::request::caller::demo_token(context, Portal::Citizen).await?;
-    Uuid::from_slice(&crate::request::caller::caller(context, &token).await.ok()?.person).ok()
+    Uuid::from_slice(&crate::request::caller::fetch_caller(context, &token).await.ok()?.person).ok()
 }

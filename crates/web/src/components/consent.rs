@@ -52,7 +52,7 @@ pub fn is_in_force(context: &RequestContext<'_>, consent: &v1::Consent) -> bool 
 }
 
 /// Renders the institutions, purposes and end date of a consent or a judicial order.
-pub fn scope(context: &RequestContext<'_>, scope: Option<&v1::Scope>) -> Markup {
+pub fn render_scope(context: &RequestContext<'_>, scope: Option<&v1::Scope>) -> Markup {
     let scope = scope.cloned().unwrap_or_default();
     // The end time is exclusive, so step back one microsecond: a consent that ends at midnight is
     // shown as valid through the day before.
@@ -60,12 +60,12 @@ pub fn scope(context: &RequestContext<'_>, scope: Option<&v1::Scope>) -> Markup 
     let until = context.day_of(timestamp(last), NO_FACILITY);
     html! {
         h2 {
-            (places::institutions(&scope.institution_codes))
+            (places::institution_labels(&scope.institution_codes))
             @if scope.institution_codes.is_empty() { (t!(context, "web-consent-all-institutions")) }
         }
         p {
             (t!(context, "web-consent-purposes-until",
-                purposes = events::purposes(context, &scope.purposes), until))
+                purposes = events::format_purposes(context, &scope.purposes), until))
         }
     }
 }
@@ -80,7 +80,7 @@ pub fn summary(
     let day = |time| context.day_of(time, NO_FACILITY);
     let (granted, facility) = (day(consent.grant_time), directory.get(&consent.recorded_at));
     html! {
-        (scope(context, consent.scope.as_ref()))
+        (render_scope(context, consent.scope.as_ref()))
         @if is_staff_recorded(consent) { p {
             @if facility.name.is_empty() { (t!(context, "web-consent-staff-recorded", granted)) }
             @else {
@@ -115,14 +115,16 @@ pub fn summary(
 pub fn request_card(context: &RequestContext<'_>, hold: &BookingView) -> Markup {
     let Some(number) = hold.pending_consent_request() else { return html! {} };
     let ends = datetime::moment(hold.commitment.slot_end_time.or(hold.commitment.grant_time));
-    let last =
-        context.acting_for.as_ref().and_then(|entry| wire::time::day("", &entry.until_date).ok());
+    let last = context
+        .acting_for
+        .as_ref()
+        .and_then(|entry| wire::time::parse_day("", &entry.until_date).ok());
     let last = last.map_or(Moment::MAX, |day| day.start());
     let until = ends.plus_seconds(DAYS_AFTER_VISIT * DAY_SECONDS).min(last);
     let day = context.day_of(timestamp(until), &hold.commitment.time_zone);
     let all: BTreeSet<_> = hold
         .awaiting_consent()
-        .map(|entry| places::institution(&entry.facility.institution))
+        .map(|entry| places::institution_label(&entry.facility.institution))
         .collect();
     let institutions = Vec::from_iter(all).join(", ");
     let fields = with("id", hold.commitment.id).with("question", number);

@@ -1,7 +1,7 @@
 //! Formats dates and times in the local time of their facility.
 
 use crate::request::context::RequestContext;
-use calendar::{Local, LocalDate, Zone};
+use calendar::{LocalDate, LocalDateTime, Zone};
 use i18n::t;
 use ledger::model::Moment;
 use maud::{Markup, html};
@@ -19,21 +19,21 @@ pub fn moment(time: Option<Timestamp>) -> Moment {
 
 /// Parses a time zone, defaulting to Mexico City for data without a facility.
 pub fn zone(name: &str) -> Zone {
-    Zone::parse(name).unwrap_or(Zone::CAPITAL)
+    Zone::parse(name).unwrap_or(Zone::MEXICO_CITY)
 }
 
-fn local(time: Option<Timestamp>, name: &str) -> Local {
-    zone(name).local(moment(time))
+fn to_local_time(time: Option<Timestamp>, name: &str) -> LocalDateTime {
+    zone(name).to_local(moment(time))
 }
 
 /// Formats a local time as `08:30`.
-pub fn hour(time: Option<Timestamp>, zone: &str) -> String {
-    let minute = local(time, zone).time.second_of_day() / 60;
+pub fn format_hour(time: Option<Timestamp>, zone: &str) -> String {
+    let minute = to_local_time(time, zone).time.second_of_day() / 60;
     format!("{:02}:{:02}", minute / 60, minute % 60)
 }
 
 /// Formats a duration as `1 h 20 min`.
-pub fn duration(minutes: u32) -> String {
+pub fn format_duration(minutes: u32) -> String {
     match (minutes / 60, minutes % 60) {
         (0, minutes) => format!("{minutes} min"),
         (hours, 0) => format!("{hours} h"),
@@ -43,13 +43,13 @@ pub fn duration(minutes: u32) -> String {
 
 /// Formats a local time as `2027-01-05 08:30:15`.
 pub fn exact_time(time: Option<Timestamp>, zone: &str) -> String {
-    let Local { date, time, .. } = local(time, zone);
+    let LocalDateTime { date, time, .. } = to_local_time(time, zone);
     format!("{date} {time}")
 }
 
 impl RequestContext<'_> {
     /// Formats a date as `martes 5 de enero`, with the year unless it is the current one.
-    pub fn day(&self, date: LocalDate) -> String {
+    pub fn format_day(&self, date: LocalDate) -> String {
         let parts = |date: LocalDate| -> Vec<usize> {
             date.to_string().split('-').filter_map(|part| part.parse().ok()).collect()
         };
@@ -58,24 +58,24 @@ impl RequestContext<'_> {
             t!(self, "web-january-february-march").split(' ').nth(month - 1).unwrap_or_default();
         let weekday = self.cell_text(tables::weekday(date.weekday() as i32 + 1));
         let day = t!(self, "web-weekday-day-month", weekday, day, month);
-        let is_this_year = parts(Zone::CAPITAL.local(self.now).date).first() == Some(&year);
+        let is_this_year = parts(Zone::MEXICO_CITY.to_local(self.now).date).first() == Some(&year);
         if is_this_year { day } else { t!(self, "web-day-year", day, year) }
     }
 
     /// Formats the local date of a timestamp.
     pub fn day_of(&self, time: Option<Timestamp>, zone: &str) -> String {
-        self.day(local(time, zone).date)
+        self.format_day(to_local_time(time, zone).date)
     }
 
     /// Formats a timestamp as `martes 5 de enero, 08:30`.
     pub fn date_time(&self, time: Option<Timestamp>, zone: &str) -> String {
-        format!("{}, {}", self.day_of(time, zone), hour(time, zone))
+        format!("{}, {}", self.day_of(time, zone), format_hour(time, zone))
     }
 
     /// Formats a timestamp, omitting the date if it is today.
     pub fn short_time(&self, time: Option<Timestamp>, name: &str) -> String {
-        let is_today = local(time, name).date == zone(name).local(self.now).date;
-        if is_today { hour(time, name) } else { self.date_time(time, name) }
+        let is_today = to_local_time(time, name).date == zone(name).to_local(self.now).date;
+        if is_today { format_hour(time, name) } else { self.date_time(time, name) }
     }
 
     /// Returns a time zone's label, such as `hora de Tijuana`.
@@ -86,7 +86,11 @@ impl RequestContext<'_> {
     /// Renders a text that includes the time elapsed since `time`. The closure `text` builds the
     /// text around the placeholder that it is given. The page's script keeps the elapsed time up to
     /// date.
-    pub fn elapsed(&self, text: impl FnOnce(&str) -> String, time: Option<Timestamp>) -> Markup {
+    pub fn render_elapsed(
+        &self,
+        text: impl FnOnce(&str) -> String,
+        time: Option<Timestamp>,
+    ) -> Markup {
         let text = text("{}");
         let (before, after) = text.split_once("{}").unwrap_or((&text, ""));
         let (then, seconds) = (moment(time).seconds(), self.now.seconds_since(moment(time)));

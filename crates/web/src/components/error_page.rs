@@ -64,10 +64,10 @@ pub fn page(context: &RequestContext<'_>, failure: &PageError) -> Response<Body>
         } @else if failure.is_retryable() {
             p { a.button.main href="" { (t!(context, "web-try-again")) } }
         } @else if context.is_post() {
-            @let back = context.home() + &context.back_url();
+            @let back = context.home_path() + &context.back_url();
             p { a.button.main href=(back) autofocus { (t!(context, "web-go-back")) } }
         }
-        p { a href=(context.home()) { (t!(context, "web-go-home-page")) } }
+        p { a href=(context.home_path()) { (t!(context, "web-go-home-page")) } }
     };
     let title = if failure.is_retryable() {
         t!("web-service-not-respond")

@@ -11,16 +11,16 @@ use wire::v1::event::Happening;
 use wire::v1::{self, Role, person_change};
 
 /// Fetches the facilities of these events and of their authors.
-pub async fn directory(
+pub async fn fetch_facilities(
     context: &RequestContext<'_>,
     events: &[v1::Event],
 ) -> Result<FacilityDirectory, PageError> {
     let names = events.iter().flat_map(|item| [&item.facility, &item.author_facility]).collect();
-    context.directory(names).await
+    context.fetch_directory(names).await
 }
 
 /// Returns the label of an author's role.
-pub fn role(context: &RequestContext<'_>, author: Option<v1::Author>) -> &'static str {
+pub fn role_label(context: &RequestContext<'_>, author: Option<v1::Author>) -> &'static str {
     context.translate(match author.unwrap_or_default().role() {
         Role::Unspecified => t!("web-system"),
         Role::Desk => t!("web-referral-desk"),
@@ -32,7 +32,7 @@ pub fn role(context: &RequestContext<'_>, author: Option<v1::Author>) -> &'stati
 }
 
 /// Formats a list of purposes.
-pub fn purposes(context: &RequestContext<'_>, all: &[i32]) -> String {
+pub fn format_purposes(context: &RequestContext<'_>, all: &[i32]) -> String {
     let word = |item: &i32| match v1::Purpose::try_from(*item) {
         Ok(v1::Purpose::Booking) => Cell::text(t!(context, "web-booking-booking-care")),
         _ => labels::purpose(*item),
@@ -55,11 +55,11 @@ pub fn describe(context: &RequestContext<'_>, event: &v1::Event) -> String {
     if let Some(item) = &change.representation {
         text = format!(
             "{text}: {}",
-            crate::components::representatives::representative(context, item)
+            crate::components::representatives::representative_label(context, item)
         );
     }
     if !change.institution_code.is_empty() {
-        text = format!("{text} ({})", places::institution(&change.institution_code));
+        text = format!("{text} ({})", places::institution_label(&change.institution_code));
     }
     match &change.purposes[..] {
         [] => text,
@@ -70,7 +70,7 @@ pub fn describe(context: &RequestContext<'_>, event: &v1::Event) -> String {
         {
             text
         }
-        all => t!(context, "web-text-purposes", text, purposes = purposes(context, all)),
+        all => t!(context, "web-text-purposes", text, purposes = format_purposes(context, all)),
     }
 }
 

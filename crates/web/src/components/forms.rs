@@ -27,7 +27,7 @@ pub fn main_button(action: &str, fields: Fields, label: &str) -> Markup {
 }
 
 /// Renders a form with one button for each value of a field.
-pub fn one_of(
+pub fn button_per_value(
     action: &str,
     fields: Fields,
     name: &str,
@@ -92,7 +92,7 @@ pub fn success(text: &str) -> Markup {
 }
 
 /// Renders a list of links from label and URL pairs.
-pub fn choices(all: impl IntoIterator<Item = (impl AsRef<str>, String)>) -> Markup {
+pub fn link_list(all: impl IntoIterator<Item = (impl AsRef<str>, String)>) -> Markup {
     html! { ul.choices { @for (label, to) in all { li { a href=(to) { (label.as_ref()) } } } } }
 }
 
@@ -119,7 +119,7 @@ pub fn table(title: &str, headings: &[&str], rows: Markup) -> Markup {
 }
 
 /// Renders a phone number as a link that dials it, without any extension.
-pub fn telephone(number: &str) -> Markup {
+pub fn telephone_link(number: &str) -> Markup {
     let first = number
         .chars()
         .take_while(|character| !character.is_alphabetic() && !",;/".contains(*character));

@@ -71,7 +71,7 @@ pub fn own_time_suffix(
     zone: &str,
     here: &v1::Facility,
 ) -> String {
-    if datetime::hour(time, zone) == datetime::hour(time, &here.time_zone) {
+    if datetime::format_hour(time, zone) == datetime::format_hour(time, &here.time_zone) {
         return String::new();
     }
     let own_time = context.date_time(time, &here.time_zone);
@@ -82,8 +82,12 @@ pub fn own_time_suffix(
 }
 
 /// Renders the days with free slots, each linked to its times.
-pub fn days(context: &RequestContext<'_>, query: &Fields, days: &[v1::FreeDay]) -> Markup {
-    forms::choices(days.iter().map(|day| {
+pub fn render_free_days(
+    context: &RequestContext<'_>,
+    query: &Fields,
+    days: &[v1::FreeDay],
+) -> Markup {
+    forms::link_list(days.iter().map(|day| {
         let name = capitalize(&context.day_of(day.start_time, &day.time_zone));
         let label = match day.free {
             1 => t!(context, "web-1-free", name),
@@ -129,25 +133,25 @@ pub async fn page(
     let display_zone =
         moving.as_ref().and_then(BookingView::home_facility).map_or(zone, |unit| &unit.time_zone);
     let hour = |time| match context.day_of(time, display_zone) == context.day_of(time, zone) {
-        true => datetime::hour(time, display_zone),
+        true => datetime::format_hour(time, display_zone),
         false => context.date_time(time, display_zone),
     };
     let body = html! {
         (taken_notice(context, &query))
         @if query.has("following") { p { (t!(context, "web-following-visits-series")) } }
         p {
-            (context.kind(places::service_kind(&facility, &parent)))
+            (context.kind_label(places::service_kind(&facility, &parent)))
             " · " (places::facility_label(&facility))
         }
         @if let Some(day) = day {
-            p { strong { (capitalize(&context.day(day))) } ", " (context.zone_label(display_zone)) }
+            p { strong { (capitalize(&context.format_day(day))) } ", " (context.zone_label(display_zone)) }
             ul.hours { @for slot in &response.slots {
                 @let (fields, label) =
-                    choice(context, &response.slots, slot, hour(slot.start_time));
+                    slot_fields_and_label(context, &response.slots, slot, hour(slot.start_time));
                 li { (render_slot(fields, &label)) }
             } }
         } @else {
-            (days(context, &query, &response.days))
+            (render_free_days(context, &query, &response.days))
         }
         @if !response.next_page_token.is_empty() {
             @let to = query.clone().with("from", &response.next_page_token).to_url("hours");
@@ -183,7 +187,7 @@ fn other_day_link(context: &RequestContext<'_>, query: &Fields) -> Markup {
 
 /// Returns the fields that identify a slot, and its label. Both include the practitioner if another
 /// slot in the list starts at the same time.
-fn choice(
+fn slot_fields_and_label(
     context: &RequestContext<'_>,
     all: &[v1::Slot],
     slot: &v1::Slot,

@@ -14,14 +14,14 @@ pub const MEDIA_TYPE: &str = "text/calendar; charset=utf-8";
 const LINE_BYTES_MAX: usize = 75;
 
 /// Wraps events in a calendar with these extra properties.
-pub fn document(properties: &[(&str, &str)], events: &str) -> String {
+pub fn format_calendar(properties: &[(&str, &str)], events: &str) -> String {
     let head = [("BEGIN", "VCALENDAR"), ("VERSION", "2.0"), ("PRODID", "-//cupo//pages//ES")];
-    lines(&head) + &lines(properties) + events + "END:VCALENDAR\r\n"
+    format_properties(&head) + &format_properties(properties) + events + "END:VCALENDAR\r\n"
 }
 
 /// Formats an appointment as an event with these extra properties. If `personal` is set, the event
 /// is for the patient's own calendar and gets an alarm one day before.
-pub fn event(
+pub fn format_event(
     context: &RequestContext<'_>,
     entry: &CalendarEntry,
     properties: &[(&str, &str)],
@@ -37,7 +37,7 @@ pub fn event(
         Modality::Telephone => t!(context, "web-appointment-telephone", id = entry.id),
         Modality::InPerson => t!(context, "web-appointment-person", id = entry.id),
     };
-    let head = lines(&[
+    let head = format_properties(&[
         ("BEGIN", "VEVENT"),
         ("UID", &entry.uid),
         ("SEQUENCE", &entry.sequence.to_string()),
@@ -45,8 +45,9 @@ pub fn event(
         ("DTSTART", &format_time(datetime::moment(entry.start_time))),
         ("SUMMARY", &summary),
     ]);
-    let end =
-        entry.end_time.map(|_| lines(&[("DTEND", &format_time(datetime::moment(entry.end_time)))]));
+    let end = entry
+        .end_time
+        .map(|_| format_properties(&[("DTEND", &format_time(datetime::moment(entry.end_time)))]));
     let head = head + &end.unwrap_or_default();
     let alarm = [
         ("BEGIN", "VALARM"),
@@ -55,10 +56,12 @@ pub fn event(
         ("DESCRIPTION", &summary),
         ("END", "VALARM"),
     ];
-    head + &lines(properties) + &lines(if personal { &alarm } else { &[] }) + "END:VEVENT\r\n"
+    head + &format_properties(properties)
+        + &format_properties(if personal { &alarm } else { &[] })
+        + "END:VEVENT\r\n"
 }
 
-fn lines(properties: &[(&str, &str)]) -> String {
+fn format_properties(properties: &[(&str, &str)]) -> String {
     properties
         .iter()
         .map(|(name, value)| fold_line(&format!("{name}:{}", escape_text(value))))

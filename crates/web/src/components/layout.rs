@@ -31,10 +31,10 @@ impl RequestContext<'_> {
         body: &Markup,
     ) -> Response<Body> {
         let config = &self.site.settings.config;
-        let asset = |name| format!("{ROOT}{name}?v={}", self.site.version);
+        let asset = |name| format!("{ROOT}{name}?v={}", self.site.assets_hash);
         let page = html! {
             (DOCTYPE)
-            html lang=(self.tag()) {
+            html lang=(self.language_tag()) {
                 head {
                     meta charset="utf-8";
                     meta name="viewport" content="width=device-width, initial-scale=1";
@@ -49,7 +49,7 @@ impl RequestContext<'_> {
                         @if let Some(acting) = &self.acting_for {
                             p.done {
                                 strong {
-                                    (crate::components::representatives::person(self, acting))
+                                    (crate::components::representatives::represented_label(self, acting))
                                 }
                             }
                         }
@@ -65,34 +65,35 @@ impl RequestContext<'_> {
                     }
                     @if matches!(self.portal, None | Some(Portal::Citizen)) {
                         footer {
-                            (t!(self, "web-emergency-call")) " " (forms::telephone("911")) ". "
+                            (t!(self, "web-emergency-call")) " " (forms::telephone_link("911")) ". "
                             @if !config.telephone.is_empty() {
-                                (t!(self, "web-help")) " " (forms::telephone(&config.telephone))
+                                (t!(self, "web-help")) " " (forms::telephone_link(&config.telephone))
                             }
                         }
                     }
                 }
             }
         };
-        content("text/html; charset=utf-8", page.into_string())
+        content_response("text/html; charset=utf-8", page.into_string())
     }
 
     fn page_heading(&self, logo: &str) -> Markup {
         // Submitted form data may identify a person, so it must never go into a URL.
         let (here, fields) = match self.is_post() {
-            true => (self.home(), Fields::default()),
+            true => (self.home_path(), Fields::default()),
             false => (String::new(), self.fields.clone()),
         };
         let built_in =
             [Language::Es, Language::En].map(|item| (item.tag(), t!(item, "web-english")));
         let added = self.site.settings.translations.iter().map(|item| (&*item.tag, &*item.name));
-        let others = built_in.into_iter().chain(added).filter(|(tag, _)| *tag != self.tag());
+        let others =
+            built_in.into_iter().chain(added).filter(|(tag, _)| *tag != self.language_tag());
         html! {
             header {
                 a.skip href="#main" { (t!(self, "web-skip-content")) }
                 a.name href=(ROOT) { img src=(logo) alt=""; (self.site.settings.config.name) }
                 @if let Some(workplace) = self.portal {
-                    a href=(self.home()) { (self.translate(workplace)) }
+                    a href=(self.home_path()) { (self.translate(workplace)) }
                 }
                 div {
                     @for (tag, name) in others {
@@ -101,7 +102,7 @@ impl RequestContext<'_> {
                         }
                     }
                     @if !self.token.is_empty() {
-                        form method="post" action={ (self.home()) "sign-out" } {
+                        form method="post" action={ (self.home_path()) "sign-out" } {
                             button { (t!(self, "web-sign-out")) }
                         }
                     }
@@ -112,7 +113,10 @@ impl RequestContext<'_> {
 }
 
 /// Builds a response with this media type.
-pub fn content(media_type: &'static str, body: impl Into<axum::body::Body>) -> Response<Body> {
+pub fn content_response(
+    media_type: &'static str,
+    body: impl Into<axum::body::Body>,
+) -> Response<Body> {
     let mut response = Response::new(Body::new(body.into()));
     response.headers_mut().insert(header::CONTENT_TYPE, HeaderValue::from_static(media_type));
     response
@@ -120,7 +124,7 @@ pub fn content(media_type: &'static str, body: impl Into<axum::body::Body>) -> R
 
 /// Builds a file download response.
 pub fn download(media_type: &'static str, name: &str, text: String) -> PageResult {
-    let mut response = content(media_type, text);
+    let mut response = content_response(media_type, text);
     let disposition = HeaderValue::try_from(format!("attachment; filename=\"{name}\""));
     response
         .headers_mut()

@@ -11,38 +11,38 @@ use std::convert::Infallible;
 use std::time::Duration;
 use tokio::time::{sleep, timeout};
 
-const CHANGED: &str = "retry: 1000\ndata: changed\n\n";
+const CHANGED_EVENT: &str = "retry: 1000\ndata: changed\n\n";
 const KEEP_ALIVE_EVENT: &str = "data: alive\n\n";
 
 /// Returns a stream of changes to this resource, which the user must be allowed to see.
-pub fn for_resource(context: &RequestContext<'_>, name: String) -> PageResult {
-    events(context, name, LIVE_KEEP_ALIVE, KEEP_ALIVE_EVENT)
+pub fn resource_stream(context: &RequestContext<'_>, name: String) -> PageResult {
+    event_stream(context, name, LIVE_KEEP_ALIVE, KEEP_ALIVE_EVENT)
 }
 
 /// Returns a stream that signals a change at every update interval, whether or not anything
 /// changed. It is for pages that show the whole country.
-pub fn always(context: &RequestContext<'_>) -> PageResult {
-    events(context, String::new(), Duration::ZERO, CHANGED)
+pub fn periodic_stream(context: &RequestContext<'_>) -> PageResult {
+    event_stream(context, String::new(), Duration::ZERO, CHANGED_EVENT)
 }
 
-fn events(
+fn event_stream(
     context: &RequestContext<'_>,
     name: String,
     wait: Duration,
     on_idle: &'static str,
 ) -> PageResult {
     let full = || PageError::Rpc(tonic::Status::unavailable("too many open streams"));
-    let changes = (context.site.changes)(name).ok_or_else(full)?;
+    let changes = (context.site.watch_changes)(name).ok_or_else(full)?;
     let later = stream::unfold(changes, move |mut changes| async move {
         sleep(LIVE_UPDATE_INTERVAL).await;
         let changed = timeout(wait, changes.next()).await;
-        Some((changed.map_or(Some(on_idle), |changed| changed.map(|()| CHANGED))?, changes))
+        Some((changed.map_or(Some(on_idle), |changed| changed.map(|()| CHANGED_EVENT))?, changes))
     });
     // Send a change event first, in case something changed between loading the page and opening the
     // stream. Randomise the stream's lifetime, so that pages opened at the same time, such as after
     // a restart, do not all reconnect at once.
     let lifetime = LIVE_STREAM_LIFETIME.mul_f64(rand::random_range(0.5..1.0));
-    let all = stream::iter([CHANGED]).chain(later).take_until(sleep(lifetime));
+    let all = stream::iter([CHANGED_EVENT]).chain(later).take_until(sleep(lifetime));
     let body = axum::body::Body::from_stream(all.map(Ok::<_, Infallible>));
-    Ok(layout::content("text/event-stream", body))
+    Ok(layout::content_response("text/event-stream", body))
 }

@@ -11,8 +11,8 @@ use wire::v1::need::Kind as Needed;
 use wire::v1::service_kind::Kind;
 
 /// Returns an institution's common name, given its code or resource name.
-pub fn institution(name: &str) -> &str {
-    match wire::names::code(name) {
+pub fn institution_label(name: &str) -> &str {
+    match wire::names::last_segment(name) {
         "IMS" => "IMSS",
         "IST" => "ISSSTE",
         "IMB" => "IMSS-Bienestar",
@@ -21,14 +21,14 @@ pub fn institution(name: &str) -> &str {
 }
 
 /// Returns the names of several institutions, separated by commas.
-pub fn institutions(codes: &[String]) -> String {
-    codes.iter().map(|code| institution(code)).collect::<Vec<_>>().join(", ")
+pub fn institution_labels(codes: &[String]) -> String {
+    codes.iter().map(|code| institution_label(code)).collect::<Vec<_>>().join(", ")
 }
 
 /// Returns the kind of a facility's service.
 pub fn service_kind(facility: &v1::Facility, service: &str) -> Option<v1::ServiceKind> {
-    let code = wire::names::code(service);
-    facility.services.iter().find(|entry| wire::names::code(&entry.name) == code)?.kind
+    let code = wire::names::last_segment(service);
+    facility.services.iter().find(|entry| wire::names::last_segment(&entry.name) == code)?.kind
 }
 
 /// Returns whether a service is a teleconsultation.
@@ -39,14 +39,14 @@ pub fn is_remote(kind: Option<v1::ServiceKind>) -> bool {
 /// Renders a facility with its institution and phone number.
 pub fn facility_label(facility: &v1::Facility) -> Markup {
     html! {
-        (facility.display_name) " · " (institution(&facility.institution))
-        @if !facility.telephone.is_empty() { " · " (forms::telephone(&facility.telephone)) }
+        (facility.display_name) " · " (institution_label(&facility.institution))
+        @if !facility.telephone.is_empty() { " · " (forms::telephone_link(&facility.telephone)) }
     }
 }
 
 impl RequestContext<'_> {
     /// Describes a kind of service.
-    pub fn kind(&self, kind: Option<v1::ServiceKind>) -> String {
+    pub fn kind_label(&self, kind: Option<v1::ServiceKind>) -> String {
         match kind.and_then(|kind| kind.kind) {
             None => String::new(),
             Some(Kind::Outpatient(specialty)) => self.cell_title(labels::specialty(specialty)),
@@ -60,7 +60,7 @@ impl RequestContext<'_> {
     }
 
     /// Describes a care need.
-    pub fn need(&self, need: Option<&v1::Need>) -> String {
+    pub fn need_label(&self, need: Option<&v1::Need>) -> String {
         let kind = need.and_then(|need| need.kind).map(|kind| match kind {
             Needed::Outpatient(slot) => Kind::Outpatient(slot.specialty),
             Needed::Teleconsultation(slot) => Kind::Teleconsultation(slot.specialty),
@@ -68,14 +68,14 @@ impl RequestContext<'_> {
                 Kind::Bed(v1::BedType { area, age_group, isolation, ventilator, censable: false })
             }
         });
-        self.kind(Some(v1::ServiceKind { kind }))
+        self.kind_label(Some(v1::ServiceKind { kind }))
     }
 
     /// Renders a triage level with its colour and name.
-    pub fn triage(&self, level: i32) -> Markup {
+    pub fn triage_label(&self, level: i32) -> Markup {
         let word = labels::triage(level);
         html! {
-            span class={ "triage " (word.field()) } {
+            span class={ "triage " (word.to_csv_field()) } {
                 @if level == 0 { (t!(self, "web-not-triaged")) } @else { (self.cell_text(word)) }
             }
         }
@@ -86,7 +86,8 @@ impl RequestContext<'_> {
         if is_remote(place.kind) {
             return t!(self, "web-no-travel").to_owned();
         }
-        let time = datetime::duration(place.cost.unwrap_or_default().way_seconds.div_ceil(60));
+        let time =
+            datetime::format_duration(place.cost.unwrap_or_default().way_seconds.div_ceil(60));
         let metres = place.distance_metres.unwrap_or_default().into();
         t!(
             self,
@@ -106,7 +107,7 @@ impl RequestContext<'_> {
             @if time.is_none() {
                 span.late { (t!(self, "web-never-reported")) }
             } @else {
-                (self.elapsed(|age| t!(self, "web-reported-ago", age), time))
+                (self.render_elapsed(|age| t!(self, "web-reported-ago", age), time))
                 @if freshness != v1::Freshness::Fresh {
                     " " span.late { (self.cell_text(labels::freshness(freshness.into()))) }
                 }

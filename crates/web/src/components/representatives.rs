@@ -15,14 +15,17 @@ use wire::v1::{self, RepresentationKind as Kind};
 
 /// Returns the key that identifies a representation in URLs. It is a short hash of both people's
 /// IDs, so it reveals neither.
-pub fn key(representation: &v1::Representation) -> String {
+pub fn url_key(representation: &v1::Representation) -> String {
     let digest =
         Sha256::digest([&representation.representative[..], &representation.person].concat());
     digest[..4].iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
 /// Returns the label of the represented person, as shown to their representative.
-pub fn person(context: &RequestContext<'_>, representation: &v1::Representation) -> String {
+pub fn represented_label(
+    context: &RequestContext<'_>,
+    representation: &v1::Representation,
+) -> String {
     let label = context.translate(match representation.kind() {
         Kind::Parent => t!("web-child"),
         Kind::Guardian => t!("web-person-under-guardianship"),
@@ -41,7 +44,10 @@ pub fn person(context: &RequestContext<'_>, representation: &v1::Representation)
 }
 
 /// Returns the label of the representative, as shown to the person or a desk.
-pub fn representative(context: &RequestContext<'_>, representation: &v1::Representation) -> String {
+pub fn representative_label(
+    context: &RequestContext<'_>,
+    representation: &v1::Representation,
+) -> String {
     let kind = context.cell_title(tables::representation_kind(representation.kind));
     t!(context, "web-code-mark", who = kind, mark = card::short_id(&representation.representative))
 }
@@ -54,13 +60,13 @@ pub fn card(
     fields: Fields,
 ) -> Markup {
     let until = LocalDate::parse(&representation.until_date)
-        .map(|day| context.day(day))
+        .map(|day| context.format_day(day))
         .unwrap_or_default();
     html! { div.card {
         p { strong { (title) } br; (t!(context, "web-valid-until", until)) }
         details {
             summary { (t!(context, "web-end-representation")) }
-            (forms::button("dismiss", fields.with("key", key(representation)),
+            (forms::button("dismiss", fields.with("key", url_key(representation)),
                 t!(context, "web-yes-end")))
         }
     } }
@@ -72,7 +78,7 @@ pub async fn end_representation(
     all: &[v1::Representation],
 ) -> Result<(), PageError> {
     let Some(representation) =
-        all.iter().find(|representation| key(representation) == context.fields.text("key"))
+        all.iter().find(|representation| url_key(representation) == context.fields.text("key"))
     else {
         return Ok(());
     };

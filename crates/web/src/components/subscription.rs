@@ -53,13 +53,13 @@ pub async fn feed(context: &RequestContext<'_>) -> PageResult {
     let events = response
         .entries
         .iter()
-        .map(|entry| icalendar::event(context, entry, &[], response.personal));
+        .map(|entry| icalendar::format_event(context, entry, &[], response.personal));
     let properties = [
         ("X-WR-CALNAME", t!(context, "web-appointments")),
         ("REFRESH-INTERVAL;VALUE=DURATION", "PT1H"),
     ];
-    Ok(layout::content(
+    Ok(layout::content_response(
         icalendar::MEDIA_TYPE,
-        icalendar::document(&properties, &events.collect::<String>()),
+        icalendar::format_calendar(&properties, &events.collect::<String>()),
     ))
 }

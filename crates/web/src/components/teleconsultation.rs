@@ -22,11 +22,12 @@ pub fn in_other_zones(
     time: Option<Timestamp>,
     own_zone: &str,
 ) -> Markup {
-    let others =
-        ZONES.iter().filter(|zone| datetime::hour(time, zone) != datetime::hour(time, own_zone));
+    let others = ZONES
+        .iter()
+        .filter(|zone| datetime::format_hour(time, zone) != datetime::format_hour(time, own_zone));
     html! { @for zone in others {
         @let same_day = context.day_of(time, zone) == context.day_of(time, own_zone);
-        br; @if same_day { (datetime::hour(time, zone)) } @else { (context.date_time(time, zone)) }
+        br; @if same_day { (datetime::format_hour(time, zone)) } @else { (context.date_time(time, zone)) }
         ", " (context.zone_label(zone))
     } }
 }
@@ -43,7 +44,7 @@ pub async fn details(
         return Ok(html! {});
     };
     let directory = context
-        .directory(teleconsultation.sides.iter().map(|slot| &slot.service).collect())
+        .fetch_directory(teleconsultation.sides.iter().map(|slot| &slot.service).collect())
         .await?;
     let in_person =
         teleconsultation.sides.first().filter(|_| commitment.modality() == Modality::InPerson);
@@ -55,8 +56,8 @@ pub async fn details(
         @if teleconsultation.sides.len() > 1 { ul { @for participant
             in &teleconsultation.sides
         { li {
-            strong { (datetime::hour(participant.start_time, &participant.time_zone)) } ", "
-            (context.zone_label(&participant.time_zone)) ": " (context.kind(participant.kind)) " · "
+            strong { (datetime::format_hour(participant.start_time, &participant.time_zone)) } ", "
+            (context.zone_label(&participant.time_zone)) ": " (context.kind_label(participant.kind)) " · "
             (places::facility_label(directory.get(&participant.service)))
         } } } }
         @if let Some(participant) = in_person {
@@ -74,7 +75,7 @@ fn connection(
     zone: &str,
 ) -> Markup {
     let [from, until] = [teleconsultation.open_time, teleconsultation.close_time]
-        .map(|time| datetime::hour(time, zone));
+        .map(|time| datetime::format_hour(time, zone));
     html! {
         @if !teleconsultation.video_link.is_empty() {
             p { a.button.main href=(teleconsultation.video_link) rel="noreferrer" {
@@ -82,7 +83,7 @@ fn connection(
             } }
         }
         @if !teleconsultation.telephone.is_empty() {
-            p { (t!(context, "web-telephone")) " " (forms::telephone(&teleconsultation.telephone)) }
+            p { (t!(context, "web-telephone")) " " (forms::telephone_link(&teleconsultation.telephone)) }
         } @else if !teleconsultation.has_contact {
             p { (t!(context, "web-call-facility-find-out")) }
         } @else if datetime::moment(teleconsultation.close_time) <= context.now {
@@ -113,7 +114,8 @@ pub fn modality_buttons(context: &RequestContext<'_>, booking: &BookingView) -> 
 
 /// Sets the `modality` of the teleconsultation `id`.
 pub async fn set_modality(context: &RequestContext<'_>) -> PageResult {
-    let (name, modality) = (booking::name(context)?, context.required_field("modality")?);
+    let (name, modality) =
+        (booking::requested_booking_name(context)?, context.required_field("modality")?);
     rpc_write!(context, Bookings.set_modality(SetModalityRequest { name, modality }))?;
     layout::redirect(&booking::url(context.fields.text("id")))
 }

@@ -58,7 +58,7 @@ pub fn earlier_case_links(context: &RequestContext<'_>, case: &Case) -> Markup {
     all.retain(|other| {
         other.person() == case.person() && other.0.text("case") != case.0.text("case")
     });
-    html! { @for other in &all { @if let Some(to) = created_url(other) {
+    html! { @for other in &all { @if let Some(to) = created_item_url(other) {
         p {
             a href=(to) {
                 (t!(context, "web-desk-served-earlier-computer", text = other.0.text("need")))
@@ -71,7 +71,7 @@ async fn identify(context: &RequestContext<'_>) -> Result<Case, PageError> {
     let (person, generation) = if context.fields.has("unknown") {
         let (kind, label) =
             (v1::Standing::Unidentified.into(), context.request_id(0)?.replace('-', ""));
-        let clues = wire::names::code(&context.caller.facility).to_owned();
+        let clues = wire::names::last_segment(&context.caller.facility).to_owned();
         (Person::Temporary(v1::TemporaryIdentifier { kind, clues, label }), 0)
     } else {
         card::identify(context, context.fields.text("card"))?
@@ -113,7 +113,7 @@ async fn identify(context: &RequestContext<'_>) -> Result<Case, PageError> {
     // A consent or an order permits a booking, but does not mean that this institution covers the
     // patient.
     let (covered, permitted) = match verification.basis {
-        None => (places::institutions(&verification.institution_codes), ""),
+        None => (places::institution_labels(&verification.institution_codes), ""),
         Some(_) => (String::new(), "1"),
     };
     let mark = format!("{mark} · {}", card::short_id(&number));
@@ -123,7 +123,7 @@ async fn identify(context: &RequestContext<'_>) -> Result<Case, PageError> {
 
 /// Returns the URL of the hold, booking or referral that was created during this desk visit
 /// (`case`), if any.
-pub fn created_url(case: &Case) -> Option<String> {
+pub fn created_item_url(case: &Case) -> Option<String> {
     case.0.has("made").then(|| format!("{HOME}{}", case.0.text("made")))
 }
 
@@ -197,9 +197,9 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         (t!(context, "web-desk-patient-need"), t!(context, "web-desk-example-icu-adult"));
     let (value, button) = (context.fields.text("need"), t!(context, "web-desk-search"));
     let line = TextInput { name: "need", label, hint, value, error: error.as_deref(), button };
-    let beds = if results.is_none() { beds(context, &case).await? } else { Vec::new() };
+    let beds = if results.is_none() { bed_booking_ids(context, &case).await? } else { Vec::new() };
     let body = html! {
-        (coverage(context, &case))
+        (render_coverage(context, &case))
         (earlier_case_links(context, &case))
         @if case.0.text("card") == "void" {
             (forms::alert(t!(context, "web-desk-credential-no-longer-valid")))
@@ -213,13 +213,13 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
             );
             p.done { a href=(to) { (t!(context, "web-desk-see-bed-already-booked", id)) } }
         }
-        @if let Some(to) = created_url(&case) {
+        @if let Some(to) = created_item_url(&case) {
             p.done { a href=(to) autofocus { (t!(context, "web-desk-see-place-already")) } }
         }
         (forms::form(
             "case",
             case.query(),
-            line.render_with_focus(results.is_none() && created_url(&case).is_none())
+            line.render_with_focus(results.is_none() && created_item_url(&case).is_none())
         ))
         @if let Some(results) = results { (results) }
     };
@@ -227,8 +227,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 }
 
 /// Renders the patient's coverage, with links to this desk's actions on their record.
-fn coverage(context: &RequestContext<'_>, case: &Case) -> Markup {
-    let own = places::institution(&context.caller.institution_code);
+fn render_coverage(context: &RequestContext<'_>, case: &Case) -> Markup {
+    let own = places::institution_label(&context.caller.institution_code);
     let consent = ("consent", t!(context, "web-desk-record-consent"));
     let (text, (to, label)) = match case.0.text("covered") {
         "" if case.0.has("permitted") => (t!(context, "web-desk-not-cover-but", own), consent),
@@ -246,8 +246,8 @@ fn coverage(context: &RequestContext<'_>, case: &Case) -> Markup {
 
 /// Returns the IDs of the patient's bed bookings. It is empty if this institution does not cover
 /// the patient, or if this case has already created a hold, booking or referral.
-async fn beds(context: &RequestContext<'_>, case: &Case) -> Result<Vec<u64>, PageError> {
-    if !case.0.has("covered") || created_url(case).is_some() {
+async fn bed_booking_ids(context: &RequestContext<'_>, case: &Case) -> Result<Vec<u64>, PageError> {
+    if !case.0.has("covered") || created_item_url(case).is_some() {
         return Ok(Vec::new());
     }
     let person = reference_by_id(&case.person());
@@ -269,7 +269,7 @@ async fn search(context: &RequestContext<'_>, case_need: &CaseNeed) -> Result<Ma
             limit: PLACES_SHOWN,
         })
     )?;
-    let is_new = created_url(&case_need.case).is_none();
+    let is_new = created_item_url(&case_need.case).is_none();
     let remedies = results.remedies.unwrap_or_default();
     let alternatives = [
         (t!("web-desk-without-isolation"), remedies.without_isolation),
@@ -278,7 +278,7 @@ async fn search(context: &RequestContext<'_>, case_need: &CaseNeed) -> Result<Ma
         (t!("web-desk-later"), remedies.later),
     ];
     Ok(html! {
-        h2 { (context.triage(case_need.triage)) " " (context.need(Some(&case_need.need))) }
+        h2 { (context.triage_label(case_need.triage)) " " (context.need_label(Some(&case_need.need))) }
         @if results.candidates.is_empty() {
             (forms::alert(context.translate(if remedies.nowhere {
                 t!("web-desk-no-facility-country-offers")
@@ -340,8 +340,8 @@ fn row(
         html! { button.main[is_first] autofocus[is_first] aria-describedby=(id) { (label) } };
     html! { li {
         p id=(id) {
-            strong { (place.facility_display_name) } " · " (places::institution(&place.institution))
-            " · " (basis_label) br; (context.kind(place.kind)) " · " (context.travel_label(place))
+            strong { (place.facility_display_name) } " · " (places::institution_label(&place.institution))
+            " · " (basis_label) br; (context.kind_label(place.kind)) " · " (context.travel_label(place))
             " · "
             @if place.start_time.is_some() {
                 strong { (context.date_time(place.start_time, &place.time_zone)) }
@@ -396,7 +396,7 @@ pub async fn hold(context: &RequestContext<'_>) -> PageResult {
             Bookings.create_hold(CreateHoldRequest { legs, person, triage, ask_person })
         )?
     };
-    let other = granted.in_the_way.first().map_or("", |name| wire::names::code(name));
+    let other = granted.in_the_way.first().map_or("", |name| wire::names::last_segment(name));
     let id = granted.grants.first().map_or(0, |grant| grant.id);
     case_need.record_and_redirect(context, &with("id", id).with("other", other).to_url("booking"))
 }

@@ -24,7 +24,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 
 /// Renders the consent form, with an optional message above it.
 pub fn form(context: &RequestContext<'_>, case: &Case, reason: Option<&str>) -> PageResult {
-    let institution = places::institution(&context.caller.institution_code);
+    let institution = places::institution_label(&context.caller.institution_code);
     let fields = html! {
         label for="code" { (t!(context, "web-desk-credential-code")) }
         p.hint id="code-hint" { (t!(context, "web-desk-scan-even-scanned-open")) }
@@ -110,13 +110,13 @@ async fn fetch_consent(context: &RequestContext<'_>) -> Result<v1::Consent, Page
 /// Renders the consent in the `id` field, or an input for its number.
 pub async fn show(context: &RequestContext<'_>) -> PageResult {
     if !context.fields.has("id") {
-        return find(context, None);
+        return lookup_page(context, None);
     }
     let record = match fetch_consent(context).await {
         Ok(record) => record,
-        Err(failure) => return find(context, Some(&failure.message(context))),
+        Err(failure) => return lookup_page(context, Some(&failure.message(context))),
     };
-    let directory = context.directory(vec![&record.recorded_at]).await?;
+    let directory = context.fetch_directory(vec![&record.recorded_at]).await?;
     let principal = |author: Option<v1::Author>| author.map(|author| author.principal);
     let is_mine = principal(record.recorded_by) == principal(context.caller.author);
     let case = Case::all(context).into_iter().find(|case| case.person() == record.person);
@@ -142,7 +142,7 @@ pub async fn show(context: &RequestContext<'_>) -> PageResult {
     context.page(&t!(context, "web-desk-consent-id", id = record.id), body)
 }
 
-fn find(context: &RequestContext<'_>, error: Option<&str>) -> PageResult {
+fn lookup_page(context: &RequestContext<'_>, error: Option<&str>) -> PageResult {
     let [label, hint, button] =
         [t!("web-desk-consent-number"), t!("web-desk-ask-colleague-recorded"), t!("web-desk-open")]
             .map(|text| context.translate(text));

@@ -79,7 +79,7 @@ async fn stream(context: &RequestContext<'_>) -> PageResult {
         "referral" => referral::fetch_referral(context).await?.name,
         _ => format!("{}/referrals", context.caller.facility),
     };
-    live::for_resource(context, name)
+    live::resource_stream(context, name)
 }
 
 async fn home(context: &RequestContext<'_>) -> PageResult {
@@ -92,7 +92,7 @@ async fn first_page(context: &RequestContext<'_>, error: Option<&str>) -> PageRe
     let demo_person = card::demo_person(context).await;
     let lists = worklists(context, &facility).await?;
     let need = context.fields.only(&["need"]);
-    let line = card_line(context, error);
+    let line = credential_input(context, error);
     let cases = Case::all(context);
     let body = html! { div.columns {
         div {
@@ -105,7 +105,7 @@ async fn first_page(context: &RequestContext<'_>, error: Option<&str>) -> PageRe
                         t!(context, "web-demo-patient")))
                 }
             }
-            @let rows = cases.iter().map(|case| recent(context, case, &facility.time_zone));
+            @let rows = cases.iter().map(|case| render_recent_case(context, case, &facility.time_zone));
             (forms::counted_list(t!(context, "web-desk-served-computer"), rows))
             p { a href="permit" { (t!(context, "web-desk-countersign-withdraw")) } }
         }
@@ -114,7 +114,7 @@ async fn first_page(context: &RequestContext<'_>, error: Option<&str>) -> PageRe
     context.live_page(&facility.display_name, "live", body)
 }
 
-fn card_line<'a>(context: &'a RequestContext<'_>, error: Option<&'a str>) -> TextInput<'a> {
+fn credential_input<'a>(context: &'a RequestContext<'_>, error: Option<&'a str>) -> TextInput<'a> {
     let [label, hint, button] = [
         t!("web-desk-credential-curp"),
         t!("web-desk-scan-type-press-enter"),
@@ -124,7 +124,7 @@ fn card_line<'a>(context: &'a RequestContext<'_>, error: Option<&'a str>) -> Tex
     TextInput { name: "card", label, hint, value: context.fields.text("card"), error, button }
 }
 
-fn recent(context: &RequestContext<'_>, case: &Case, zone: &str) -> Markup {
+fn render_recent_case(context: &RequestContext<'_>, case: &Case, zone: &str) -> Markup {
     let opened = case.0.parsed("opened").map(Moment::from_seconds).and_then(wire::time::timestamp);
     let need = if case.0.has("need") {
         case.0.text("need")
@@ -132,8 +132,8 @@ fn recent(context: &RequestContext<'_>, case: &Case, zone: &str) -> Markup {
         t!(context, "web-desk-no-need-entered-yet")
     };
     let mark = case.0.text("mark");
-    let to =
-        case::created_url(case).unwrap_or_else(|| case.0.only(&["case", "need"]).to_url("case"));
+    let to = case::created_item_url(case)
+        .unwrap_or_else(|| case.0.only(&["case", "need"]).to_url("case"));
     html! { a href=(to) { (context.short_time(opened, zone)) " · " (mark) " · " (need) } }
 }
 
@@ -143,7 +143,7 @@ async fn worklists(
 ) -> Result<Markup, PageError> {
     // List the referrals of the facility's whole state, because a citizen's self-referral has no
     // referring facility and is shown at every desk in its state.
-    let state = wire::names::code(&facility.name).get(..2).unwrap_or_default();
+    let state = wire::names::last_segment(&facility.name).get(..2).unwrap_or_default();
     let mut all = rpc_list!(
         context,
         Referrals
@@ -153,7 +153,7 @@ async fn worklists(
     all.retain(|entry| entry.origin.is_empty() || entry.origin == facility.name);
     all.sort_by_key(|entry| datetime::moment(entry.request_time));
     let directory =
-        context.directory(all.iter().map(|entry| &entry.owner_facility).collect()).await?;
+        context.fetch_directory(all.iter().map(|entry| &entry.owner_facility).collect()).await?;
     let unjustified = rpc_list!(
         context,
         Policies.list_justifications(ListJustificationsRequest {}).justifications

@@ -18,7 +18,7 @@ use wire::v1::{self, service_kind::Kind};
 
 /// The slot of the local consulting room or telemedicine station may start up to this many seconds
 /// before the teleconsultation.
-const EARLIER_SECONDS: u64 = 3_600;
+const ROOM_LEAD_SECONDS_MAX: u64 = 3_600;
 
 /// Renders the forms for booking the slot in the `service` and `start` fields as a series or, for a
 /// teleconsultation, together with a local room and station.
@@ -77,7 +77,7 @@ async fn local_resources(
 ) -> Result<Markup, PageError> {
     let own_facility = context.facility(&context.caller.facility).await?;
     let [start, end] = [slot.start_time, slot.end_time].map(datetime::moment);
-    let earliest_time = timestamp(Moment::from_seconds(start.seconds() - EARLIER_SECONDS));
+    let earliest_time = timestamp(Moment::from_seconds(start.seconds() - ROOM_LEAD_SECONDS_MAX));
     let (latest_time, mut free) = (timestamp(start.plus_seconds(1)), Vec::new());
     for item in own_facility.services.iter().filter(|item| item.name != slot.service) {
         if matches!(item.kind.and_then(|kind| kind.kind), Some(Kind::Bed(_))) {
@@ -104,7 +104,7 @@ async fn local_resources(
             select id=(name) name=(name) {
                 option value="" { (t!(context, "web-desk-not-needed")) }
                 @for local_slot in &free { option value=(local_slot.name) {
-                    (context.kind(local_slot.kind)) " (" (wire::names::code(&local_slot.service))
+                    (context.kind_label(local_slot.kind)) " (" (wire::names::last_segment(&local_slot.service))
                     ")"
                 } }
             }
@@ -112,7 +112,7 @@ async fn local_resources(
         p { button.main { (t!(context, "web-desk-hold-all-together")) } }
     };
     let query = context.fields.only(&["case", "need"]).with("place", &slot.name);
-    let hour = datetime::hour(slot.start_time, &own_facility.time_zone);
+    let hour = datetime::format_hour(slot.start_time, &own_facility.time_zone);
     Ok(html! {
         h2 {
             (t!(context, "web-desk-facility-hour-clocks", hour,
@@ -134,7 +134,7 @@ pub async fn series(context: &RequestContext<'_>) -> PageResult {
         dl.slip { (booking::slip_lines(context, &facility, context.fields.text("service"), None)) }
         ul.rows { @for item in &response.visits { li {
             p { (capitalize(&context.date_time(item.start_time, &response.time_zone))) }
-            @match wire::names::code(&item.booking) {
+            @match wire::names::last_segment(&item.booking) {
                 "" => {
                     span.late {
                         (context.cell_text(tables::schedules::visit_problem(item.problem)))
@@ -159,15 +159,15 @@ pub async fn series(context: &RequestContext<'_>) -> PageResult {
 
 async fn book(context: &RequestContext<'_>) -> Result<v1::BookSeriesResponse, PageError> {
     let (fields, invalid) = (&context.fields, |error| context.invalid_input(&error));
-    let days = fields.has("days").then(|| shifts::days(fields.text("days")));
+    let days = fields.has("days").then(|| shifts::parse_days(fields.text("days")));
     rpc_write!(
         context,
         Bookings.book_series(BookSeriesRequest {
             place: context.required_field("place")?,
             person: case::require_case(context)?.person(),
-            count: shifts::number::<1>(fields.text("count")).map_err(invalid)?,
+            count: shifts::parse_number::<1>(fields.text("count")).map_err(invalid)?,
             weekdays: days.transpose().map_err(invalid)?.unwrap_or_default(),
-            every_weeks: shifts::number::<1>(fields.text("weeks")).map_err(invalid)?,
+            every_weeks: shifts::parse_number::<1>(fields.text("weeks")).map_err(invalid)?,
             best_effort: fields.has("some"),
         })
     )

@@ -37,12 +37,12 @@ pub fn row(
     let label = format!(
         "{} · {}",
         t!(context, "web-desk-referral-id", id = item.id),
-        context.need(item.need.as_ref())
+        context.need_label(item.need.as_ref())
     );
     html! { p {
-        (context.triage(item.urgency)) " "
+        (context.triage_label(item.urgency)) " "
         strong { @if let Some(to) = to { a href=(to) { (label) } } @else { (label) } }
-        " · " (context.elapsed(|age| t!(context, "web-desk-age", age), item.request_time))
+        " · " (context.render_elapsed(|age| t!(context, "web-desk-age", age), item.request_time))
         @if item.escalate_time.is_some() { " " span.late { (t!(context, "web-desk-overdue-3")) } }
         br; (context.cell_title(labels::referral_stage(item.stage)))
         @if item.close_reason != 0 {
@@ -72,7 +72,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         .map(|offer| &offer.service)
         .chain([&referral.owner_facility])
         .collect();
-    let directory = context.directory(names).await?;
+    let directory = context.fetch_directory(names).await?;
     let offers = referral.offers.iter().rev().map(|offer| {
         html! { p {
             (places::facility_label(directory.get(&offer.service))) br;
@@ -91,11 +91,11 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let body = html! { (patient) div id="referral" data-live {
         (row(context, &referral, &directory, None))
         @if !referral.waits_for.is_empty() {
-            @let other = wire::names::code(&referral.waits_for);
+            @let other = wire::names::last_segment(&referral.waits_for);
             @let to = with("id", other).to_url("referral");
             p.alarm { a href=(to) { (t!(context, "web-desk-search-paused", other)) } }
         }
-        @for other in referral.in_the_way.iter().map(|name| wire::names::code(name)) {
+        @for other in referral.in_the_way.iter().map(|name| wire::names::last_segment(name)) {
             p.alarm {
                 a href=(booking::url(other)) {
                     (t!(context, "web-desk-patient-already-another", other))
@@ -141,8 +141,11 @@ fn search_status(context: &RequestContext<'_>, referral: &v1::Referral) -> Marku
 
 fn actions(context: &RequestContext<'_>, referral: &v1::Referral) -> Markup {
     use CloseReason::{Died, Improved, TakenElsewhere, Withdrawn};
-    let (id, stage, place) =
-        (with("id", referral.id), referral.stage(), wire::names::code(&referral.commitment));
+    let (id, stage, place) = (
+        with("id", referral.id),
+        referral.stage(),
+        wire::names::last_segment(&referral.commitment),
+    );
     let next_stages = [
         (Stage::TransportArranged, t!("web-desk-transport-arranged")),
         (Stage::Departed, t!("web-desk-patient-left")),
@@ -169,9 +172,9 @@ fn actions(context: &RequestContext<'_>, referral: &v1::Referral) -> Markup {
                 summary { (context.translate(text)) }
                 @let arrivals = TRAVEL_MINUTES.map(|minutes| {
                     (minutes.into(), t!(context, "web-desk-arrives-duration",
-                        duration = datetime::duration(minutes.into())))
+                        duration = datetime::format_duration(minutes.into())))
                 });
-                (forms::one_of(
+                (forms::button_per_value(
                     "referral", id.clone().with("stage", next as i32), "minutes", arrivals
                 ))
             }
@@ -179,11 +182,11 @@ fn actions(context: &RequestContext<'_>, referral: &v1::Referral) -> Markup {
         @if stage < Stage::Arrived {
             details id="triage" open[stage == Stage::Requested] {
                 summary { (t!(context, "web-desk-set-triage-level")) }
-                (forms::one_of("referral", id.clone(), "triage", levels))
+                (forms::button_per_value("referral", id.clone(), "triage", levels))
             }
             details id="close" {
                 summary { (t!(context, "web-desk-close-referral")) }
-                (forms::one_of("referral", id, "close", reasons))
+                (forms::button_per_value("referral", id, "close", reasons))
             }
         }
     }

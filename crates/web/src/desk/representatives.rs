@@ -55,7 +55,7 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
     let body = html! {
         p { a href=(case.query().to_url("case")) { (case.0.text("mark")) } }
         @for entry in &person.representatives {
-            (shared::card(context, &shared::representative(context, entry), entry, case.query()))
+            (shared::card(context, &shared::representative_label(context, entry), entry, case.query()))
         }
         p {
             (t!(context, "web-desk-phone-representative-sees",
@@ -71,13 +71,13 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
 /// Adds a representative, registering them if needed.
 pub async fn add(context: &RequestContext<'_>) -> PageResult {
     let case = Case::from_request(context).ok_or(PageError::NotFound)?;
-    match record(context, &case).await {
+    match record_representative(context, &case).await {
         Ok(()) => layout::redirect(&case.query().to_url("representatives")),
         Err(failure) => Box::pin(render(context, Some(&failure.message(context)))).await,
     }
 }
 
-async fn record(context: &RequestContext<'_>, case: &Case) -> Result<(), PageError> {
+async fn record_representative(context: &RequestContext<'_>, case: &Case) -> Result<(), PageError> {
     let (identifier, _) = card::identify(context, context.fields.text("card"))?;
     let mut person = reference_by_id(&case.person());
     // Identify the child by CURP if one is entered. The server needs the CURP to work out when the

@@ -19,7 +19,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let status = booking.commitment.status();
     let case =
         Case::all(context).into_iter().find(|case| case.person() == booking.commitment.person);
-    let referral = wire::names::code(&booking.commitment.referral);
+    let referral = wire::names::last_segment(&booking.commitment.referral);
     let remote = teleconsultation::details(context, &booking).await?;
     let body = html! {
         (patient_label(context, &booking.commitment.person))
@@ -47,7 +47,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
                         (t!(context, "web-desk-change-day-time"))
                     }
                 }
-                @if status == Status::Booked { (booking.print_or_cancel(context)) }
+                @if status == Status::Booked { (booking.print_cancel_buttons(context)) }
             } }
         }
         (remote)
@@ -64,7 +64,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         // Let the clerk scan the next credential right away.
         @if status != Status::Held { div.screen {
             (forms::form(
-                HOME, Fields::default(), super::card_line(context, None).render_with_focus(false)
+                HOME, Fields::default(), super::credential_input(context, None).render_with_focus(false)
             ))
         } }
     };
@@ -108,7 +108,7 @@ pub async fn patient_bookings(context: &RequestContext<'_>) -> PageResult {
     };
     let mut all = response.commitments;
     all.sort_by_key(|entry| datetime::moment(entry.slot_start_time));
-    let rows = BookingView::visits(context, all).await?.into_iter().map(|entry| {
+    let rows = BookingView::group_into_visits(context, all).await?.into_iter().map(|entry| {
         html! { div {
             @let to = format!("for-{}/{}", case.0.text("case"), booking::url(entry.commitment.id));
             @let is_here = facility_of(&entry.commitment.service) == context.caller.facility;
@@ -158,7 +158,7 @@ pub async fn justification_form(context: &RequestContext<'_>) -> PageResult {
         (Reason::DeclaredInError, t!("web-desk-declared-emergency-error")),
     ];
     let reasons = reasons.map(|(reason, text)| (reason.into(), context.translate(text).to_owned()));
-    let body = forms::one_of("justify", context.fields.only(&["id"]), "reason", reasons);
+    let body = forms::button_per_value("justify", context.fields.only(&["id"]), "reason", reasons);
     context.page(
         &t!(
             context,

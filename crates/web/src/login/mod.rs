@@ -7,7 +7,7 @@ pub(crate) mod session;
 use crate::components::forms::{self, TextInput};
 use crate::components::layout;
 use crate::login::session::{has_portal_role, start_session};
-use crate::request::caller::{caller, demo_token};
+use crate::request::caller::{demo_token, fetch_caller};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, with};
@@ -32,7 +32,7 @@ pub async fn front_page(context: &RequestContext<'_>) -> PageResult {
                 li { (forms::button(&action, with("trial", 1), context.translate(*portal))) }
             } }
         } @else {
-            (forms::choices(
+            (forms::link_list(
                 Portal::ALL.iter().map(|portal| (context.translate(*portal), portal.path()))
             ))
         }
@@ -54,11 +54,11 @@ pub async fn authenticate(
         _ => {}
     }
     let mut token = context.cookie("login").to_owned();
-    let mut identity = caller(context, &token).await;
+    let mut identity = fetch_caller(context, &token).await;
     if let Err(failure) = &identity
         && let Some(renewed) = providers::renew(context, failure).await
     {
-        (identity, token) = (caller(context, &renewed).await, renewed);
+        (identity, token) = (fetch_caller(context, &renewed).await, renewed);
     }
     let identity = match identity {
         Err(PageError::Rpc(status)) if status.code() == Code::Unauthenticated => None,
@@ -67,7 +67,7 @@ pub async fn authenticate(
     let Some(identity) = identity else {
         let query =
             with("next", context.back_url()).with("ended", if token.is_empty() { "" } else { "1" });
-        return layout::redirect(&query.to_url(&(context.home() + "sign-in"))).map(Some);
+        return layout::redirect(&query.to_url(&(context.home_path() + "sign-in"))).map(Some);
     };
     (context.token, context.caller) = (token, identity);
     if matches!(portal, Portal::Desk | Portal::Ward) && context.caller.facility.is_empty() {
@@ -82,7 +82,7 @@ pub async fn authenticate(
 async fn page(context: &RequestContext<'_>, portal: Portal, error: Option<&str>) -> PageResult {
     let next = context.fields.only(&["next"]);
     let is_demo = demo_token(context, portal).await.is_some();
-    let available = providers::available(context, portal).await;
+    let available = providers::available_providers(context, portal).await;
     let (label, hint) =
         (t!(context, "web-login-access-token"), t!(context, "web-login-paste-token-service"));
     let button = t!(context, "web-login-sign");
@@ -139,7 +139,7 @@ async fn choose_facility(context: &RequestContext<'_>) -> PageResult {
         match rpc!(context, Referrals.list_offers(ListOffersRequest { parent: parent.clone() })) {
             Ok(_) => {
                 context.set_cookie(
-                    &context.home(),
+                    &context.home_path(),
                     "facility",
                     context.facility(&parent).await?.name,
                 );

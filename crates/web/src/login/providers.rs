@@ -19,21 +19,27 @@ use tonic_types::StatusExt;
 use uuid::Uuid;
 use wire::v1::sign_in_request::Proof;
 
-const LLAVE_MX: usize = 0;
+const LLAVE_MX_NUMBER: usize = 0;
 const LLAVE_MX_NAME: &str = "Llave MX";
 
 /// Returns the number and name of each provider available for a portal.
-pub async fn available(context: &RequestContext<'_>, workplace: Portal) -> Vec<(usize, String)> {
+pub async fn available_providers(
+    context: &RequestContext<'_>,
+    workplace: Portal,
+) -> Vec<(usize, String)> {
     if workplace == Portal::Citizen {
-        let page = llave_mx(context, "-").await;
-        return page.iter().map(|_| (LLAVE_MX, LLAVE_MX_NAME.to_owned())).collect();
+        let page = llave_mx_sign_in_url(context, "-").await;
+        return page.iter().map(|_| (LLAVE_MX_NUMBER, LLAVE_MX_NAME.to_owned())).collect();
     }
     (1..)
         .zip(context.site.settings.config.provider.iter().map(|provider| provider.name.clone()))
         .collect()
 }
 
-async fn llave_mx(context: &RequestContext<'_>, state: &str) -> Result<String, PageError> {
+async fn llave_mx_sign_in_url(
+    context: &RequestContext<'_>,
+    state: &str,
+) -> Result<String, PageError> {
     Ok(rpc!(context, Access.get_sign_in_page(GetSignInPageRequest { state: state.into() }))?.uri)
 }
 
@@ -56,8 +62,8 @@ pub async fn start_sign_in(context: &RequestContext<'_>, workplace: Portal) -> P
         "trip",
         login_state.with("state", &state).with("verifier", verifier),
     );
-    if number == LLAVE_MX {
-        return layout::redirect(&llave_mx(context, &state).await?);
+    if number == LLAVE_MX_NUMBER {
+        return layout::redirect(&llave_mx_sign_in_url(context, &state).await?);
     }
     let query = with("response_type", "code")
         .with("redirect_uri", redirect_uri(context, number))
@@ -89,18 +95,21 @@ pub async fn callback(context: &RequestContext<'_>) -> PageResult {
     // Show the provider's error only if the OAuth `state` parameter matches the one in this
     // browser's cookie. Otherwise any link could put its own text on this page.
     if state_matches && context.fields.has("error") {
-        let name =
-            if number == LLAVE_MX { LLAVE_MX_NAME } else { &configured(context, number)?.name };
+        let name = if number == LLAVE_MX_NUMBER {
+            LLAVE_MX_NAME
+        } else {
+            &provider_settings(context, number)?.name
+        };
         let [error, description] =
             ["error", "error_description"].map(|key| context.fields.text(key));
-        return Err(failure(context, name, &SignInError::rejected(name, error, description)));
+        return Err(to_page_error(context, name, &SignInError::rejected(name, error, description)));
     }
     let workplace = Portal::from_code(login_state.text("workplace"))
         .filter(|_| state_matches && !code.is_empty());
     let workplace = workplace.ok_or_else(|| {
         PageError::InvalidInput(t!(context, "web-sign-cancelled-not-started").into())
     })?;
-    if number == LLAVE_MX {
+    if number == LLAVE_MX_NUMBER {
         let (proof, request_id) = (Some(Proof::LlaveMxCode(code)), Uuid::now_v7().to_string());
         let response = rpc!(context, Access.sign_in(SignInRequest { proof, request_id }))?;
         return login::session::start_session(
@@ -114,7 +123,7 @@ pub async fn callback(context: &RequestContext<'_>) -> PageResult {
     let (verifier, redirect_uri) =
         (login_state.text("verifier").to_owned(), redirect_uri(context, number));
     let tokens = call_provider(context, number, move |provider, config| {
-        provider.redeem([&code, &verifier, &redirect_uri], config.resource.as_deref())
+        provider.redeem_code([&code, &verifier, &redirect_uri], config.resource.as_deref())
     });
     let tokens = tokens.await?;
     let signed_in = login::session::start_session(
@@ -147,8 +156,8 @@ pub async fn renew(context: &RequestContext<'_>, error: &PageError) -> Option<St
         call_provider(context, number, move |provider, _| provider.refresh_tokens(&refresh))
             .await
             .ok()?;
-    store_refresh_token(context, &context.home(), number, &tokens);
-    context.set_cookie(&context.home(), "login", tokens.access.reveal());
+    store_refresh_token(context, &context.home_path(), number, &tokens);
+    context.set_cookie(&context.home_path(), "login", tokens.access.reveal());
     Some(tokens.access.reveal().to_owned())
 }
 
@@ -165,10 +174,10 @@ async fn call_provider<T: Send + 'static>(
     number: usize,
     call: impl FnOnce(&Provider, &settings::Provider) -> Result<T, SignInError> + Send + 'static,
 ) -> Result<T, PageError> {
-    let (index, settings_entry) = (number.wrapping_sub(1), configured(context, number)?);
+    let (index, settings_entry) = (number.wrapping_sub(1), provider_settings(context, number)?);
     // Make a call to the cluster's API first, so that this request counts against the rate limit of
     // the client's address.
-    crate::request::caller::caller(context, "").await?;
+    crate::request::caller::fetch_caller(context, "").await?;
     let failed = || {
         PageError::InvalidInput(t!(
             context,
@@ -192,11 +201,11 @@ async fn call_provider<T: Send + 'static>(
     });
     task.await.map_err(|_| failed())?.map_err(|error| {
         tracing::warn!(provider = settings_entry.name, %error, "identity provider request failed");
-        failure(context, &settings_entry.name, &error)
+        to_page_error(context, &settings_entry.name, &error)
     })
 }
 
-fn configured<'a>(
+fn provider_settings<'a>(
     context: &'a RequestContext<'_>,
     number: usize,
 ) -> Result<&'a settings::Provider, PageError> {
@@ -205,7 +214,7 @@ fn configured<'a>(
 
 /// Converts a sign-in failure to a page error. It includes the provider's own error if the provider
 /// sent one; the details of network errors are only logged.
-fn failure(context: &RequestContext<'_>, name: &str, error: &SignInError) -> PageError {
+fn to_page_error(context: &RequestContext<'_>, name: &str, error: &SignInError) -> PageError {
     PageError::InvalidInput(match error {
         SignInError::Rejected { error, .. } => t!(context, "web-rejected-sign", name, error),
         _ => t!(context, "web-sign-failed-not-responding", name),

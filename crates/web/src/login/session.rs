@@ -2,7 +2,7 @@
 
 use crate::components::layout;
 use crate::limits::COOKIE_BYTES_MAX;
-use crate::request::caller::caller;
+use crate::request::caller::fetch_caller;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::portal::Portal;
@@ -28,7 +28,7 @@ pub async fn start_session(
             cookie_bytes_max = COOKIE_BYTES_MAX
         )));
     }
-    if !has_portal_role(&caller(context, token).await?, portal) {
+    if !has_portal_role(&fetch_caller(context, token).await?, portal) {
         return Err(PageError::InvalidInput(t!(
             context,
             "web-login-account-not-role",

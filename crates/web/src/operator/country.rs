@@ -75,12 +75,12 @@ mod tests {
         ]);
         assert_eq!(
             country.group_by(0..2, "", 0)["OC"],
-            BedTotals { free: 3, beds: 20, late: 1, overcommitted: 0 }
+            BedTotals { free: 3, beds: 20, late_wards: 1, overcommitted: 0 }
         );
         let intensive: Vec<_> = country.group_by(2..5, "OC", 2).into_iter().collect();
         assert_eq!(
             intensive,
-            [("IMS", BedTotals { free: 0, beds: 10, late: 1, overcommitted: 0 })]
+            [("IMS", BedTotals { free: 0, beds: 10, late_wards: 1, overcommitted: 0 })]
         );
     }
 }

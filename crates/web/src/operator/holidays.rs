@@ -8,7 +8,7 @@ use crate::request::fields::with;
 use i18n::{Message, t};
 use input::holidays;
 use maud::html;
-use wire::names::code;
+use wire::names::last_segment;
 use wire::v1;
 
 /// The fields of the form: name, type and label.
@@ -29,7 +29,8 @@ async fn institutions(context: &RequestContext<'_>) -> Result<Vec<v1::Institutio
 
 async fn selected_institution(context: &RequestContext<'_>) -> Result<v1::Institution, PageError> {
     let mut all = institutions(context).await?.into_iter();
-    all.find(|item| code(&item.name) == context.fields.text("of")).ok_or(PageError::NotFound)
+    all.find(|item| last_segment(&item.name) == context.fields.text("of"))
+        .ok_or(PageError::NotFound)
 }
 
 /// Renders the holidays of the institution whose code is in the `of` query field or, without that
@@ -41,8 +42,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let all = institutions(context).await?;
     let all = all
         .iter()
-        .map(|item| (&item.display_name, with("of", code(&item.name)).to_url("holidays")));
-    context.page(t!(context, "web-operator-holidays"), forms::choices(all))
+        .map(|item| (&item.display_name, with("of", last_segment(&item.name)).to_url("holidays")));
+    context.page(t!(context, "web-operator-holidays"), forms::link_list(all))
 }
 
 async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult {
@@ -68,7 +69,7 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
         (forms::counted_list(t!(context, "web-operator-institution-own-holidays"), rows))
         (forms::form("holidays", query.clone(), inputs))
         p { (t!(context, "web-operator-days-whose-slots-already")) }
-        pre { "cupo schedule recompute --institution " (code(&institution.name)) " --preview" }
+        pre { "cupo schedule recompute --institution " (last_segment(&institution.name)) " --preview" }
     };
     context.page(
         &format!("{} · {}", t!(context, "web-operator-holidays"), institution.display_name),
@@ -90,7 +91,8 @@ async fn apply_change(context: &RequestContext<'_>) -> Result<(), PageError> {
     if context.fields.has("remove") {
         days.retain(|day| day.date != context.fields.text("remove"));
     } else {
-        let day = holidays::day(FIELDS.map(|(name, ..)| context.fields.text(name).trim()));
+        let day =
+            holidays::parse_holiday(FIELDS.map(|(name, ..)| context.fields.text(name).trim()));
         let day = day.map_err(|(index, error)| {
             context.invalid_field(context.translate(FIELDS[index].2), &error)
         })?;

@@ -46,7 +46,7 @@ const ABBREVIATIONS: &str = "Ags BC BCS Camp Coah Col Chis Chih CDMX Dgo Gto Gro
 const OVERDUE_ON_DASHBOARD: usize = 3;
 
 async fn stream(context: &RequestContext<'_>) -> PageResult {
-    live::always(context)
+    live::periodic_stream(context)
 }
 
 async fn dashboard(context: &RequestContext<'_>) -> PageResult {
@@ -56,17 +56,18 @@ async fn dashboard(context: &RequestContext<'_>) -> PageResult {
         None if state.is_empty() => t!(context, "web-operator-whole-country"),
         None => return Err(PageError::NotFound),
     };
-    let ([now, before], ago) = context.site.country.read(context).await?;
+    let ([now, before], ago) = context.site.snapshot_cache.read(context).await?;
     let (health, overdue_referrals) =
-        (health(context).await?, overdue_referrals(context, state).await?);
+        (render_cluster_health(context).await?, overdue_referrals(context, state).await?);
     let beds_panel = match state {
-        "" => map(context, [&now, &before], area, ago.as_secs()),
-        state => hospitals(context, &now, state, area).await?,
+        "" => render_state_map(context, [&now, &before], area, ago.as_secs()),
+        state => render_hospitals(context, &now, state, area).await?,
     };
     let mut institutions: Vec<_> = now.group_by(2..5, state, area).into_iter().collect();
     institutions.sort_by_key(|(_, sum)| std::cmp::Reverse(sum.beds));
-    let institutions =
-        institutions.into_iter().map(|(code, sum)| (html! { (places::institution(code)) }, sum));
+    let institutions = institutions
+        .into_iter()
+        .map(|(code, sum)| (html! { (places::institution_label(code)) }, sum));
     let areas = (0..).take_while(|item| v1::BedArea::try_from(*item).is_ok());
     let body = html! {
         div id="health" data-live { (health) }
@@ -97,7 +98,7 @@ async fn dashboard(context: &RequestContext<'_>) -> PageResult {
     context.live_page(&format!("{title} · {beds}"), "live", body)
 }
 
-async fn health(context: &RequestContext<'_>) -> Result<Markup, PageError> {
+async fn render_cluster_health(context: &RequestContext<'_>) -> Result<Markup, PageError> {
     let status = rpc!(context, Cluster.get_status(GetStatusRequest {}))?;
     // A node with a stalled background task is not ready but still takes bookings, so omit the
     // "cannot take bookings" alarm. The task's own alarm is shown below.
@@ -153,7 +154,7 @@ async fn overdue_referrals(context: &RequestContext<'_>, state: &str) -> Result<
     let is_national = state.is_empty() && !context.fields.has("all");
     all.truncate(if is_national { OVERDUE_ON_DASHBOARD } else { crate::limits::ROWS_MAX });
     let names = all.iter().flat_map(|item| [&item.origin, &item.owner_facility]).collect();
-    let directory = context.directory(names).await?;
+    let directory = context.fetch_directory(names).await?;
     Ok(html! {
         h2 {
             (t!(context, "web-operator-overdue-referrals"))
@@ -175,7 +176,7 @@ async fn overdue_referrals(context: &RequestContext<'_>, state: &str) -> Result<
     })
 }
 
-fn map(
+fn render_state_map(
     context: &RequestContext<'_>,
     countries: [&CountrySnapshot; 2],
     area: i32,
@@ -208,7 +209,7 @@ fn map(
     }
 }
 
-async fn hospitals(
+async fn render_hospitals(
     context: &RequestContext<'_>,
     country: &CountrySnapshot,
     state: &str,
@@ -226,7 +227,7 @@ async fn hospitals(
     );
     let sums = country.group_by(0..11, state, area);
     let row = |item: &v1::Facility| {
-        Some((places::facility_label(item), *sums.get(wire::names::code(&item.name))?))
+        Some((places::facility_label(item), *sums.get(wire::names::last_segment(&item.name))?))
     };
     let mut rows: Vec<_> = all.iter().filter_map(row).collect();
     rows.sort_by_key(|(_, sum)| sum.free * 1_000 / sum.beds.max(1));
@@ -247,8 +248,8 @@ fn table(
     ];
     let rows = html! { @for (name, sum) in rows { tr {
         th scope="row" { (name) }
-        @let alarms = [sum.is_low(), false, sum.late > 0, sum.overcommitted > 0];
-        @let numbers = [sum.free, sum.beds, sum.late, sum.overcommitted];
+        @let alarms = [sum.is_low(), false, sum.late_wards > 0, sum.overcommitted > 0];
+        @let numbers = [sum.free, sum.beds, sum.late_wards, sum.overcommitted];
         @for (number, alarms) in numbers.into_iter().zip(alarms) {
             td { span.late[alarms] { (context.cell_text(Cell::Count(number))) } }
         }

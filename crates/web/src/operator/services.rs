@@ -22,29 +22,29 @@ const CLINIC: &str = "clinic";
 /// input for it.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     if !context.fields.has("clues") {
-        return search(context, None);
+        return search_page(context, None);
     }
-    match facility(context).await {
-        Ok(facility) => services(context, &facility, None),
+    match fetch_facility(context).await {
+        Ok(facility) => services_page(context, &facility, None),
         Err(failure) if failure.is_retryable() => Err(failure),
-        Err(failure) => search(context, Some(&failure.message(context))),
+        Err(failure) => search_page(context, Some(&failure.message(context))),
     }
 }
 
 /// Adds the service of the submitted form.
 pub async fn add(context: &RequestContext<'_>) -> PageResult {
-    let facility = facility(context).await?;
+    let facility = fetch_facility(context).await?;
     match import(context, &facility).await {
         Ok(()) => {
-            let fields = context.fields.only(&["clues"]).with("added", code(context));
+            let fields = context.fields.only(&["clues"]).with("added", submitted_code(context));
             layout::redirect(&fields.to_url("services"))
         }
         Err(failure) if failure.is_retryable() => Err(failure),
-        Err(failure) => services(context, &facility, Some(&failure.message(context))),
+        Err(failure) => services_page(context, &facility, Some(&failure.message(context))),
     }
 }
 
-async fn facility(context: &RequestContext<'_>) -> Result<v1::Facility, PageError> {
+async fn fetch_facility(context: &RequestContext<'_>) -> Result<v1::Facility, PageError> {
     let clues = values::clues(context.fields.text("clues").trim());
     let name = format!("facilities/{}", clues.map_err(|error| context.invalid_input(&error))?);
     let response = rpc!(
@@ -54,13 +54,15 @@ async fn facility(context: &RequestContext<'_>) -> Result<v1::Facility, PageErro
     Ok(response.facility.unwrap_or_default())
 }
 
-fn code<'a>(context: &'a RequestContext<'_>) -> &'a str {
+fn submitted_code<'a>(context: &'a RequestContext<'_>) -> &'a str {
     context.fields.text("code").trim()
 }
 
 async fn import(context: &RequestContext<'_>, facility: &v1::Facility) -> Result<(), PageError> {
     let service = submitted_service(context)?;
-    if let Some(conflict) = catalogue::conflict(facility, &service.code, service.beds.is_some()) {
+    if let Some(conflict) =
+        catalogue::service_conflict(facility, &service.code, service.beds.is_some())
+    {
         return Err(PageError::InvalidInput(conflict.into_language(context.language)));
     }
     let facilities = vec![catalogue::with_service(facility, service)];
@@ -75,8 +77,8 @@ async fn import(context: &RequestContext<'_>, facility: &v1::Facility) -> Result
 fn submitted_service(context: &RequestContext<'_>) -> Result<v1::ServiceRecord, PageError> {
     let fields = &context.fields;
     if fields.text("form") == CLINIC {
-        return Ok(catalogue::clinic(
-            code(context),
+        return Ok(catalogue::clinic_record(
+            submitted_code(context),
             context.required_field("specialty")?,
             fields.has("remote"),
         ));
@@ -96,10 +98,10 @@ fn submitted_service(context: &RequestContext<'_>) -> Result<v1::ServiceRecord, 
         ventilator: fields.has("ventilator"),
         ..Default::default()
     };
-    Ok(catalogue::ward(code(context), bed, beds.ok_or_else(out_of_range)?))
+    Ok(catalogue::ward_record(submitted_code(context), bed, beds.ok_or_else(out_of_range)?))
 }
 
-fn search(context: &RequestContext<'_>, error: Option<&str>) -> PageResult {
+fn search_page(context: &RequestContext<'_>, error: Option<&str>) -> PageResult {
     let line = forms::TextInput {
         name: "clues",
         label: t!(context, "web-operator-facility-clues"),
@@ -112,20 +114,21 @@ fn search(context: &RequestContext<'_>, error: Option<&str>) -> PageResult {
         .page(t!(context, "web-operator-add-service"), html! { form action="services" { (line) } })
 }
 
-fn services(
+fn services_page(
     context: &RequestContext<'_>,
     facility: &v1::Facility,
     error: Option<&str>,
 ) -> PageResult {
     let rows = facility.services.iter().map(|service| {
         html! { p {
-            strong { (wire::names::code(&service.name)) } " · " (context.kind(service.kind))
+            strong { (wire::names::last_segment(&service.name)) } " · " (context.kind_label(service.kind))
             @if service.status() == v1::ServiceStatus::Closed {
                 " · " (t!(context, "web-operator-closed"))
             }
         } }
     });
-    let mut codes = facility.services.iter().map(|service| wire::names::code(&service.name));
+    let mut codes =
+        facility.services.iter().map(|service| wire::names::last_segment(&service.name));
     let added = codes.find(|code| *code == context.fields.text("added"));
     let body = html! {
         @if let Some(error) = error { (forms::alert(error)) }
@@ -133,8 +136,8 @@ fn services(
             (forms::success(&t!(context, "web-operator-service-added", code)))
         }
         p { (places::facility_label(facility)) }
-        (Form { context, name: WARD }.ward())
-        (Form { context, name: CLINIC }.clinic())
+        (Form { context, name: WARD }.render_ward_form())
+        (Form { context, name: CLINIC }.render_clinic_form())
         (forms::counted_list(t!(context, "web-operator-services"), rows))
     };
     context.page(t!(context, "web-operator-add-service"), body)
@@ -148,7 +151,7 @@ struct Form<'a> {
 }
 
 impl Form<'_> {
-    fn ward(&self) -> Markup {
+    fn render_ward_form(&self) -> Markup {
         let context = self.context;
         let areas = (1..).take_while(|area| v1::BedArea::try_from(*area).is_ok());
         let areas = areas.map(|area| (area.to_string(), context.cell_title(labels::area(area))));
@@ -180,7 +183,7 @@ impl Form<'_> {
         )
     }
 
-    fn clinic(&self) -> Markup {
+    fn render_clinic_form(&self) -> Markup {
         let all = (1..).take_while(|number| v1::Specialty::try_from(*number).is_ok());
         let option =
             |number: i32| (number.to_string(), self.context.cell_title(labels::specialty(number)));

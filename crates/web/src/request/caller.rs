@@ -7,7 +7,7 @@ use crate::request::portal::Portal;
 use wire::v1::{self, CallerProof};
 
 /// Returns the identity established by a token and the connection's certificate.
-pub async fn caller(
+pub async fn fetch_caller(
     context: &RequestContext<'_>,
     token: &str,
 ) -> Result<v1::GetCallerResponse, PageError> {
@@ -23,6 +23,9 @@ pub async fn caller(
 pub async fn demo_token(context: &RequestContext<'_>, portal: Portal) -> Option<String> {
     let folder =
         context.site.settings.config.trial_logins.as_ref().filter(|_| context.is_local())?;
-    caller(context, "").await.ok().filter(|identity| identity.proof() == CallerProof::Word)?;
+    fetch_caller(context, "")
+        .await
+        .ok()
+        .filter(|identity| identity.proof() == CallerProof::Word)?;
     tokio::fs::read_to_string(folder.join(format!("{}.token", portal.code()))).await.ok()
 }

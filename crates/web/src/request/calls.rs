@@ -130,7 +130,10 @@ impl RequestContext<'_> {
     }
 
     /// Fetches the facilities that these resource names belong to.
-    pub async fn directory(&self, names: Vec<&String>) -> Result<FacilityDirectory, PageError> {
+    pub async fn fetch_directory(
+        &self,
+        names: Vec<&String>,
+    ) -> Result<FacilityDirectory, PageError> {
         let mut names: BTreeSet<_> = names.into_iter().map(|name| facility_of(name)).collect();
         names.remove("");
         let mut fetched = FacilityDirectory::default();

@@ -13,7 +13,7 @@ use uuid::Uuid;
 #[derive(Clone)]
 pub struct Case(pub Fields);
 
-fn clerk(context: &RequestContext<'_>) -> u64 {
+fn clerk_id(context: &RequestContext<'_>) -> u64 {
     context.caller.author.unwrap_or_default().principal
 }
 
@@ -22,14 +22,14 @@ impl Case {
     pub fn new(context: &RequestContext<'_>, person: &[u8]) -> Self {
         let fields = with("case", format!("{:08x}", rand::random::<u32>()))
             .with("person", Uuid::from_slice(person).unwrap_or_default().simple())
-            .with("clerk", clerk(context));
+            .with("clerk", clerk_id(context));
         Self(fields.with("opened", context.now.seconds()))
     }
 
     /// Returns this clerk's cases, most recently used first.
     pub fn all(context: &RequestContext<'_>) -> Vec<Self> {
         let all = context.cookie("cases").split('|').map(|entry| Fields::read(entry.as_bytes()));
-        all.filter(|entry| entry.parsed("clerk") == Some(clerk(context))).map(Self).collect()
+        all.filter(|entry| entry.parsed("clerk") == Some(clerk_id(context))).map(Self).collect()
     }
 
     /// Returns the case that the URL or form refers to.
@@ -64,6 +64,6 @@ impl Case {
                 cookie.push_str(&other);
             }
         }
-        context.set_cookie(&context.home(), "cases", cookie);
+        context.set_cookie(&context.home_path(), "cases", cookie);
     }
 }

@@ -97,7 +97,7 @@ impl<'a> RequestContext<'a> {
         (context.language, context.translation) =
             chosen.or(find_language(context.cookie("lang"))).unwrap_or_default();
         if chosen.is_some() {
-            context.set_cookie("/", "lang", context.tag());
+            context.set_cookie("/", "lang", context.language_tag());
         }
         context
     }
@@ -175,23 +175,23 @@ impl<'a> RequestContext<'a> {
     }
 
     /// Returns the path of this portal's home page.
-    pub fn home(&self) -> String {
+    pub fn home_path(&self) -> String {
         self.portal.map_or_else(|| ROOT.to_owned(), Portal::path)
     }
 
     /// Returns the tag of the user's language.
-    pub fn tag(&self) -> &str {
+    pub fn language_tag(&self) -> &str {
         self.translation.map_or(self.language.tag(), |custom| &custom.tag)
     }
 
-    /// Returns the page to go back to, relative to [`RequestContext::home`]: the current page or,
+    /// Returns the page to go back to, relative to [`RequestContext::home_path`]: the current page or,
     /// for a POST, the page that submitted the form.
     pub fn back_url(&self) -> String {
         if !self.is_post() {
-            let path = self.head.uri.path().strip_prefix(&self.home());
+            let path = self.head.uri.path().strip_prefix(&self.home_path());
             return self.fields.to_url(path.unwrap_or_default());
         }
-        let home_url = format!("://{}{}", self.host(), self.home());
+        let home_url = format!("://{}{}", self.host(), self.home_path());
         self.header("referer").split_once(&home_url).map_or("", |(_, page)| page).to_owned()
     }
 
@@ -246,14 +246,14 @@ impl<'a> RequestContext<'a> {
 
 impl Localize for RequestContext<'_> {
     fn localize(&self, message: Message) -> &'static str {
-        let translated = self.translation.and_then(|custom| custom.bundle.text(message.id()));
+        let translated = self.translation.and_then(|custom| custom.build_bundle.text(message.id()));
         translated.unwrap_or_else(|| self.language.localize(message))
     }
 
     fn localize_with(&self, message: Message, arguments: &Arguments<'_>) -> String {
         let translated = self
             .translation
-            .and_then(|custom| custom.bundle.format(message.id(), arguments, self.language));
+            .and_then(|custom| custom.build_bundle.format(message.id(), arguments, self.language));
         translated.unwrap_or_else(|| self.language.localize_with(message, arguments))
     }
 }

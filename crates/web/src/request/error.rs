@@ -41,7 +41,7 @@ impl PageError {
     }
 
     /// Returns the request field that the service rejected.
-    pub fn field(&self) -> Option<String> {
+    pub fn rejected_field(&self) -> Option<String> {
         let Self::Rpc(status) = self else { return None };
         Some(status.get_details_bad_request()?.field_violations.into_iter().next()?.field)
     }

@@ -14,7 +14,7 @@ pub struct BedTotals {
     /// Registered beds.
     pub beds: u64,
     /// Wards whose report is late or missing.
-    pub late: u64,
+    pub late_wards: u64,
     /// The number of bookings in excess of the beds that the wards have for them.
     pub overcommitted: u64,
 }
@@ -28,7 +28,7 @@ impl BedTotals {
     fn add(&mut self, other: &Self) {
         self.free += other.free;
         self.beds += other.beds;
-        self.late += other.late;
+        self.late_wards += other.late_wards;
         self.overcommitted += other.overcommitted;
     }
 }
@@ -45,7 +45,7 @@ impl CountrySnapshot {
             let sum = BedTotals {
                 free: if has_recent_report { ward.available.into() } else { 0 },
                 beds: ward.registered.into(),
-                late: (ward.freshness() != Freshness::Fresh).into(),
+                late_wards: (ward.freshness() != Freshness::Fresh).into(),
                 overcommitted: ward.overcommitted.into(),
             };
             Some((ward.name.split('/').nth(1)?.to_owned(), bed.area, sum))

@@ -12,18 +12,18 @@ pub(crate) const STYLE: &str = include_str!("../../assets/cupo.css");
 pub(crate) const SCRIPT: &str = include_str!("../../assets/cupo.js");
 pub(crate) const ICON: &str = include_str!("../../assets/icon.svg");
 
-pub(crate) type Changes = dyn Fn(String) -> Option<BoxStream<'static, ()>> + Send + Sync;
+pub(crate) type WatchChangesFn = dyn Fn(String) -> Option<BoxStream<'static, ()>> + Send + Sync;
 
 /// The web UI of one server.
 pub struct WebUi {
     pub(crate) settings: Settings,
     pub(crate) clock: Box<dyn Fn() -> Moment + Send + Sync>,
-    pub(crate) changes: Box<Changes>,
+    pub(crate) watch_changes: Box<WatchChangesFn>,
     pub(crate) providers: providers::ProviderCache,
-    pub(crate) country: beds::SnapshotCache,
+    pub(crate) snapshot_cache: beds::SnapshotCache,
     /// A hash of the stylesheet, script and logo. Asset URLs include it and so change with the
     /// content, which lets browsers cache the assets indefinitely.
-    pub(crate) version: String,
+    pub(crate) assets_hash: String,
     pub(crate) style: String,
 }
 
@@ -37,14 +37,14 @@ impl WebUi {
     ) -> Self {
         let style: String = STYLE.lines().map(str::trim).collect();
         let style = format!("{style}:root{{--own:{}}}", settings.config.colour);
-        let logo = settings.logo.as_deref().unwrap_or(ICON);
+        let logo = settings.read_logo.as_deref().unwrap_or(ICON);
         let digest = Sha256::digest([style.as_str(), SCRIPT, logo].concat());
         Self {
-            version: digest[..4].iter().map(|byte| format!("{byte:02x}")).collect(),
+            assets_hash: digest[..4].iter().map(|byte| format!("{byte:02x}")).collect(),
             providers: providers::ProviderCache::new(settings.config.provider.len()),
-            country: beds::SnapshotCache::default(),
+            snapshot_cache: beds::SnapshotCache::default(),
             clock: Box::new(clock),
-            changes: Box::new(changes),
+            watch_changes: Box::new(changes),
             settings,
             style,
         }

@@ -68,13 +68,15 @@ pub async fn confirm_exchange(context: &RequestContext<'_>) -> PageResult {
 
 /// Swaps the two appointments and shows their new numbers.
 pub async fn exchange(context: &RequestContext<'_>) -> PageResult {
-    let (name, other) =
-        (booking::name(context)?, format!("bookings/{}", context.required_field::<u64>("other")?));
+    let (name, other) = (
+        booking::requested_booking_name(context)?,
+        format!("bookings/{}", context.required_field::<u64>("other")?),
+    );
     let response =
         rpc_write!(context, Bookings.exchange_bookings(ExchangeBookingsRequest { name, other }))?;
     let both = response.exchanged.iter().map(|moved| {
         let (previous, when) = (
-            wire::names::code(&moved.transferred_from),
+            wire::names::last_segment(&moved.transferred_from),
             context.date_time(moved.slot_start_time, &moved.time_zone),
         );
         (
@@ -85,9 +87,9 @@ pub async fn exchange(context: &RequestContext<'_>) -> PageResult {
     let body = html! {
         @for other in &response.in_the_way {
             (forms::alert(&t!(context, "web-ward-patients-another-appointment",
-                number = wire::names::code(other))))
+                number = wire::names::last_segment(other))))
         }
-        (forms::choices(both))
+        (forms::link_list(both))
     };
     context.page(t!(context, "web-ward-appointments-exchanged"), body)
 }

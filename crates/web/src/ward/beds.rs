@@ -32,7 +32,7 @@ const MOVE_BUTTONS: [(Message, BedState, BedState, BedState); 8] = [
 ];
 
 /// Renders all wards of the facility.
-pub fn board(
+pub fn render_ward_board(
     context: &RequestContext<'_>,
     wards: &[v1::Capacity],
     bookings: &[v1::Commitment],
@@ -54,13 +54,13 @@ fn card(context: &RequestContext<'_>, ward: &v1::Capacity, bookings: &[v1::Commi
     let by_state = html! { @for state in BedState::ALL { div.heap {
         p { strong.large { (count.by_state[*state as usize]) } " " (context.translate(*state)) }
         @for (number, (text, shown_at, from, to)) in MOVE_BUTTONS.iter().enumerate() {
-            @if shown_at == state && count.moved(*from, *to).is_some() {
+            @if shown_at == state && count.with_bed_moved(*from, *to).is_some() {
                 button name="tap" value=(number) { (context.translate(*text)) }
             }
         }
     } } };
-    html! { div.card id=(wire::names::code(&ward.name)) {
-        h3 { (context.kind(ward.kind)) }
+    html! { div.card id=(wire::names::last_segment(&ward.name)) {
+        h3 { (context.kind_label(ward.kind)) }
         p {
             strong { (t!(context, "web-ward-available-offered", offered)) } " · "
             (context.report_age(ward.heard_time, ward.freshness()))
@@ -73,9 +73,9 @@ fn card(context: &RequestContext<'_>, ward: &v1::Capacity, bookings: &[v1::Commi
                 br; (t!(context, "web-ward-empty-but-not-available", aside = count.not_offered))
             }
         }
-        @if count.unplaced > 0 {
+        @if count.unplaced_arrivals > 0 {
             p.alarm {
-                (t!(context, "web-ward-arrived-without-free-bed", unplaced = count.unplaced))
+                (t!(context, "web-ward-arrived-without-free-bed", unplaced = count.unplaced_arrivals))
             }
         }
         @if ward.overcommitted > 0 {
@@ -117,7 +117,7 @@ pub async fn current_counts(
     let ward = response.capacity.unwrap_or_default();
     let count = BedCounts::from_report(
         &ward,
-        &super::bookings(context, at_least(response.revision)).await?,
+        &super::fetch_active_bookings(context, at_least(response.revision)).await?,
     );
     Ok((ward, count))
 }
@@ -157,7 +157,11 @@ pub async fn report(
 async fn report_and_redirect(context: &RequestContext<'_>, count: Option<BedCounts>) -> PageResult {
     let name = context.fields.text("ward");
     let revision = report(context, name, count).await?;
-    layout::redirect(&format!("{}#{}", with("at", revision).to_url(HOME), wire::names::code(name)))
+    layout::redirect(&format!(
+        "{}#{}",
+        with("at", revision).to_url(HOME),
+        wire::names::last_segment(name)
+    ))
 }
 
 /// Moves one bed between states.
@@ -165,7 +169,10 @@ pub async fn move_bed(context: &RequestContext<'_>) -> PageResult {
     let (_, _, from, to) =
         *MOVE_BUTTONS.get(context.required_field::<usize>("tap")?).ok_or(PageError::NotFound)?;
     let (_, count) = current_counts(context, context.fields.text("ward")).await?;
-    match count.moved(from, to).filter(|_| count.version_token() == context.fields.text("seen")) {
+    match count
+        .with_bed_moved(from, to)
+        .filter(|_| count.version_token() == context.fields.text("seen"))
+    {
         None => {
             Err(PageError::InvalidInput(t!(context, "web-ward-numbers-just-changed").to_owned()))
         }
@@ -185,7 +192,7 @@ pub async fn form(context: &RequestContext<'_>) -> PageResult {
 }
 
 /// Returns the name of the form field that counts beds in this state.
-const fn field(state: BedState) -> &'static str {
+const fn count_field_name(state: BedState) -> &'static str {
     match state {
         BedState::Free => "free",
         BedState::Occupied => "occupied",
@@ -205,7 +212,7 @@ fn count_form(
     // If the counts changed since the form was opened, show the current ones, so that stale input
     // is not resubmitted unnoticed.
     let value = |state: BedState| match count.version_token() == context.fields.text("seen") {
-        true => context.fields.text(field(state)).to_owned(),
+        true => context.fields.text(count_field_name(state)).to_owned(),
         false => count.by_state[state as usize].to_string(),
     };
     let content = html! {
@@ -213,13 +220,13 @@ fn count_form(
         p.hint { (t!(context, "web-ward-count-each-bed-once", registered = ward.registered)) }
         div.numbers { @for state in BedState::ALL { label {
             (context.translate(*state))
-            input name=(field(*state)) value=(value(*state)) inputmode="numeric" required
+            input name=(count_field_name(*state)) value=(value(*state)) inputmode="numeric" required
                 autocomplete="off" autofocus[*state == BedState::Free];
         } } }
         p { button.main { (t!(context, "web-ward-report")) } }
     };
     let fields = with("ward", &ward.name).with("seen", count.version_token());
-    context.page(&context.kind(ward.kind), forms::form("count", fields, content))
+    context.page(&context.kind_label(ward.kind), forms::form("count", fields, content))
 }
 
 /// Submits a full bed count. If a patient arrived or another count was reported since the form was
@@ -229,7 +236,11 @@ pub async fn submit_count(context: &RequestContext<'_>) -> PageResult {
     let retry = |error: &str| count_form(context, &ward, count, Some(error));
     let mut by_state = [0; 6];
     for state in BedState::ALL {
-        match context.fields.parsed(field(*state)).filter(|beds| *beds <= BEDS_PER_SERVICE_MAX) {
+        match context
+            .fields
+            .parsed(count_field_name(*state))
+            .filter(|beds| *beds <= BEDS_PER_SERVICE_MAX)
+        {
             Some(beds) => by_state[*state as usize] = beds,
             None => {
                 return retry(&t!(

@@ -44,7 +44,7 @@ pub struct BedCounts {
     /// The number of patients who arrived since the last report, beyond the number of free beds in
     /// that report. It is unknown which beds these patients took, so no bed's state can be changed
     /// until the ward is recounted.
-    pub unplaced: u32,
+    pub unplaced_arrivals: u32,
     /// The number of admitted patients who have a booking. Their beds can be emptied only by
     /// discharging the booking, not with the buttons that move a bed.
     pub booked: u32,
@@ -75,7 +75,7 @@ impl BedCounts {
         Self {
             by_state: [left, occupied, beds.dirty, beds.cleaning, blocked, beds.out_of_order],
             not_offered: beds.free - free - blocked,
-            unplaced: arrived_since.saturating_sub(free),
+            unplaced_arrivals: arrived_since.saturating_sub(free),
             booked: admitted.count() as u32,
             surge: beds.surge,
             closed: beds.closed,
@@ -83,16 +83,16 @@ impl BedCounts {
     }
 
     /// Returns the counts after a patient with a booking has left.
-    pub fn vacated(self) -> Option<Self> {
+    pub fn after_discharge(self) -> Option<Self> {
         Self { booked: self.booked.checked_sub(1)?, ..self }
-            .moved(BedState::Occupied, BedState::Dirty)
+            .with_bed_moved(BedState::Occupied, BedState::Dirty)
     }
 
     /// Returns the counts with one bed moved to another state, or `None` if that is not possible.
-    pub fn moved(mut self, from: BedState, to: BedState) -> Option<Self> {
+    pub fn with_bed_moved(mut self, from: BedState, to: BedState) -> Option<Self> {
         self.by_state[from as usize] = self.by_state[from as usize].checked_sub(1)?;
         self.by_state[to as usize] += 1;
-        (self.unplaced == 0 && self.by_state[BedState::Occupied as usize] >= self.booked)
+        (self.unplaced_arrivals == 0 && self.by_state[BedState::Occupied as usize] >= self.booked)
             .then_some(self)
     }
 
@@ -156,19 +156,20 @@ mod tests {
         assert_eq!(BedCounts::from_report(&ward, &all).by_state, [1, 4, 0, 0, 0, 0]);
 
         // Three of the four occupants have a booking, and their beds are emptied only by
-        // discharging that booking. So `moved` can empty only one bed.
-        let left =
-            BedCounts::from_report(&ward, &all).moved(BedState::Occupied, BedState::Dirty).unwrap();
-        assert_eq!(left.moved(BedState::Occupied, BedState::Dirty), None);
-        assert_eq!(left.vacated().unwrap().by_state, [1, 2, 2, 0, 0, 0]);
+        // discharging that booking. So `with_bed_moved` can empty only one bed.
+        let left = BedCounts::from_report(&ward, &all)
+            .with_bed_moved(BedState::Occupied, BedState::Dirty)
+            .unwrap();
+        assert_eq!(left.with_bed_moved(BedState::Occupied, BedState::Dirty), None);
+        assert_eq!(left.after_discharge().unwrap().by_state, [1, 2, 2, 0, 0, 0]);
 
         // One more patient arrives than there are free beds. That patient may be in the bed counted
         // as being cleaned, so that bed cannot be marked free.
         let ward = v1::Capacity { beds: Some(v1::BedCount { cleaning: 1, ..beds }), ..ward };
         all.extend([5, 6].map(|number| entry(number, CommitmentStatus::Arrived)));
         let count = BedCounts::from_report(&ward, &all);
-        assert_eq!((count.by_state, count.unplaced), ([0, 6, 0, 1, 0, 0], 1));
-        assert_eq!(count.moved(BedState::Cleaning, BedState::Free), None);
+        assert_eq!((count.by_state, count.unplaced_arrivals), ([0, 6, 0, 1, 0, 0], 1));
+        assert_eq!(count.with_bed_moved(BedState::Cleaning, BedState::Free), None);
     }
 
     #[test]
@@ -186,11 +187,12 @@ mod tests {
         };
         let first = BedCounts::from_report(&ward(beds, 2), &[]);
         assert_eq!(first.report(), (beds, 2));
-        assert_eq!(first.moved(BedState::Cleaning, BedState::Free), None);
+        assert_eq!(first.with_bed_moved(BedState::Cleaning, BedState::Free), None);
         for (from, to) in
             BedState::ALL.iter().flat_map(|from| BedState::ALL.iter().map(move |to| (from, to)))
         {
-            for count in std::iter::successors(Some(first), |entry| entry.moved(*from, *to)).take(4)
+            for count in
+                std::iter::successors(Some(first), |entry| entry.with_bed_moved(*from, *to)).take(4)
             {
                 let (beds, available) = count.report();
                 let ward_count = v1::WardCount {

@@ -53,11 +53,11 @@ routes! {
 }
 
 async fn stream(context: &RequestContext<'_>) -> PageResult {
-    live::for_resource(context, context.caller.facility.clone())
+    live::resource_stream(context, context.caller.facility.clone())
 }
 
 /// Fetches this facility's active holds and bookings.
-async fn bookings(
+async fn fetch_active_bookings(
     context: &RequestContext<'_>,
     consistency: Option<v1::Consistency>,
 ) -> Result<Vec<v1::Commitment>, PageError> {
@@ -94,7 +94,7 @@ async fn home(context: &RequestContext<'_>) -> PageResult {
     let origins =
         offers.iter().map(|item| &item.origin).chain(sent.iter().map(|item| &item.origin));
     let origins = origins.collect();
-    let directory = context.directory(origins).await?;
+    let directory = context.fetch_directory(origins).await?;
     let sent = |item: &v1::Commitment| {
         let referral = sent.iter().find(|sent| sent.name == item.referral)?;
         Some((referral.urgency, directory.get(&referral.origin)))
@@ -105,7 +105,7 @@ async fn home(context: &RequestContext<'_>) -> PageResult {
             .list_capacities(ListCapacitiesRequest { parent: facility.name.clone(), consistency })
             .capacities
     );
-    let commitments = bookings(context, consistency).await?;
+    let commitments = fetch_active_bookings(context, consistency).await?;
     let is_coming = |item: &&v1::Commitment| {
         let is_offer = offers.iter().any(|offer| offer.referral == item.referral);
         item.number > 0 && item.status() != Status::Arrived && !is_offer
@@ -115,7 +115,7 @@ async fn home(context: &RequestContext<'_>) -> PageResult {
     let body = html! {
         div.columns {
             div id="offers" data-live {
-                @let rows = offers.iter().map(|item| offer(context, item, &facility, &directory));
+                @let rows = offers.iter().map(|item| render_offer(context, item, &facility, &directory));
                 (forms::counted_list(t!(context, "web-ward-requests-place"), rows))
             }
             div id="coming" data-live {
@@ -136,34 +136,35 @@ async fn home(context: &RequestContext<'_>) -> PageResult {
                     (t!(context, "web-ward-see-requests-place", offers_count = offers.len()))
                 }
             } }
-            (beds::board(context, &wards, &commitments))
+            (beds::render_ward_board(context, &wards, &commitments))
         }
     };
     context.live_page(&facility.display_name, "live", body)
 }
 
-fn offer(
+fn render_offer(
     context: &RequestContext<'_>,
     item: &v1::AskedOffer,
     facility: &v1::Facility,
     directory: &FacilityDirectory,
 ) -> Markup {
-    let (offer, id) = (item.offer.clone().unwrap_or_default(), wire::names::code(&item.referral));
+    let (offer, id) =
+        (item.offer.clone().unwrap_or_default(), wire::names::last_segment(&item.referral));
     let fields = with("id", id).with("offer", offer.number);
     html! {
         p {
-            (context.triage(item.urgency)) " " strong {
-                (t!(context, "web-ward-referral-id", id)) " · " (context.need(item.need.as_ref()))
+            (context.triage_label(item.urgency)) " " strong {
+                (t!(context, "web-ward-referral-id", id)) " · " (context.need_label(item.need.as_ref()))
             }
-            @let ward = context.kind(places::service_kind(facility, &offer.service));
-            @if ward != context.need(item.need.as_ref()) {
+            @let ward = context.kind_label(places::service_kind(facility, &offer.service));
+            @if ward != context.need_label(item.need.as_ref()) {
                 br; (t!(context, "web-ward-ward", ward))
             }
-            br; (context.elapsed(|age| t!(context, "web-ward-waiting-age", age), item.request_time))
+            br; (context.render_elapsed(|age| t!(context, "web-ward-waiting-age", age), item.request_time))
             " · "
             strong {
                 (t!(context, "web-ward-answer-hour",
-                    hour = datetime::hour(offer.deadline_time, &offer.time_zone)))
+                    hour = datetime::format_hour(offer.deadline_time, &offer.time_zone)))
             }
             (referring_facility_line(context, directory.get(&item.origin)))
         }
@@ -185,7 +186,8 @@ fn referring_facility_line(context: &RequestContext<'_>, origin: &v1::Facility) 
 async fn decline_form(context: &RequestContext<'_>) -> PageResult {
     let reasons = (1..).take_while(|item| v1::OfferRefusal::try_from(*item).is_ok());
     let reasons = reasons.map(|item| (item, context.cell_title(labels::offer_refusal(item))));
-    let body = forms::one_of("offer", context.fields.only(&["id", "offer"]), "refusal", reasons);
+    let body =
+        forms::button_per_value("offer", context.fields.only(&["id", "offer"]), "refusal", reasons);
     context.page(
         &t!(
             context,

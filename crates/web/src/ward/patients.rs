@@ -21,7 +21,7 @@ pub fn booking_label(
 ) -> Markup {
     html! {
         strong { (t!(context, "web-booking-number")) " " (commitment.id) }
-        " · " (context.kind(places::service_kind(facility, &commitment.service)))
+        " · " (context.kind_label(places::service_kind(facility, &commitment.service)))
     }
 }
 
@@ -45,12 +45,12 @@ pub fn incoming_patient(
     let is_held = commitment.status() == Status::Held;
     html! {
         p {
-            @if let Some((urgency, _)) = referral { (context.triage(urgency)) " " }
+            @if let Some((urgency, _)) = referral { (context.triage_label(urgency)) " " }
             @else if commitment.basis.unwrap_or_default().kind() == v1::BasisKind::Emergency {
                 span.late { (t!(context, "web-ward-emergency")) } " "
             }
             (booking_label(context, commitment, facility)) br;
-            (context.elapsed(|age| t!(context, "web-ward-booked-ago", age), commitment.grant_time))
+            (context.render_elapsed(|age| t!(context, "web-ward-booked-ago", age), commitment.grant_time))
             " · "
             @if is_held { (t!(context, "web-ward-not-confirmed-yet")) }
             @else if commitment.overdue { span.late { (t!(context, "web-ward-overdue")) } }
@@ -70,7 +70,7 @@ pub fn incoming_patient(
 /// Lists the admitted patients who have a booking.
 pub async fn admitted(context: &RequestContext<'_>) -> PageResult {
     let facility = context.facility(&context.caller.facility).await?;
-    let mut all = super::bookings(context, context.read_consistency()).await?;
+    let mut all = super::fetch_active_bookings(context, context.read_consistency()).await?;
     all.retain(|commitment| commitment.number > 0 && commitment.status() == Status::Arrived);
     let rows = all.iter().map(|commitment| {
         html! {
@@ -90,9 +90,9 @@ pub async fn admitted(context: &RequestContext<'_>) -> PageResult {
 /// Lists today's appointments, and earlier ones with no recorded outcome.
 pub async fn today(context: &RequestContext<'_>) -> PageResult {
     let facility = context.facility(&context.caller.facility).await?;
-    let day = |moment| datetime::zone(&facility.time_zone).local(moment).date;
+    let day = |moment| datetime::zone(&facility.time_zone).to_local(moment).date;
     let start = |commitment: &v1::Commitment| datetime::moment(commitment.slot_start_time);
-    let mut all = super::bookings(context, context.read_consistency()).await?;
+    let mut all = super::fetch_active_bookings(context, context.read_consistency()).await?;
     all.retain(|commitment| commitment.number == 0 && commitment.status() != Status::Held);
     all.retain(|commitment| day(start(commitment)) <= day(context.now));
     all.sort_by_key(|commitment| (day(start(commitment)) < day(context.now), start(commitment)));
@@ -138,7 +138,7 @@ pub async fn today(context: &RequestContext<'_>) -> PageResult {
 
 /// Records the outcome in the `what` field for the booking `id`.
 pub async fn record(context: &RequestContext<'_>) -> PageResult {
-    let name = booking::name(context)?;
+    let name = booking::requested_booking_name(context)?;
     let response = match context.fields.text("what") {
         "arrived" => rpc_write!(context, Bookings.record_arrival(RecordArrivalRequest { name })),
         "absent" => rpc_write!(context, Bookings.record_no_show(RecordNoShowRequest { name })),
@@ -179,7 +179,7 @@ async fn discharge(context: &RequestContext<'_>) -> Result<v1::ChangeResponse, P
     // old numbers look up to date.
     let should_report =
         commitment.status() == Status::Arrived && ward.freshness() != v1::Freshness::Silent;
-    let after = count.vacated().filter(|_| should_report);
+    let after = count.after_discharge().filter(|_| should_report);
     if after.is_some() {
         beds::report(context, &commitment.service, Some(count)).await?;
     }

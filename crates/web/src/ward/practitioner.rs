@@ -5,7 +5,7 @@ use crate::components::{booking, datetime, forms};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use i18n::t;
-use input::shifts::number;
+use input::shifts::parse_number;
 use maud::{Markup, html};
 use output::tables::{labels, schedules};
 use wire::v1;
@@ -13,7 +13,7 @@ use wire::v1;
 /// Renders the selection form and the appointments of `practitioner` on `date`.
 pub async fn day(context: &RequestContext<'_>) -> PageResult {
     let facility = context.facility(&context.caller.facility).await?;
-    let today = datetime::zone(&facility.time_zone).local(context.now).date.to_string();
+    let today = datetime::zone(&facility.time_zone).to_local(context.now).date.to_string();
     let date = if context.fields.has("date") { context.fields.text("date") } else { &today };
     let mut list = html! {};
     if context.fields.has("practitioner") {
@@ -42,7 +42,7 @@ async fn appointments(
     facility: &v1::Facility,
     date: &str,
 ) -> Result<Markup, PageError> {
-    let practitioner = number::<1>(context.fields.text("practitioner"));
+    let practitioner = parse_number::<1>(context.fields.text("practitioner"));
     let result = rpc!(
         context,
         Bookings.get_practitioner_day(GetPractitionerDayRequest {
@@ -54,7 +54,7 @@ async fn appointments(
     )?;
     let rows = result.bookings.iter().map(|commitment| {
         html! { p {
-            strong { (datetime::hour(commitment.slot_start_time, &commitment.time_zone)) } " · "
+            strong { (datetime::format_hour(commitment.slot_start_time, &commitment.time_zone)) } " · "
             a href=(booking::url(commitment.id)) {
                 (patients::booking_label(context, commitment, facility))
             } " · "

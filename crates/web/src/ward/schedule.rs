@@ -1,6 +1,6 @@
 //! A clinic's schedule, closures and extra sessions.
 
-use super::shifts::{self, CLOSURE, EXTRA, SHIFT};
+use super::shifts::{self, CLOSURE, EXTRA_SESSION, SHIFT};
 use super::stranded;
 use crate::components::{datetime, forms, layout, places};
 use crate::request::calls;
@@ -11,7 +11,7 @@ use crate::request::fields::with;
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD as BASE64, Engine};
 use calendar::{DAY_MINUTES, LocalDate};
 use i18n::t;
-use input::shifts::{minute, number};
+use input::shifts::{parse_minute_of_day, parse_number};
 use maud::{Markup, html};
 use output::tables::schedules;
 use output::{Cell, Column};
@@ -31,12 +31,12 @@ pub async fn services(context: &RequestContext<'_>) -> PageResult {
         (title(context, entry.kind, &entry.name), with("service", &entry.name).to_url("schedule"))
     };
     let all = all.iter().map(choice);
-    context.page(t!(context, "web-ward-consultation-schedule"), forms::choices(all))
+    context.page(t!(context, "web-ward-consultation-schedule"), forms::link_list(all))
 }
 
 /// Returns a service's title, with its code, since a facility may have several of one kind.
 fn title(context: &RequestContext<'_>, kind: Option<v1::ServiceKind>, service: &str) -> String {
-    format!("{} ({})", context.kind(kind), wire::names::code(service))
+    format!("{} ({})", context.kind_label(kind), wire::names::last_segment(service))
 }
 
 /// Fetches the schedule of `service`, or an empty one if it has none yet.
@@ -50,7 +50,7 @@ async fn fetch_schedule(context: &RequestContext<'_>) -> Result<v1::Schedule, Pa
 
 /// Returns a key that identifies a shift or exception in a form by its content, regardless of its
 /// position in the list.
-fn key(message: &impl Message) -> String {
+fn content_key(message: &impl Message) -> String {
     BASE64.encode(message.encode_to_vec())
 }
 
@@ -77,20 +77,20 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
         html! {
             div {
                 (row(schedules::SHIFT.columns(), &schedules::shift(&schedule, entry)))
-                (shifts::edit_form(context, &schedule, entry, &key(entry)))
+                (shifts::edit_form(context, &schedule, entry, &content_key(entry)))
             }
             // The only remaining shift cannot be removed. To end a schedule, set a last day on its
             // shift instead.
-            @if schedule.shifts.len() > 1 { (remove("shift", &key(entry))) }
+            @if schedule.shifts.len() > 1 { (remove("shift", &content_key(entry))) }
         }
     });
     let exceptions = schedule.exceptions.iter().map(|entry| {
         let cells = schedules::exception(&schedule, entry, "");
-        html! { (row(schedules::EXCEPTION.columns(), &cells)) (remove("exception", &key(entry))) }
+        html! { (row(schedules::EXCEPTION.columns(), &cells)) (remove("exception", &content_key(entry))) }
     });
     let blocked = schedule.blocked_times.iter().map(|entry| {
         let cells = schedules::exception(&schedule, entry, "");
-        let time = fields.clone().with("blocked", key(entry));
+        let time = fields.clone().with("blocked", content_key(entry));
         let reopen = forms::button("reopen", time, t!(context, "web-ward-reopen"));
         html! { (row(schedules::EXCEPTION.columns(), &cells)) (reopen) }
     });
@@ -105,13 +105,13 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
         (SHIFT.render_shifts(context, &schedule.service))
         (forms::counted_list(t!(context, "web-ward-closures-extra-sessions"), exceptions))
         (CLOSURE.render_shifts(context, &schedule.service))
-        (shifts::extra(context, &schedule.service))
-        (holidays(context, &schedule))
+        (shifts::extra_session_form(context, &schedule.service))
+        (render_holidays(context, &schedule))
         @if !schedule.shifts.is_empty() {
             p {
                 a href=(fields.to_url("recompute")) { (t!(context, "web-ward-recompute-schedule")) }
             }
-            (settings(context, &schedule, &facility))
+            (settings_forms(context, &schedule, &facility))
         }
         p { a href=(fields.to_url("subscription")) { (t!(context, "web-appointments-calendar")) } }
     };
@@ -137,13 +137,22 @@ fn row(context: &RequestContext<'_>, columns: &[Column], cells: &[Cell]) -> Mark
 /// Reopens the blocked time whose key is in the `blocked` field, if it is still blocked.
 pub async fn reopen(context: &RequestContext<'_>) -> PageResult {
     let schedule = fetch_schedule(context).await?;
-    let matching =
-        schedule.blocked_times.iter().find(|entry| key(*entry) == context.fields.text("blocked"));
+    let matching = schedule
+        .blocked_times
+        .iter()
+        .find(|entry| content_key(*entry) == context.fields.text("blocked"));
     if let Some(closed) = matching {
         let (zone, day) =
             (datetime::zone(&schedule.time_zone), LocalDate::parse(&closed.first_date).ok());
         let at = |minute: u32| {
-            timestamp(calendar::schedule::at(zone, day?.day(), minute.try_into().ok()?).ok()?)
+            timestamp(
+                calendar::schedule::moment_at_minute(
+                    zone,
+                    day?.day_number(),
+                    minute.try_into().ok()?,
+                )
+                .ok()?,
+            )
         };
         let (from, until) = (closed.from_minute, closed.until_minute);
         let until = if until > from { until } else { until + u32::from(DAY_MINUTES) };
@@ -154,7 +163,7 @@ pub async fn reopen(context: &RequestContext<'_>) -> PageResult {
     layout::redirect(&url(context))
 }
 
-fn holidays(context: &RequestContext<'_>, schedule: &v1::Schedule) -> Markup {
+fn render_holidays(context: &RequestContext<'_>, schedule: &v1::Schedule) -> Markup {
     html! { @if !schedule.holidays.is_empty() { details {
         summary { (t!(context, "web-ward-holidays")) }
         ul { @for entry in &schedule.holidays { li { (entry.date) ": " (entry.display_name) } } }
@@ -162,7 +171,7 @@ fn holidays(context: &RequestContext<'_>, schedule: &v1::Schedule) -> Markup {
 }
 
 /// Renders one form each for the booking horizon, overbooking and teleconsultation contacts.
-fn settings(
+fn settings_forms(
     context: &RequestContext<'_>,
     schedule: &v1::Schedule,
     facility: &v1::Facility,
@@ -214,7 +223,7 @@ pub async fn change(context: &RequestContext<'_>) -> PageResult {
                     (t!(context, "web-ward-not-cancelled")) " "
                     (t!(context, "web-ward-change-also-applies-new"))
                 }
-                (stranded::affected(context, &preview).await?)
+                (stranded::render_affected(context, &preview).await?)
                 div.actions {
                     (forms::main_button("schedule", confirmed,
                         t!(context, "web-ward-yes-make-change")))
@@ -230,7 +239,7 @@ pub async fn change(context: &RequestContext<'_>) -> PageResult {
 /// Returns the error message, with the rejected API field replaced by its label on this page.
 fn error_message(context: &RequestContext<'_>, failure: &PageError) -> String {
     let error_message = failure.message(context);
-    let Some(field) = failure.field() else { return error_message };
+    let Some(field) = failure.rejected_field() else { return error_message };
     let label = match field.rsplit('.').next().unwrap_or_default() {
         "shifts" => Some(t!(context, "web-ward-shifts")),
         "exception" => Some(t!(context, "web-ward-closures-extra-sessions")),
@@ -254,13 +263,15 @@ async fn apply_change(
     let v1::Schedule { service, mut shifts, exceptions, .. } = fetch_schedule(context).await?;
     let (fields, strand) = (&context.fields, context.fields.has("strand"));
     let (form, remove) = (
-        [CLOSURE, EXTRA].into_iter().find(|entry| entry.is_submitted(context)),
+        [CLOSURE, EXTRA_SESSION].into_iter().find(|entry| entry.is_submitted(context)),
         fields.has("exception"),
     );
     if form.is_some() || remove {
         let exception = match form {
-            Some(form) => Some(form.read(context, |cells| cells.exception())?),
-            None => exceptions.into_iter().find(|entry| key(entry) == fields.text("exception")),
+            Some(form) => Some(form.read(context, |cells| cells.parse_exception())?),
+            None => {
+                exceptions.into_iter().find(|entry| content_key(entry) == fields.text("exception"))
+            }
         };
         if exception.is_none() {
             return Ok(v1::ScheduleResponse::default());
@@ -278,9 +289,9 @@ async fn apply_change(
     }
     let new = SHIFT
         .is_submitted(context)
-        .then(|| SHIFT.read(context, |cells| cells.shift()))
+        .then(|| SHIFT.read(context, |cells| cells.parse_shift()))
         .transpose()?;
-    match shifts.iter().position(|entry| key(entry) == fields.text("shift")) {
+    match shifts.iter().position(|entry| content_key(entry) == fields.text("shift")) {
         Some(at) => drop(shifts.splice(at..=at, new)),
         None if new.is_some() && fields.has("shift") => {
             return Err(PageError::InvalidInput(
@@ -300,9 +311,9 @@ async fn apply_change(
             shifts,
             strand,
             preview,
-            horizon_days: read("horizon", number::<1>)?,
-            release_minute: read("release", minute)?,
-            overbooking_max_percent: read("overbooking", number::<0>)?,
+            horizon_days: read("horizon", parse_number::<1>)?,
+            release_minute: read("release", parse_minute_of_day)?,
+            overbooking_max_percent: read("overbooking", parse_number::<0>)?,
             video_link: set("link").map(str::to_owned),
             telephone: set("telephone").map(str::to_owned)
         })

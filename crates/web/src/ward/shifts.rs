@@ -30,16 +30,16 @@ const FROM: Field = (Column::From, t!("web-ward-8-00"));
 const TO: Field = (Column::To, t!("web-ward-14-00"));
 const MINUTES: Field = (Column::Minutes, t!("web-ward-minutes-per-visit"));
 const CAPACITY: Field = (Column::Capacity, t!("web-ward-patients-per-slot-1"));
-const FIRST: Field = (Column::First, t!("web-ward-first-day"));
-const LAST: Field = (Column::Last, t!("web-ward-last-day-optional"));
+const FIRST_DAY: Field = (Column::First, t!("web-ward-first-day"));
+const LAST_DAY: Field = (Column::Last, t!("web-ward-last-day-optional"));
 const PRACTITIONER: Field = (Column::Practitioner, t!("web-ward-practitioner-number"));
 
 const ADVANCED_FIELDS: [Field; 7] = [
     CAPACITY,
     (Column::Buffer, t!("web-ward-minutes-between-visits-0")),
     (Column::Holidays, t!("web-ward-holidays-2")),
-    FIRST,
-    LAST,
+    FIRST_DAY,
+    LAST_DAY,
     (Column::EveryWeeks, t!("web-ward-interval-weeks-first-day")),
     (Column::MonthWeeks, t!("web-ward-only-weeks-month-1")),
 ];
@@ -67,17 +67,17 @@ pub const SHIFT: Form = Form {
 /// The form for a closure, or for one practitioner's absence.
 pub const CLOSURE: Form = Form {
     name: "closure",
-    required: &[FIRST],
-    optional: &[LAST, (Column::Practitioner, t!("web-ward-close-only-practitioner"))],
+    required: &[FIRST_DAY],
+    optional: &[LAST_DAY, (Column::Practitioner, t!("web-ward-close-only-practitioner"))],
     collapsed: &[(t!("web-ward-close-only-hours"), &[FROM, TO])],
     button: t!("web-ward-close-days"),
 };
 
 /// The form for a one-off extra session.
-pub const EXTRA: Form = Form {
+pub const EXTRA_SESSION: Form = Form {
     name: "extra",
-    required: &[FIRST, FROM, TO, MINUTES],
-    optional: &[LAST, CAPACITY, PRACTITIONER],
+    required: &[FIRST_DAY, FROM, TO, MINUTES],
+    optional: &[LAST_DAY, CAPACITY, PRACTITIONER],
     collapsed: &[],
     button: t!("web-ward-add-session"),
 };
@@ -175,7 +175,8 @@ fn input(
 
 /// Returns the label of an API field in the submitted form.
 pub fn label(context: &RequestContext<'_>, field: &str) -> Option<&'static str> {
-    let form = [SHIFT, CLOSURE, EXTRA].into_iter().find(|entry| entry.is_submitted(context))?;
+    let form =
+        [SHIFT, CLOSURE, EXTRA_SESSION].into_iter().find(|entry| entry.is_submitted(context))?;
     let column = match field {
         "quotas" => return Some(t!(context, "web-ward-quotas-slots-reserved")),
         "from_minute" => Column::From,
@@ -186,10 +187,10 @@ pub fn label(context: &RequestContext<'_>, field: &str) -> Option<&'static str> 
 }
 
 /// Renders the collapsed form for an extra session.
-pub fn extra(context: &RequestContext<'_>, service: &str) -> Markup {
-    html! { details open[EXTRA.is_submitted(context)] {
+pub fn extra_session_form(context: &RequestContext<'_>, service: &str) -> Markup {
+    html! { details open[EXTRA_SESSION.is_submitted(context)] {
         summary { (t!(context, "web-ward-open-extra-session")) }
-        (EXTRA.render_shifts(context, service))
+        (EXTRA_SESSION.render_shifts(context, service))
     } }
 }
 
@@ -204,11 +205,11 @@ pub fn edit_form(
     let pairs = schedules::SHIFT.columns().iter().zip(cells.iter()).filter(|(column, cell)| {
         // Leave default values empty.
         !matches!(cell, Cell::Empty | Cell::Flag(false))
-            && (column.key, cell.field().as_str()) != ("capacity", "1")
+            && (column.key, cell.to_csv_field().as_str()) != ("capacity", "1")
     });
     let current = pairs.fold(Fields::default(), |all, (column, cell)| match cell {
         Cell::List(_) => all.with(column.key, cell.to_display_text(context.language)),
-        _ => all.with(column.key, cell.field()),
+        _ => all.with(column.key, cell.to_csv_field()),
     });
     let is_submitted = SHIFT.is_submitted(context) && context.fields.text("shift") == key;
     let (form, hidden) =

@@ -23,7 +23,7 @@ pub async fn list(
     let all = rpc!(context, Bookings.get_stranded_bookings(GetStrandedBookingsRequest { parent }))?;
     let best =
         all.bookings.iter().filter_map(|entry| Some(&entry.places.first()?.service)).collect();
-    let directory = context.directory(best).await?;
+    let directory = context.fetch_directory(best).await?;
     let service = context.fields.only(&["service"]);
     let rows = all.bookings.iter().map(|entry| {
         let commitment = entry.booking.clone().unwrap_or_default();
@@ -139,7 +139,7 @@ async fn preview(context: &RequestContext<'_>) -> Result<v1::ScheduleResponse, P
 
 /// Returns a token that detects changes in the list of affected bookings: their count and the
 /// newest ID.
-fn affected_token(previewed: &v1::ScheduleResponse) -> String {
+fn affected_fingerprint(previewed: &v1::ScheduleResponse) -> String {
     let newest =
         previewed.affected.iter().filter_map(|entry| Some(entry.booking.as_ref()?.id)).max();
     format!("{}-{}", previewed.affected_total, newest.unwrap_or_default())
@@ -151,7 +151,7 @@ pub async fn confirm_recompute(context: &RequestContext<'_>) -> PageResult {
 }
 
 /// Renders the bookings that a previewed change would affect, whose patients must be notified.
-pub async fn affected(
+pub async fn render_affected(
     context: &RequestContext<'_>,
     previewed: &v1::ScheduleResponse,
 ) -> Result<Markup, PageError> {
@@ -179,7 +179,8 @@ async fn confirmation_page(
     context: &RequestContext<'_>,
     previewed: v1::ScheduleResponse,
 ) -> PageResult {
-    let confirmed = context.fields.only(&["service"]).with("listed", affected_token(&previewed));
+    let confirmed =
+        context.fields.only(&["service"]).with("listed", affected_fingerprint(&previewed));
     let body = html! {
         @if context.is_post() { (forms::alert(t!(context, "web-ward-list-changed-nothing"))) }
         p {
@@ -187,7 +188,7 @@ async fn confirmation_page(
             (t!(context, "web-ward-slots-opened", opened = previewed.opened,
                 removed = previewed.removed))
         }
-        (affected(context, &previewed).await?)
+        (render_affected(context, &previewed).await?)
         div.actions {
             (forms::main_button("recompute", confirmed, t!(context, "web-ward-yes-make-change")))
             a.button href=(url(context)) { (t!(context, "web-ward-change-nothing-2")) }
@@ -199,7 +200,7 @@ async fn confirmation_page(
 /// Recomputes the schedule, unless the affected bookings differ from those previewed.
 pub async fn recompute(context: &RequestContext<'_>) -> PageResult {
     let previewed = preview(context).await?;
-    if affected_token(&previewed) != context.fields.text("listed") {
+    if affected_fingerprint(&previewed) != context.fields.text("listed") {
         return Box::pin(confirmation_page(context, previewed)).await;
     }
     let (service, strand) = (context.required_field("service")?, previewed.affected_total > 0);

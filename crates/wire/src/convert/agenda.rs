@@ -11,7 +11,10 @@ use ledger::operations::BlockSlots;
 ///
 /// # Errors
 /// Fails if the message is missing or a number is out of range.
-pub fn shape(field: &str, input: Option<&v1::AgendaShape>) -> Result<AgendaShape, FieldError> {
+pub fn parse_shape(
+    field: &str,
+    input: Option<&v1::AgendaShape>,
+) -> Result<AgendaShape, FieldError> {
     let missing = |name: &str| FieldError::new(name, Problem::Missing);
     let input = input.ok_or_else(|| missing(field))?;
     let parse = || {
@@ -35,7 +38,7 @@ where
     T: TryFrom<u32> + Bounded,
 {
     T::try_from(value).map_err(|_| {
-        let problem = Problem::Range { actual: i64::from(value), min: 0, max: T::MAX_VALUE };
+        let problem = Problem::OutOfRange { actual: i64::from(value), min: 0, max: T::MAX_VALUE };
         FieldError::new(field, problem)
     })
 }
@@ -71,7 +74,10 @@ pub fn shape_message(shape: &AgendaShape) -> v1::AgendaShape {
 ///
 /// # Errors
 /// Fails if the message is missing or a number is out of range.
-pub fn block(field: &str, input: Option<&v1::SlotBlock>) -> Result<BlockSlots, FieldError> {
+pub fn parse_slot_block(
+    field: &str,
+    input: Option<&v1::SlotBlock>,
+) -> Result<BlockSlots, FieldError> {
     let input = input.ok_or_else(|| FieldError::new(field, Problem::Missing))?;
     let parse = || {
         Ok(BlockSlots {
@@ -98,10 +104,10 @@ pub fn slot_message(view: &View, id: AgendaId, agenda: &Agenda, index: u16) -> v
         end_time: time::timestamp(agenda.shape.slot_end(index)),
         capacity: agenda.capacity(index).into(),
         quota: quota(view, slot_place),
-        available: agenda.available(index).into(),
+        available: agenda.free_places(index).into(),
         blocked: agenda.blocked.contains(&index),
         practitioner: agenda.practitioner(index).unwrap_or(0),
-        practitioner_busy: agenda.is_busy(index),
+        practitioner_busy: agenda.is_practitioner_busy(index),
         time_zone: commitment::zone(view, slot_service.map(|service| service.facility)),
     }
 }

@@ -3,7 +3,7 @@
 use crate::convert::{place, request};
 use crate::input::{FieldError, InputError, Problem};
 use crate::{free_text, names, v1};
-use ledger::limits::{CANDIDATES_MAX, ITEMS_MAX, REASON_BYTES_MAX};
+use ledger::limits::{CANDIDATES_MAX, HOLD_ITEMS_MAX, REASON_BYTES_MAX};
 use ledger::model::{AddedField, CommitmentId, Feature, Place, Status, Text};
 use ledger::operations::{Hold, HoldItem, Terms, Transfer};
 use ledger::{Granted, View};
@@ -12,12 +12,12 @@ use ledger::{Granted, View};
 ///
 /// # Errors
 /// Fails if a field is invalid or names an unknown resource.
-pub fn hold(view: &View, input: &v1::CreateHoldRequest) -> Result<Hold, InputError> {
+pub fn parse_hold(view: &View, input: &v1::CreateHoldRequest) -> Result<Hold, InputError> {
     Ok(Hold {
-        items: legs(view, &input.legs)?,
+        items: parse_legs(view, &input.legs)?,
         terms: Terms::Hold { seconds: input.hold_seconds },
         arrival_seconds: input.arrival_seconds,
-        person: request::person("person", &input.person)?,
+        person: request::parse_person_id("person", &input.person)?,
         overcapacity: overcapacity(&input.overcapacity_reason)?,
         triage: request::triage("triage", input.triage)?,
         request_consent: input.ask_person,
@@ -29,12 +29,12 @@ pub fn hold(view: &View, input: &v1::CreateHoldRequest) -> Result<Hold, InputErr
 ///
 /// # Errors
 /// Fails if a field is invalid or names an unknown resource.
-pub fn book(view: &View, input: &v1::BookRequest) -> Result<Hold, InputError> {
+pub fn parse_book_request(view: &View, input: &v1::BookRequest) -> Result<Hold, InputError> {
     Ok(Hold {
-        items: legs(view, &input.legs)?,
+        items: parse_legs(view, &input.legs)?,
         terms: Terms::Book,
         arrival_seconds: input.arrival_seconds,
-        person: request::person("person", &input.person)?,
+        person: request::parse_person_id("person", &input.person)?,
         overcapacity: overcapacity(&input.overcapacity_reason)?,
         triage: request::triage("triage", input.triage)?,
         request_consent: false,
@@ -53,7 +53,10 @@ fn allow_conflict_flag(view: &View, input: bool) -> AddedField<bool> {
 ///
 /// # Errors
 /// Fails if a field is invalid or names an unknown resource.
-pub fn transfer(view: &View, input: &v1::TransferBookingRequest) -> Result<Transfer, InputError> {
+pub fn parse_transfer(
+    view: &View,
+    input: &v1::TransferBookingRequest,
+) -> Result<Transfer, InputError> {
     Ok(Transfer {
         commitment: names::commitment("name", &input.name)?,
         candidates: candidates(view, &input.candidates)?,
@@ -78,11 +81,11 @@ pub fn reason(field: &str, input: &str) -> Result<Text<REASON_BYTES_MAX>, FieldE
     free_text::read(field, input)
 }
 
-fn legs(view: &View, input: &[v1::Leg]) -> Result<Vec<HoldItem>, InputError> {
-    check_count("legs", input.len(), ITEMS_MAX)?;
+fn parse_legs(view: &View, input: &[v1::Leg]) -> Result<Vec<HoldItem>, InputError> {
+    check_count("legs", input.len(), HOLD_ITEMS_MAX)?;
     let parse = |(index, item): (usize, &v1::Leg)| {
         let candidates = candidates(view, &item.candidates);
-        let candidates = candidates.map_err(|error| error.item("legs", index))?;
+        let candidates = candidates.map_err(|error| error.within_item("legs", index))?;
         Ok(HoldItem { candidates })
     };
     input.iter().enumerate().map(parse).collect()
@@ -91,7 +94,7 @@ fn legs(view: &View, input: &[v1::Leg]) -> Result<Vec<HoldItem>, InputError> {
 pub(crate) fn candidates(view: &View, input: &[v1::Place]) -> Result<Vec<Place>, InputError> {
     check_count("candidates", input.len(), CANDIDATES_MAX)?;
     let parse = |(index, place): (usize, &v1::Place)| {
-        place::from_message(view, place).map_err(|error| error.item("candidates", index))
+        place::from_message(view, place).map_err(|error| error.within_item("candidates", index))
     };
     input.iter().enumerate().map(parse).collect()
 }
@@ -99,7 +102,7 @@ pub(crate) fn candidates(view: &View, input: &[v1::Place]) -> Result<Vec<Place>,
 pub(crate) fn check_count(field: &str, actual: usize, max: usize) -> Result<(), FieldError> {
     match actual {
         0 => Err(FieldError::new(field, Problem::Missing)),
-        _ if actual > max => Err(FieldError::new(field, Problem::Count { actual, max })),
+        _ if actual > max => Err(FieldError::new(field, Problem::TooManyItems { actual, max })),
         _ => Ok(()),
     }
 }
@@ -107,7 +110,7 @@ pub(crate) fn check_count(field: &str, actual: usize, max: usize) -> Result<(), 
 /// Converts the places that the ledger granted to messages. `choice_of(item, candidate)` must
 /// return the place that the original request listed as that candidate of that item.
 #[must_use]
-pub fn grants(
+pub fn grant_messages(
     view: &View,
     granted: &Granted,
     status: Status,

@@ -7,7 +7,7 @@ use crate::input::{FieldError, Problem};
 use crate::v1;
 use ledger::Operation;
 use ledger::limits::HOLD_SECONDS_DEFAULT;
-use ledger::limits::{CANDIDATES_MAX, ITEMS_MAX};
+use ledger::limits::{CANDIDATES_MAX, HOLD_ITEMS_MAX};
 use ledger::model::{AddedField, CommitmentId, Place, Revision};
 use ledger::operations::{
     Arrive, Cancel, Confirm, Discharge, Extend, Fulfil, Hold, HoldItem, NoShow, Release, Terms,
@@ -29,15 +29,17 @@ pub fn operation(operation: &v1::Operation) -> Result<Operation, FieldError> {
             let terms = Terms::Hold { seconds: input.hold_seconds };
             Operation::Hold(parse_hold("hold", input, terms)?)
         }
-        Asked::Confirm(hold) => {
-            Operation::Confirm(Confirm { commitment: commitment(&hold.id), fencing: fencing(hold) })
-        }
-        Asked::Release(hold) => {
-            Operation::Release(Release { commitment: commitment(&hold.id), fencing: fencing(hold) })
-        }
+        Asked::Confirm(hold) => Operation::Confirm(Confirm {
+            commitment: commitment(&hold.id),
+            fencing: fencing_revision(hold),
+        }),
+        Asked::Release(hold) => Operation::Release(Release {
+            commitment: commitment(&hold.id),
+            fencing: fencing_revision(hold),
+        }),
         Asked::Extend(hold) => Operation::Extend(Extend {
             commitment: commitment(&hold.id),
-            fencing: fencing(hold),
+            fencing: fencing_revision(hold),
             seconds: if hold.hold_seconds == 0 { HOLD_SECONDS_DEFAULT } else { hold.hold_seconds },
         }),
         Asked::Cancel(id) => Operation::Cancel(Cancel { commitment: commitment(id) }),
@@ -53,28 +55,29 @@ pub fn operation(operation: &v1::Operation) -> Result<Operation, FieldError> {
     })
 }
 
-const fn fencing(hold: &v1::BulkFenced) -> Revision {
+const fn fencing_revision(hold: &v1::BulkFenced) -> Revision {
     Revision(hold.fencing)
 }
 
 fn parse_hold(outer: &str, input: &v1::BulkTake, terms: Terms) -> Result<Hold, FieldError> {
     let further = input.further_legs.len();
-    if further >= ITEMS_MAX {
-        let problem = Problem::Count { actual: further, max: ITEMS_MAX - 1 };
+    if further >= HOLD_ITEMS_MAX {
+        let problem = Problem::TooManyItems { actual: further, max: HOLD_ITEMS_MAX - 1 };
         return Err(FieldError::new("further_legs", problem).within(outer));
     }
     let mut items = Vec::with_capacity(1 + further);
     items.push(HoldItem { candidates: places(outer, &input.candidates)? });
     for (index, item) in input.further_legs.iter().enumerate() {
         let candidates = places(outer, &item.candidates);
-        let candidates = candidates.map_err(|error| error.item("further_legs", index))?;
+        let candidates = candidates.map_err(|error| error.within_item("further_legs", index))?;
         items.push(HoldItem { candidates });
     }
     Ok(Hold {
         items,
         terms,
         arrival_seconds: input.arrival_seconds,
-        person: request::person("person", &input.person).map_err(|error| error.within(outer))?,
+        person: request::parse_person_id("person", &input.person)
+            .map_err(|error| error.within(outer))?,
         overcapacity: overcapacity(&input.overcapacity_reason)
             .map_err(|error| error.within(outer))?,
         triage: request::triage("triage", input.triage).map_err(|error| error.within(outer))?,

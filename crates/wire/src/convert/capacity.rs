@@ -3,7 +3,7 @@
 use crate::convert::service;
 use crate::input::{FieldError, InputError, Problem};
 use crate::{names, time, v1};
-use ledger::limits::{EXCEPTIONS_MAX, SILENT_AFTER_SECONDS, STALE_AFTER_SECONDS};
+use ledger::limits::{REPORT_EXCEPTIONS_MAX, SILENT_AFTER_SECONDS, STALE_AFTER_SECONDS};
 use ledger::model::{AddedField, BedCount, Moment, Registered, Service, ServiceId, Ward};
 use ledger::operations::{Acknowledge, CountBeds, Report};
 use ledger::{Rejection, View};
@@ -13,15 +13,16 @@ use prost_types::Timestamp;
 ///
 /// # Errors
 /// Fails if a field is invalid or names an unknown resource.
-pub fn report(view: &View, input: &v1::Report) -> Result<Report, InputError> {
+pub fn parse_report(view: &View, input: &v1::Report) -> Result<Report, InputError> {
     use v1::report::Service as By;
     let service = match &input.service {
         None => return Err(FieldError::new("service_name", Problem::Missing).into()),
         Some(By::ServiceName(name)) => names::service(view, "service_name", name)?,
         Some(By::ServiceNumber(number)) => ServiceId(*number),
     };
-    if input.exceptions.len() > EXCEPTIONS_MAX {
-        let problem = Problem::Count { actual: input.exceptions.len(), max: EXCEPTIONS_MAX };
+    if input.exceptions.len() > REPORT_EXCEPTIONS_MAX {
+        let problem =
+            Problem::TooManyItems { actual: input.exceptions.len(), max: REPORT_EXCEPTIONS_MAX };
         return Err(FieldError::new("exceptions", problem).into());
     }
     let beds = input.beds.as_ref();
@@ -45,7 +46,10 @@ fn counted_time(input: Option<&Timestamp>) -> Result<Option<Moment>, FieldError>
 /// normally names one ward. If it names a facility and sets `as_before` (nothing has changed), it
 /// applies to all of that facility's wards that have ever reported.
 #[must_use]
-pub fn counts(view: &View, input: &v1::WardCount) -> Vec<(String, Result<CountBeds, InputError>)> {
+pub fn count_commands(
+    view: &View,
+    input: &v1::WardCount,
+) -> Vec<(String, Result<CountBeds, InputError>)> {
     let wards = match input.as_before && !input.name.contains("/services/") {
         true => reporting_wards(view, &input.name),
         false => names::service(view, "name", &input.name).map(|service| vec![service]),
@@ -111,7 +115,10 @@ pub fn parse_ward_count(input: &v1::WardCount) -> Result<Option<(BedCount, u32)>
 ///
 /// # Errors
 /// Fails if a field is invalid or names an unknown resource.
-pub fn acknowledge(view: &View, input: &v1::Acknowledgement) -> Result<Acknowledge, InputError> {
+pub fn parse_acknowledgement(
+    view: &View,
+    input: &v1::Acknowledgement,
+) -> Result<Acknowledge, InputError> {
     use v1::acknowledgement::Service as By;
     let service = match &input.service {
         None => return Err(FieldError::new("service_name", Problem::Missing).into()),

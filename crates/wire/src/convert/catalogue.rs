@@ -18,7 +18,7 @@ use std::sync::Arc;
 ///
 /// # Errors
 /// Fails if a field is invalid.
-pub fn put_facility(input: &v1::FacilityRecord) -> Result<PutFacility, FieldError> {
+pub fn parse_facility_record(input: &v1::FacilityRecord) -> Result<PutFacility, FieldError> {
     check_max_count("aliases", input.aliases.len(), ALIASES_PER_FACILITY_MAX)?;
     check_max_count("services", input.services.len(), SERVICES_PER_FACILITY_MAX)?;
     let aliases = input.aliases.iter().enumerate();
@@ -26,13 +26,15 @@ pub fn put_facility(input: &v1::FacilityRecord) -> Result<PutFacility, FieldErro
     Ok(PutFacility {
         clues: clues("clues", &input.clues)?,
         aliases: aliases
-            .map(|(index, alias)| read_alias(alias).map_err(|error| error.item("aliases", index)))
+            .map(|(index, alias)| {
+                read_alias(alias).map_err(|error| error.within_item("aliases", index))
+            })
             .collect::<Result<_, _>>()?,
         profile: FacilityProfile {
             institution: InstitutionCode::parse(&input.institution_code)
-                .ok_or_else(|| FieldError::new("institution_code", Problem::Institution))?,
-            name: name(&input.display_name)?,
-            level: level(input.level)?,
+                .ok_or_else(|| FieldError::new("institution_code", Problem::InvalidInstitution))?,
+            name: parse_name(&input.display_name)?,
+            level: parse_level(input.level)?,
             position: position(input.position.as_ref())?,
             municipality: municipality(input.municipality)?,
             zone: text("time_zone", &input.time_zone)?,
@@ -41,13 +43,13 @@ pub fn put_facility(input: &v1::FacilityRecord) -> Result<PutFacility, FieldErro
         },
         services: services
             .map(|(index, record)| {
-                read_service(record).map_err(|error| error.item("services", index))
+                read_service(record).map_err(|error| error.within_item("services", index))
             })
             .collect::<Result<_, _>>()?,
     })
 }
 
-/// Converts a catalogue row to a message; the inverse of [`put_facility`].
+/// Converts a catalogue row to a message; the inverse of [`parse_facility_record`].
 #[must_use]
 pub fn facility_record(row: &PutFacility) -> v1::FacilityRecord {
     let profile = &row.profile;
@@ -73,8 +75,8 @@ pub fn facility_record(row: &PutFacility) -> v1::FacilityRecord {
 pub fn facility_profile(message: &v1::Facility) -> Result<FacilityProfile, FieldError> {
     Ok(FacilityProfile {
         institution: names::institution("institution", &message.institution)?,
-        name: name(&message.display_name)?,
-        level: level(message.level)?,
+        name: parse_name(&message.display_name)?,
+        level: parse_level(message.level)?,
         position: position(message.position.as_ref())?,
         municipality: municipality(message.municipality)?,
         zone: text("time_zone", &message.time_zone)?,
@@ -95,21 +97,21 @@ pub fn service_profile(message: &v1::Service) -> Result<ServiceProfile, FieldErr
 ///
 /// # Errors
 /// Fails if the message is missing or a field is invalid.
-pub fn put_institution(input: Option<&v1::Institution>) -> Result<PutInstitution, FieldError> {
+pub fn parse_institution(input: Option<&v1::Institution>) -> Result<PutInstitution, FieldError> {
     let input = input.ok_or_else(|| FieldError::new("institution", Problem::Missing))?;
     let parse = || {
         let code = names::institution("name", &input.name)?;
         let holidays = input.holidays.as_ref().map(schedule::holidays).transpose();
         let holidays =
             AddedField(holidays.map_err(|error| error.within("holidays"))?.map(Arc::new));
-        let institution = Institution { name: name(&input.display_name)?, holidays };
+        let institution = Institution { name: parse_name(&input.display_name)?, holidays };
         Ok(PutInstitution { code, institution })
     };
     parse().map_err(|error: FieldError| error.within("institution"))
 }
 
 fn clues(field: &str, input: &str) -> Result<Clues, FieldError> {
-    Clues::parse(input).map_err(|error| FieldError::new(field, Problem::Clues(error)))
+    Clues::parse(input).map_err(|error| FieldError::new(field, Problem::InvalidClues(error)))
 }
 
 fn read_alias(input: &v1::Alias) -> Result<Alias, FieldError> {
@@ -121,7 +123,7 @@ fn read_alias(input: &v1::Alias) -> Result<Alias, FieldError> {
 fn read_service(input: &v1::ServiceRecord) -> Result<PutService, FieldError> {
     let code = ServiceCode::parse(&input.code);
     Ok(PutService {
-        code: code.ok_or_else(|| FieldError::new("code", Problem::ServiceCode))?,
+        code: code.ok_or_else(|| FieldError::new("code", Problem::InvalidServiceCode))?,
         profile: ServiceProfile { kind: service::kind("kind", input.kind.as_ref())? },
         beds: input.beds,
         confirmed: input.confirmed,
@@ -142,7 +144,7 @@ fn position(input: Option<&v1::Position>) -> Result<Position, FieldError> {
     place::position("position", input.ok_or_else(missing)?)
 }
 
-fn name(input: &str) -> Result<Text<NAME_BYTES_MAX>, FieldError> {
+fn parse_name(input: &str) -> Result<Text<NAME_BYTES_MAX>, FieldError> {
     if input.is_empty() {
         return Err(FieldError::new("display_name", Problem::Missing));
     }
@@ -150,7 +152,7 @@ fn name(input: &str) -> Result<Text<NAME_BYTES_MAX>, FieldError> {
 }
 
 fn text<const MAX: usize>(field: &str, input: &str) -> Result<Text<MAX>, FieldError> {
-    Text::new(input).map_err(|error| FieldError::new(field, Problem::Text(error)))
+    Text::new(input).map_err(|error| FieldError::new(field, Problem::InvalidText(error)))
 }
 
 /// Parses optional text. An empty string means unset.
@@ -171,21 +173,21 @@ fn text_or_empty<const MAX: usize>(text: &AddedField<Text<MAX>>) -> String {
 ///
 /// # Errors
 /// Fails if the value is not a defined level.
-pub(crate) fn level(actual: i32) -> Result<Level, FieldError> {
+pub(crate) fn parse_level(actual: i32) -> Result<Level, FieldError> {
     let level = u8::try_from(actual).ok().and_then(Level::from_number);
     level.ok_or_else(|| FieldError::new("level", Problem::UndefinedEnumValue { actual }))
 }
 
 fn municipality(input: u32) -> Result<u16, FieldError> {
     u16::try_from(input).map_err(|_| {
-        let problem = Problem::Range { actual: i64::from(input), min: 1_001, max: 32_999 };
+        let problem = Problem::OutOfRange { actual: i64::from(input), min: 1_001, max: 32_999 };
         FieldError::new("municipality", problem)
     })
 }
 
 fn check_max_count(field: &str, actual: usize, max: usize) -> Result<(), FieldError> {
     if actual > max {
-        return Err(FieldError::new(field, Problem::Count { actual, max }));
+        return Err(FieldError::new(field, Problem::TooManyItems { actual, max }));
     }
     Ok(())
 }

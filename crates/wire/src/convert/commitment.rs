@@ -88,7 +88,7 @@ pub fn message(view: &View, id: CommitmentId, commitment: &Commitment) -> v1::Co
         attending_time: extras
             .and_then(|extras| extras.attendance_confirmed_at.0)
             .and_then(time::timestamp),
-        modality: teleconsultation(view, id).map_or(0, |(modality, _)| modality as i32),
+        modality: modality_and_contact(view, id).map_or(0, |(modality, _)| modality as i32),
         practitioner: view.practitioner(commitment.place).unwrap_or(0),
         series: commitment.series().map_or_else(String::new, names::booking_name),
         transferred_to: successor.map_or_else(String::new, names::booking_name),
@@ -116,16 +116,16 @@ fn replaced_booking(
 /// Returns a teleconsultation's modality and the specialist's contact details. The modality
 /// defaults to telephone if the service has only a phone number.
 #[must_use]
-pub fn teleconsultation(view: &View, id: CommitmentId) -> Option<(Modality, Option<&Contact>)> {
-    let specialist = view.commitment(view.specialist(id)?)?;
-    teleconsultation_at(view, view.service_of(specialist.place)?.0, specialist.modality())
+pub fn modality_and_contact(view: &View, id: CommitmentId) -> Option<(Modality, Option<&Contact>)> {
+    let specialist = view.commitment(view.specialist_commitment(id)?)?;
+    modality_and_contact_at(view, view.service_of(specialist.place)?.0, specialist.modality())
 }
 
-/// Like [`teleconsultation`], returns a teleconsultation's modality and the contact details of the
+/// Like [`modality_and_contact`], returns a teleconsultation's modality and the contact details of the
 /// specialist's `service`. `set` is the modality chosen for the booking, if any, and overrides the
 /// service's default.
 #[must_use]
-pub fn teleconsultation_at(
+pub fn modality_and_contact_at(
     view: &View,
     service: ledger::model::ServiceId,
     set: Option<Modality>,

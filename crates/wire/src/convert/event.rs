@@ -30,17 +30,17 @@ pub fn message(view: &View, event: &Event) -> v1::Event {
 }
 
 fn kind_message(view: &View, event: &EventKind) -> Said {
-    catalogue(view, event)
+    to_catalogue_change(view, event)
         .map(Said::Catalogue)
-        .or_else(|| cluster(view, event).map(Said::Cluster))
-        .or_else(|| capacity(view, event).map(Said::Capacity))
-        .or_else(|| slots(view, event).map(Said::Agenda))
+        .or_else(|| to_cluster_change(view, event).map(Said::Cluster))
+        .or_else(|| to_capacity_change(view, event).map(Said::Capacity))
+        .or_else(|| to_agenda_change(view, event).map(Said::Agenda))
         .or_else(|| person_change::message(event).map(Said::Person))
         .or_else(|| referral_change::message(view, event).map(Said::Referral))
         .unwrap_or_else(|| Said::Commitment(commitment_change(view, event)))
 }
 
-fn cluster(view: &View, event: &EventKind) -> Option<v1::ClusterChange> {
+fn to_cluster_change(view: &View, event: &EventKind) -> Option<v1::ClusterChange> {
     use cluster_change::Kind;
     let change = |kind: Kind| v1::ClusterChange { kind: kind.into(), ..Default::default() };
     Some(match event {
@@ -78,7 +78,7 @@ fn cluster(view: &View, event: &EventKind) -> Option<v1::ClusterChange> {
     })
 }
 
-fn catalogue(view: &View, event: &EventKind) -> Option<v1::CatalogueChange> {
+fn to_catalogue_change(view: &View, event: &EventKind) -> Option<v1::CatalogueChange> {
     use catalogue_change::Kind;
     let (mut into, mut intake, mut fingerprint) = (String::new(), None, String::new());
     let (kind, name) = match event {
@@ -115,7 +115,7 @@ fn catalogue(view: &View, event: &EventKind) -> Option<v1::CatalogueChange> {
     Some(v1::CatalogueChange { kind: kind.into(), name, into, intake, fingerprint })
 }
 
-fn capacity(view: &View, event: &EventKind) -> Option<v1::CapacityChange> {
+fn to_capacity_change(view: &View, event: &EventKind) -> Option<v1::CapacityChange> {
     use capacity_change::Kind;
     let change = |kind: Kind, service: ServiceId| v1::CapacityChange {
         kind: kind.into(),
@@ -144,7 +144,7 @@ fn capacity(view: &View, event: &EventKind) -> Option<v1::CapacityChange> {
     })
 }
 
-fn slots(view: &View, event: &EventKind) -> Option<v1::AgendaChange> {
+fn to_agenda_change(view: &View, event: &EventKind) -> Option<v1::AgendaChange> {
     use agenda_change::Kind;
     let name = |agenda| view.agenda(agenda).map(|entry| names::service_name(view, entry.service));
     let agenda_change = |kind: Kind, agenda: &AgendaId| v1::AgendaChange {
@@ -271,11 +271,11 @@ fn commitment_change(view: &View, event: &EventKind) -> v1::CommitmentChange {
                 ..change_at_place(view, Kind::Ended, *commitment, Status::Ended(*ending), *place)
             }
         }
-        granted => grant(view, granted),
+        granted => grant_change(view, granted),
     }
 }
 
-fn grant(view: &View, event: &EventKind) -> v1::CommitmentChange {
+fn grant_change(view: &View, event: &EventKind) -> v1::CommitmentChange {
     let EventKind::Granted {
         commitment,
         place,

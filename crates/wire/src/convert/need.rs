@@ -19,7 +19,7 @@ pub fn read(input: &v1::Need, now: Moment) -> Result<Need, FieldError> {
     Ok(Need {
         kind: kind(input, now)?,
         near: near.map(|near| place::position("near", near)).transpose()?,
-        level: catalogue::level(input.level)?,
+        level: catalogue::parse_level(input.level)?,
         sex: sex("sex", input.sex)?,
     })
 }

@@ -29,7 +29,7 @@ pub enum ParsedPersonReference<'a> {
 ///
 /// # Errors
 /// Fails if the reference is missing, the ID is invalid, or biometric data is present.
-pub fn reference<'a>(
+pub fn parse_reference<'a>(
     field: &str,
     input: Option<&'a v1::PersonReference>,
 ) -> Result<ParsedPersonReference<'a>, FieldError> {
@@ -42,11 +42,12 @@ pub fn reference<'a>(
         ("voice", &input.voice),
     ];
     if let Some((name, _)) = biometrics.into_iter().find(|(_, bytes)| !bytes.is_empty()) {
-        return Err(FieldError::new(name, Problem::Biometric).within(field));
+        return Err(FieldError::new(name, Problem::BiometricUnsupported).within(field));
     }
     match input.person.as_ref().ok_or_else(missing)? {
         Named::Number(bytes) => {
-            let number = request::person("number", bytes).map_err(|error| error.within(field))?;
+            let number =
+                request::parse_person_id("number", bytes).map_err(|error| error.within(field))?;
             number.map(ParsedPersonReference::Number).ok_or_else(missing)
         }
         Named::Curp(text) => Ok(ParsedPersonReference::Curp(text)),
@@ -87,7 +88,7 @@ enum_readers! {
 ///
 /// # Errors
 /// Fails if the enum value is undefined.
-pub fn disposition(field: &str, actual: i32) -> Result<Option<Disposition>, FieldError> {
+pub fn parse_disposition(field: &str, actual: i32) -> Result<Option<Disposition>, FieldError> {
     if actual == 0 {
         return Ok(None);
     }
@@ -120,7 +121,7 @@ pub fn scope(input: Option<&v1::Scope>) -> Result<Scope, FieldError> {
 fn read_scope(input: &v1::Scope) -> Result<Scope, FieldError> {
     let codes = &input.institution_codes;
     if codes.len() > SCOPE_INSTITUTIONS_MAX {
-        let problem = Problem::Count { actual: codes.len(), max: SCOPE_INSTITUTIONS_MAX };
+        let problem = Problem::TooManyItems { actual: codes.len(), max: SCOPE_INSTITUTIONS_MAX };
         return Err(FieldError::new("institution_codes", problem));
     }
     let institutions = codes.iter().map(|code| institution("institution_codes", code));
@@ -149,7 +150,7 @@ pub fn purposes(field: &str, input: &[i32]) -> Result<Purposes, FieldError> {
 /// # Errors
 /// Fails if the code is malformed.
 pub fn institution(field: &str, code: &str) -> Result<InstitutionCode, FieldError> {
-    InstitutionCode::parse(code).ok_or_else(|| FieldError::new(field, Problem::Institution))
+    InstitutionCode::parse(code).ok_or_else(|| FieldError::new(field, Problem::InvalidInstitution))
 }
 
 /// Converts an affiliation to a message.

@@ -36,7 +36,7 @@ pub(crate) fn message(event: &EventKind) -> Option<v1::PersonChange> {
             base_change(calendar.map_or(Kind::CalendarEnded, |_| Kind::CalendarShared))
         }
         EventKind::PersonsMerged { into, .. } => {
-            v1::PersonChange { into: bytes(*into), ..base_change(Kind::PersonsMerged) }
+            v1::PersonChange { into: person_id_bytes(*into), ..base_change(Kind::PersonsMerged) }
         }
         EventKind::AffiliationChanged { affiliation, .. } => v1::PersonChange {
             institution_code: affiliation.institution.to_string(),
@@ -167,7 +167,7 @@ fn commitment_change(
     })
 }
 
-fn bytes(person: PersonId) -> prost::bytes::Bytes {
+fn person_id_bytes(person: PersonId) -> prost::bytes::Bytes {
     request::person_bytes(Some(person))
 }
 

@@ -29,7 +29,7 @@ pub fn from_number(field: &str, number: u64) -> Result<Place, FieldError> {
     let max = if number & 1 == 0 { BED_NUMBER_MAX } else { SLOT_NUMBER_MAX };
     if number > max {
         let actual = i64::try_from(number).unwrap_or(i64::MAX);
-        let problem = Problem::Range { actual, min: 0, max: max as i64 };
+        let problem = Problem::OutOfRange { actual, min: 0, max: max as i64 };
         return Err(FieldError::new(field, problem));
     }
     let payload = number >> 1;
@@ -58,7 +58,7 @@ pub fn from_message(view: &View, input: &v1::Place) -> Result<Place, InputError>
 /// Fails if a coordinate is out of range, not finite, or 0 (protobuf cannot distinguish 0 from
 /// unset).
 pub fn position(field: &str, input: &v1::Position) -> Result<Position, FieldError> {
-    let invalid = || FieldError::new(field, Problem::Position);
+    let invalid = || FieldError::new(field, Problem::InvalidPosition);
     let (latitude, longitude) = (input.latitude, input.longitude);
     let is_finite = latitude.is_finite() && longitude.is_finite();
     if !is_finite || latitude.abs() > 90.0 || longitude.abs() > 180.0 {

@@ -3,7 +3,7 @@
 use crate::convert::{person, referral_times, request};
 use crate::input::{FieldError, Problem};
 use crate::{time, v1};
-use ledger::limits::{COHORTS_MAX, FEEDERS_MAX, RULES_MAX, STATES};
+use ledger::limits::{COHORTS_MAX, FEED_SENDERS_MAX, RULES_MAX, STATE_COUNT};
 use ledger::model::{
     Action, Actions, AddedField, BasisKind, Cohort, Detour, Disposition, EvidenceRules, Feeders,
     InstitutionCode, JournalDays, Moment, Policy, Purposes, Role, Roles, Routing, Rule, Text,
@@ -24,16 +24,18 @@ fn policy(input: &v1::Policy) -> Result<Policy, FieldError> {
     check_max_count("rules", input.rules.len(), RULES_MAX)?;
     check_max_count("cohorts", input.cohorts.len(), COHORTS_MAX)?;
     let rules = input.rules.iter().enumerate();
-    let rules = rules.map(|(index, input)| rule(input).map_err(|error| error.item("rules", index)));
+    let rules =
+        rules.map(|(index, input)| rule(input).map_err(|error| error.within_item("rules", index)));
     let cohorts = input.cohorts.iter().enumerate();
-    let cohorts =
-        cohorts.map(|(index, input)| cohort(input).map_err(|error| error.item("cohorts", index)));
+    let cohorts = cohorts.map(|(index, input)| {
+        parse_cohort(input).map_err(|error| error.within_item("cohorts", index))
+    });
     let unaffiliated = &input.unaffiliated_institution_code;
     let required = input.person_required_time.as_ref();
     let emergency = request::triage("emergency_triage", input.emergency_triage)?;
     Ok(Policy {
         source: Text::new(&input.source)
-            .map_err(|error| FieldError::new("source", Problem::Text(error)))?,
+            .map_err(|error| FieldError::new("source", Problem::InvalidText(error)))?,
         rules: rules.collect::<Result<_, _>>()?,
         unaffiliated: if unaffiliated.is_empty() {
             None
@@ -43,27 +45,27 @@ fn policy(input: &v1::Policy) -> Result<Policy, FieldError> {
         person_required: moment("person_required_time", required, Moment::MAX)?,
         emergency: emergency
             .ok_or_else(|| FieldError::new("emergency_triage", Problem::Missing))?,
-        answer_seconds: seconds("answer_within", input.answer_within.as_ref())?,
-        decide_seconds: seconds("decide_within", input.decide_within.as_ref())?,
-        default_disposition: person::disposition("undecided", input.undecided)?
+        answer_seconds: parse_seconds("answer_within", input.answer_within.as_ref())?,
+        decide_seconds: parse_seconds("decide_within", input.decide_within.as_ref())?,
+        default_disposition: person::parse_disposition("undecided", input.undecided)?
             .ok_or_else(|| FieldError::new("undecided", Problem::Missing))?,
-        justify_seconds: seconds("justify_within", input.justify_within.as_ref())?,
+        justify_seconds: parse_seconds("justify_within", input.justify_within.as_ref())?,
         order_roles: roles(&input.order_roles)?,
         credential_days: narrow("credential_days", input.credential_days)?,
         cohorts: cohorts.collect::<Result<_, _>>()?,
-        routing: input.routing.as_ref().map_or_else(|| Ok(Routing::standard()), routing)?,
+        routing: input.routing.as_ref().map_or_else(|| Ok(Routing::standard()), parse_routing)?,
         journal_days: JournalDays(narrow("journal_days", input.journal_days)?),
         referral: referral_times::read(input.referral.as_ref())?.into(),
         overdue_seconds: AddedField(match &input.overdue_within {
-            Some(input) => Some(seconds("overdue_within", Some(input))?),
+            Some(input) => Some(parse_seconds("overdue_within", Some(input))?),
             None => None,
         }),
-        evidence: AddedField(input.evidence.as_ref().map(evidence).transpose()?),
-        feeders: feeders(&input.affiliation_feeders)?,
+        evidence: AddedField(input.evidence.as_ref().map(parse_evidence_rules).transpose()?),
+        feeders: parse_feeders(&input.affiliation_feeders)?,
     })
 }
 
-fn evidence(input: &v1::EvidenceRules) -> Result<EvidenceRules, FieldError> {
+fn parse_evidence_rules(input: &v1::EvidenceRules) -> Result<EvidenceRules, FieldError> {
     let purposes = |field, input: &[i32]| match input {
         [] => Ok(Purposes::default()),
         input => person::purposes(field, input).map_err(|error| error.within("evidence")),
@@ -74,22 +76,23 @@ fn evidence(input: &v1::EvidenceRules) -> Result<EvidenceRules, FieldError> {
     })
 }
 
-fn feeders(input: &[v1::Author]) -> Result<AddedField<Arc<Feeders>>, FieldError> {
-    check_max_count("affiliation_feeders", input.len(), FEEDERS_MAX)?;
+fn parse_feeders(input: &[v1::Author]) -> Result<AddedField<Arc<Feeders>>, FieldError> {
+    check_max_count("affiliation_feeders", input.len(), FEED_SENDERS_MAX)?;
     let mut authors = Vec::new();
     for (index, author) in input.iter().enumerate() {
         let author = request::author(Some(author));
-        authors.extend(author.map_err(|error| error.item("affiliation_feeders", index))?);
+        authors.extend(author.map_err(|error| error.within_item("affiliation_feeders", index))?);
     }
     Ok(AddedField((!authors.is_empty()).then(|| Arc::new(Feeders { all: authors }))))
 }
 
-fn routing(input: &v1::Routing) -> Result<Routing, FieldError> {
+fn parse_routing(input: &v1::Routing) -> Result<Routing, FieldError> {
     let read = || {
-        check_max_count("detours", input.detours.len(), STATES)?;
+        check_max_count("detours", input.detours.len(), STATE_COUNT)?;
         let detours = input.detours.iter().enumerate();
-        let detours = detours
-            .map(|(index, input)| detour(input).map_err(|error| error.item("detours", index)));
+        let detours = detours.map(|(index, input)| {
+            parse_detour(input).map_err(|error| error.within_item("detours", index))
+        });
         Ok(Routing {
             detour_permille: narrow("detour_permille", input.detour_permille)?,
             detours: detours.collect::<Result<_, _>>()?,
@@ -109,16 +112,20 @@ fn routing(input: &v1::Routing) -> Result<Routing, FieldError> {
     read().map_err(|error: FieldError| error.within("routing"))
 }
 
-fn detour(input: &v1::Detour) -> Result<Detour, FieldError> {
+fn parse_detour(input: &v1::Detour) -> Result<Detour, FieldError> {
     let state = u8::try_from(input.state).map_err(|_| {
-        let max = STATES as i64;
-        FieldError::new("state", Problem::Range { actual: input.state.into(), min: 1, max })
+        let max = STATE_COUNT as i64;
+        FieldError::new("state", Problem::OutOfRange { actual: input.state.into(), min: 1, max })
     });
     Ok(Detour { state: state?, permille: narrow("permille", input.permille)? })
 }
 
 fn check_max_count(field: &str, actual: usize, max: usize) -> Result<(), FieldError> {
-    if actual > max { Err(FieldError::new(field, Problem::Count { actual, max })) } else { Ok(()) }
+    if actual > max {
+        Err(FieldError::new(field, Problem::TooManyItems { actual, max }))
+    } else {
+        Ok(())
+    }
 }
 
 fn rule(input: &v1::Rule) -> Result<Rule, FieldError> {
@@ -131,7 +138,7 @@ fn rule(input: &v1::Rule) -> Result<Rule, FieldError> {
     // The ledger never discloses data on an emergency basis, whatever the rules say, so reject a
     // rule that claims to allow it.
     if basis == BasisKind::Emergency && actions.has(Action::Disclose) {
-        return Err(FieldError::new("deeds", Problem::Emergency));
+        return Err(FieldError::new("deeds", Problem::EmergencyDisclosure));
     }
     Ok(Rule {
         basis,
@@ -142,7 +149,7 @@ fn rule(input: &v1::Rule) -> Result<Rule, FieldError> {
     })
 }
 
-fn cohort(input: &v1::Cohort) -> Result<Cohort, FieldError> {
+fn parse_cohort(input: &v1::Cohort) -> Result<Cohort, FieldError> {
     let opens = input.open_time.as_ref();
     Ok(Cohort {
         born_from: narrow("born_from", input.born_from)?,
@@ -163,15 +170,15 @@ fn roles(input: &[i32]) -> Result<Roles, FieldError> {
 fn narrow(field: &str, input: u32) -> Result<u16, FieldError> {
     let invalid = || {
         let max = u16::MAX.into();
-        FieldError::new(field, Problem::Range { actual: input.into(), min: 0, max })
+        FieldError::new(field, Problem::OutOfRange { actual: input.into(), min: 0, max })
     };
     u16::try_from(input).map_err(|_| invalid())
 }
 
-fn seconds(field: &str, input: Option<&Duration>) -> Result<u32, FieldError> {
+fn parse_seconds(field: &str, input: Option<&Duration>) -> Result<u32, FieldError> {
     let input = input.ok_or_else(|| FieldError::new(field, Problem::Missing))?;
     let length = time::duration(field, input)?.as_secs();
-    u32::try_from(length).map_err(|_| FieldError::new(field, Problem::Duration))
+    u32::try_from(length).map_err(|_| FieldError::new(field, Problem::InvalidDuration))
 }
 
 fn moment(

@@ -19,22 +19,22 @@ use triage::limits::RULES_MAX;
 ///
 /// # Errors
 /// Fails if a field is invalid or names an unknown resource.
-pub fn request(
+pub fn parse_request(
     view: &View,
     input: &v1::CreateReferralRequest,
     now: Moment,
 ) -> Result<RequestReferral, InputError> {
     let need_message =
         input.need.as_ref().ok_or_else(|| FieldError::new("need", Problem::Missing))?;
-    let origin = facility(view, "origin", &input.origin)?;
+    let origin = resolve_facility(view, "origin", &input.origin)?;
     let from = |near| start_position(view, origin, near);
     Ok(RequestReferral {
         origin,
-        person: request::person("person", &input.person)?,
+        person: request::parse_person_id("person", &input.person)?,
         need: read_need(need_message, now, from).map_err(|error| error.within("need"))?,
         triage: request::triage("triage", input.triage)?,
         suggested: resolve_suggestion(input.suggestion.as_ref(), input.findings.as_ref())?,
-        known_at: AddedField(facility(view, "known_at", &input.known_at)?),
+        known_at: AddedField(resolve_facility(view, "known_at", &input.known_at)?),
         initial_offering: InitialOffering::default(),
     })
 }
@@ -43,7 +43,11 @@ pub fn request(
 ///
 /// # Errors
 /// Fails if the name is malformed or unknown.
-pub fn facility(view: &View, field: &str, name: &str) -> Result<Option<FacilityId>, InputError> {
+pub fn resolve_facility(
+    view: &View,
+    field: &str,
+    name: &str,
+) -> Result<Option<FacilityId>, InputError> {
     if name.is_empty() {
         return Ok(None);
     }
@@ -60,11 +64,11 @@ fn read_need(
     let read = need::read(input, now)?;
     let near = resolve_start(read.near).ok_or_else(|| FieldError::new("near", Problem::Missing))?;
     if input.radius_metres > 0 {
-        let problem = Problem::Range { actual: input.radius_metres.into(), min: 0, max: 0 };
+        let problem = Problem::OutOfRange { actual: input.radius_metres.into(), min: 0, max: 0 };
         return Err(FieldError::new("radius_metres", problem));
     }
     if !input.institutions.is_empty() {
-        let problem = Problem::Count { actual: input.institutions.len(), max: 0 };
+        let problem = Problem::TooManyItems { actual: input.institutions.len(), max: 0 };
         return Err(FieldError::new("institutions", problem));
     }
     Ok(Need { near: Some(near), ..read })
@@ -114,7 +118,7 @@ fn suggestion(input: Option<&v1::Suggestion>) -> Result<Option<Suggestion>, Fiel
         let triage = request::triage("triage", input.triage)?;
         let reasons = input.rules.iter().try_fold(0_u64, |bits, rule| {
             let max = RULES_MAX as i64 - 1;
-            let problem = Problem::Range { actual: (*rule).into(), min: 0, max };
+            let problem = Problem::OutOfRange { actual: (*rule).into(), min: 0, max };
             let bit = 1_u64.checked_shl(*rule).ok_or_else(|| FieldError::new("rules", problem))?;
             Ok(bits | bit)
         });
@@ -132,7 +136,9 @@ fn suggestion(input: Option<&v1::Suggestion>) -> Result<Option<Suggestion>, Fiel
 /// # Errors
 /// Fails if a field is invalid, or if there is neither a level nor a suggestion. Findings that
 /// match no rule give no suggestion, so the request must then include a level.
-pub fn triage(input: &v1::TriageReferralRequest) -> Result<TriageReferral, FieldError> {
+pub fn parse_triage_request(
+    input: &v1::TriageReferralRequest,
+) -> Result<TriageReferral, FieldError> {
     let triage: Option<Triage> = request::triage("triage", input.triage)?;
     let suggested = resolve_suggestion(input.suggestion.as_ref(), input.findings.as_ref())?;
     if triage.is_none() && suggested.is_none() {
@@ -147,7 +153,7 @@ pub fn triage(input: &v1::TriageReferralRequest) -> Result<TriageReferral, Field
 ///
 /// # Errors
 /// Fails if a field is invalid. Declining requires a reason, and accepting must not have one.
-pub fn answer(input: &v1::AnswerOfferRequest) -> Result<AnswerOffer, FieldError> {
+pub fn parse_answer(input: &v1::AnswerOfferRequest) -> Result<AnswerOffer, FieldError> {
     let referral = names::referral("name", &input.name)?;
     if input.offer == 0 {
         return Err(FieldError::new("offer", Problem::Missing));
@@ -178,7 +184,7 @@ pub fn answer(input: &v1::AnswerOfferRequest) -> Result<AnswerOffer, FieldError>
 ///
 /// # Errors
 /// Fails if a field is invalid or the stage cannot be set manually.
-pub fn advance(input: &v1::AdvanceReferralRequest) -> Result<AdvanceReferral, FieldError> {
+pub fn parse_advance(input: &v1::AdvanceReferralRequest) -> Result<AdvanceReferral, FieldError> {
     let referral = names::referral("name", &input.name)?;
     let expected = || {
         let expected = input.expected_time.as_ref();
@@ -209,7 +215,7 @@ pub fn advance(input: &v1::AdvanceReferralRequest) -> Result<AdvanceReferral, Fi
 ///
 /// # Errors
 /// Fails if a field is invalid or the reason cannot be set by a caller.
-pub fn close(input: &v1::CloseReferralRequest) -> Result<CloseReferral, FieldError> {
+pub fn parse_close(input: &v1::CloseReferralRequest) -> Result<CloseReferral, FieldError> {
     let referral = names::referral("name", &input.name)?;
     let exit = u8::try_from(input.reason).ok().and_then(EarlyCloseReason::from_number);
     let problem = match input.reason {
@@ -252,7 +258,10 @@ pub fn counter_referral(
 ///
 /// # Errors
 /// Fails if a field is invalid or names an unknown resource.
-pub fn set_intake(view: &View, input: &v1::SetIntakeRequest) -> Result<SetIntake, InputError> {
+pub fn parse_set_intake(
+    view: &View,
+    input: &v1::SetIntakeRequest,
+) -> Result<SetIntake, InputError> {
     let service = names::service(view, "name", &input.name)?;
     let missing = || FieldError::new("intake", Problem::Missing);
     let intake_input = input.intake.as_ref().ok_or_else(missing)?;
@@ -263,7 +272,7 @@ pub fn set_intake(view: &View, input: &v1::SetIntakeRequest) -> Result<SetIntake
 fn intake(input: &v1::Intake) -> Result<Intake, FieldError> {
     let reserved = u16::try_from(input.reserved_beds).map_err(|_| {
         let (actual, max) = (input.reserved_beds.into(), u16::MAX.into());
-        FieldError::new("reserved_beds", Problem::Range { actual, min: 0, max })
+        FieldError::new("reserved_beds", Problem::OutOfRange { actual, min: 0, max })
     });
     let accepts = if input.automatic { Acceptance::Automatic } else { Acceptance::Manual };
     Ok(Intake { sex: need::sex("sex", input.sex)?, reserved: reserved?, accepts })

@@ -1,7 +1,7 @@
 //! Conversion of referral events to messages.
 
 use crate::convert::referral_message::{
-    answer as answer_message, decision, offer_message, stage, triage,
+    answer as answer_message, decision_message, offer_message, stage, triage_number,
 };
 use crate::convert::{commitment, findings, need, request};
 use crate::{names, time, v1};
@@ -32,7 +32,7 @@ fn change_details(view: &View, change: &ReferralEvent) -> v1::ReferralChange {
             ..empty_change(Kind::Requested)
         },
         ReferralEvent::Triaged { triage: level, suggested } => v1::ReferralChange {
-            triage: triage(*level),
+            triage: triage_number(*level),
             suggestion: suggested.map(findings::brief_message),
             ..empty_change(Kind::Triaged)
         },
@@ -41,7 +41,7 @@ fn change_details(view: &View, change: &ReferralEvent) -> v1::ReferralChange {
                 round: *round,
                 offers: (*offers).into(),
                 widened: *widened,
-                decision: Some(decision(view, routing_decision)),
+                decision: Some(decision_message(view, routing_decision)),
                 ..empty_change(Kind::Decided)
             }
         }

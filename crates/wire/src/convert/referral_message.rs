@@ -29,7 +29,7 @@ pub fn full_message(view: &View, id: ReferralId, referral: &Referral) -> v1::Ref
         decision: referral
             .decision
             .as_deref()
-            .map(|routing_decision| decision(view, routing_decision)),
+            .map(|routing_decision| decision_message(view, routing_decision)),
         suggestion: referral.suggested.map(findings::explained_message),
         ..summary_message(view, id, referral)
     }
@@ -45,7 +45,7 @@ pub fn conflicting_beds(view: &View, id: ReferralId, referral: &Referral) -> Vec
         .person
         .filter(|_| wants_bed)
         .into_iter()
-        .flat_map(|person_id| view.owned_by(person_id));
+        .flat_map(|person_id| view.live_commitments_of_person(person_id));
     let resource_names = owned.filter_map(|other| {
         let existing = view.commitment(other).filter(|existing| existing.referral() != Some(id))?;
         let is_reserved_bed = matches!(
@@ -75,9 +75,9 @@ pub fn summary_message(view: &View, id: ReferralId, referral: &Referral) -> v1::
         known_at: facility(referral.known_at()),
         person: request::person_bytes(referral.person),
         need: Some(need::message(&referral.need)),
-        triage: triage(referral.triage),
+        triage: triage_number(referral.triage),
         suggestion: referral.suggested.map(findings::brief_message),
-        urgency: triage(referral.urgency()),
+        urgency: triage_number(referral.urgency()),
         author: Some(request::author_message(referral.author)),
         request_time: to_timestamp(referral.requested),
         round: referral.round,
@@ -96,7 +96,7 @@ pub fn summary_message(view: &View, id: ReferralId, referral: &Referral) -> v1::
         offers: referral.open_offers().map(|entry| offer(view, entry)).collect(),
         time_zone: commitment::zone(
             view,
-            referral.origin.or_else(|| receiver(view, referral)).or(offered_facility),
+            referral.origin.or_else(|| receiving_facility(view, referral)).or(offered_facility),
         ),
         turn_time: (referral.stage == Stage::Searching)
             .then(|| to_timestamp(referral.queue_priority().at))
@@ -119,7 +119,7 @@ pub fn pending_offer_message(
         referral: names::referral_name(id),
         origin,
         need: Some(need::message(&referral.need)),
-        urgency: triage(referral.urgency()),
+        urgency: triage_number(referral.urgency()),
         request_time: time::timestamp(referral.requested),
         offer: Some(offer(view, open_offer)),
     }
@@ -197,7 +197,7 @@ fn owner_facility(
 ) -> Option<FacilityId> {
     match owner {
         v1::ReferralOwner::Sender | v1::ReferralOwner::Origin => referral.origin,
-        v1::ReferralOwner::Receiver => receiver(view, referral),
+        v1::ReferralOwner::Receiver => receiving_facility(view, referral),
         v1::ReferralOwner::Asked => {
             let mut offered_facilities =
                 referral.open_offers().filter_map(|offer| facility_of(view, offer.service));
@@ -211,7 +211,7 @@ fn owner_facility(
 /// Returns the receiving facility: the facility of the referral's booking or, once the patient has
 /// left, the facility that accepted the offer.
 #[must_use]
-pub fn receiver(view: &View, referral: &Referral) -> Option<FacilityId> {
+pub fn receiving_facility(view: &View, referral: &Referral) -> Option<FacilityId> {
     let booked = referral.commitment.and_then(|id| view.commitment(id));
     let booked_facility = booked.and_then(|booking| view.service_of(booking.place));
     let booked_facility = booked_facility.map(|(_, service)| service.facility);
@@ -224,7 +224,7 @@ fn facility_of(view: &View, service: ServiceId) -> Option<FacilityId> {
     view.service(service).map(|service| service.facility)
 }
 
-pub(crate) fn triage(level: Option<Triage>) -> i32 {
+pub(crate) fn triage_number(level: Option<Triage>) -> i32 {
     level.map_or(0, |level| level as i32)
 }
 
@@ -293,7 +293,7 @@ const fn decline_reason(answer: OfferAnswer) -> i32 {
 }
 
 /// Converts a routing decision, which explains why one place was offered over others.
-pub(crate) fn decision(view: &View, routing_decision: &Decision) -> v1::Decision {
+pub(crate) fn decision_message(view: &View, routing_decision: &Decision) -> v1::Decision {
     let exclusions = routing_decision.excluded.iter();
     let exclusions = exclusions
         .map(|excluded| v1::Exclusion { reason: excluded.reason.into(), count: excluded.count });
@@ -301,7 +301,7 @@ pub(crate) fn decision(view: &View, routing_decision: &Decision) -> v1::Decision
         revision: routing_decision.revision.0,
         time: time::timestamp(routing_decision.moment),
         policy_version: routing_decision.policy.map(|version| version.0),
-        rows: routing_decision.rows.iter().map(|candidate| row(view, candidate)).collect(),
+        rows: routing_decision.rows.iter().map(|candidate| decision_row(view, candidate)).collect(),
         exclusions: exclusions.collect(),
         emergency: routing_decision.emergency,
         check: v1::DecisionCheck::Unspecified.into(),
@@ -309,7 +309,7 @@ pub(crate) fn decision(view: &View, routing_decision: &Decision) -> v1::Decision
     }
 }
 
-fn row(view: &View, row: &RankedCandidate) -> v1::DecisionRow {
+fn decision_row(view: &View, row: &RankedCandidate) -> v1::DecisionRow {
     v1::DecisionRow {
         service: names::service_name(view, row.service),
         service_number: row.service.0,

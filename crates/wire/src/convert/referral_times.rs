@@ -17,21 +17,21 @@ pub(crate) fn read(input: Option<&v1::ReferralTimes>) -> Result<ReferralTimes, F
     let Some(input) = input else {
         return Ok(ReferralTimes::standard());
     };
-    times(input).map_err(|error| error.within("referral"))
+    parse_times(input).map_err(|error| error.within("referral"))
 }
 
-fn times(input: &v1::ReferralTimes) -> Result<ReferralTimes, FieldError> {
+fn parse_times(input: &v1::ReferralTimes) -> Result<ReferralTimes, FieldError> {
     let count = input.institutions.len();
     if count > REFERRAL_INSTITUTIONS_MAX {
-        let problem = Problem::Count { actual: count, max: REFERRAL_INSTITUTIONS_MAX };
+        let problem = Problem::TooManyItems { actual: count, max: REFERRAL_INSTITUTIONS_MAX };
         return Err(FieldError::new("institutions", problem));
     }
     let institutions = input.institutions.iter().enumerate();
     let institutions = institutions.map(|(index, input)| {
-        institution(input).map_err(|error| error.item("institutions", index))
+        parse_institution_times(input).map_err(|error| error.within_item("institutions", index))
     });
-    let reach = input.reach.as_ref().map(reach).transpose();
-    let overcapacity_rule = input.overcapacity.as_ref().map(overcapacity).transpose();
+    let reach = input.reach.as_ref().map(parse_search_radius).transpose();
+    let overcapacity_rule = input.overcapacity.as_ref().map(parse_overcapacity).transpose();
     Ok(ReferralTimes {
         within: by_triage("within", input.within.as_ref())?,
         institutions: institutions.collect::<Result<_, _>>()?,
@@ -45,7 +45,7 @@ fn times(input: &v1::ReferralTimes) -> Result<ReferralTimes, FieldError> {
     })
 }
 
-fn reach(input: &v1::Reach) -> Result<SearchRadius, FieldError> {
+fn parse_search_radius(input: &v1::Reach) -> Result<SearchRadius, FieldError> {
     Ok(SearchRadius {
         radius: by_triage("way", input.way.as_ref())?,
         widen_after: by_triage("stay", input.stay.as_ref())?,
@@ -53,7 +53,7 @@ fn reach(input: &v1::Reach) -> Result<SearchRadius, FieldError> {
     })
 }
 
-fn overcapacity(input: &v1::Overcapacity) -> Result<Overcapacity, FieldError> {
+fn parse_overcapacity(input: &v1::Overcapacity) -> Result<Overcapacity, FieldError> {
     let reason = booking::reason("reason", &input.reason)?;
     Ok(Overcapacity { extra_travel_seconds: input.way_seconds, beds: input.beds, reason })
 }
@@ -61,11 +61,11 @@ fn overcapacity(input: &v1::Overcapacity) -> Result<Overcapacity, FieldError> {
 fn narrow(field: &str, input: u32) -> Result<u8, FieldError> {
     u8::try_from(input).map_err(|_| {
         let (actual, max) = (input.into(), u8::MAX.into());
-        FieldError::new(field, Problem::Range { actual, min: 0, max })
+        FieldError::new(field, Problem::OutOfRange { actual, min: 0, max })
     })
 }
 
-fn institution(input: &v1::InstitutionTimes) -> Result<InstitutionTimes, FieldError> {
+fn parse_institution_times(input: &v1::InstitutionTimes) -> Result<InstitutionTimes, FieldError> {
     Ok(InstitutionTimes {
         institution: person::institution("institution_code", &input.institution_code)?,
         within: by_triage("within", input.within.as_ref())?,
@@ -87,21 +87,21 @@ fn by_triage(field: &str, input: Option<&v1::TriageSeconds>) -> Result<ByTriage,
 pub(crate) fn message(times: &ReferralTimes) -> v1::ReferralTimes {
     let institutions = times.institutions.iter();
     v1::ReferralTimes {
-        within: Some(seconds(times.within)),
+        within: Some(triage_seconds_message(times.within)),
         institutions: institutions
             .map(|entry| v1::InstitutionTimes {
                 institution_code: entry.institution.to_string(),
-                within: Some(seconds(entry.within)),
+                within: Some(triage_seconds_message(entry.within)),
             })
             .collect(),
-        answer: Some(seconds(times.answer)),
+        answer: Some(triage_seconds_message(times.answer)),
         invitations: times.invitations.into(),
         triage_seconds: times.triage_seconds,
         return_seconds: times.return_seconds,
         expire_seconds: times.expire_seconds,
         reach: times.search_radius.0.map(|reach| v1::Reach {
-            way: Some(seconds(reach.radius)),
-            stay: Some(seconds(reach.widen_after)),
+            way: Some(triage_seconds_message(reach.radius)),
+            stay: Some(triage_seconds_message(reach.widen_after)),
             growth: reach.growth.into(),
         }),
         overcapacity: times.overcapacity.0.as_ref().map(|overcapacity_rule| v1::Overcapacity {
@@ -112,7 +112,9 @@ pub(crate) fn message(times: &ReferralTimes) -> v1::ReferralTimes {
     }
 }
 
-const fn seconds(ByTriage([red, orange, yellow, green, blue]): ByTriage) -> v1::TriageSeconds {
+const fn triage_seconds_message(
+    ByTriage([red, orange, yellow, green, blue]): ByTriage,
+) -> v1::TriageSeconds {
     v1::TriageSeconds {
         red_seconds: red,
         orange_seconds: orange,

@@ -17,7 +17,7 @@ pub fn uuid(field: &str, text: &str) -> Result<u128, FieldError> {
         return Err(FieldError::new(field, Problem::Missing));
     }
     let parsed = uuid::Uuid::try_parse(text);
-    parsed.map(|uuid| uuid.as_u128()).map_err(|_| FieldError::new(field, Problem::Uuid))
+    parsed.map(|uuid| uuid.as_u128()).map_err(|_| FieldError::new(field, Problem::InvalidUuid))
 }
 
 /// Returns a request's creation time from its UUIDv7. Defaults that depend on the current time are
@@ -69,7 +69,7 @@ pub fn author_text(input: &v1::Author) -> String {
 
 /// Converts the policy version that the caller expects.
 #[must_use]
-pub fn policy(input: Option<u32>) -> Option<PolicyVersion> {
+pub fn expected_policy_version(input: Option<u32>) -> Option<PolicyVersion> {
     input.map(PolicyVersion)
 }
 
@@ -77,7 +77,7 @@ pub fn policy(input: Option<u32>) -> Option<PolicyVersion> {
 ///
 /// # Errors
 /// Fails if it is not 16 bytes long or is all zeros.
-pub fn person(field: &str, input: &[u8]) -> Result<Option<PersonId>, FieldError> {
+pub fn parse_person_id(field: &str, input: &[u8]) -> Result<Option<PersonId>, FieldError> {
     if input.is_empty() {
         return Ok(None);
     }
@@ -85,7 +85,7 @@ pub fn person(field: &str, input: &[u8]) -> Result<Option<PersonId>, FieldError>
     let number = bytes.ok().map(u128::from_be_bytes).and_then(NonZeroU128::new);
     number
         .map(|number| Some(PersonId(number)))
-        .ok_or_else(|| FieldError::new(field, Problem::Person { bytes: input.len() }))
+        .ok_or_else(|| FieldError::new(field, Problem::InvalidPersonId { bytes: input.len() }))
 }
 
 /// Converts a person ID to bytes, which are empty for `None`.

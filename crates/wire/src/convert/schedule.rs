@@ -39,7 +39,7 @@ pub fn apply_publish(
         release_minute: RELEASE_MINUTE_DEFAULT,
         ..Schedule::default()
     });
-    let read = |(index, input)| shift(input).map_err(|error| error.item("shifts", index));
+    let read = |(index, input)| shift(input).map_err(|error| error.within_item("shifts", index));
     schedule.shifts = input.shifts.iter().enumerate().map(read).collect::<Result<_, _>>()?;
     if let Some(days) = input.horizon_days {
         schedule.horizon_days = in_range("horizon_days", days, 1, HORIZON_DAYS_MAX)?;
@@ -52,11 +52,11 @@ pub fn apply_publish(
             in_range("overbooking_max_percent", percent, 0, OVERBOOKING_PERCENT_MAX.into())?;
         schedule.overbooking.0 = (max_percent > 0).then_some(max_percent as u8);
     }
-    schedule.contact.0 = contact(input, schedule.contact.0.take())?;
+    schedule.contact.0 = parse_contact(input, schedule.contact.0.take())?;
     Ok(schedule)
 }
 
-fn contact(
+fn parse_contact(
     input: &v1::PublishScheduleRequest,
     existing: Option<Contact>,
 ) -> Result<Option<Contact>, FieldError> {
@@ -70,18 +70,18 @@ fn contact(
             .is_some_and(|(host, path)| !host.is_empty() && path.contains(ROOM_PLACEHOLDER))
             && link.bytes().all(|byte| byte.is_ascii_graphic());
         let texts = t!("field-must-form-https-video");
-        contact.link = text("video_link", link, is_valid, texts)?;
+        contact.link = parse_contact_text("video_link", link, is_valid, texts)?;
     }
     if let Some(number) = &input.telephone {
         let is_valid = (10..=15).contains(&number.bytes().filter(u8::is_ascii_digit).count())
             && number.chars().all(|item| item.is_ascii_digit() || "+ -()".contains(item));
         let texts = t!("field-must-10-15-digits");
-        contact.telephone = text("telephone", number, is_valid, texts)?;
+        contact.telephone = parse_contact_text("telephone", number, is_valid, texts)?;
     }
     Ok(Some(contact).filter(|item| !item.link.is_empty() || !item.telephone.is_empty()))
 }
 
-fn text(
+fn parse_contact_text(
     field: &str,
     input: &str,
     is_valid: bool,
@@ -90,7 +90,7 @@ fn text(
     if !is_valid && !input.is_empty() {
         return Err(FieldError::new(field, Problem::Inconsistent(texts.into())));
     }
-    Text::new(input).map_err(|error| FieldError::new(field, Problem::Text(error)))
+    Text::new(input).map_err(|error| FieldError::new(field, Problem::InvalidText(error)))
 }
 
 /// Parses how many of a shift's slots are reserved for each quota (walk-in, desk, app, first visit,
@@ -117,7 +117,7 @@ pub fn shift(input: &v1::Shift) -> Result<Shift, FieldError> {
     if input.every_weeks > 1 && input.first_date.is_empty() {
         return Err(FieldError::new("first_date", Problem::Missing));
     }
-    let Closure { first, last, from_minute, until_minute, practitioner } = span(input)?;
+    let Closure { first, last, from_minute, until_minute, practitioner } = parse_span(input)?;
     let open = (until_minute + DAY_MINUTES - from_minute - 1) % DAY_MINUTES + 1;
     let slot_minutes = in_range("slot_minutes", input.slot_minutes, 1, open)?;
     let buffer_minutes =
@@ -145,7 +145,7 @@ pub fn shift(input: &v1::Shift) -> Result<Shift, FieldError> {
 ///
 /// # Errors
 /// Fails if a field is missing or out of range, or the dates are in the past.
-pub fn exception(
+pub fn parse_exception(
     input: &v1::ScheduleException,
     today: Day,
 ) -> Result<(Closure, Option<Shift>), FieldError> {
@@ -178,25 +178,25 @@ pub fn exception(
         practitioner,
         ..Default::default()
     };
-    let period = span(&session)?;
-    not_before(end_field, period.last, today)?;
+    let period = parse_span(&session)?;
+    check_not_before(end_field, period.last, today)?;
     Ok((period, (slot_minutes > 0 || capacity > 0).then(|| shift(&session)).transpose()?))
 }
 
-fn span(input: &v1::Shift) -> Result<Closure, FieldError> {
+fn parse_span(input: &v1::Shift) -> Result<Closure, FieldError> {
     let first = match input.first_date.as_str() {
         "" => Day(0),
-        date => time::day("first_date", date)?,
+        date => time::parse_day("first_date", date)?,
     };
-    let last = time::day("last_date", &input.last_date)?;
-    not_before("last_date", last, first)?;
+    let last = time::parse_day("last_date", &input.last_date)?;
+    check_not_before("last_date", last, first)?;
     let from_minute = in_range("from_minute", input.from_minute, 0, DAY_MINUTES - 1)?;
     let until_minute = in_range("until_minute", input.until_minute, 0, DAY_MINUTES)? % DAY_MINUTES;
     let practitioner = AddedField(Some(input.practitioner).filter(|number| *number > 0));
     Ok(Closure { first, last, from_minute, until_minute, practitioner })
 }
 
-fn not_before(field: &str, given: Day, least: Day) -> Result<(), FieldError> {
+fn check_not_before(field: &str, given: Day, least: Day) -> Result<(), FieldError> {
     if given >= least {
         return Ok(());
     }
@@ -211,10 +211,10 @@ fn not_before(field: &str, given: Day, least: Day) -> Result<(), FieldError> {
 /// Fails if there are too many, or one lacks its date, name or source.
 pub fn holidays(input: &v1::Holidays) -> Result<Holidays, FieldError> {
     if input.days.len() > HOLIDAYS_MAX {
-        let problem = Problem::Count { actual: input.days.len(), max: HOLIDAYS_MAX };
+        let problem = Problem::TooManyItems { actual: input.days.len(), max: HOLIDAYS_MAX };
         return Err(FieldError::new("days", problem));
     }
-    let read = |(index, input)| holiday(input).map_err(|error| error.item("days", index));
+    let read = |(index, input)| holiday(input).map_err(|error| error.within_item("days", index));
     let mut days = input.days.iter().enumerate().map(read).collect::<Result<Vec<_>, _>>()?;
     days.sort_by_key(|item| item.day);
     Ok(Holidays { days })
@@ -227,10 +227,12 @@ pub fn holidays(input: &v1::Holidays) -> Result<Holidays, FieldError> {
 pub fn holiday(input: &v1::Holiday) -> Result<Holiday, FieldError> {
     let required_text = |field, text: &'_ str| match text {
         "" => Err(FieldError::new(field, Problem::Missing)),
-        text => Text::new(text).map_err(|error| FieldError::new(field, Problem::Text(error))),
+        text => {
+            Text::new(text).map_err(|error| FieldError::new(field, Problem::InvalidText(error)))
+        }
     };
     Ok(Holiday {
-        day: required_text("date", &input.date).and_then(|date| time::day("date", &date))?,
+        day: required_text("date", &input.date).and_then(|date| time::parse_day("date", &date))?,
         name: required_text("display_name", &input.display_name)?,
         source: required_text("source", &input.source)?,
     })
@@ -257,7 +259,7 @@ pub fn in_range(
     max: u16,
 ) -> Result<u16, FieldError> {
     let actual = actual.into();
-    let problem = Problem::Range { actual, min: min.into(), max: max.into() };
+    let problem = Problem::OutOfRange { actual, min: min.into(), max: max.into() };
     let value = u16::try_from(actual).ok().filter(|number| (min..=max).contains(number));
     value.ok_or_else(|| FieldError::new(field, problem))
 }

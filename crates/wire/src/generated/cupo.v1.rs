@@ -2084,14 +2084,14 @@ pub mod catalogue_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CatalogueService/ImportFacilities",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CatalogueService", "ImportFacilities"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn list_facilities(
             &mut self,
@@ -2108,14 +2108,14 @@ pub mod catalogue_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CatalogueService/ListFacilities",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CatalogueService", "ListFacilities"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn get_facility(
             &mut self,
@@ -2132,14 +2132,14 @@ pub mod catalogue_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CatalogueService/GetFacility",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CatalogueService", "GetFacility"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn close_facility(
             &mut self,
@@ -2153,14 +2153,14 @@ pub mod catalogue_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CatalogueService/CloseFacility",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CatalogueService", "CloseFacility"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn merge_facility(
             &mut self,
@@ -2174,14 +2174,14 @@ pub mod catalogue_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CatalogueService/MergeFacility",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CatalogueService", "MergeFacility"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn close_facility_service(
             &mut self,
@@ -2195,7 +2195,7 @@ pub mod catalogue_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CatalogueService/CloseFacilityService",
             );
@@ -2204,7 +2204,7 @@ pub mod catalogue_service_client {
                 .insert(
                     GrpcMethod::new("cupo.v1.CatalogueService", "CloseFacilityService"),
                 );
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn reopen_facility(
             &mut self,
@@ -2218,14 +2218,14 @@ pub mod catalogue_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CatalogueService/ReopenFacility",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CatalogueService", "ReopenFacility"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn reopen_facility_service(
             &mut self,
@@ -2239,7 +2239,7 @@ pub mod catalogue_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CatalogueService/ReopenFacilityService",
             );
@@ -2248,7 +2248,7 @@ pub mod catalogue_service_client {
                 .insert(
                     GrpcMethod::new("cupo.v1.CatalogueService", "ReopenFacilityService"),
                 );
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn confirm_capacity(
             &mut self,
@@ -2262,14 +2262,14 @@ pub mod catalogue_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CatalogueService/ConfirmCapacity",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CatalogueService", "ConfirmCapacity"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn publish_envelope_key(
             &mut self,
@@ -2283,7 +2283,7 @@ pub mod catalogue_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CatalogueService/PublishEnvelopeKey",
             );
@@ -2292,7 +2292,7 @@ pub mod catalogue_service_client {
                 .insert(
                     GrpcMethod::new("cupo.v1.CatalogueService", "PublishEnvelopeKey"),
                 );
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn put_institution(
             &mut self,
@@ -2306,14 +2306,14 @@ pub mod catalogue_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CatalogueService/PutInstitution",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CatalogueService", "PutInstitution"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn list_institutions(
             &mut self,
@@ -2330,14 +2330,14 @@ pub mod catalogue_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CatalogueService/ListInstitutions",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CatalogueService", "ListInstitutions"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
     }
 }
@@ -2521,7 +2521,7 @@ pub mod catalogue_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ImportFacilitiesSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -2567,7 +2567,7 @@ pub mod catalogue_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ListFacilitiesSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -2612,7 +2612,7 @@ pub mod catalogue_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetFacilitySvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -2658,7 +2658,7 @@ pub mod catalogue_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = CloseFacilitySvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -2704,7 +2704,7 @@ pub mod catalogue_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = MergeFacilitySvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -2753,7 +2753,7 @@ pub mod catalogue_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = CloseFacilityServiceSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -2799,7 +2799,7 @@ pub mod catalogue_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ReopenFacilitySvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -2848,7 +2848,7 @@ pub mod catalogue_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ReopenFacilityServiceSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -2894,7 +2894,7 @@ pub mod catalogue_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ConfirmCapacitySvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -2943,7 +2943,7 @@ pub mod catalogue_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = PublishEnvelopeKeySvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -2989,7 +2989,7 @@ pub mod catalogue_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = PutInstitutionSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -3035,7 +3035,7 @@ pub mod catalogue_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ListInstitutionsSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -3930,14 +3930,14 @@ pub mod access_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.AccessService/GetCaller",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.AccessService", "GetCaller"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn get_sign_in_page(
             &mut self,
@@ -3954,14 +3954,14 @@ pub mod access_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.AccessService/GetSignInPage",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.AccessService", "GetSignInPage"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn sign_in(
             &mut self,
@@ -3975,14 +3975,14 @@ pub mod access_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.AccessService/SignIn",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.AccessService", "SignIn"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn end_logins(
             &mut self,
@@ -3996,14 +3996,14 @@ pub mod access_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.AccessService/EndLogins",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.AccessService", "EndLogins"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn share_calendar(
             &mut self,
@@ -4020,14 +4020,14 @@ pub mod access_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.AccessService/ShareCalendar",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.AccessService", "ShareCalendar"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn end_calendar(
             &mut self,
@@ -4041,14 +4041,14 @@ pub mod access_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.AccessService/EndCalendar",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.AccessService", "EndCalendar"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn get_calendar(
             &mut self,
@@ -4065,14 +4065,14 @@ pub mod access_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.AccessService/GetCalendar",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.AccessService", "GetCalendar"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn get_calendar_entry(
             &mut self,
@@ -4089,14 +4089,14 @@ pub mod access_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.AccessService/GetCalendarEntry",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.AccessService", "GetCalendarEntry"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
     }
 }
@@ -4266,7 +4266,7 @@ pub mod access_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetCallerSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -4312,7 +4312,7 @@ pub mod access_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetSignInPageSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -4357,7 +4357,7 @@ pub mod access_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = SignInSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -4402,7 +4402,7 @@ pub mod access_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = EndLoginsSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -4447,7 +4447,7 @@ pub mod access_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ShareCalendarSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -4492,7 +4492,7 @@ pub mod access_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = EndCalendarSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -4537,7 +4537,7 @@ pub mod access_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetCalendarSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -4583,7 +4583,7 @@ pub mod access_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetCalendarEntrySvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -7132,14 +7132,14 @@ pub mod audit_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.AuditService/GetHead",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.AuditService", "GetHead"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn prove(
             &mut self,
@@ -7153,14 +7153,14 @@ pub mod audit_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.AuditService/Prove",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.AuditService", "Prove"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn export(
             &mut self,
@@ -7222,14 +7222,14 @@ pub mod audit_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.AuditService/WhoSaw",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.AuditService", "WhoSaw"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn search_events(
             &mut self,
@@ -7246,14 +7246,14 @@ pub mod audit_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.AuditService/SearchEvents",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.AuditService", "SearchEvents"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
     }
 }
@@ -7415,7 +7415,7 @@ pub mod audit_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetHeadSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -7459,7 +7459,7 @@ pub mod audit_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ProveSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -7596,7 +7596,7 @@ pub mod audit_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = WhoSawSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -7641,7 +7641,7 @@ pub mod audit_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = SearchEventsSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -8334,14 +8334,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/SearchPlaces",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "SearchPlaces"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn create_hold(
             &mut self,
@@ -8355,14 +8355,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/CreateHold",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "CreateHold"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn book(
             &mut self,
@@ -8376,14 +8376,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/Book",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "Book"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn confirm_hold(
             &mut self,
@@ -8397,14 +8397,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/ConfirmHold",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "ConfirmHold"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn release_hold(
             &mut self,
@@ -8418,14 +8418,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/ReleaseHold",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "ReleaseHold"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn extend_hold(
             &mut self,
@@ -8442,14 +8442,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/ExtendHold",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "ExtendHold"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn book_series(
             &mut self,
@@ -8466,14 +8466,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/BookSeries",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "BookSeries"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn cancel_series(
             &mut self,
@@ -8487,14 +8487,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/CancelSeries",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "CancelSeries"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn transfer_series(
             &mut self,
@@ -8508,14 +8508,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/TransferSeries",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "TransferSeries"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn get_practitioner_day(
             &mut self,
@@ -8532,14 +8532,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/GetPractitionerDay",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "GetPractitionerDay"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn confirm_attendance(
             &mut self,
@@ -8553,14 +8553,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/ConfirmAttendance",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "ConfirmAttendance"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn set_modality(
             &mut self,
@@ -8574,14 +8574,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/SetModality",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "SetModality"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn join_waiting_list(
             &mut self,
@@ -8595,14 +8595,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/JoinWaitingList",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "JoinWaitingList"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn leave_waiting_list(
             &mut self,
@@ -8616,14 +8616,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/LeaveWaitingList",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "LeaveWaitingList"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn get_waiting_list(
             &mut self,
@@ -8640,14 +8640,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/GetWaitingList",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "GetWaitingList"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn cancel_booking(
             &mut self,
@@ -8661,14 +8661,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/CancelBooking",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "CancelBooking"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn transfer_booking(
             &mut self,
@@ -8682,14 +8682,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/TransferBooking",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "TransferBooking"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn exchange_bookings(
             &mut self,
@@ -8703,14 +8703,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/ExchangeBookings",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "ExchangeBookings"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn record_arrival(
             &mut self,
@@ -8724,14 +8724,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/RecordArrival",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "RecordArrival"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn record_discharge(
             &mut self,
@@ -8745,14 +8745,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/RecordDischarge",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "RecordDischarge"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn record_fulfilment(
             &mut self,
@@ -8766,14 +8766,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/RecordFulfilment",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "RecordFulfilment"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn record_no_show(
             &mut self,
@@ -8787,14 +8787,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/RecordNoShow",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "RecordNoShow"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn correct_booking(
             &mut self,
@@ -8808,14 +8808,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/CorrectBooking",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "CorrectBooking"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn dispute_booking(
             &mut self,
@@ -8829,14 +8829,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/DisputeBooking",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "DisputeBooking"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn get_booking(
             &mut self,
@@ -8853,14 +8853,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/GetBooking",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "GetBooking"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn get_stranded_bookings(
             &mut self,
@@ -8877,7 +8877,7 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/GetStrandedBookings",
             );
@@ -8886,7 +8886,7 @@ pub mod booking_service_client {
                 .insert(
                     GrpcMethod::new("cupo.v1.BookingService", "GetStrandedBookings"),
                 );
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn list_bookings(
             &mut self,
@@ -8903,14 +8903,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/ListBookings",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "ListBookings"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn list_booking_history(
             &mut self,
@@ -8927,14 +8927,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/ListBookingHistory",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "ListBookingHistory"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn attach_envelope(
             &mut self,
@@ -8948,14 +8948,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/AttachEnvelope",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "AttachEnvelope"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn release_envelope(
             &mut self,
@@ -8972,14 +8972,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/ReleaseEnvelope",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "ReleaseEnvelope"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn shred_envelope(
             &mut self,
@@ -8993,14 +8993,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/ShredEnvelope",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "ShredEnvelope"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn look_up_request(
             &mut self,
@@ -9017,14 +9017,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/LookUpRequest",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "LookUpRequest"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn stream_bookings(
             &mut self,
@@ -9347,7 +9347,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = SearchPlacesSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9392,7 +9392,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = CreateHoldSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9436,7 +9436,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = BookSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9481,7 +9481,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ConfirmHoldSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9526,7 +9526,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ReleaseHoldSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9571,7 +9571,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ExtendHoldSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9616,7 +9616,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = BookSeriesSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9661,7 +9661,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = CancelSeriesSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9707,7 +9707,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = TransferSeriesSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9753,7 +9753,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetPractitionerDaySvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9799,7 +9799,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ConfirmAttendanceSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9844,7 +9844,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = SetModalitySvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9890,7 +9890,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = JoinWaitingListSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9936,7 +9936,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = LeaveWaitingListSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9982,7 +9982,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetWaitingListSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -10027,7 +10027,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = CancelBookingSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -10073,7 +10073,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = TransferBookingSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -10119,7 +10119,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ExchangeBookingsSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -10164,7 +10164,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = RecordArrivalSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -10210,7 +10210,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = RecordDischargeSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -10256,7 +10256,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = RecordFulfilmentSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -10301,7 +10301,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = RecordNoShowSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -10347,7 +10347,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = CorrectBookingSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -10393,7 +10393,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = DisputeBookingSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -10438,7 +10438,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetBookingSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -10487,7 +10487,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetStrandedBookingsSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -10532,7 +10532,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ListBookingsSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -10578,7 +10578,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ListBookingHistorySvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -10624,7 +10624,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = AttachEnvelopeSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -10670,7 +10670,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ReleaseEnvelopeSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -10715,7 +10715,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ShredEnvelopeSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -10761,7 +10761,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = LookUpRequestSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -11317,14 +11317,14 @@ pub mod capacity_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CapacityService/ReportCapacity",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CapacityService", "ReportCapacity"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn get_capacity(
             &mut self,
@@ -11341,14 +11341,14 @@ pub mod capacity_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CapacityService/GetCapacity",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CapacityService", "GetCapacity"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn list_capacities(
             &mut self,
@@ -11365,14 +11365,14 @@ pub mod capacity_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CapacityService/ListCapacities",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CapacityService", "ListCapacities"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn publish_schedule(
             &mut self,
@@ -11389,14 +11389,14 @@ pub mod capacity_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CapacityService/PublishSchedule",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CapacityService", "PublishSchedule"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn except_schedule(
             &mut self,
@@ -11413,14 +11413,14 @@ pub mod capacity_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CapacityService/ExceptSchedule",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CapacityService", "ExceptSchedule"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn recompute_schedule(
             &mut self,
@@ -11437,14 +11437,14 @@ pub mod capacity_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CapacityService/RecomputeSchedule",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CapacityService", "RecomputeSchedule"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn get_schedules(
             &mut self,
@@ -11461,14 +11461,14 @@ pub mod capacity_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CapacityService/GetSchedules",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CapacityService", "GetSchedules"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn publish_agenda(
             &mut self,
@@ -11485,14 +11485,14 @@ pub mod capacity_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CapacityService/PublishAgenda",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CapacityService", "PublishAgenda"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn block_slots(
             &mut self,
@@ -11506,14 +11506,14 @@ pub mod capacity_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CapacityService/BlockSlots",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CapacityService", "BlockSlots"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn withdraw_agenda(
             &mut self,
@@ -11527,14 +11527,14 @@ pub mod capacity_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CapacityService/WithdrawAgenda",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CapacityService", "WithdrawAgenda"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn list_slots(
             &mut self,
@@ -11551,14 +11551,14 @@ pub mod capacity_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CapacityService/ListSlots",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CapacityService", "ListSlots"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn watch_capacity(
             &mut self,
@@ -11852,7 +11852,7 @@ pub mod capacity_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ReportCapacitySvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -11897,7 +11897,7 @@ pub mod capacity_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetCapacitySvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -11943,7 +11943,7 @@ pub mod capacity_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ListCapacitiesSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -11989,7 +11989,7 @@ pub mod capacity_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = PublishScheduleSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -12035,7 +12035,7 @@ pub mod capacity_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ExceptScheduleSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -12081,7 +12081,7 @@ pub mod capacity_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = RecomputeScheduleSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -12126,7 +12126,7 @@ pub mod capacity_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetSchedulesSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -12172,7 +12172,7 @@ pub mod capacity_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = PublishAgendaSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -12217,7 +12217,7 @@ pub mod capacity_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = BlockSlotsSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -12263,7 +12263,7 @@ pub mod capacity_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = WithdrawAgendaSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -12308,7 +12308,7 @@ pub mod capacity_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ListSlotsSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -12782,14 +12782,14 @@ pub mod cluster_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ClusterService/GetStatus",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ClusterService", "GetStatus"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn list_members(
             &mut self,
@@ -12806,14 +12806,14 @@ pub mod cluster_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ClusterService/ListMembers",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ClusterService", "ListMembers"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn initialize(
             &mut self,
@@ -12830,14 +12830,14 @@ pub mod cluster_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ClusterService/Initialize",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ClusterService", "Initialize"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn join(
             &mut self,
@@ -12854,14 +12854,14 @@ pub mod cluster_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ClusterService/Join",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ClusterService", "Join"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn replace(
             &mut self,
@@ -12878,14 +12878,14 @@ pub mod cluster_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ClusterService/Replace",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ClusterService", "Replace"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn remove(
             &mut self,
@@ -12902,14 +12902,14 @@ pub mod cluster_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ClusterService/Remove",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ClusterService", "Remove"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn upgrade(
             &mut self,
@@ -12926,14 +12926,14 @@ pub mod cluster_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ClusterService/Upgrade",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ClusterService", "Upgrade"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn save_snapshot(
             &mut self,
@@ -12950,14 +12950,14 @@ pub mod cluster_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ClusterService/SaveSnapshot",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ClusterService", "SaveSnapshot"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn copy_snapshot(
             &mut self,
@@ -12998,14 +12998,14 @@ pub mod cluster_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ClusterService/VerifySnapshot",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ClusterService", "VerifySnapshot"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn watch(
             &mut self,
@@ -13235,7 +13235,7 @@ pub mod cluster_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetStatusSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -13280,7 +13280,7 @@ pub mod cluster_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ListMembersSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -13325,7 +13325,7 @@ pub mod cluster_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = InitializeSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -13369,7 +13369,7 @@ pub mod cluster_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = JoinSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -13414,7 +13414,7 @@ pub mod cluster_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ReplaceSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -13459,7 +13459,7 @@ pub mod cluster_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = RemoveSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -13504,7 +13504,7 @@ pub mod cluster_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = UpgradeSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -13549,7 +13549,7 @@ pub mod cluster_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = SaveSnapshotSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -13641,7 +13641,7 @@ pub mod cluster_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = VerifySnapshotSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -14036,14 +14036,14 @@ pub mod consent_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ConsentService/GrantConsent",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ConsentService", "GrantConsent"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn revoke_consent(
             &mut self,
@@ -14060,14 +14060,14 @@ pub mod consent_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ConsentService/RevokeConsent",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ConsentService", "RevokeConsent"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn get_permissions(
             &mut self,
@@ -14084,14 +14084,14 @@ pub mod consent_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ConsentService/GetPermissions",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ConsentService", "GetPermissions"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn answer_consent_request(
             &mut self,
@@ -14108,7 +14108,7 @@ pub mod consent_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ConsentService/AnswerConsentRequest",
             );
@@ -14117,7 +14117,7 @@ pub mod consent_service_client {
                 .insert(
                     GrpcMethod::new("cupo.v1.ConsentService", "AnswerConsentRequest"),
                 );
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn decide_booking(
             &mut self,
@@ -14134,14 +14134,14 @@ pub mod consent_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ConsentService/DecideBooking",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ConsentService", "DecideBooking"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn get_consent(
             &mut self,
@@ -14158,14 +14158,14 @@ pub mod consent_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ConsentService/GetConsent",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ConsentService", "GetConsent"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn countersign_consent(
             &mut self,
@@ -14179,14 +14179,14 @@ pub mod consent_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ConsentService/CountersignConsent",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ConsentService", "CountersignConsent"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn dispute_consent(
             &mut self,
@@ -14203,14 +14203,14 @@ pub mod consent_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ConsentService/DisputeConsent",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ConsentService", "DisputeConsent"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn list_consent_disputes(
             &mut self,
@@ -14227,7 +14227,7 @@ pub mod consent_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ConsentService/ListConsentDisputes",
             );
@@ -14236,7 +14236,7 @@ pub mod consent_service_client {
                 .insert(
                     GrpcMethod::new("cupo.v1.ConsentService", "ListConsentDisputes"),
                 );
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn close_consent_dispute(
             &mut self,
@@ -14250,7 +14250,7 @@ pub mod consent_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ConsentService/CloseConsentDispute",
             );
@@ -14259,7 +14259,7 @@ pub mod consent_service_client {
                 .insert(
                     GrpcMethod::new("cupo.v1.ConsentService", "CloseConsentDispute"),
                 );
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
     }
 }
@@ -14446,7 +14446,7 @@ pub mod consent_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GrantConsentSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -14491,7 +14491,7 @@ pub mod consent_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = RevokeConsentSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -14537,7 +14537,7 @@ pub mod consent_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetPermissionsSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -14586,7 +14586,7 @@ pub mod consent_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = AnswerConsentRequestSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -14631,7 +14631,7 @@ pub mod consent_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = DecideBookingSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -14676,7 +14676,7 @@ pub mod consent_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetConsentSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -14722,7 +14722,7 @@ pub mod consent_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = CountersignConsentSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -14768,7 +14768,7 @@ pub mod consent_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = DisputeConsentSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -14817,7 +14817,7 @@ pub mod consent_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ListConsentDisputesSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -14866,7 +14866,7 @@ pub mod consent_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = CloseConsentDisputeSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -15380,14 +15380,14 @@ pub mod people_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PeopleService/RegisterPerson",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PeopleService", "RegisterPerson"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn link_person(
             &mut self,
@@ -15401,14 +15401,14 @@ pub mod people_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PeopleService/LinkPerson",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PeopleService", "LinkPerson"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn unlink_person(
             &mut self,
@@ -15422,14 +15422,14 @@ pub mod people_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PeopleService/UnlinkPerson",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PeopleService", "UnlinkPerson"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn merge_persons(
             &mut self,
@@ -15443,14 +15443,14 @@ pub mod people_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PeopleService/MergePersons",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PeopleService", "MergePersons"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn erase_person(
             &mut self,
@@ -15467,14 +15467,14 @@ pub mod people_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PeopleService/ErasePerson",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PeopleService", "ErasePerson"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn record_death(
             &mut self,
@@ -15488,14 +15488,14 @@ pub mod people_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PeopleService/RecordDeath",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PeopleService", "RecordDeath"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn add_representative(
             &mut self,
@@ -15509,14 +15509,14 @@ pub mod people_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PeopleService/AddRepresentative",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PeopleService", "AddRepresentative"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn remove_representative(
             &mut self,
@@ -15530,7 +15530,7 @@ pub mod people_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PeopleService/RemoveRepresentative",
             );
@@ -15539,7 +15539,7 @@ pub mod people_service_client {
                 .insert(
                     GrpcMethod::new("cupo.v1.PeopleService", "RemoveRepresentative"),
                 );
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn get_person(
             &mut self,
@@ -15556,14 +15556,14 @@ pub mod people_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PeopleService/GetPerson",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PeopleService", "GetPerson"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn feed_affiliations(
             &mut self,
@@ -15580,14 +15580,14 @@ pub mod people_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PeopleService/FeedAffiliations",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PeopleService", "FeedAffiliations"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn get_feeds(
             &mut self,
@@ -15604,14 +15604,14 @@ pub mod people_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PeopleService/GetFeeds",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PeopleService", "GetFeeds"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn change_credential(
             &mut self,
@@ -15628,14 +15628,14 @@ pub mod people_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PeopleService/ChangeCredential",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PeopleService", "ChangeCredential"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn list_void_credentials(
             &mut self,
@@ -15652,14 +15652,14 @@ pub mod people_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PeopleService/ListVoidCredentials",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PeopleService", "ListVoidCredentials"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn verify(
             &mut self,
@@ -15673,14 +15673,14 @@ pub mod people_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PeopleService/Verify",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PeopleService", "Verify"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn verify_many(
             &mut self,
@@ -15697,14 +15697,14 @@ pub mod people_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PeopleService/VerifyMany",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PeopleService", "VerifyMany"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
     }
 }
@@ -15908,7 +15908,7 @@ pub mod people_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = RegisterPersonSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -15953,7 +15953,7 @@ pub mod people_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = LinkPersonSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -15998,7 +15998,7 @@ pub mod people_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = UnlinkPersonSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -16043,7 +16043,7 @@ pub mod people_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = MergePersonsSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -16088,7 +16088,7 @@ pub mod people_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ErasePersonSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -16133,7 +16133,7 @@ pub mod people_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = RecordDeathSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -16179,7 +16179,7 @@ pub mod people_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = AddRepresentativeSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -16225,7 +16225,7 @@ pub mod people_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = RemoveRepresentativeSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -16270,7 +16270,7 @@ pub mod people_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetPersonSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -16316,7 +16316,7 @@ pub mod people_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = FeedAffiliationsSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -16361,7 +16361,7 @@ pub mod people_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetFeedsSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -16407,7 +16407,7 @@ pub mod people_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ChangeCredentialSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -16453,7 +16453,7 @@ pub mod people_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ListVoidCredentialsSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -16498,7 +16498,7 @@ pub mod people_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = VerifySvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -16543,7 +16543,7 @@ pub mod people_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = VerifyManySvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -17006,14 +17006,14 @@ pub mod policy_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PolicyService/PutPolicy",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PolicyService", "PutPolicy"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn get_policy(
             &mut self,
@@ -17030,14 +17030,14 @@ pub mod policy_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PolicyService/GetPolicy",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PolicyService", "GetPolicy"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn enter_order(
             &mut self,
@@ -17054,14 +17054,14 @@ pub mod policy_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PolicyService/EnterOrder",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PolicyService", "EnterOrder"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn countersign_order(
             &mut self,
@@ -17078,14 +17078,14 @@ pub mod policy_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PolicyService/CountersignOrder",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PolicyService", "CountersignOrder"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn end_order(
             &mut self,
@@ -17102,14 +17102,14 @@ pub mod policy_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PolicyService/EndOrder",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PolicyService", "EndOrder"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn list_orders(
             &mut self,
@@ -17126,14 +17126,14 @@ pub mod policy_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PolicyService/ListOrders",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PolicyService", "ListOrders"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn justify(
             &mut self,
@@ -17150,14 +17150,14 @@ pub mod policy_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PolicyService/Justify",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PolicyService", "Justify"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn list_justifications(
             &mut self,
@@ -17174,14 +17174,14 @@ pub mod policy_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PolicyService/ListJustifications",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PolicyService", "ListJustifications"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
     }
 }
@@ -17357,7 +17357,7 @@ pub mod policy_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = PutPolicySvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -17402,7 +17402,7 @@ pub mod policy_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetPolicySvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -17447,7 +17447,7 @@ pub mod policy_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = EnterOrderSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -17493,7 +17493,7 @@ pub mod policy_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = CountersignOrderSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -17538,7 +17538,7 @@ pub mod policy_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = EndOrderSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -17583,7 +17583,7 @@ pub mod policy_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ListOrdersSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -17628,7 +17628,7 @@ pub mod policy_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = JustifySvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -17674,7 +17674,7 @@ pub mod policy_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ListJustificationsSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -18089,14 +18089,14 @@ pub mod referral_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ReferralService/CreateReferral",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ReferralService", "CreateReferral"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn triage_referral(
             &mut self,
@@ -18113,14 +18113,14 @@ pub mod referral_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ReferralService/TriageReferral",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ReferralService", "TriageReferral"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn suggest_triage(
             &mut self,
@@ -18137,14 +18137,14 @@ pub mod referral_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ReferralService/SuggestTriage",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ReferralService", "SuggestTriage"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn get_referral(
             &mut self,
@@ -18161,14 +18161,14 @@ pub mod referral_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ReferralService/GetReferral",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ReferralService", "GetReferral"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn list_referral_history(
             &mut self,
@@ -18185,7 +18185,7 @@ pub mod referral_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ReferralService/ListReferralHistory",
             );
@@ -18194,7 +18194,7 @@ pub mod referral_service_client {
                 .insert(
                     GrpcMethod::new("cupo.v1.ReferralService", "ListReferralHistory"),
                 );
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn list_referrals(
             &mut self,
@@ -18211,14 +18211,14 @@ pub mod referral_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ReferralService/ListReferrals",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ReferralService", "ListReferrals"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn answer_offer(
             &mut self,
@@ -18235,14 +18235,14 @@ pub mod referral_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ReferralService/AnswerOffer",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ReferralService", "AnswerOffer"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn advance_referral(
             &mut self,
@@ -18259,14 +18259,14 @@ pub mod referral_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ReferralService/AdvanceReferral",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ReferralService", "AdvanceReferral"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn close_referral(
             &mut self,
@@ -18283,14 +18283,14 @@ pub mod referral_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ReferralService/CloseReferral",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ReferralService", "CloseReferral"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn return_referral(
             &mut self,
@@ -18307,14 +18307,14 @@ pub mod referral_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ReferralService/ReturnReferral",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ReferralService", "ReturnReferral"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn list_offers(
             &mut self,
@@ -18331,14 +18331,14 @@ pub mod referral_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ReferralService/ListOffers",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ReferralService", "ListOffers"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn list_returns(
             &mut self,
@@ -18355,14 +18355,14 @@ pub mod referral_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ReferralService/ListReturns",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ReferralService", "ListReturns"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn set_intake(
             &mut self,
@@ -18376,14 +18376,14 @@ pub mod referral_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = crate::unary::Raw;
+            let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ReferralService/SetIntake",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ReferralService", "SetIntake"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
     }
 }
@@ -18595,7 +18595,7 @@ pub mod referral_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = CreateReferralSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -18641,7 +18641,7 @@ pub mod referral_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = TriageReferralSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -18687,7 +18687,7 @@ pub mod referral_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = SuggestTriageSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -18732,7 +18732,7 @@ pub mod referral_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetReferralSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -18781,7 +18781,7 @@ pub mod referral_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ListReferralHistorySvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -18827,7 +18827,7 @@ pub mod referral_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ListReferralsSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -18872,7 +18872,7 @@ pub mod referral_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = AnswerOfferSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -18918,7 +18918,7 @@ pub mod referral_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = AdvanceReferralSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -18964,7 +18964,7 @@ pub mod referral_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = CloseReferralSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -19010,7 +19010,7 @@ pub mod referral_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ReturnReferralSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -19055,7 +19055,7 @@ pub mod referral_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ListOffersSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -19100,7 +19100,7 @@ pub mod referral_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ListReturnsSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -19145,7 +19145,7 @@ pub mod referral_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = SetIntakeSvc(inner);
-                        let codec = crate::unary::Raw;
+                        let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,

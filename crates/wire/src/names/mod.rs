@@ -16,14 +16,14 @@ use ledger::model::{
 };
 use ledger::{Rejection, View};
 
-const FACILITY: &str = "facilities/{clues}";
-const SERVICE: &str = "facilities/{clues}/services/{code}";
-const SLOT: &str = "facilities/{clues}/slots/{agenda}-{index}";
-const PLACE: &str =
+const FACILITY_PATTERN: &str = "facilities/{clues}";
+const SERVICE_PATTERN: &str = "facilities/{clues}/services/{code}";
+const SLOT_PATTERN: &str = "facilities/{clues}/slots/{agenda}-{index}";
+const PLACE_PATTERN: &str =
     "facilities/{clues}/services/{code} or facilities/{clues}/slots/{agenda}-{index}";
-const COMMITMENT: &str = "bookings/{id} or holds/{id}";
-const REFERRAL: &str = "referrals/{id}";
-const INSTITUTION: &str = "institutions/{code}";
+const COMMITMENT_PATTERN: &str = "bookings/{id} or holds/{id}";
+const REFERRAL_PATTERN: &str = "referrals/{id}";
+const INSTITUTION_PATTERN: &str = "institutions/{code}";
 
 /// Extracts the CLUES from a facility name.
 ///
@@ -31,8 +31,10 @@ const INSTITUTION: &str = "institutions/{code}";
 /// Fails if the name is malformed.
 pub fn clues(field: &str, name: &str) -> Result<Clues, FieldError> {
     let code = name.strip_prefix("facilities/").filter(|code| !code.contains('/'));
-    let code = code.ok_or_else(|| FieldError::new(field, Problem::Name { pattern: FACILITY }))?;
-    Clues::parse(code).map_err(|error| FieldError::new(field, Problem::Clues(error)))
+    let code = code.ok_or_else(|| {
+        FieldError::new(field, Problem::MalformedName { pattern: FACILITY_PATTERN })
+    })?;
+    Clues::parse(code).map_err(|error| FieldError::new(field, Problem::InvalidClues(error)))
 }
 
 /// Resolves a facility name.
@@ -41,7 +43,8 @@ pub fn clues(field: &str, name: &str) -> Result<Clues, FieldError> {
 /// Fails if the name is malformed or unknown.
 pub fn facility(view: &View, field: &str, name: &str) -> Result<FacilityId, InputError> {
     let clues = clues(field, name)?;
-    view.resolve(&clues).ok_or_else(|| InputError::unknown(field, name, Rejection::UnknownFacility))
+    view.resolve_clues(&clues)
+        .ok_or_else(|| InputError::unknown(field, name, Rejection::UnknownFacility))
 }
 
 /// Resolves the name of a facility that is being, or has been, merged into `into`. After the merge,
@@ -71,11 +74,12 @@ pub fn merge_source(
 /// Fails if the name is malformed or unknown.
 pub fn service(view: &View, field: &str, name: &str) -> Result<ServiceId, InputError> {
     let parts = name.split_once("/services/");
-    let (facility_name, code) =
-        parts.ok_or_else(|| FieldError::new(field, Problem::Name { pattern: SERVICE }))?;
+    let (facility_name, code) = parts.ok_or_else(|| {
+        FieldError::new(field, Problem::MalformedName { pattern: SERVICE_PATTERN })
+    })?;
     let id = facility(view, field, facility_name)?;
-    let code =
-        ServiceCode::parse(code).ok_or_else(|| FieldError::new(field, Problem::ServiceCode))?;
+    let code = ServiceCode::parse(code)
+        .ok_or_else(|| FieldError::new(field, Problem::InvalidServiceCode))?;
     view.facility(id)
         .and_then(|facility| facility.service(&code))
         .ok_or_else(|| InputError::unknown(field, name, Rejection::UnknownService))
@@ -90,11 +94,13 @@ pub fn place(view: &View, field: &str, name: &str) -> Result<Place, InputError> 
         return service(view, field, name).map(Place::Bed);
     }
     let Some((facility_name, numbers)) = name.split_once("/slots/") else {
-        return Err(FieldError::new(field, Problem::Name { pattern: PLACE }).into());
+        return Err(
+            FieldError::new(field, Problem::MalformedName { pattern: PLACE_PATTERN }).into()
+        );
     };
     let id = facility(view, field, facility_name)?;
-    let slot = slot_numbers(numbers)
-        .ok_or_else(|| FieldError::new(field, Problem::Name { pattern: SLOT }))?;
+    let slot = parse_slot_id(numbers)
+        .ok_or_else(|| FieldError::new(field, Problem::MalformedName { pattern: SLOT_PATTERN }))?;
     // If this view lacks the agenda, the agenda may have ended or may be newer than the view.
     // Accept the name: the ledger checks the slot, and tries the next candidate if it does not
     // exist.
@@ -105,7 +111,7 @@ pub fn place(view: &View, field: &str, name: &str) -> Result<Place, InputError> 
     Ok(Place::Slot(slot))
 }
 
-fn slot_numbers(text: &str) -> Option<SlotId> {
+fn parse_slot_id(text: &str) -> Option<SlotId> {
     let (agenda, index) = text.split_once('-')?;
     Some(SlotId { agenda: AgendaId(parse_digits(agenda)?), index: parse_digits(index)? })
 }
@@ -124,10 +130,9 @@ fn parse_digits<T: std::str::FromStr>(text: &str) -> Option<T> {
 /// Fails if the name is malformed.
 pub fn commitment(field: &str, name: &str) -> Result<CommitmentId, FieldError> {
     let number = name.strip_prefix("bookings/").or_else(|| name.strip_prefix("holds/"));
-    number
-        .and_then(parse_digits)
-        .map(CommitmentId)
-        .ok_or_else(|| FieldError::new(field, Problem::Name { pattern: COMMITMENT }))
+    number.and_then(parse_digits).map(CommitmentId).ok_or_else(|| {
+        FieldError::new(field, Problem::MalformedName { pattern: COMMITMENT_PATTERN })
+    })
 }
 
 /// Extracts the ID from a referral name.
@@ -136,7 +141,8 @@ pub fn commitment(field: &str, name: &str) -> Result<CommitmentId, FieldError> {
 /// Fails if the name is malformed.
 pub fn referral(field: &str, name: &str) -> Result<ReferralId, FieldError> {
     let number = name.strip_prefix("referrals/").and_then(parse_digits).map(ReferralId);
-    number.ok_or_else(|| FieldError::new(field, Problem::Name { pattern: REFERRAL }))
+    number
+        .ok_or_else(|| FieldError::new(field, Problem::MalformedName { pattern: REFERRAL_PATTERN }))
 }
 
 /// Extracts the code from an institution name.
@@ -145,9 +151,10 @@ pub fn referral(field: &str, name: &str) -> Result<ReferralId, FieldError> {
 /// Fails if the name is malformed.
 pub fn institution(field: &str, name: &str) -> Result<InstitutionCode, FieldError> {
     let code = name.strip_prefix("institutions/");
-    let code =
-        code.ok_or_else(|| FieldError::new(field, Problem::Name { pattern: INSTITUTION }))?;
-    InstitutionCode::parse(code).ok_or_else(|| FieldError::new(field, Problem::Institution))
+    let code = code.ok_or_else(|| {
+        FieldError::new(field, Problem::MalformedName { pattern: INSTITUTION_PATTERN })
+    })?;
+    InstitutionCode::parse(code).ok_or_else(|| FieldError::new(field, Problem::InvalidInstitution))
 }
 
 /// Returns an institution's resource name.
@@ -220,6 +227,6 @@ pub(crate) mod tests;
 
 /// Returns the last segment of a resource name, such as the code in `facilities/{code}`.
 #[must_use]
-pub fn code(name: &str) -> &str {
+pub fn last_segment(name: &str) -> &str {
     name.rsplit('/').next().unwrap_or(name)
 }

@@ -36,7 +36,7 @@ pub(crate) fn ledger() -> Ledger {
         Operation::PutFacility(PutFacility::example("OCIMB000022", Vec::new())),
         Operation::PublishAgenda(PublishAgenda { service: ServiceId(1), shape }),
     ];
-    let commands = operations.map(Command::unkeyed);
+    let commands = operations.map(Command::without_request_id);
     let outcomes = ledger.apply(Moment::from_seconds(1_000), &commands, &mut Vec::new());
     assert!(
         outcomes.iter().all(|applied| matches!(applied.outcome, Outcome::Done(_))),
@@ -69,15 +69,18 @@ fn invalid_place_names_give_specific_errors() {
         assert_eq!(names::place(&view, "name", name), Err(expected), "{name}");
     };
     let field = |problem| InputError::Field(FieldError::new("name", problem));
-    let pattern = |pattern| field(Problem::Name { pattern });
+    let pattern = |pattern| field(Problem::MalformedName { pattern });
     let place = "facilities/{clues}/services/{code} or facilities/{clues}/slots/{agenda}-{index}";
     check("", pattern(place));
     check("facilities/OCIMB000010", pattern(place));
     check("beds/1/services/ward", pattern("facilities/{clues}"));
     check("facilities/OCIMB000010/x/services/ward", pattern("facilities/{clues}"));
-    check("facilities/OCIMB/services/ward", field(Problem::Clues(CluesError::Length { bytes: 5 })));
-    check("facilities/OCIMB000010/services/Ward", field(Problem::ServiceCode));
-    check("facilities/OCIMB000010/services/", field(Problem::ServiceCode));
+    check(
+        "facilities/OCIMB/services/ward",
+        field(Problem::InvalidClues(CluesError::Length { bytes: 5 })),
+    );
+    check("facilities/OCIMB000010/services/Ward", field(Problem::InvalidServiceCode));
+    check("facilities/OCIMB000010/services/", field(Problem::InvalidServiceCode));
     let slots = "facilities/{clues}/slots/{agenda}-{index}";
     for numbers in ["", "1", "-", "1-", "-1", "1--1", "+1-1", "1-70000", "5000000000-1", "a-b"] {
         check(&format!("facilities/OCIMB000010/slots/{numbers}"), pattern(slots));
@@ -111,7 +114,7 @@ fn commitment_parses_hold_and_booking_names() {
 #[test]
 fn echoed_name_is_truncated_and_sanitized() {
     let long = format!("facilities/{}\n\u{1b}[31m", "é".repeat(100));
-    let InputError::Unknown { name, .. } =
+    let InputError::UnknownResource { name, .. } =
         InputError::unknown("name", &long, Rejection::UnknownFacility)
     else {
         panic!("expected an unknown-name error")

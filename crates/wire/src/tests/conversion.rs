@@ -123,7 +123,7 @@ fn check_conversion<T>(result: Result<T, impl Into<InputError>>) -> bool {
             assert!(!error.problem.texts().en.is_empty() && !error.problem.texts().es.is_empty());
             false
         }
-        Err(InputError::Unknown { field, name, .. }) => {
+        Err(InputError::UnknownResource { field, name, .. }) => {
             assert!(!field.is_empty() && name.len() <= 80);
             false
         }
@@ -133,28 +133,31 @@ fn check_conversion<T>(result: Result<T, impl Into<InputError>>) -> bool {
 /// Converts one random message of each request type and returns how many were accepted.
 fn convert(view: &View, seed: u64) -> usize {
     let accepted = [
-        check_conversion(booking::hold(view, &random(seed))),
-        check_conversion(booking::book(view, &random(seed))),
-        check_conversion(booking::transfer(view, &random(seed))),
+        check_conversion(booking::parse_hold(view, &random(seed))),
+        check_conversion(booking::parse_book_request(view, &random(seed))),
+        check_conversion(booking::parse_transfer(view, &random(seed))),
         check_conversion(bulk::operation(&random(seed))),
-        check_conversion(catalogue::put_facility(&random(seed))),
-        check_conversion(catalogue::put_institution(Some(&random(seed)))),
-        check_conversion(capacity::report(view, &random(seed))),
-        check_conversion(capacity::acknowledge(view, &random(seed))),
-        check_conversion(agenda::shape("shape", Some(&random(seed)))),
-        check_conversion(agenda::block("block", Some(&random(seed)))),
+        check_conversion(catalogue::parse_facility_record(&random(seed))),
+        check_conversion(catalogue::parse_institution(Some(&random(seed)))),
+        check_conversion(capacity::parse_report(view, &random(seed))),
+        check_conversion(capacity::parse_acknowledgement(view, &random(seed))),
+        check_conversion(agenda::parse_shape("shape", Some(&random(seed)))),
+        check_conversion(agenda::parse_slot_block("block", Some(&random(seed)))),
         check_conversion(service::kind("kind", Some(&random(seed)))),
         check_conversion(request::author(Some(&random(seed)))),
         check_conversion(policy::read(Some(&random(seed)))),
         check_conversion(person::scope(Some(&random(seed)))),
-        check_conversion(person::reference("person", Some(&random::<v1::PersonReference>(seed)))),
-        check_conversion(referral::request(view, &random(seed), Moment::from_seconds(1_000))),
-        check_conversion(referral::triage(&random(seed))),
-        check_conversion(referral::answer(&random(seed))),
-        check_conversion(referral::advance(&random(seed))),
-        check_conversion(referral::close(&random(seed))),
+        check_conversion(person::parse_reference(
+            "person",
+            Some(&random::<v1::PersonReference>(seed)),
+        )),
+        check_conversion(referral::parse_request(view, &random(seed), Moment::from_seconds(1_000))),
+        check_conversion(referral::parse_triage_request(&random(seed))),
+        check_conversion(referral::parse_answer(&random(seed))),
+        check_conversion(referral::parse_advance(&random(seed))),
+        check_conversion(referral::parse_close(&random(seed))),
         check_conversion(referral::counter_referral(view, &random(seed))),
-        check_conversion(referral::set_intake(view, &random(seed))),
+        check_conversion(referral::parse_set_intake(view, &random(seed))),
     ];
     accepted.into_iter().filter(|accepted| *accepted).count()
 }
@@ -173,7 +176,7 @@ proptest! {
             }
         }
         if let Ok(record) = v1::FacilityRecord::decode(bytes.as_slice()) {
-            check_conversion(catalogue::put_facility(&record));
+            check_conversion(catalogue::parse_facility_record(&record));
         }
     }
 
@@ -187,11 +190,11 @@ proptest! {
     #[test]
     fn shapes_and_kinds_round_trip(seed: u64) {
         let message: v1::AgendaShape = random(seed);
-        let shape: Result<AgendaShape, _> = agenda::shape("shape", Some(&message));
+        let shape: Result<AgendaShape, _> = agenda::parse_shape("shape", Some(&message));
         if let Ok(shape) = shape {
             let encoded = agenda::shape_message(&shape);
             if shape.start != Moment::ZERO {
-                prop_assert_eq!(agenda::shape("shape", Some(&encoded)), Ok(shape));
+                prop_assert_eq!(agenda::parse_shape("shape", Some(&encoded)), Ok(shape));
             }
         }
         let kind: Result<ServiceKind, _> = service::kind("kind", Some(&random(seed)));

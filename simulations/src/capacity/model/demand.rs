@@ -24,7 +24,7 @@ const VISITS_A_DAY: u64 = 96_000;
 
 /// The demand model: how many patients need a place each day, and at which facilities they request
 /// it.
-pub struct Volumes {
+pub struct DemandModel {
     seed: u64,
     scale_permille: u64,
     start: Moment,
@@ -52,7 +52,7 @@ struct DemandKind<'a> {
     weights: &'a [u32],
 }
 
-impl Volumes {
+impl DemandModel {
     pub fn of(
         options: &Options,
         establishments: &[Establishment],
@@ -115,7 +115,7 @@ impl Volumes {
     fn sample_count(&self, rng: &mut SeededRng, kind: &DemandKind<'_>, usual: u64) -> u64 {
         let weight: u64 = kind.weights.iter().map(|weight| u64::from(*weight)).sum();
         let expected = (kind.expected * weight).checked_div(usual).unwrap_or(0);
-        (0..2 * expected).filter(|_| rng.percent(50)).count() as u64
+        (0..2 * expected).filter(|_| rng.percent_chance(50)).count() as u64
     }
 
     fn patients(
@@ -134,7 +134,7 @@ impl Volumes {
             let at = u64::from(rng.below(u32::try_from(total).unwrap_or(u32::MAX)));
             let origin = sums.partition_point(|sum| *sum <= at);
             let facility = &self.origins[origin];
-            let hour = rng.weighted(kind.hours.iter().copied());
+            let hour = rng.weighted_index(kind.hours.iter().copied());
             let local = u32::try_from(hour).unwrap_or(0) * 3_600 + rng.below(3_600);
             let (need, triage, stay_seconds) = need(rng);
             let max_wait = match need {
@@ -150,7 +150,7 @@ impl Volumes {
                 consent_threshold: u16::try_from(rng.between(1, 1_000)).unwrap_or(1_000),
                 stay_seconds,
                 max_wait_seconds: max_wait,
-                seed: u64::try_from(rng.bits() >> 64).unwrap_or(0),
+                seed: u64::try_from(rng.nonzero_u128() >> 64).unwrap_or(0),
             }
         });
         patients.collect()
@@ -162,8 +162,8 @@ fn running_sum(sum: &mut u64, weight: &u32) -> Option<u64> {
     Some(*sum)
 }
 
-impl Demand for Volumes {
-    fn day(&self, day: u32) -> Vec<Patient> {
+impl Demand for DemandModel {
+    fn patients_of_day(&self, day: u32) -> Vec<Patient> {
         let mut rng = SeededRng::new(self.seed, day.into());
         let weekday = (day % 7) as usize;
         let beds = self.weights(day, |facility| facility.beds);
@@ -174,8 +174,8 @@ impl Demand for Volumes {
         };
         let usual = self.beds * 100;
         let mut patients = self.patients(&mut rng, day, &admissions, usual, |rng| {
-            let kind = ADMISSIONS[rng.weighted(ADMISSIONS.iter().map(|item| item.permille))];
-            let triage = rng.weighted(ADMISSION_TRIAGE.iter().map(|(_, permille)| *permille));
+            let kind = ADMISSIONS[rng.weighted_index(ADMISSIONS.iter().map(|item| item.permille))];
+            let triage = rng.weighted_index(ADMISSION_TRIAGE.iter().map(|(_, permille)| *permille));
             let need =
                 PatientNeed::Bed { area: kind.area, age: kind.age, ventilator: kind.ventilator };
             let mean = stay_seconds(kind.area);

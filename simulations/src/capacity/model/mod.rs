@@ -8,7 +8,7 @@ use super::scenario::{
     Assumption, Closure, InitialPatient, Scenario, Surge, exchange_institutions, parent_institution,
 };
 use calendar::{LocalDate, LocalTime, Zone};
-use demand::Volumes;
+use demand::DemandModel;
 use geography::STATES;
 use ledger::model::{Moment, ServiceKind, Specialty};
 use std::collections::BTreeSet;
@@ -72,7 +72,7 @@ pub fn scenario(options: &Options) -> Result<Scenario, String> {
     });
     let midnight = LocalTime::new(0, 0, 0).expect("midnight");
     let start = Zone::UTC.moment(first_day(), midnight).expect("UTC has no gaps or repeated times");
-    let volumes = Volumes::of(options, &establishments, surges.collect(), start);
+    let volumes = DemandModel::of(options, &establishments, surges.collect(), start);
     Ok(Scenario {
         title: format!(
             "A capacity simulation of {} days in a synthetic country of {} facilities",
@@ -121,7 +121,7 @@ fn initial_patients(seed: u64, establishments: &[Establishment]) -> Vec<InitialP
             initial_patients.extend((0..taken).map(|_| InitialPatient {
                 establishment,
                 service,
-                seconds: rng.below(stay),
+                remaining_seconds: rng.below(stay),
             }));
         }
     }
@@ -142,7 +142,7 @@ fn specialties(establishments: &[Establishment]) -> Vec<Specialty> {
     specialties.collect::<BTreeSet<_>>().into_iter().collect()
 }
 
-fn assumptions(options: &Options, volumes: &Volumes) -> Vec<Assumption> {
+fn assumptions(options: &Options, volumes: &DemandModel) -> Vec<Assumption> {
     let assumption = |subject, value: String, source| Assumption { subject, value, source };
     let mut all = vec![
         assumption(
@@ -197,6 +197,6 @@ fn assumptions(options: &Options, volumes: &Volumes) -> Vec<Assumption> {
 
 /// Converts a local second of the day to a UTC second of the day, using the zone's offset at `now`.
 fn utc_second(zone: Zone, now: Moment, local: u32) -> u64 {
-    let ahead = i64::from(zone.local(now).offset_seconds);
+    let ahead = i64::from(zone.to_local(now).offset_seconds);
     (i64::from(local) - ahead).rem_euclid(86_400).unsigned_abs()
 }

@@ -54,12 +54,12 @@ impl Arrivals {
         let series = hospitals.iter().map(|hospital| Series {
             home: hospital.institution,
             initial_patients: hospital
-                .percent
+                .occupancy_percent
                 .first()
                 .copied()
                 .flatten()
                 .map_or(0, |percent| (hospital.beds * u32::from(percent) + 50) / 100),
-            arrivals: arrivals(&hospital.percent, hospital.beds, stay_days),
+            arrivals: arrivals(&hospital.occupancy_percent, hospital.beds, stay_days),
         });
         Self {
             seed: options.seed,
@@ -78,8 +78,8 @@ impl Arrivals {
         let all = self.hospitals.iter().enumerate();
         let all = all.flat_map(|(at, hospital)| (0..hospital.initial_patients).map(move |_| at));
         let initial_patients = all.map(|establishment| {
-            let seconds = rng.below(2 * self.stay_seconds);
-            InitialPatient { establishment, service: 0, seconds }
+            let remaining_seconds = rng.below(2 * self.stay_seconds);
+            InitialPatient { establishment, service: 0, remaining_seconds }
         });
         initial_patients.collect()
     }
@@ -103,7 +103,7 @@ impl Arrivals {
                     // the mean stay.
                     stay_seconds: self.stay_seconds / 3 + rng.below(self.stay_seconds / 3 * 4),
                     max_wait_seconds: MAX_WAIT_SECONDS,
-                    seed: u64::try_from(rng.bits() >> 64).unwrap_or(0),
+                    seed: u64::try_from(rng.nonzero_u128() >> 64).unwrap_or(0),
                 });
             }
         }

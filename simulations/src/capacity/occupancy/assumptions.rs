@@ -31,7 +31,7 @@ pub fn assumptions(
                  the others their institution's mean (IMSS 205, ISSSTE {}, others the mean \
                  of the ranges)",
                 kind.name(),
-                kind.permille(),
+                kind.share_permille(),
                 hospitals::BEDS_MIN,
                 hospitals::ISSSTE_BEDS
             ),

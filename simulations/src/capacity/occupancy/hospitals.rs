@@ -39,32 +39,32 @@ pub struct Hospital {
     /// Whether its position comes from the catalogue. Otherwise it is random.
     pub position_is_real: bool,
     /// Occupancy on each day, in percent. `None` where it did not report.
-    pub percent: Vec<Option<u8>>,
+    pub occupancy_percent: Vec<Option<u8>>,
 }
 
 impl Hospital {
     /// Returns, for each day, whether the hospital did not report.
     pub fn missing_days(&self) -> Vec<bool> {
-        self.percent.iter().map(Option::is_none).collect()
+        self.occupancy_percent.iter().map(Option::is_none).collect()
     }
 }
 
 /// Builds the hospitals from the data. Skips those whose code is not a valid CLUES.
 pub fn from_data(data: &OccupancyData, options: &Options) -> Vec<Hospital> {
-    let bands = data.hospitals.iter().filter_map(|reported| reported.band.map(midpoint));
+    let bands = data.hospitals.iter().filter_map(|reported| reported.bed_range.map(midpoint));
     let (sum, count) = bands.fold((0_u32, 0), |(sum, count), beds| (sum + beds, count + 1));
     let mean = sum.checked_div(count).unwrap_or(OTHER_BEDS);
-    data.hospitals.iter().filter_map(|reported| hospital(reported, mean, options)).collect()
+    data.hospitals.iter().filter_map(|reported| build_hospital(reported, mean, options)).collect()
 }
 
-fn hospital(reported: &ReportedHospital, mean: u32, options: &Options) -> Option<Hospital> {
-    let all = match (reported.band, reported.institution.as_str()) {
+fn build_hospital(reported: &ReportedHospital, mean: u32, options: &Options) -> Option<Hospital> {
+    let all = match (reported.bed_range, reported.institution.as_str()) {
         (Some(band), _) => midpoint(band),
         (None, "IMS") => IMSS_BEDS,
         (None, "IST") => ISSSTE_BEDS,
         (None, _) => mean,
     };
-    let beds = (all * options.beds.permille() / 1_000).max(BEDS_MIN);
+    let beds = (all * options.beds.share_permille() / 1_000).max(BEDS_MIN);
     let (position, municipality) = random_position(reported, options.seed)?;
     let profile = FacilityProfile {
         institution: reported.institution,
@@ -89,9 +89,9 @@ fn hospital(reported: &ReportedHospital, mean: u32, options: &Options) -> Option
         establishment: Establishment { record, patterns: Vec::new(), zone },
         institution: reported.institution,
         beds,
-        has_size_range: reported.band.is_some(),
+        has_size_range: reported.bed_range.is_some(),
         position_is_real: reported.position.is_some(),
-        percent: reported.series.filled(),
+        occupancy_percent: reported.series.with_gaps_filled(),
     })
 }
 
@@ -114,10 +114,11 @@ fn random_position(reported: &ReportedHospital, seed: u64) -> Option<(Position, 
     let digest = Sha256::digest(reported.clues.as_bytes());
     let stream = digest[..8].iter().fold(0, |sum, byte| sum << 8 | u64::from(*byte));
     let mut rng = SeededRng::new(seed, stream);
-    let town = &state.towns[rng.weighted(state.towns.iter().map(|town| town.population_thousands))];
+    let town =
+        &state.towns[rng.weighted_index(state.towns.iter().map(|town| town.population_thousands))];
     let position = Position {
-        latitude_e6: town.north_e2 * HUNDREDTH + rng.around(TOWN_RADIUS),
-        longitude_e6: -town.west_e2 * HUNDREDTH + rng.around(TOWN_RADIUS),
+        latitude_e6: town.north_centidegrees * HUNDREDTH + rng.around_zero(TOWN_RADIUS),
+        longitude_e6: -town.west_centidegrees * HUNDREDTH + rng.around_zero(TOWN_RADIUS),
     };
     Some((position, u16::from(reported.state) * 1_000 + town.municipality))
 }

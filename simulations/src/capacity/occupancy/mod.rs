@@ -50,7 +50,7 @@ pub enum Beds {
 impl Beds {
     /// Returns the assumed share of a hospital's beds, per thousand, that were of this kind and
     /// used for respiratory patients during the COVID-19 epidemic.
-    const fn permille(self) -> u32 {
+    const fn share_permille(self) -> u32 {
         match self {
             Self::Ventilator => 100,
             Self::Intensive => 60,
@@ -139,7 +139,7 @@ fn day_number(date: LocalDate) -> u64 {
 }
 
 impl Demand for Arrivals {
-    fn day(&self, day: u32) -> Vec<Patient> {
+    fn patients_of_day(&self, day: u32) -> Vec<Patient> {
         self.patients(day)
     }
 }

@@ -34,7 +34,7 @@ pub struct ReportedHospital {
     /// Latitude and longitude in degrees, where the catalogue has them.
     pub position: Option<(f64, f64)>,
     /// The minimum and maximum number of beds of its published size range.
-    pub band: Option<(u32, Option<u32>)>,
+    pub bed_range: Option<(u32, Option<u32>)>,
     pub series: Series,
 }
 
@@ -69,13 +69,13 @@ struct UnitRow {
 /// `data`. Keeps the occupancy of this kind of `beds` for `days` days, starting at day `first`
 /// (counted from 1970).
 pub fn read(data: &Path, beds: Beds, first: u64, days: u32) -> Result<OccupancyData, String> {
-    let units: Vec<UnitRow> = rows(data, "clues_imss_bienestar.csv")?;
+    let units: Vec<UnitRow> = read_rows(data, "clues_imss_bienestar.csv")?;
     let bands: BTreeMap<String, (u32, Option<u32>)> = units
         .into_iter()
         .filter_map(|unit| Some((unit.clues_imb, (unit.camas_min?, unit.camas_max))))
         .collect();
     let mut series: BTreeMap<String, Series> = BTreeMap::new();
-    for row in rows::<OccupancyRow>(data, "red_irag_occupancy_by_hospital.csv")? {
+    for row in read_rows::<OccupancyRow>(data, "red_irag_occupancy_by_hospital.csv")? {
         let date = LocalDate::parse(&row.date).map_err(|error| format!("{}: {error}", row.date))?;
         let day =
             super::day_number(date).checked_sub(first).and_then(|day| u32::try_from(day).ok());
@@ -90,7 +90,7 @@ pub fn read(data: &Path, beds: Beds, first: u64, days: u32) -> Result<OccupancyD
         }
     }
     let (mut hospitals, mut others, mut sparse) = (Vec::new(), 0, 0);
-    for row in rows::<HospitalRow>(data, "red_irag_hospitals.csv")? {
+    for row in read_rows::<HospitalRow>(data, "red_irag_hospitals.csv")? {
         let Some(institution) = institution_of(&row.institucion) else {
             others += 1;
             continue;
@@ -104,7 +104,7 @@ pub fn read(data: &Path, beds: Beds, first: u64, days: u32) -> Result<OccupancyD
             institution,
             state: row.cve_ent,
             position: row.latitud.zip(row.longitud),
-            band: bands.get(&row.clues_imb).copied(),
+            bed_range: bands.get(&row.clues_imb).copied(),
             series,
             clues: row.clues,
         });
@@ -130,7 +130,7 @@ fn institution_of(institution: &str) -> Option<InstitutionCode> {
 }
 
 /// Reads the rows of a plain or gzipped file.
-fn rows<T: DeserializeOwned>(data: &Path, name: &str) -> Result<Vec<T>, String> {
+fn read_rows<T: DeserializeOwned>(data: &Path, name: &str) -> Result<Vec<T>, String> {
     let (plain, zipped) = (data.join(name), data.join(format!("{name}.gz")));
     let file = match (File::open(&zipped), File::open(&plain)) {
         (Ok(file), _) => Box::new(GzDecoder::new(file)) as Box<dyn io::Read>,

@@ -34,7 +34,7 @@ impl Series {
 
     /// Returns the series with short gaps filled, and `None` for the remaining days. The first
     /// value is also carried backwards, because a hospital had patients before it began to report.
-    pub fn filled(&self) -> Vec<Option<u8>> {
+    pub fn with_gaps_filled(&self) -> Vec<Option<u8>> {
         let mut filled = Vec::with_capacity(self.0.len());
         let mut last: Option<(usize, u8)> = None;
         for (day, percent) in self.0.iter().enumerate() {
@@ -60,7 +60,7 @@ mod tests {
         series.put(3, 567);
         series.put(20, 50);
         series.put(99, 1);
-        let filled = series.filled();
+        let filled = series.with_gaps_filled();
         assert_eq!(filled[..4], [Some(0), Some(0), Some(0), Some(100)]);
         assert_eq!((filled[17], filled[18], filled[20]), (Some(100), None, Some(50)));
         assert_eq!((filled[34], filled[35]), (Some(50), None));

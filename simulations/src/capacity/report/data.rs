@@ -17,7 +17,7 @@ fn to_csv(header: &[&str], rows: impl Iterator<Item = Row>) -> Result<String, St
 }
 
 /// Returns the outcomes by exchange mode, category, institution and state.
-pub fn places(results: &[ModeResult]) -> Result<String, String> {
+pub fn outcomes_csv(results: &[ModeResult]) -> Result<String, String> {
     let header = [
         "exchange",
         "lane",
@@ -48,7 +48,7 @@ pub fn places(results: &[ModeResult]) -> Result<String, String> {
                 counts.near,
                 counts.far,
                 counts.late,
-                counts.none,
+                counts.unplaced,
                 counts.crossed,
             ];
             let names = [
@@ -58,10 +58,10 @@ pub fn places(results: &[ModeResult]) -> Result<String, String> {
                 state_name(group.state).into(),
             ];
             let spreads = [
-                quantile(&counts.minutes, 500),
-                quantile(&counts.minutes, 900),
-                quantile(&counts.hours, 500),
-                quantile(&counts.hours, 900),
+                quantile(&counts.minutes_to_booking, 500),
+                quantile(&counts.minutes_to_booking, 900),
+                quantile(&counts.hours_to_arrival, 500),
+                quantile(&counts.hours_to_arrival, 900),
                 mean,
                 quantile(&counts.kilometres, 500),
                 quantile(&counts.kilometres, 900),
@@ -74,11 +74,11 @@ pub fn places(results: &[ModeResult]) -> Result<String, String> {
 
 /// Returns, by exchange mode, category and day, the number of requests and of those without a
 /// timely, nearby place.
-pub fn days(scenario: &Scenario, results: &[ModeResult]) -> Result<String, String> {
+pub fn daily_csv(scenario: &Scenario, results: &[ModeResult]) -> Result<String, String> {
     let rows = results.iter().flat_map(|result| {
         Category::ALL.into_iter().flat_map(move |category| {
             (scenario.warm_up..scenario.days).map(move |day| {
-                let [requests, unmet] = result.counters.day(category, day);
+                let [requests, unmet] = result.counters.daily_counts(category, day);
                 let day_number = day - scenario.warm_up + 1;
                 let names = [result.exchange.code().into(), category.code().into()];
                 let numbers =
@@ -92,13 +92,13 @@ pub fn days(scenario: &Scenario, results: &[ModeResult]) -> Result<String, Strin
 
 /// Returns, as CSV, how many patients of each institution were treated by each other one, by
 /// exchange mode and state, with totals. Counts that are suppressed for privacy are left empty.
-pub fn balance(scenario: &Scenario, results: &[ModeResult]) -> Result<String, String> {
-    let (codes, states) = (scenario.codes(), scenario.states());
+pub fn balance_csv(scenario: &Scenario, results: &[ModeResult]) -> Result<String, String> {
+    let (codes, states) = (scenario.institution_codes(), scenario.states());
     let sum = [String::from("all")];
     let names: Vec<String> = codes.iter().map(ToString::to_string).chain(sum).collect();
     let mut rows: Vec<Row> = Vec::new();
     for result in results {
-        let published = result.counters.balance().published(&codes, &states);
+        let published = result.counters.balance().publishable_tables(&codes, &states);
         for index in 0..=states.len() {
             let state = states.get(index).map_or("all", |state| state_name(*state));
             for (home, cells) in names.iter().zip(published.table(index)) {

@@ -31,11 +31,11 @@ pub fn headline(results: &[ModeResult]) -> String {
             "Of {} {patients}, {} got no timely, nearby {place} without exchange between \
              institutions. With 60 % consent, {} of them get one ({}); with full consent, {} \
              ({}).",
-            grouped(baseline.requests),
-            grouped(baseline.unmet()),
-            signed(gained(with_partial.unmet())),
+            format_thousands(baseline.requests),
+            format_thousands(baseline.unmet()),
+            format_signed(gained(with_partial.unmet())),
             percent(gained(with_partial.unmet()), baseline.unmet()),
-            signed(gained(with_all.unmet())),
+            format_signed(gained(with_all.unmet())),
             percent(gained(with_all.unmet()), baseline.unmet()),
         ));
     }
@@ -44,17 +44,17 @@ pub fn headline(results: &[ModeResult]) -> String {
         sentences.push(format!(
             "Emergencies need no consent (LGS art. 55): of {}, {} got a timely, nearby bed \
              even without exchange, and {} in total were treated at another institution.",
-            grouped(urgent.requests),
-            grouped(urgent.near),
-            grouped(urgent.crossed),
+            format_thousands(urgent.requests),
+            format_thousands(urgent.near),
+            format_thousands(urgent.crossed),
         ));
     }
     sentences.join("\n\n")
 }
 
 /// Formats a gain or loss with thousands separators.
-fn signed(gained: i128) -> String {
-    let number = grouped(u64::try_from(gained.unsigned_abs()).unwrap_or(u64::MAX));
+fn format_signed(gained: i128) -> String {
+    let number = format_thousands(u64::try_from(gained.unsigned_abs()).unwrap_or(u64::MAX));
     if gained < 0 { format!("−{number}") } else { number }
 }
 
@@ -70,7 +70,7 @@ pub fn percent(part: i128, whole: u64) -> String {
 }
 
 /// Formats a number with thousands separators.
-pub fn grouped(number: u64) -> String {
+pub fn format_thousands(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::new();
     for (index, digit) in digits.chars().enumerate() {
@@ -90,7 +90,7 @@ mod tests {
     fn numbers_and_percentages_are_formatted() {
         for (number, expected) in [(0, "0"), (999, "999"), (1_000, "1,000"), (1234567, "1,234,567")]
         {
-            assert_eq!(grouped(number), expected);
+            assert_eq!(format_thousands(number), expected);
         }
         let shares = [(1, 3, "33.3 %"), (2, 3, "66.7 %"), (-2, 3, "−66.7 %"), (1, 0, "–")];
         for (part, whole, expected) in shares {

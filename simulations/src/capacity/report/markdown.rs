@@ -1,6 +1,6 @@
 //! The Markdown report: headline, tables and assumptions.
 
-use super::headline::{grouped, headline, percent};
+use super::headline::{format_thousands, headline, percent};
 use super::state_name;
 use crate::capacity::{
     Category, Cell, Counts, ExchangeMode, Group, MIN_PUBLISHED_COUNT, ModeResult, Scenario,
@@ -22,16 +22,16 @@ pub fn report(scenario: &Scenario, results: &[ModeResult]) -> String {
             continue;
         }
         line(&mut text, &format!("\n## {title}\n"));
-        outcomes(&mut text, category, results);
+        write_outcomes(&mut text, category, results);
         line(&mut text, "\nWithout a timely, nearby place, by institution:\n");
-        institutions(&mut text, category, scenario, results);
+        write_institutions(&mut text, category, scenario, results);
         line(&mut text, "\nWithout a timely, nearby place, by state:\n");
-        states(&mut text, category, results);
+        write_states(&mut text, category, results);
     }
     line(&mut text, "\n![by day](days.svg)\n\n![by state](states.svg)\n");
     line(&mut text, "![kilometres](kilometres.svg)\n\n## Who treated whose patients\n");
     for exchange in [ExchangeMode::Alone, ExchangeMode::Consent(600)] {
-        balance(&mut text, scenario, results, exchange);
+        write_balance(&mut text, scenario, results, exchange);
     }
     line(&mut text, "\n## Assumptions\n\n| subject | value | source |\n|---|---|---|");
     for assumption in &scenario.assumptions {
@@ -43,7 +43,7 @@ pub fn report(scenario: &Scenario, results: &[ModeResult]) -> String {
     line(&mut text, "\nFinal ledger state:\n");
     for result in results {
         let (commands, digest) =
-            (grouped(result.final_state.commands), result.final_state.digest.0);
+            (format_thousands(result.final_state.commands), result.final_state.digest.0);
         line(
             &mut text,
             &format!("- {}: {commands} commands, digest {digest:016x}", result.exchange),
@@ -56,7 +56,7 @@ fn line(text: &mut String, content: &str) {
     writeln!(text, "{content}").expect("writing to a String cannot fail");
 }
 
-fn outcomes(text: &mut String, category: Category, results: &[ModeResult]) {
+fn write_outcomes(text: &mut String, category: Category, results: &[ModeResult]) {
     line(
         text,
         "| | requests | timely, nearby | timely, far | late | no place | at another \
@@ -65,8 +65,9 @@ fn outcomes(text: &mut String, category: Category, results: &[ModeResult]) {
     );
     for result in results {
         let counts = result.counters.sum(category, |_| true);
-        let Counts { requests, near, far, late, none, crossed, .. } = counts;
-        let share = |part: u64| format!("{} ({})", grouped(part), percent(part.into(), requests));
+        let Counts { requests, near, far, late, unplaced, crossed, .. } = counts;
+        let share =
+            |part: u64| format!("{} ({})", format_thousands(part), percent(part.into(), requests));
         let spread = |spread: &crate::capacity::Histogram| {
             let quantile =
                 |permille| spread.quantile(permille).map_or("–".into(), |n| n.to_string());
@@ -77,21 +78,21 @@ fn outcomes(text: &mut String, category: Category, results: &[ModeResult]) {
             &format!(
                 "| {} | {} | {} | {} | {} | {} | {} | {} | {} | {} |",
                 result.exchange,
-                grouped(requests),
+                format_thousands(requests),
                 share(near),
                 share(far),
                 share(late),
-                share(none),
+                share(unplaced),
                 share(crossed),
-                spread(&counts.minutes),
-                spread(&counts.hours),
+                spread(&counts.minutes_to_booking),
+                spread(&counts.hours_to_arrival),
                 spread(&counts.kilometres),
             ),
         );
     }
 }
 
-fn institutions(
+fn write_institutions(
     text: &mut String,
     category: Category,
     scenario: &Scenario,
@@ -103,7 +104,7 @@ fn institutions(
     }
 }
 
-fn states(text: &mut String, category: Category, results: &[ModeResult]) {
+fn write_states(text: &mut String, category: Category, results: &[ModeResult]) {
     let groups = results.iter().flat_map(|result| result.counters.groups().keys());
     let states: BTreeSet<u8> = groups.map(|group| group.state).collect();
     header(text, "state", results);
@@ -133,18 +134,23 @@ fn row(
     }
     let value = all.iter().map(|counts| {
         let unmet = counts.unmet();
-        format!("{} ({})", grouped(unmet), percent(unmet.into(), counts.requests))
+        format!("{} ({})", format_thousands(unmet), percent(unmet.into(), counts.requests))
     });
     let value: Vec<String> = value.collect();
-    line(text, &format!("| {name} | {} | {} |", grouped(requests), value.join(" | ")));
+    line(text, &format!("| {name} | {} | {} |", format_thousands(requests), value.join(" | ")));
 }
 
 /// Writes the balance table. Rows are the patients' institutions, and columns the treating ones.
-fn balance(text: &mut String, scenario: &Scenario, results: &[ModeResult], exchange: ExchangeMode) {
+fn write_balance(
+    text: &mut String,
+    scenario: &Scenario,
+    results: &[ModeResult],
+    exchange: ExchangeMode,
+) {
     let Some(result) = results.iter().find(|result| result.exchange == exchange) else { return };
-    let (codes, states) = (scenario.codes(), scenario.states());
+    let (codes, states) = (scenario.institution_codes(), scenario.states());
     let names: Vec<_> = scenario.institutions.iter().map(|(_, name)| *name).collect();
-    let published = result.counters.balance().published(&codes, &states);
+    let published = result.counters.balance().publishable_tables(&codes, &states);
     line(
         text,
         &format!(
@@ -164,7 +170,7 @@ fn balance(text: &mut String, scenario: &Scenario, results: &[ModeResult], excha
 /// Formats a cell.
 fn cell(value: Cell) -> String {
     match value {
-        Cell::Count(count) => grouped(count),
+        Cell::Count(count) => format_thousands(count),
         Cell::Suppressed => String::from("·"),
     }
 }

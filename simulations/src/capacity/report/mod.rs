@@ -23,12 +23,12 @@ pub fn write(directory: &Path, scenario: &Scenario, results: &[ModeResult]) -> R
     fs::create_dir_all(directory).map_err(|error| format!("{}: {error}", directory.display()))?;
     let files = [
         ("report.md", markdown::report(scenario, results)),
-        ("places.csv", data::places(results)?),
-        ("days.csv", data::days(scenario, results)?),
-        ("balance.csv", data::balance(scenario, results)?),
-        ("days.svg", plots::days(scenario, results)?),
-        ("states.svg", plots::states(results)?),
-        ("kilometres.svg", plots::kilometres(results)?),
+        ("places.csv", data::outcomes_csv(results)?),
+        ("days.csv", data::daily_csv(scenario, results)?),
+        ("balance.csv", data::balance_csv(scenario, results)?),
+        ("days.svg", plots::plot_days(scenario, results)?),
+        ("states.svg", plots::plot_states(results)?),
+        ("kilometres.svg", plots::plot_distances(results)?),
     ];
     for (name, text) in files {
         let path = directory.join(name);

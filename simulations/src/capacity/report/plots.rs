@@ -35,19 +35,19 @@ fn render_svg(
     let mut text = String::new();
     {
         let area = SVGBackend::with_string(&mut text, (WIDTH, height)).into_drawing_area();
-        area.fill(&WHITE).map_err(failed)?;
+        area.fill(&WHITE).map_err(plot_error_message)?;
         draw(&area)?;
-        area.present().map_err(failed)?;
+        area.present().map_err(plot_error_message)?;
     }
     Ok(text)
 }
 
-fn failed(error: impl std::fmt::Display) -> String {
+fn plot_error_message(error: impl std::fmt::Display) -> String {
     format!("a plot could not be drawn: {error}")
 }
 
 /// Returns the category to plot: beds, or visits if no bed was requested.
-fn category(results: &[ModeResult]) -> Category {
+fn category_to_plot(results: &[ModeResult]) -> Category {
     let beds =
         results.iter().any(|result| result.counters.sum(Category::Bed, |_| true).requests > 0);
     if beds { Category::Bed } else { Category::Visit }
@@ -62,12 +62,12 @@ const fn category_label(category: Category) -> &'static str {
 }
 
 /// Plots the daily number of patients without a timely, nearby place.
-pub fn days(scenario: &Scenario, results: &[ModeResult]) -> Result<String, String> {
-    let category = category(results);
+pub fn plot_days(scenario: &Scenario, results: &[ModeResult]) -> Result<String, String> {
+    let category = category_to_plot(results);
     let days: Vec<u32> = (scenario.warm_up..scenario.days).collect();
     let max_count = results
         .iter()
-        .flat_map(|result| days.iter().map(|day| result.counters.day(category, *day)[1]));
+        .flat_map(|result| days.iter().map(|day| result.counters.daily_counts(category, *day)[1]));
     let max_count = max_count.max().unwrap_or(0).max(1);
     let last = u32::try_from(days.len()).unwrap_or(u32::MAX);
     // If the plot covers only one day, there is no line to draw, so give its point a visible size.
@@ -80,7 +80,7 @@ pub fn days(scenario: &Scenario, results: &[ModeResult]) -> Result<String, Strin
             .x_label_area_size(44)
             .y_label_area_size(64)
             .build_cartesian_2d(1..last.max(2), 0..max_count + max_count / 10 + 1)
-            .map_err(failed)?;
+            .map_err(plot_error_message)?;
         chart
             .configure_mesh()
             .x_desc("day")
@@ -90,17 +90,17 @@ pub fn days(scenario: &Scenario, results: &[ModeResult]) -> Result<String, Strin
             .light_line_style(WHITE)
             .bold_line_style(GRID)
             .draw()
-            .map_err(failed)?;
+            .map_err(plot_error_message)?;
         for result in results {
             let ink = colour(result.exchange);
             let points = days
                 .iter()
                 .zip(1..)
-                .map(|(day, shown)| (shown, result.counters.day(category, *day)[1]));
+                .map(|(day, shown)| (shown, result.counters.daily_counts(category, *day)[1]));
             let line = LineSeries::new(points, ink.stroke_width(2));
             chart
                 .draw_series(line.point_size(point))
-                .map_err(failed)?
+                .map_err(plot_error_message)?
                 .label(result.exchange.to_string())
                 .legend(move |(x, y)| PathElement::new([(x, y), (x + 18, y)], ink.stroke_width(3)));
         }
@@ -111,14 +111,14 @@ pub fn days(scenario: &Scenario, results: &[ModeResult]) -> Result<String, Strin
             .border_style(GRID)
             .label_font((FONT, 14, &INK))
             .draw()
-            .map_err(failed)
+            .map_err(plot_error_message)
     })
 }
 
 /// Plots each state's share of patients without a timely, nearby place, without exchange and with
 /// 60 % consent.
-pub fn states(results: &[ModeResult]) -> Result<String, String> {
-    let category = category(results);
+pub fn plot_states(results: &[ModeResult]) -> Result<String, String> {
+    let category = category_to_plot(results);
     let shown = [ExchangeMode::Alone, ExchangeMode::Consent(600)];
     let shown: Vec<&ModeResult> = shown
         .iter()
@@ -140,28 +140,34 @@ pub fn states(results: &[ModeResult]) -> Result<String, String> {
     render_svg(110 + STATE_HEIGHT * count, |area| {
         let title =
             format!("Without a timely, nearby place, by state: {}", category_label(category));
-        let area = area.titled(&title, (FONT, 20).into_font().color(&INK)).map_err(failed)?;
+        let area =
+            area.titled(&title, (FONT, 20).into_font().color(&INK)).map_err(plot_error_message)?;
         let (legend, area) = area.split_vertically(26);
         let bar_end = |percent: f64| 200 + (percent * (f64::from(WIDTH) - 290.0) / 100.0) as i32;
         let text = (FONT, 14, &INK).into_text_style(&area);
         for (index, result) in shown.iter().enumerate() {
             let x = 200 + 150 * index as i32;
             let ink = colour(result.exchange).filled();
-            legend.draw(&Rectangle::new([(x, 6), (x + 14, 18)], ink)).map_err(failed)?;
+            legend
+                .draw(&Rectangle::new([(x, 6), (x + 14, 18)], ink))
+                .map_err(plot_error_message)?;
             let label = result.exchange.to_string();
-            legend.draw(&Text::new(label, (x + 20, 5), text.clone())).map_err(failed)?;
+            legend
+                .draw(&Text::new(label, (x + 20, 5), text.clone()))
+                .map_err(plot_error_message)?;
         }
         for (row, state) in states.iter().enumerate() {
             let y = 4 + row as i32 * STATE_HEIGHT as i32;
-            area.draw(&Text::new(state_name(*state), (14, y + 5), text.clone())).map_err(failed)?;
+            area.draw(&Text::new(state_name(*state), (14, y + 5), text.clone()))
+                .map_err(plot_error_message)?;
             for (index, result) in shown.iter().enumerate() {
                 let (percent, y) = (share(result, *state), y + 12 * index as i32);
                 let ink = colour(result.exchange).filled();
                 let bar = [(200, y), (bar_end(percent), y + 10)];
-                area.draw(&Rectangle::new(bar, ink)).map_err(failed)?;
+                area.draw(&Rectangle::new(bar, ink)).map_err(plot_error_message)?;
                 let small = (FONT, 11, &INK).into_text_style(&area);
                 let label = Text::new(format!("{percent:.1} %"), (bar_end(percent) + 5, y), small);
-                area.draw(&label).map_err(failed)?;
+                area.draw(&label).map_err(plot_error_message)?;
             }
         }
         Ok(())
@@ -169,9 +175,9 @@ pub fn states(results: &[ModeResult]) -> Result<String, String> {
 }
 
 /// Plots the cumulative distribution of distances to the place.
-pub fn kilometres(results: &[ModeResult]) -> Result<String, String> {
+pub fn plot_distances(results: &[ModeResult]) -> Result<String, String> {
     const FARTHEST: u32 = 500;
-    let category = category(results);
+    let category = category_to_plot(results);
     render_svg(HEIGHT, |area| {
         let title = format!("Straight-line distance to the place: {}", category_label(category));
         let mut chart = ChartBuilder::on(area)
@@ -180,7 +186,7 @@ pub fn kilometres(results: &[ModeResult]) -> Result<String, String> {
             .x_label_area_size(44)
             .y_label_area_size(64)
             .build_cartesian_2d(0..FARTHEST, 0.0..100.0)
-            .map_err(failed)?;
+            .map_err(plot_error_message)?;
         chart
             .configure_mesh()
             .x_desc("kilometres")
@@ -190,7 +196,7 @@ pub fn kilometres(results: &[ModeResult]) -> Result<String, String> {
             .light_line_style(WHITE)
             .bold_line_style(GRID)
             .draw()
-            .map_err(failed)?;
+            .map_err(plot_error_message)?;
         for result in results {
             let ink = colour(result.exchange);
             let counts = result.counters.sum(category, |_| true);
@@ -203,7 +209,7 @@ pub fn kilometres(results: &[ModeResult]) -> Result<String, String> {
                 .collect();
             chart
                 .draw_series(LineSeries::new(points, ink.stroke_width(2)))
-                .map_err(failed)?
+                .map_err(plot_error_message)?
                 .label(result.exchange.to_string())
                 .legend(move |(x, y)| PathElement::new([(x, y), (x + 18, y)], ink.stroke_width(3)));
         }
@@ -214,6 +220,6 @@ pub fn kilometres(results: &[ModeResult]) -> Result<String, String> {
             .border_style(GRID)
             .label_font((FONT, 14, &INK))
             .draw()
-            .map_err(failed)
+            .map_err(plot_error_message)
     })
 }

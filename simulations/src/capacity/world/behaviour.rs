@@ -1,7 +1,7 @@
 //! The assumed behaviour of facilities and patients, sampled from each patient's own seed.
 //!
 //! A random sample depends only on the patient, the service and what the sample decides
-//! (`Purpose`). So a hospital gives a patient the same answer in every exchange mode.
+//! (`SamplePurpose`). So a hospital gives a patient the same answer in every exchange mode.
 
 use crate::capacity::Patient;
 use ledger::model::ServiceId;
@@ -27,7 +27,7 @@ pub const NO_SHOW_PERMILLE: u32 = 100;
 
 /// What a random sample decides: a facility's answer to an offer, or whether the patient shows up.
 #[derive(Clone, Copy)]
-enum Purpose {
+enum SamplePurpose {
     Answer = 1,
     Show = 2,
 }
@@ -36,20 +36,20 @@ enum Purpose {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Answer {
     /// The delay, in seconds.
-    pub seconds: u64,
+    pub delay_seconds: u64,
     /// Whether the offer is accepted.
     pub accepts: bool,
 }
 
 /// Returns a service's answer to an offer for a patient, or `None` if it does not answer.
 pub fn answer(patient: &Patient, service: ServiceId) -> Option<Answer> {
-    let mut rng = patient_rng(patient, Purpose::Answer, service.0);
+    let mut rng = patient_rng(patient, SamplePurpose::Answer, service.0);
     let roll = rng.below(1_000);
-    let seconds = rng.between(ANSWER_SECONDS_MIN, ANSWER_SECONDS_MAX).into();
+    let delay_seconds = rng.between(ANSWER_SECONDS_MIN, ANSWER_SECONDS_MAX).into();
     match roll {
-        _ if roll < ACCEPTED_PERMILLE => Some(Answer { seconds, accepts: true }),
+        _ if roll < ACCEPTED_PERMILLE => Some(Answer { delay_seconds, accepts: true }),
         _ if roll < ACCEPTED_PERMILLE + DECLINED_PERMILLE => {
-            Some(Answer { seconds, accepts: false })
+            Some(Answer { delay_seconds, accepts: false })
         }
         _ => None,
     }
@@ -57,9 +57,9 @@ pub fn answer(patient: &Patient, service: ServiceId) -> Option<Answer> {
 
 /// Returns whether a patient attends a visit.
 pub fn shows_up(patient: &Patient) -> bool {
-    patient_rng(patient, Purpose::Show, 0).below(1_000) >= NO_SHOW_PERMILLE
+    patient_rng(patient, SamplePurpose::Show, 0).below(1_000) >= NO_SHOW_PERMILLE
 }
 
-fn patient_rng(patient: &Patient, purpose: Purpose, service: u32) -> SeededRng {
+fn patient_rng(patient: &Patient, purpose: SamplePurpose, service: u32) -> SeededRng {
     SeededRng::new(patient.seed, u64::from(service) << 8 | purpose as u64)
 }

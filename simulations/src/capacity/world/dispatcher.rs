@@ -39,7 +39,7 @@ impl World<'_> {
             let view = self.ledger.clone();
             let planned = self.dispatch_queue.plan(&self.service_index, &view, now, clock);
             let commands = planned.proposals.into_iter().map(Operation::MakeOffers);
-            let commands: Vec<Command> = commands.map(Command::unkeyed).collect();
+            let commands: Vec<Command> = commands.map(Command::without_request_id).collect();
             if !commands.is_empty() {
                 self.apply(now, &commands);
             }
@@ -47,7 +47,7 @@ impl World<'_> {
                 break;
             }
         }
-        if self.ledger.referrals_at(Stage::Searching).next().is_some() {
+        if self.ledger.referrals_at_stage(Stage::Searching).next().is_some() {
             self.schedule_planning(now, REPLAN_SECONDS);
         }
     }

@@ -54,11 +54,11 @@ struct World<'a> {
     /// The ledger IDs of facilities and services, by their index in the scenario.
     facilities: Vec<FacilityId>,
     services: Vec<Vec<ServiceId>>,
-    closed: BTreeSet<usize>,
+    closed_facilities: BTreeSet<usize>,
     wards: BTreeMap<ServiceId, Ward>,
     /// Wards that need to send a report.
-    changed: BTreeSet<ServiceId>,
-    today: Vec<Patient>,
+    changed_wards: BTreeSet<ServiceId>,
+    todays_patients: Vec<Patient>,
     day: u32,
     patients: BTreeMap<ReferralId, ActivePatient>,
     feeds: BTreeMap<InstitutionCode, u64>,
@@ -83,10 +83,10 @@ pub fn simulate<'a>(
 ) -> FinalState {
     let mut world = World::new(scenario, exchange, listener);
     let end = scenario.start.plus_seconds(u64::from(scenario.days) * 86_400 + DRAIN_SECONDS);
-    while let Some(now) = world.next().filter(|now| *now <= end) {
+    while let Some(now) = world.next_event_time().filter(|now| *now <= end) {
         // Fire the ledger's due timers before any simulated event of the same time.
         if world.ledger.next_due().is_some_and(|due| due <= now) {
-            world.apply(now, &[Command::unkeyed(Operation::Tick)]);
+            world.apply(now, &[Command::without_request_id(Operation::Tick)]);
         } else if let Some(due) = world.queue.pop() {
             world.handle(now, due);
         }
@@ -114,7 +114,7 @@ impl World<'_> {
     }
 
     /// Returns the time of the next event.
-    fn next(&self) -> Option<Moment> {
+    fn next_event_time(&self) -> Option<Moment> {
         let due = self.ledger.next_due().map(|due| due.max(self.ledger.moment()));
         [due, self.queue.next_time()].into_iter().flatten().min()
     }
@@ -151,5 +151,5 @@ impl World<'_> {
 /// per role.
 fn command_as(role: Role, operation: Operation) -> Command {
     let author = Author { principal: role as u64, role };
-    Command { author: Some(author), ..Command::unkeyed(operation) }
+    Command { author: Some(author), ..Command::without_request_id(operation) }
 }

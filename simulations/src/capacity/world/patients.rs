@@ -27,8 +27,8 @@ impl World<'_> {
     /// Registers the day's next patient, records their consent if they give it, and requests a
     /// referral.
     pub(super) fn on_patient_request(&mut self, now: Moment, number: u32) {
-        let patient = self.today[number as usize];
-        if let Some(next) = self.today.get(number as usize + 1) {
+        let patient = self.todays_patients[number as usize];
+        if let Some(next) = self.todays_patients.get(number as usize + 1) {
             self.queue.schedule(next.requested_at.max(now), SimEvent::Patient(number + 1));
         }
         let commands = self.admission_commands(&patient);
@@ -77,7 +77,7 @@ impl World<'_> {
                 evidence: AddedField(None),
             });
         let origin = patient.origin as usize;
-        let open = !self.closed.contains(&origin);
+        let open = !self.closed_facilities.contains(&origin);
         let request = RequestReferral {
             origin: open.then(|| self.facilities[origin]),
             person: Some(person),
@@ -132,7 +132,7 @@ impl World<'_> {
         let Some(state) = self.patients.get(&referral) else { return };
         if let Some(answer) = behaviour::answer(&state.patient, service) {
             let due = SimEvent::Answer { referral, offer, accepts: answer.accepts };
-            self.queue.schedule(now.plus_seconds(answer.seconds), due);
+            self.queue.schedule(now.plus_seconds(answer.delay_seconds), due);
         }
     }
 

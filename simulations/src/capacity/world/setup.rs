@@ -38,10 +38,10 @@ impl<'a> World<'a> {
             listener,
             facilities: Vec::new(),
             services: Vec::new(),
-            closed: BTreeSet::new(),
+            closed_facilities: BTreeSet::new(),
             wards: BTreeMap::new(),
-            changed: BTreeSet::new(),
-            today: Vec::new(),
+            changed_wards: BTreeSet::new(),
+            todays_patients: Vec::new(),
             day: 0,
             patients: BTreeMap::new(),
             feeds: BTreeMap::new(),
@@ -108,7 +108,7 @@ impl<'a> World<'a> {
             for (put, id) in establishment.record.services.iter().zip(services) {
                 if let (ServiceKind::Bed(_), Some(beds)) = (put.profile.kind, put.beds) {
                     self.wards.insert(*id, Ward::new(beds, 0));
-                    self.changed.insert(*id);
+                    self.changed_wards.insert(*id);
                 }
             }
         }
@@ -116,7 +116,7 @@ impl<'a> World<'a> {
             let id = self.services[patient.establishment][patient.service];
             if let Some(ward) = self.wards.get_mut(&id) {
                 ward.initial_patients += 1;
-                let leaves = start.plus_seconds(patient.seconds.into());
+                let leaves = start.plus_seconds(patient.remaining_seconds.into());
                 self.queue.schedule(leaves, SimEvent::InitialPatientLeaves(id));
             }
         }

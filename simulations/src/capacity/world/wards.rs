@@ -20,10 +20,10 @@ impl World<'_> {
         self.day = day;
         self.close_facilities(now, day);
         if day.is_multiple_of(WEEK.into()) {
-            self.publish(now);
+            self.publish_agendas(now);
         }
-        self.today = self.scenario.demand.day(day);
-        if let Some(first) = self.today.first() {
+        self.todays_patients = self.scenario.demand.patients_of_day(day);
+        if let Some(first) = self.todays_patients.first() {
             self.queue.schedule(first.requested_at.max(now), SimEvent::Patient(0));
         }
         if day + 1 < self.scenario.days {
@@ -36,12 +36,12 @@ impl World<'_> {
     fn close_facilities(&mut self, now: Moment, day: u32) {
         let closing = self.scenario.closures.iter().filter(|closure| closure.day == day);
         for establishment in closing.map(|closure| closure.establishment) {
-            self.closed.insert(establishment);
+            self.closed_facilities.insert(establishment);
             let mut blocked = Vec::new();
             for service in &self.services[establishment] {
                 if let Some(ward) = self.wards.get_mut(service) {
                     ward.closed = true;
-                    self.changed.insert(*service);
+                    self.changed_wards.insert(*service);
                 }
                 let agendas = self.ledger.service(*service).map(|service| &service.agendas);
                 let agendas = agendas.into_iter().flat_map(|agendas| agendas.iter());
@@ -52,21 +52,21 @@ impl World<'_> {
     }
 
     fn block_agenda(&self, agenda: AgendaId) -> Option<Operation> {
-        let count = u16::try_from(self.ledger.agenda(agenda)?.shape.slots()).ok()?;
+        let count = u16::try_from(self.ledger.agenda(agenda)?.shape.slot_count()).ok()?;
         Some(Operation::BlockSlots(BlockSlots { agenda, first: 0, count, blocked: true }))
     }
 
     /// Publishes appointment slots: on the first day for the whole bookable period, and later for
     /// one more week at its end.
-    fn publish(&mut self, now: Moment) {
+    fn publish_agendas(&mut self, now: Moment) {
         let ahead = u16::try_from(VISIT_LATEST_SECONDS / 86_400).unwrap_or(WEEK) + WEEK;
         let mut operations = Vec::new();
         let all = self.scenario.establishments.iter().zip(&self.services).enumerate();
         for (index, (establishment, services)) in all {
-            if self.closed.contains(&index) || establishment.patterns.is_empty() {
+            if self.closed_facilities.contains(&index) || establishment.patterns.is_empty() {
                 continue;
             }
-            let first = establishment.zone.local(now).date.plus_days(1);
+            let first = establishment.zone.to_local(now).date.plus_days(1);
             let (first, days) = match first.filter(|_| self.day > 0) {
                 Some(first) => (first.plus_days(ahead - WEEK), WEEK),
                 None => (first, ahead),
@@ -92,7 +92,8 @@ impl World<'_> {
         let all = self.scenario.establishments.iter().enumerate();
         let reporting = all.filter(|(index, establishment)| {
             let beds = establishment.record.services.iter().any(|put| put.profile.kind.is_bed());
-            beds && !self.closed.contains(index) && !(self.scenario.is_silent)(self.day, *index)
+            beds && !self.closed_facilities.contains(index)
+                && !(self.scenario.is_silent)(self.day, *index)
         });
         let heartbeats = reporting.map(|(index, _)| {
             let facility = self.facilities[index];
@@ -108,19 +109,19 @@ impl World<'_> {
     pub(super) fn discharge_initial_patient(&mut self, service: ServiceId) {
         if let Some(ward) = self.wards.get_mut(&service) {
             ward.initial_patients -= 1;
-            self.changed.insert(service);
+            self.changed_wards.insert(service);
         }
     }
 
     pub(super) fn on_commitment_ended(&mut self, place: Place) {
         if let Place::Bed(service) = place {
-            self.changed.insert(service);
+            self.changed_wards.insert(service);
         }
     }
 
     /// Sends a report for each ward whose beds changed.
     pub(super) fn send_reports(&mut self, now: Moment) {
-        while let Some(service) = self.changed.pop_first() {
+        while let Some(service) = self.changed_wards.pop_first() {
             let Some(ward) = self.wards.get_mut(&service) else { continue };
             let report = ward.report(service, &self.ledger);
             self.apply_all(now, vec![Operation::Report(report)]);

@@ -42,7 +42,7 @@ pub fn check(events: &[Event], history: &ClientHistory) -> Vec<String> {
     // A booking can release the patient's waiting-list offer, which passes to the next patient at
     // the same revision. The holds of those offers must not count as grants of the booking request.
     offers.retain(|(revision, _)| releases.contains(revision));
-    let mut violations = history.contradicted.clone();
+    let mut violations = history.contradictions.clone();
     let mut clinics = BTreeMap::new();
     for entry in &history.requests {
         match &entry.operation {

@@ -91,7 +91,7 @@ fn place_key(
     match place {
         Place::Bed(service) => Some((service, None)),
         Place::Slot(slot) => agendas.get(&slot.agenda).and_then(|(service, shape)| {
-            let exists = u32::from(slot.index) < shape.slots();
+            let exists = u32::from(slot.index) < shape.slot_count();
             exists.then(|| (*service, Some(shape.slot_start(slot.index))))
         }),
     }

@@ -16,10 +16,10 @@ pub fn check(history: &History) -> Vec<String> {
         // Log entries that produce no events do not appear in the journal, so an overdue hold is
         // detected only at the next event.
         if let Some(event) = events.last() {
-            violations.extend(overdue(&held, event.moment, event.revision.0));
+            violations.extend(check_overdue_holds(&held, event.moment, event.revision.0));
         }
     }
-    violations.extend(overdue(&held, history.moment, history.revision));
+    violations.extend(check_overdue_holds(&held, history.moment, history.revision));
     violations
 }
 
@@ -59,7 +59,11 @@ fn apply(event: &Event, held: &mut BTreeMap<CommitmentId, Moment>) -> Option<Str
 }
 
 /// Returns a violation if a hold's deadline has passed.
-fn overdue(held: &BTreeMap<CommitmentId, Moment>, moment: Moment, revision: u64) -> Option<String> {
+fn check_overdue_holds(
+    held: &BTreeMap<CommitmentId, Moment>,
+    moment: Moment,
+    revision: u64,
+) -> Option<String> {
     let (commitment, deadline) = held.iter().find(|(_, deadline)| **deadline <= moment)?;
     Some(format!(
         "at revision {revision}, {moment}, {commitment:?} is still held after its deadline \

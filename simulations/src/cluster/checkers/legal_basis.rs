@@ -126,7 +126,8 @@ impl LegalState {
                 let live = self.live.get_mut(&commitment)?;
                 (live.basis, live.undecided) = (basis, None);
                 let live = *live;
-                let exists = basis.is_none_or(|basis| self.applies(&live, basis, event.moment));
+                let exists =
+                    basis.is_none_or(|basis| self.basis_applies(&live, basis, event.moment));
                 (!exists)
                     .then(|| format!("{commitment:?} depends on {basis:?}, which does not exist"))
             }
@@ -227,9 +228,12 @@ impl LegalState {
             ));
         };
         let suffices = basis.kind == BasisKind::Kept && action == Action::Receive
-            || event.policy.is_some_and(|version| suffices(version, basis.kind, action, now));
-        let lawful =
-            suffices && self.is_valid(live, basis, action, now) && self.applies(live, basis, now);
+            || event
+                .policy
+                .is_some_and(|version| policy_accepts_basis(version, basis.kind, action, now));
+        let lawful = suffices
+            && self.is_valid(live, basis, action, now)
+            && self.basis_applies(live, basis, now);
         (!lawful)
             .then(|| format!("{action:?} of {id:?} at {now} under {:?}: {basis:?}", event.policy))
     }
@@ -273,7 +277,9 @@ impl LegalState {
         };
         let actions = [Action::Book, Action::Hold];
         let suffices = actions.into_iter().any(|action| {
-            event.policy.is_some_and(|version| suffices(version, basis.kind, action, now))
+            event
+                .policy
+                .is_some_and(|version| policy_accepts_basis(version, basis.kind, action, now))
         });
         let live = LiveCommitment {
             person,
@@ -285,7 +291,10 @@ impl LegalState {
         };
         let exists = match basis.kind {
             BasisKind::ConsentRequest | BasisKind::Emergency => basis.reference == 0,
-            _ => self.is_valid(&live, basis, Action::Book, now) && self.applies(&live, basis, now),
+            _ => {
+                self.is_valid(&live, basis, Action::Book, now)
+                    && self.basis_applies(&live, basis, now)
+            }
         };
         let lawful = suffices && exists;
         (!lawful).then(|| {
@@ -307,7 +316,7 @@ impl LegalState {
     }
 
     /// Returns whether a basis exists, belongs to the patient, and applies to the commitment.
-    fn applies(&self, live: &LiveCommitment, basis: Basis, now: Moment) -> bool {
+    fn basis_applies(&self, live: &LiveCommitment, basis: Basis, now: Moment) -> bool {
         let number = basis.reference;
         match basis.kind {
             BasisKind::Consent => self.consents.get(&number).is_some_and(|consent| {
@@ -356,7 +365,12 @@ impl LegalState {
 }
 
 /// Returns whether a policy version accepts this kind of basis for an action.
-fn suffices(version: PolicyVersion, kind: BasisKind, action: Action, now: Moment) -> bool {
+fn policy_accepts_basis(
+    version: PolicyVersion,
+    kind: BasisKind,
+    action: Action,
+    now: Moment,
+) -> bool {
     policy(version).rules.iter().any(|rule| {
         rule.basis == kind && rule.actions.has(action) && rule.from <= now && now < rule.until
     })

@@ -15,7 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 const DEADLINES_MAX: usize = 4_000;
 
 pub fn check(history: &History, sent: &[RecordedRequest]) -> Vec<String> {
-    let mut tracker = Tracker::default();
+    let mut tracker = ReferralTracker::default();
     let mut violations = Vec::new();
     for events in history.events.chunk_by(|request, other| request.revision == other.revision) {
         for event in events {
@@ -36,7 +36,7 @@ pub fn check(history: &History, sent: &[RecordedRequest]) -> Vec<String> {
 
 /// The state of all referrals, rebuilt from the journal.
 #[derive(Default)]
-struct Tracker {
+struct ReferralTracker {
     referrals: BTreeMap<ReferralId, ReferralState>,
     /// Live commitments.
     live: BTreeSet<CommitmentId>,
@@ -53,17 +53,17 @@ struct ReferralState {
     /// The round number of the referral's last routing decision, which ranks the candidate places.
     round: Option<u32>,
     /// Open offers, each with the commitment that holds its place.
-    open: BTreeMap<u32, Option<CommitmentId>>,
+    open_offers: BTreeMap<u32, Option<CommitmentId>>,
     /// The referral's current commitment.
-    current: Option<CommitmentId>,
+    current_commitment: Option<CommitmentId>,
     /// The referral's commitment, if it ended in the current revision.
-    lost: Option<CommitmentId>,
+    ended_commitment: Option<CommitmentId>,
     /// Whether the patient has arrived.
     arrived: bool,
     closed: bool,
 }
 
-impl Tracker {
+impl ReferralTracker {
     /// Applies an event, and returns a violation if there is one.
     fn apply(&mut self, event: &Event) -> Option<String> {
         match &event.kind {
@@ -74,7 +74,7 @@ impl Tracker {
             EventKind::Arrived { commitment, .. } => {
                 let owner = self.referral_of.get(commitment)?;
                 let state = self.referrals.get_mut(owner)?;
-                state.arrived = state.current == Some(*commitment);
+                state.arrived = state.current_commitment == Some(*commitment);
                 None
             }
             EventKind::Ended { commitment, .. } => {
@@ -82,7 +82,8 @@ impl Tracker {
                 let owner = self.referral_of.remove(commitment)?;
                 self.changed.insert(owner);
                 let state = self.referrals.get_mut(&owner)?;
-                state.lost = state.current.take_if(|current_id| current_id == commitment);
+                state.ended_commitment =
+                    state.current_commitment.take_if(|current_id| current_id == commitment);
                 None
             }
             EventKind::Referral { referral, event: referral_event, .. } => {
@@ -116,16 +117,17 @@ impl Tracker {
                     OfferKind::Held(hold) | OfferKind::Notified(hold) => Some(hold),
                     OfferKind::Invited => None,
                 };
-                state.open.insert(offer, held);
+                state.open_offers.insert(offer, held);
                 held.and_then(|held| self.assign(id, held))
             }
             ReferralEvent::Agreed { offer, commitment, .. } => {
-                state.open.insert(offer, Some(commitment));
+                state.open_offers.insert(offer, Some(commitment));
                 self.assign(id, commitment)
             }
             ReferralEvent::Accepted { offer, commitment, .. } => {
-                let was_open = state.open.remove(&offer).is_some();
-                let before = state.current.replace(commitment).filter(|b| *b != commitment);
+                let was_open = state.open_offers.remove(&offer).is_some();
+                let before =
+                    state.current_commitment.replace(commitment).filter(|b| *b != commitment);
                 let second = before.map(|before| {
                     format!("{id:?} accepts {commitment:?} but already has {before:?}")
                 });
@@ -134,24 +136,24 @@ impl Tracker {
                 second.or(late).or(taken)
             }
             ReferralEvent::Refused { offer, .. } | ReferralEvent::OfferEnded { offer, .. } => {
-                state.open.remove(&offer);
+                state.open_offers.remove(&offer);
                 None
             }
             ReferralEvent::Advanced { stage, commitment, .. } => {
                 state.arrived = matches!(stage, Stage::Arrived | Stage::Admitted);
-                state.current = Some(commitment);
+                state.current_commitment = Some(commitment);
                 self.assign(id, commitment)
             }
             ReferralEvent::Returned { commitment: Some(visit), .. } => {
-                (state.current, state.arrived) = (Some(visit), false);
+                (state.current_commitment, state.arrived) = (Some(visit), false);
                 self.assign(id, visit)
             }
             ReferralEvent::Reopened { .. } | ReferralEvent::ReturnOwed { .. } => {
-                (state.current, state.lost) = (None, None);
+                (state.current_commitment, state.ended_commitment) = (None, None);
                 None
             }
             ReferralEvent::Closed { .. } => {
-                (state.closed, state.lost) = (true, None);
+                (state.closed, state.ended_commitment) = (true, None);
                 None
             }
             _ => None,
@@ -171,21 +173,26 @@ impl Tracker {
         let mut violations = Vec::new();
         for id in std::mem::take(&mut self.changed) {
             let Some(state) = self.referrals.get_mut(&id) else { continue };
-            if let Some(lost) = state.lost.take().filter(|_| !state.closed) {
+            if let Some(lost) = state.ended_commitment.take().filter(|_| !state.closed) {
                 violations.push(format!("{id:?} lost {lost:?}, but its search was not reopened"));
             }
-            if state.current.is_some() && !state.open.is_empty() {
-                let open = &state.open;
+            if state.current_commitment.is_some() && !state.open_offers.is_empty() {
+                let open = &state.open_offers;
                 violations
                     .push(format!("{id:?} has a place, but its offers {open:?} are still open"));
             }
-            let held: BTreeSet<_> =
-                state.open.values().flatten().chain(&state.current).copied().collect();
+            let held: BTreeSet<_> = state
+                .open_offers
+                .values()
+                .flatten()
+                .chain(&state.current_commitment)
+                .copied()
+                .collect();
             let own = self.referral_of.iter().filter(|(_, owner)| **owner == id);
             let own = own.map(|(commitment, _)| *commitment).filter(|c| self.live.contains(c));
             // A patient who has arrived keeps the bed, whatever happens to the referral.
             let left = own.filter(|own| {
-                let is_occupied = state.arrived && state.current == Some(*own);
+                let is_occupied = state.arrived && state.current_commitment == Some(*own);
                 !is_occupied && (state.closed || !held.contains(own))
             });
             let left: Vec<_> = left.collect();
@@ -246,7 +253,7 @@ fn check_termination(view: &View) -> Vec<String> {
             break;
         };
         let moment = due.max(ledger.moment());
-        ledger.apply(moment, &[Command::unkeyed(Operation::Tick)], &mut Vec::new());
+        ledger.apply(moment, &[Command::without_request_id(Operation::Tick)], &mut Vec::new());
     }
     let mut violations: Vec<String> = unfinished(&ledger)
         .into_iter()

@@ -22,7 +22,7 @@ pub fn check(events: &[Event], requests: &[RecordedRequest], clocks_skewed: bool
         })
         .collect();
     rejected.sort_unstable_by_key(|(revision, _)| *revision);
-    let mut slots = Slots::default();
+    let mut slots = SlotUsage::default();
     let mut events = events.iter().peekable();
     let mut violations = Vec::new();
     for (revision, request) in rejected {
@@ -49,13 +49,13 @@ pub fn check(events: &[Event], requests: &[RecordedRequest], clocks_skewed: bool
 
 /// The number of commitments and pending invitations for each slot.
 #[derive(Default)]
-struct Slots {
+struct SlotUsage {
     invited: BTreeMap<(ReferralId, u32), SlotId>,
     live: BTreeMap<CommitmentId, SlotId>,
     taken: BTreeMap<SlotId, u32>,
 }
 
-impl Slots {
+impl SlotUsage {
     fn taken(&self, slot: SlotId) -> u32 {
         let invited = self.invited.values().filter(|other| **other == slot).map(|_| 1);
         self.taken.get(&slot).copied().unwrap_or(0) + invited.sum::<u32>()

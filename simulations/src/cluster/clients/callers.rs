@@ -37,26 +37,27 @@ impl Callers {
                 continue;
             };
             let Some((node, replica)) = context.mesh.random_node(&mut rng) else { continue };
-            let ClientContext { record, trace, mesh, .. } = &context;
-            let number = record.record_request(
+            let ClientContext { recorder, trace, mesh, .. } = &context;
+            let number = recorder.record_request(
                 self.client,
                 author.principal,
                 operation.clone(),
-                trace.micros(),
+                trace.elapsed_micros(),
             );
-            let command = Command { author: Some(author), ..Command::unkeyed(operation.clone()) };
+            let command =
+                Command { author: Some(author), ..Command::without_request_id(operation.clone()) };
             let response = replica.propose(vec![command], Instant::now() + REQUEST_TIMEOUT).await;
-            trace.line(format_args!("{} {operation:?} at {node}: {response:?}", self.name));
+            trace.add_line(format_args!("{} {operation:?} at {node}: {response:?}", self.name));
             let result = match response {
                 Ok(mut applied) => {
                     let applied = applied.remove(0);
                     let result = CallResult::of(&applied.outcome);
-                    record.record_response(number, trace.micros(), applied);
+                    recorder.record_response(number, trace.elapsed_micros(), applied);
                     result
                 }
                 Err(ProposeError::OutcomeUnknown) => CallResult::Unknown,
                 Err(_) => {
-                    record.record_failure(number);
+                    recorder.record_failure(number);
                     CallResult::Unknown
                 }
             };

@@ -3,7 +3,9 @@
 //! these legal bases.
 
 use super::callers::Callers;
-use super::people::{coverage_change, institution, order_scope, policy, random_person, scope};
+use super::people::{
+    coverage_change, institution, order_scope, policy, random_person, random_scope,
+};
 use crate::cluster::country::operator;
 use ledger::model::{
     AddedField, Author, BasisKind, Channel, CommitmentId, ConsentId, ConsentRequestId, Disposition,
@@ -30,11 +32,11 @@ fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
     let citizen = Author { principal: 500, role: Role::Citizen };
     let officer = |principal| Author { principal, role: Role::Operator };
     Some(match rng.random_range(0..34) {
-        0..10 => (citizen, grant(view, rng)),
-        10..17 => (citizen, revoke(view, rng)?),
-        17..21 => (citizen, answer(view, rng)?),
-        21..23 => (citizen, decide(view, rng)?),
-        23..25 => (officer(700), order(rng)),
+        0..10 => (citizen, random_consent_grant(view, rng)),
+        10..17 => (citizen, random_revocation(view, rng)?),
+        17..21 => (citizen, random_consent_answer(view, rng)?),
+        21..23 => (citizen, random_decision(view, rng)?),
+        23..25 => (officer(700), random_judicial_order(rng)),
         25..28 => {
             let unsigned = view.orders_from(OrderId(0));
             let unsigned = unsigned.filter(|(_, order)| order.countersigned_by.is_none());
@@ -66,15 +68,16 @@ fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
         }
         _ => {
             let institution_index = rng.random_range(0..2);
-            let feed = view.feeds().find(|(code, _)| *code == institution(institution_index));
+            let feed =
+                view.affiliation_feeds().find(|(code, _)| *code == institution(institution_index));
             let sequence = feed.map_or(0, |(_, feed)| feed.sequence) + 1;
             (officer(703), coverage_change(rng, institution_index, sequence))
         }
     })
 }
 
-fn grant(view: &View, rng: &mut ChaCha8Rng) -> Operation {
-    let (person, scope) = (random_person(rng), scope(rng, view.moment()));
+fn random_consent_grant(view: &View, rng: &mut ChaCha8Rng) -> Operation {
+    let (person, scope) = (random_person(rng), random_scope(rng, view.moment()));
     Operation::GrantConsent(GrantConsent {
         person,
         scope,
@@ -84,7 +87,7 @@ fn grant(view: &View, rng: &mut ChaCha8Rng) -> Operation {
     })
 }
 
-fn revoke(view: &View, rng: &mut ChaCha8Rng) -> Option<Operation> {
+fn random_revocation(view: &View, rng: &mut ChaCha8Rng) -> Option<Operation> {
     let newest = ConsentId(view.meta().next_consent.saturating_sub(RECENT_CONSENTS));
     let active = view.consents_from(newest).filter(|(_, c)| c.revoked == Moment::ZERO);
     let active: Vec<_> = active.map(|(id, _)| id).collect();
@@ -102,7 +105,7 @@ fn revoke(view: &View, rng: &mut ChaCha8Rng) -> Option<Operation> {
     }))
 }
 
-fn answer(view: &View, rng: &mut ChaCha8Rng) -> Option<Operation> {
+fn random_consent_answer(view: &View, rng: &mut ChaCha8Rng) -> Option<Operation> {
     let pending: Vec<_> = view.consent_requests_from(ConsentRequestId(0)).collect();
     let (request, pending) = pending.choose(rng)?;
     let until = pending.through.plus_seconds(3_600);
@@ -119,7 +122,7 @@ fn answer(view: &View, rng: &mut ChaCha8Rng) -> Option<Operation> {
 
 /// Generates the patient's decision to keep or release a booking whose legal basis has ended, or
 /// `None` if no booking awaits such a decision.
-fn decide(view: &View, rng: &mut ChaCha8Rng) -> Option<Operation> {
+fn random_decision(view: &View, rng: &mut ChaCha8Rng) -> Option<Operation> {
     let all = view.commitments_from(CommitmentId(0));
     let waiting = all.filter(|(_, commitment)| {
         commitment.extras.as_deref().is_some_and(|rare| rare.decision_deadline.is_some())
@@ -134,7 +137,7 @@ fn decide(view: &View, rng: &mut ChaCha8Rng) -> Option<Operation> {
     }))
 }
 
-fn order(rng: &mut ChaCha8Rng) -> Operation {
+fn random_judicial_order(rng: &mut ChaCha8Rng) -> Operation {
     let [issuer, case] = ["Juzgado 3", "118/2027"].map(Text::new);
     Operation::EnterOrder(EnterOrder {
         person: random_person(rng),

@@ -5,7 +5,7 @@
 use super::callers::Callers;
 use super::people::random_person;
 use crate::cluster::clock::START_SECONDS;
-use crate::cluster::country::{REMOTE, SLOT_CAPACITY};
+use crate::cluster::country::{REMOTE_SERVICE, SLOT_CAPACITY};
 use ledger::limits::WEEK_SECONDS;
 use ledger::model::{
     AddedField, AgendaShape, Author, Horizon, Modality, Moment, Place, PlannedSlot, Quotas,
@@ -31,11 +31,11 @@ const SLOT_SECONDS: u32 = 1_200;
 const WEEKS_MAX: u64 = 6;
 
 fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
-    let (service, record) = (REMOTE, view.service(REMOTE)?);
+    let (service, record) = (REMOTE_SERVICE, view.service(REMOTE_SERVICE)?);
     let version = record.timetable.0.as_ref().map_or(Revision::ZERO, |hours| hours.version);
     let open = record.timetable.0.as_ref().map_or(Moment::ZERO, |hours| hours.horizon.until);
-    let weeks = open.seconds_since(start(0, 0)) / u64::from(WEEK_SECONDS);
-    let horizon = |weeks| Horizon { until: start(weeks, 0), ..Horizon::default() };
+    let weeks = open.seconds_since(slot_start(0, 0)) / u64::from(WEEK_SECONDS);
+    let horizon = |weeks| Horizon { until: slot_start(weeks, 0), ..Horizon::default() };
     let random_booking = |rng: &mut ChaCha8Rng| view.live_commitments_of(record).choose(rng);
     let operation = match rng.random_range(0..if version == Revision::ZERO { 1 } else { 14 }) {
         0 => {
@@ -43,7 +43,8 @@ fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
             // twice.
             let min_weeks = if rng.random_ratio(1, 4) { 1 } else { weeks };
             let weeks = rng.random_range(1..=WEEKS_MAX / 2).max(min_weeks);
-            let ((shapes, sessions), allow_stranding) = (hours(rng, 0..weeks), rng.random());
+            let ((shapes, sessions), allow_stranding) =
+                (random_sessions(rng, 0..weeks), rng.random());
             let horizon = horizon(weeks);
             let timetable = Arc::new(Timetable { horizon, version, ..Timetable::default() });
             Operation::PutSchedule(PutSchedule {
@@ -57,7 +58,8 @@ fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
         }
         1 => {
             let next = weeks.min(WEEKS_MAX - 1);
-            let ((shapes, sessions), horizon) = (hours(rng, next..next + 1), horizon(next + 1));
+            let ((shapes, sessions), horizon) =
+                (random_sessions(rng, next..next + 1), horizon(next + 1));
             Operation::RollSchedule(RollSchedule {
                 service,
                 version,
@@ -100,11 +102,11 @@ fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
 
 /// Generates an operation that books a series of two random slots within the first `weeks` weeks.
 fn random_series(rng: &mut ChaCha8Rng, weeks: u64) -> Operation {
-    let all = (0..weeks).flat_map(|week| (0..SLOTS).map(move |slot| start(week, slot)));
+    let all = (0..weeks).flat_map(|week| (0..SLOTS).map(move |slot| slot_start(week, slot)));
     let starts = all.choose_multiple(rng, 2);
     let (person, best_effort) = (Some(random_person(rng)), rng.random());
     Operation::BookSeries(BookSeries {
-        service: REMOTE,
+        service: REMOTE_SERVICE,
         person,
         starts,
         best_effort,
@@ -112,24 +114,27 @@ fn random_series(rng: &mut ChaCha8Rng, weeks: u64) -> Operation {
     })
 }
 
-fn start(week: u64, slot: u64) -> Moment {
+fn slot_start(week: u64, slot: u64) -> Moment {
     let offset = week * u64::from(WEEK_SECONDS) + slot * u64::from(SLOT_SECONDS);
     Moment::from_seconds(START_SECONDS + 72_000 + offset)
 }
 
 /// Generates one consultation session for each of these weeks, with random quotas. Most sessions
 /// have all their slots, some lack a few, and some have none.
-fn hours(rng: &mut ChaCha8Rng, weeks: Range<u64>) -> (Vec<AgendaShape>, AddedField<Sessions>) {
+fn random_sessions(
+    rng: &mut ChaCha8Rng,
+    weeks: Range<u64>,
+) -> (Vec<AgendaShape>, AddedField<Sessions>) {
     let [walk_in, desk, app, first_visit, follow_up] = [(); 5].map(|()| rng.random_range(0..2));
     let quotas = Quotas { walk_in, desk, app, first_visit, follow_up };
     let (mut slots, mut list) = (Vec::new(), Vec::new());
     for week in weeks {
         let sixths = *[0, 5, 6, 6, 6].choose(rng).expect("the array is not empty");
         for slot in (0..SLOTS).filter(|_| rng.random_ratio(sixths, 6)) {
-            let (start, end) = (start(week, slot), start(week, slot + 1));
+            let (start, end) = (slot_start(week, slot), slot_start(week, slot + 1));
             slots.push(PlannedSlot { start, end, capacity: SLOT_CAPACITY });
         }
-        let (from, until) = (start(week, 0), start(week, SLOTS));
+        let (from, until) = (slot_start(week, 0), slot_start(week, SLOTS));
         list.push(Session {
             from,
             until,
@@ -139,5 +144,5 @@ fn hours(rng: &mut ChaCha8Rng, weeks: Range<u64>) -> (Vec<AgendaShape>, AddedFie
             practitioner: AddedField(None),
         });
     }
-    (AgendaShape::from_openings(slots), AddedField(Some(Sessions { list, overbooking: 0 })))
+    (AgendaShape::from_planned_slots(slots), AddedField(Some(Sessions { list, overbooking: 0 })))
 }

@@ -2,11 +2,11 @@
 //! until it gets a response.
 
 use super::people::random_person;
-use super::referrals::request;
+use super::referrals::random_request;
 use crate::cluster::clock::START_SECONDS;
 use crate::cluster::counters::{Activity, CallResult, Freshness};
 use crate::cluster::country::places;
-use crate::cluster::gateway::envelope;
+use crate::cluster::gateway::sealed_envelope;
 use crate::cluster::mesh::Mesh;
 use crate::cluster::mutant::Mutant;
 use crate::cluster::record::{RecordedRead, Recorder};
@@ -28,7 +28,7 @@ use std::time::Duration;
 #[derive(Clone)]
 pub struct ClientContext {
     pub mesh: Arc<Mesh>,
-    pub record: Recorder,
+    pub recorder: Recorder,
     pub trace: Trace,
     pub mutant: Option<Mutant>,
 }
@@ -45,13 +45,13 @@ impl ClientContext {
         consistency: Consistency,
         timeout: Duration,
     ) -> Result<Arc<View>, ReadError> {
-        let started = self.trace.micros();
+        let started = self.trace.elapsed_micros();
         let read = replica.read(consistency, Instant::now() + timeout).await;
         let result = if read.is_ok() { CallResult::Done } else { CallResult::Rejected };
         self.mesh.counters.count(Activity::Read(Freshness::of(consistency), result));
         if let Ok(view) = &read {
             let (revision, digest) = (view.revision().0, view.digest());
-            self.record.history().reads.push(RecordedRead {
+            self.recorder.history().reads.push(RecordedRead {
                 started,
                 consistency,
                 revision,
@@ -85,7 +85,7 @@ struct OwnedCommitment {
     commitment: CommitmentId,
     fencing: Revision,
     stage: Stage,
-    bed: bool,
+    is_bed: bool,
     /// The principal that requested it.
     principal: u64,
 }
@@ -151,7 +151,7 @@ impl Desk {
         };
         let (revision, digest) = (view.revision().0, view.digest());
         let trace = &self.context.trace;
-        trace.line(format_args!("desk {} sees {revision} {digest:?} at {node}", self.number));
+        trace.add_line(format_args!("desk {} sees {revision} {digest:?} at {node}", self.number));
     }
 
     /// Sends one random write request.
@@ -165,19 +165,19 @@ impl Desk {
             self.book().await;
             return;
         };
-        let OwnedCommitment { commitment, fencing, stage, bed, principal } = chosen;
+        let OwnedCommitment { commitment, fencing, stage, is_bed, principal } = chosen;
         let (operation, next_stage) = match (stage, self.rng.random_range(0..3)) {
             (Stage::Held, 0) => (Operation::Release(Release { commitment, fencing }), None),
             (Stage::Held, _) => {
                 (Operation::Confirm(Confirm { commitment, fencing }), Some(Stage::Booked))
             }
             (Stage::Booked, 1) if self.rng.random_ratio(1, 3) => {
-                let (sealed, hash) = envelope();
+                let (sealed, hash) = sealed_envelope();
                 let attach =
                     AttachEnvelope { commitment, hash, sealed, sealed_to: AddedField(None) };
                 (Operation::AttachEnvelope(attach), Some(Stage::Booked))
             }
-            (Stage::Booked, 0) if bed => {
+            (Stage::Booked, 0) if is_bed => {
                 (Operation::Arrive(Arrive { commitment }), Some(Stage::Arrived))
             }
             (Stage::Booked, _) => (Operation::Cancel(Cancel { commitment }), None),
@@ -224,7 +224,7 @@ impl Desk {
             // Request a referral instead of a place. The desk does not follow it up; the
             // `REFERRERS` clients do.
             let principal = self.next_principal();
-            let mut referral = request(&mut self.rng);
+            let mut referral = random_request(&mut self.rng);
             // Half of the referrals come with initial offers planned in advance. The others leave
             // the search for a place to the dispatcher.
             let advised = self.rng.random_ratio(1, 2);
@@ -268,13 +268,13 @@ impl Desk {
             return;
         };
         if let Outcome::Done(Done::Granted(granted)) = applied.outcome {
-            // Commitments granted together end together, so track only the first. Set `bed`, which
+            // Commitments granted together end together, so track only the first. Set `is_bed`, which
             // enables a later arrival, only if the bed was the only item granted.
             let choice = usize::from(granted.choices[0]);
-            let bed = matches!(items[0].candidates[choice], Place::Bed(_)) && granted.items == 1;
+            let is_bed = matches!(items[0].candidates[choice], Place::Bed(_)) && granted.items == 1;
             let stage = if held { Stage::Held } else { Stage::Booked };
             let (commitment, fencing) = (granted.first, granted.fencing);
-            self.owned.push(OwnedCommitment { commitment, fencing, stage, bed, principal });
+            self.owned.push(OwnedCommitment { commitment, fencing, stage, is_bed, principal });
         }
     }
 
@@ -287,13 +287,17 @@ impl Desk {
     /// Sends a request with up to three attempts. If it stays without a response, it is retried at
     /// the end of the run.
     async fn send(&mut self, principal: u64, operation: Operation) -> Option<Applied> {
-        let started = self.context.trace.micros();
-        let number =
-            self.context.record.record_request(self.number, principal, operation.clone(), started);
+        let started = self.context.trace.elapsed_micros();
+        let number = self.context.recorder.record_request(
+            self.number,
+            principal,
+            operation.clone(),
+            started,
+        );
         let mut command = self.command(principal, operation);
         for _ in 0..3 {
             if self.attempt(number, &command).await {
-                let history = self.context.record.history();
+                let history = self.context.recorder.history();
                 return history.requests[number]
                     .response
                     .as_ref()
@@ -305,7 +309,7 @@ impl Desk {
             if self.context.mutant == Some(Mutant::TimeoutsAreRejections) {
                 let rejected = Outcome::Rejected(Rejection::Taken);
                 let applied = Applied { revision: Revision(u64::MAX), outcome: rejected };
-                self.context.record.record_response(number, u64::MAX, applied);
+                self.context.recorder.record_response(number, u64::MAX, applied);
                 return None;
             }
         }
@@ -340,7 +344,7 @@ impl Desk {
                         "{:?} got two different responses: {first:?} and {second:?}",
                         command.operation
                     );
-                    self.context.record.history().contradicted.push(message);
+                    self.context.recorder.history().contradictions.push(message);
                 }
                 Ok(first)
             }
@@ -354,11 +358,12 @@ impl Desk {
 
     fn command(&mut self, principal: u64, operation: Operation) -> Command {
         self.request_count += 1;
-        let millis = u128::from(START_SECONDS * 1_000 + self.context.trace.micros() / 1_000);
+        let millis =
+            u128::from(START_SECONDS * 1_000 + self.context.trace.elapsed_micros() / 1_000);
         let unique = u128::from(self.number) << 32 | u128::from(self.request_count);
         let request = RequestId::Unique(millis << 80 | 0x7 << 76 | 0b10 << 62 | unique);
         let author = Some(Author { principal, role: Role::Desk });
-        Command { request, author, ..Command::unkeyed(operation) }
+        Command { request, author, ..Command::without_request_id(operation) }
     }
 
     /// Makes one attempt at a random node. Returns whether it got a response.
@@ -381,16 +386,18 @@ impl Desk {
                 self.last_revision = self.last_revision.max(applied.revision);
                 let (revision, outcome) = (applied.revision.0, &applied.outcome);
                 let trace = &self.context.trace;
-                trace.line(format_args!("desk {desk} {number} at {node}: {revision} {outcome:?}"));
+                trace.add_line(format_args!(
+                    "desk {desk} {number} at {node}: {revision} {outcome:?}"
+                ));
                 if self.context.mutant == Some(Mutant::AnswersInvented) {
                     applied.revision = Revision(revision + 1);
                 }
-                self.context.record.record_response(number, trace.micros(), applied);
+                self.context.recorder.record_response(number, trace.elapsed_micros(), applied);
                 true
             }
             Err(error) => {
                 let trace = &self.context.trace;
-                trace.line(format_args!("desk {desk} {number} at {node}: {error}"));
+                trace.add_line(format_args!("desk {desk} {number} at {node}: {error}"));
                 let pause = match error {
                     ProposeError::OutcomeUnknown => 10,
                     _ => self.rng.random_range(20..=200),

@@ -62,9 +62,10 @@ mod tests {
 
     #[test]
     fn only_idempotent_commands_may_be_duplicated() {
-        let cancel = Command::unkeyed(Operation::Cancel(Cancel { commitment: CommitmentId(1) }));
+        let cancel =
+            Command::without_request_id(Operation::Cancel(Cancel { commitment: CommitmentId(1) }));
         let unique = Command { request: RequestId::Unique(7 << 76 | 2 << 62), ..cancel.clone() };
-        let report = Command::unkeyed(Operation::Report(Report {
+        let report = Command::without_request_id(Operation::Report(Report {
             service: ServiceId(1),
             sequence: 1,
             incarnation: 1,

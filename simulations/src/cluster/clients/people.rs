@@ -44,13 +44,15 @@ fn person(number: u32) -> PersonId {
 pub fn bootstrap_commands() -> Vec<Command> {
     let feeds = (0..2).map(|institution| {
         let members = (0..PEOPLE).filter(|number| number % 2 == institution);
-        let lines = members.map(|number| line(number, Coverage::Active)).collect();
-        feed(institution, 1, lines)
+        let lines = members.map(|number| affiliation_line(number, Coverage::Active)).collect();
+        affiliation_feed(institution, 1, lines)
     });
-    let mut commands: Vec<_> = feeds.map(Command::unkeyed).collect();
+    let mut commands: Vec<_> = feeds.map(Command::without_request_id).collect();
     let put = PutPolicy { replaces: None, policy: policy(PolicyVersion(1)) };
-    commands
-        .push(Command { author: Some(operator()), ..Command::unkeyed(Operation::PutPolicy(put)) });
+    commands.push(Command {
+        author: Some(operator()),
+        ..Command::without_request_id(Operation::PutPolicy(put))
+    });
     commands
 }
 
@@ -60,15 +62,15 @@ pub fn coverage_change(rng: &mut ChaCha8Rng, institution: u32, sequence: u64) ->
     let number = 2 * rng.random_range(0..PEOPLE / 2) + institution;
     let suspended = rng.random_ratio(1, 3);
     let coverage = if suspended { Coverage::Suspended } else { Coverage::Active };
-    feed(institution, sequence, vec![line(number, coverage)])
+    affiliation_feed(institution, sequence, vec![affiliation_line(number, coverage)])
 }
 
-fn feed(institution: u32, sequence: u64, lines: Vec<AffiliationLine>) -> Operation {
+fn affiliation_feed(institution: u32, sequence: u64, lines: Vec<AffiliationLine>) -> Operation {
     let institution = self::institution(institution);
     Operation::FeedAffiliations(FeedAffiliations { institution, sequence, lines })
 }
 
-fn line(number: u32, coverage: Coverage) -> AffiliationLine {
+fn affiliation_line(number: u32, coverage: Coverage) -> AffiliationLine {
     AffiliationLine {
         person: person(number),
         link: Some(link(number)),
@@ -80,7 +82,7 @@ fn line(number: u32, coverage: Coverage) -> AffiliationLine {
 
 /// Generates a consent scope. It covers either all purposes or only viewing availability and
 /// referral documents, and either all institutions or only `institution(0)`.
-pub fn scope(rng: &mut ChaCha8Rng, now: Moment) -> Scope {
+pub fn random_scope(rng: &mut ChaCha8Rng, now: Moment) -> Scope {
     let view_only = Purposes(Purpose::Availability as u8 | Purpose::ReferralDocuments as u8);
     let seconds = [3, 10, 3_600, 90_000, 200_000, 200_000];
     Scope {

@@ -3,7 +3,7 @@
 
 use super::callers::Callers;
 use super::people::random_person;
-use crate::cluster::country::{FACILITIES, SLOTS, facility_of, ward};
+use crate::cluster::country::{FACILITIES, SLOTS, facility_index, ward};
 use ledger::model::{
     Acceptance, AddedField, AgeGroup, AgendaId, Author, BedArea, DeclineReason, FacilityId, Intake,
     Level, Need, NeedKind, Place, Position, Referral, ReferralId, ReturnReason, Role, Sex, SlotId,
@@ -20,7 +20,7 @@ use rand::seq::IndexedRandom;
 use rand_chacha::ChaCha8Rng;
 
 /// Generates a referral request: usually for a bed, with or without a registered patient.
-pub fn request(rng: &mut ChaCha8Rng) -> RequestReferral {
+pub fn random_request(rng: &mut ChaCha8Rng) -> RequestReferral {
     let near = Some(Position { latitude_e6: 17_000_000, longitude_e6: -96_000_000 });
     let kind = if rng.random_ratio(1, 4) {
         let (earliest, latest) = (
@@ -35,14 +35,14 @@ pub fn request(rng: &mut ChaCha8Rng) -> RequestReferral {
     let sex = if rng.random_ratio(1, 2) { Sex::Female } else { Sex::Male };
     let origin = rng.random_ratio(3, 4).then(|| FacilityId(rng.random_range(0..FACILITIES)));
     let person = rng.random_ratio(1, 2).then(|| random_person(rng));
-    let triage = rng.random_ratio(3, 4).then(|| urgency(rng));
+    let triage = rng.random_ratio(3, 4).then(|| random_triage(rng));
     let need = Need { kind, near, level: Level::NotApplicable, sex };
     let (suggested, known_at, initial_offering) =
         (None, AddedField(None), InitialOffering::default());
     RequestReferral { origin, person, need, triage, suggested, known_at, initial_offering }
 }
 
-fn urgency(rng: &mut ChaCha8Rng) -> Triage {
+fn random_triage(rng: &mut ChaCha8Rng) -> Triage {
     use Triage::{Blue, Green, Orange, Red, Yellow};
     let all = [Red, Orange, Yellow, Yellow, Green, Green, Blue, Blue];
     all[rng.random_range(0..all.len())]
@@ -56,7 +56,7 @@ pub const REFERRERS: Callers =
 fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
     let receiver = Author { principal: 801, role: Role::Facility };
     if rng.random_ratio(1, 16) {
-        return Some((receiver, intake(rng)));
+        return Some((receiver, random_intake(rng)));
     }
     let open = view.referrals_from(ReferralId(0));
     let open: Vec<_> =
@@ -87,7 +87,7 @@ fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
     })
 }
 
-fn intake(rng: &mut ChaCha8Rng) -> Operation {
+fn random_intake(rng: &mut ChaCha8Rng) -> Operation {
     let intake = Intake {
         sex: if rng.random_ratio(1, 6) { Sex::Female } else { Sex::Any },
         reserved: u16::from(rng.random_ratio(1, 4)),
@@ -107,7 +107,7 @@ fn next_operation(
     let expected = view.moment().plus_seconds(rng.random_range(5..=60));
     Some(match referral.stage {
         Stage::Requested => {
-            let (triage, suggested) = (Some(urgency(rng)), None);
+            let (triage, suggested) = (Some(random_triage(rng)), None);
             let initial_offering = InitialOffering::default();
             Operation::TriageReferral(TriageReferral {
                 referral: id,
@@ -119,7 +119,7 @@ fn next_operation(
         // Some patients are triaged again while an offer is open.
         Stage::Offered if rng.random_ratio(1, 8) => {
             let (triage, suggested, initial_offering) =
-                (Some(urgency(rng)), None, InitialOffering::default());
+                (Some(random_triage(rng)), None, InitialOffering::default());
             Operation::TriageReferral(TriageReferral {
                 referral: id,
                 triage,
@@ -170,7 +170,7 @@ fn counter_referral(
     referral: ReferralId,
     record: &Referral,
 ) -> Option<ReturnReferral> {
-    let origin = facility_of(record.origin?);
+    let origin = facility_index(record.origin?);
     let method = if rng.random_ratio(1, 2) {
         Return::Waived(ReturnReason::FollowedHere)
     } else {

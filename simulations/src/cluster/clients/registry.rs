@@ -27,9 +27,10 @@ pub async fn vary_capacity(context: ClientContext, mut rng: ChaCha8Rng, until: I
             continue;
         };
         let operation = Operation::ConfirmCapacity(ConfirmCapacity { service, beds });
-        let command = Command { author: Some(operator()), ..Command::unkeyed(operation.clone()) };
+        let command =
+            Command { author: Some(operator()), ..Command::without_request_id(operation.clone()) };
         let response = replica.propose(vec![command], Instant::now() + REQUEST_TIMEOUT).await;
-        context.trace.line(format_args!("registry {service:?} {beds} at {node}: {response:?}"));
+        context.trace.add_line(format_args!("registry {service:?} {beds} at {node}: {response:?}"));
         let result =
             response.map_or(CallResult::Unknown, |applied| CallResult::of(&applied[0].outcome));
         context.mesh.counters.count_write(&operation, result);
@@ -66,8 +67,8 @@ pub async fn add_capacity(replica: &Replica) {
             counted: AddedField(None),
         });
         let author = Some(operator());
-        commands.push(Command { author, ..Command::unkeyed(confirm) });
-        commands.push(Command::unkeyed(report));
+        commands.push(Command { author, ..Command::without_request_id(confirm) });
+        commands.push(Command::without_request_id(report));
     }
     // Ignore the result: after a failed proposal the beds were either added or not, and both cases
     // are fine.

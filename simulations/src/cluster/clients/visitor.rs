@@ -37,39 +37,41 @@ pub struct Visitor {
     context: ClientContext,
     rng: ChaCha8Rng,
     /// The principal (author number) of the last visitor. Each visitor gets a new one.
-    number: u64,
+    last_principal: u64,
 }
 
 impl Visitor {
     /// Creates a generator that has sent no request yet.
     pub fn new(context: ClientContext, mut rng: ChaCha8Rng) -> Self {
-        let number = u64::from(CLIENT) << 48 | u64::from(rng.random::<u16>()) << 24;
-        Self { context, rng, number }
+        let last_principal = u64::from(CLIENT) << 48 | u64::from(rng.random::<u16>()) << 24;
+        Self { context, rng, last_principal }
     }
 
     /// Sends the next visitor's request to a node. Returns the response's revision, or `None` if
     /// there was no response.
     pub async fn send(&mut self, replica: &Replica, timeout: Duration) -> Option<Revision> {
-        self.number += 1;
-        let visitor = self.number;
+        self.last_principal += 1;
+        let visitor = self.last_principal;
         let operation = Operation::Hold(random_hold(&mut self.rng));
-        let ClientContext { record, trace, mesh, .. } = &self.context;
+        let ClientContext { recorder, trace, mesh, .. } = &self.context;
         let author = Author { principal: visitor, role: Role::Citizen };
-        let number = record.record_request(CLIENT, visitor, operation.clone(), trace.micros());
-        let command = Command { author: Some(author), ..Command::unkeyed(operation.clone()) };
+        let number =
+            recorder.record_request(CLIENT, visitor, operation.clone(), trace.elapsed_micros());
+        let command =
+            Command { author: Some(author), ..Command::without_request_id(operation.clone()) };
         let response = replica.propose(vec![command], Instant::now() + timeout).await;
-        trace.line(format_args!("visitor {visitor} {response:?}"));
+        trace.add_line(format_args!("visitor {visitor} {response:?}"));
         match response {
             Ok(mut applied) => {
                 let applied = applied.remove(0);
                 let revision = applied.revision;
                 mesh.counters.count_write(&operation, CallResult::of(&applied.outcome));
-                record.record_response(number, trace.micros(), applied);
+                recorder.record_response(number, trace.elapsed_micros(), applied);
                 return Some(revision);
             }
             Err(ProposeError::OutcomeUnknown) => {}
             // Any other error means that the command was not applied and never will be.
-            Err(_) => record.record_failure(number),
+            Err(_) => recorder.record_failure(number),
         }
         mesh.counters.count_write(&operation, CallResult::Unknown);
         None

@@ -19,16 +19,16 @@ pub struct Ward {
     context: ClientContext,
     rng: ChaCha8Rng,
     sequence: u64,
-    accounted: u64,
+    accounted_through: u64,
 }
 
 /// Maximum staleness of the ward's reads.
-const AGE_MAX: Duration = Duration::from_secs(30);
+const STALENESS_MAX: Duration = Duration::from_secs(30);
 
 impl Ward {
     /// Creates a ward that has not reported yet.
     pub fn new(facility: u32, context: ClientContext, rng: ChaCha8Rng) -> Self {
-        Self { facility, context, rng, sequence: 0, accounted: 0 }
+        Self { facility, context, rng, sequence: 0, accounted_through: 0 }
     }
 
     /// Sends reports until the task is aborted.
@@ -38,10 +38,12 @@ impl Ward {
                 self.pause().await;
                 continue;
             };
-            self.context.trace.line(format_args!("ward {} reports {report:?}", self.facility));
+            self.context.trace.add_line(format_args!("ward {} reports {report:?}", self.facility));
             let operation = Operation::Report(report);
-            let command =
-                Command { request: RequestId::Natural, ..Command::unkeyed(operation.clone()) };
+            let command = Command {
+                request: RequestId::Natural,
+                ..Command::without_request_id(operation.clone())
+            };
             for _ in 0..4 {
                 let until = Instant::now() + Duration::from_millis(800);
                 let Some((_, replica)) = self.context.mesh.random_node(&mut self.rng) else {
@@ -68,18 +70,18 @@ impl Ward {
     /// Reads the ward's state from a random node and builds the next report.
     async fn next_report(&mut self) -> Option<Report> {
         let (_, replica) = self.context.mesh.random_node(&mut self.rng)?;
-        let consistency = Consistency::Stale { age_max: AGE_MAX };
+        let consistency = Consistency::Stale { age_max: STALENESS_MAX };
         let view = replica.read(consistency, Instant::now() + Duration::from_secs(1)).await.ok()?;
         let service = ward(self.facility);
         let state = view.service(service)?.ward.as_ref()?.clone();
-        if state.last_number < self.accounted {
+        if state.last_number < self.accounted_through {
             // This node's view has fewer of the ward's commitments than the last report accounted
             // for, so it is too stale to report from.
             return None;
         }
         // Pause, so that a bed can be granted between the read and the report.
         self.pause().await;
-        self.accounted = state.last_number;
+        self.accounted_through = state.last_number;
         self.sequence += 1;
         let live = u32::try_from(state.live.len()).unwrap_or(u32::MAX);
         let Registered::Confirmed(beds) = state.registered else { return None };
@@ -94,7 +96,7 @@ impl Ward {
             incarnation: 1,
             beds: BedCount { free, occupied: beds - free, open: beds, ..BedCount::default() },
             available: free,
-            accounted_through: self.accounted.saturating_sub(slip),
+            accounted_through: self.accounted_through.saturating_sub(slip),
             exceptions: Vec::new(),
             counted: AddedField(None),
         })

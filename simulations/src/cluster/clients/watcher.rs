@@ -21,7 +21,7 @@ impl WatchLog {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
-    fn through(&self) -> u64 {
+    fn complete_through(&self) -> u64 {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).1
     }
 
@@ -34,9 +34,9 @@ impl WatchLog {
 
 /// One time in eight, returns a revision in the middle of `batch`. The watcher then disconnects
 /// after that revision and resumes from it.
-fn cut_point(batch: &EventBatch, rng: &mut ChaCha8Rng) -> Option<Revision> {
+fn disconnect_revision(batch: &EventBatch, rng: &mut ChaCha8Rng) -> Option<Revision> {
     let revisions = batch.events.iter().map(|event| event.revision);
-    let earlier: Vec<_> = revisions.filter(|revision| *revision < batch.through).collect();
+    let earlier: Vec<_> = revisions.filter(|revision| *revision < batch.last_revision).collect();
     earlier.choose(rng).copied().filter(|_| rng.random_ratio(1, 8))
 }
 
@@ -47,7 +47,7 @@ pub async fn watch(context: ClientContext, mut rng: ChaCha8Rng, log: WatchLog) {
         let Some((_, replica)) = context.mesh.random_node(&mut rng) else {
             continue;
         };
-        let through = log.through();
+        let through = log.complete_through();
         let after = match context.mutant {
             Some(Mutant::WatchersSkip) if through > 0 => through + 1,
             Some(Mutant::WatchersRepeat) => through.saturating_sub(1),
@@ -61,12 +61,12 @@ pub async fn watch(context: ClientContext, mut rng: ChaCha8Rng, log: WatchLog) {
             let next = tokio::time::timeout(Duration::from_secs(2), watch.next()).await;
             match next {
                 Ok(Ok(batch)) => {
-                    if let Some(cut_point) = cut_point(&batch, &mut rng) {
+                    if let Some(cut_point) = disconnect_revision(&batch, &mut rng) {
                         let upto = batch.events.partition_point(|e| e.revision <= cut_point);
                         log.write(&batch.events[..upto], cut_point.0);
                         break;
                     }
-                    log.write(&batch.events, batch.through.0);
+                    log.write(&batch.events, batch.last_revision.0);
                 }
                 // The watcher is too slow or ahead of this node, or the node is stopping or silent.
                 // Resume elsewhere.

@@ -52,7 +52,7 @@ struct MutantResult {
     /// clients.
     crate_name: String,
     /// Number of seeds within which it must be caught.
-    within: u64,
+    seed_limit: u64,
     took: Duration,
     outcome: MutantOutcome,
 }
@@ -125,14 +125,16 @@ impl Totals {
 
 impl fmt::Display for MutantResult {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { name, crate_name, within, took, outcome } = self;
+        let Self { name, crate_name, seed_limit, took, outcome } = self;
         write!(f, "{name:<44} {crate_name:<8} {:>5.1} s  ", took.as_secs_f64())?;
         match outcome {
             MutantOutcome::Caught(seeds, violation) => {
                 let violation: String = violation.chars().take(COLUMNS_MAX).collect();
-                write!(f, "seed {seeds} of {within}  {violation}")
+                write!(f, "seed {seeds} of {seed_limit}  {violation}")
             }
-            MutantOutcome::Missed(breaks) => write!(f, "NOT CAUGHT in {within} seeds: {breaks}"),
+            MutantOutcome::Missed(breaks) => {
+                write!(f, "NOT CAUGHT in {seed_limit} seeds: {breaks}")
+            }
             MutantOutcome::Failed(error) => write!(f, "NOT RUN: {error}"),
         }?;
         let caught = matches!(outcome, MutantOutcome::Caught(..));

@@ -5,9 +5,9 @@
 //! dependencies are shared with this binary's build.
 
 use super::source::{SourceMutant, load_mutants, root};
-use super::switches::{VARIABLE, apply_all};
+use super::switches::{MUTANT_ENV_VAR, apply_all};
 use super::{MutantOutcome, MutantResult};
-use crate::commands::limits::{Limits, processors};
+use crate::commands::limits::{Limits, processor_count};
 use crate::commands::outln;
 use std::collections::BTreeSet;
 use std::fs;
@@ -19,7 +19,7 @@ use std::time::{Duration, Instant};
 /// The crates that are compiled with optimisation in the mutated copy of the source: those that use
 /// the most CPU. A mutant is caught within a few seeds, so optimising more crates would cost more
 /// build time than it saves in run time.
-const OPTIMIZED: [&str; 3] = ["ledger", "replica", "store"];
+const OPTIMIZED_CRATES: [&str; 3] = ["ledger", "replica", "store"];
 /// Number of seeds in the control run, which has no mutant and shows that the checkers pass on
 /// correct code. A few suffice, because other commands run many more seeds without a mutant.
 const CONTROL_SEEDS: &str = "60";
@@ -58,7 +58,7 @@ pub fn run_mutants(
         started.elapsed().as_secs_f64()
     );
     let started = Instant::now();
-    let clean = build.control()?;
+    let clean = build.run_control()?;
     outln!(
         "{:<53} {:>5.1} s  {clean}",
         "(control run without a mutant)",
@@ -67,7 +67,7 @@ pub fn run_mutants(
     let (started, mut mutants) = (Instant::now(), mutants.into_iter());
     let mut runs: Vec<MutantRun> = Vec::new();
     loop {
-        while runs.len() < processors()
+        while runs.len() < processor_count()
             && limits.has_time_left(started)
             && let Some(mutant) = mutants.next()
         {
@@ -104,8 +104,8 @@ impl MutantBuild {
         command.args(arguments).stdout(Stdio::piped()).stderr(Stdio::null());
         // Some mutants panic in every seed, and symbolising a backtrace takes longer than running a
         // seed.
-        command.env("RUST_BACKTRACE", "0").env_remove(VARIABLE);
-        command.envs(mutant.map(|number| (VARIABLE, number.to_string())));
+        command.env("RUST_BACKTRACE", "0").env_remove(MUTANT_ENV_VAR);
+        command.envs(mutant.map(|number| (MUTANT_ENV_VAR, number.to_string())));
         command.spawn().map_err(|error| format!("{}: {error}", self.program.display()))
     }
 
@@ -113,7 +113,7 @@ impl MutantBuild {
     ///
     /// # Errors
     /// Returns the output if a run fails.
-    fn control(&self) -> Result<String, String> {
+    fn run_control(&self) -> Result<String, String> {
         let run = self.start(None, &["run", "--seeds", CONTROL_SEEDS])?;
         let model = ["model", "--partial", "--commands", "1500", "--seeds", CONTROL_SEEDS];
         let mut summaries = Vec::new();
@@ -163,7 +163,7 @@ impl MutantRun {
         let text = text.trim();
         match text.split_once(' ').map(|(seeds, violation)| (seeds.parse(), violation)) {
             Some((Ok(seeds), violation)) => MutantOutcome::Caught(seeds, violation.to_owned()),
-            _ if text == "nothing" => MutantOutcome::Missed(self.mutant.breaks.clone()),
+            _ if text == "nothing" => MutantOutcome::Missed(self.mutant.description.clone()),
             _ => MutantOutcome::Failed(format!("unexpected output: {text:?}")),
         }
     }
@@ -173,7 +173,7 @@ impl MutantRun {
         MutantResult {
             name: self.mutant.name,
             crate_name,
-            within: self.mutant.within,
+            seed_limit: self.mutant.seed_limit,
             took,
             outcome,
         }
@@ -225,7 +225,7 @@ fn build(copy: &Path, built: &Path, target_dir: &Path) -> Result<(), String> {
     let crates = fs::read_dir(copy.join("crates")).map_err(|error| format!("crates: {error}"))?;
     let crates = crates.flatten().map(|entry| entry.file_name().to_string_lossy().into_owned());
     for name in crates.filter(|name| !name.contains('.')).chain([String::from("simulations")]) {
-        let level = u8::from(OPTIMIZED.contains(&name.as_str()));
+        let level = u8::from(OPTIMIZED_CRATES.contains(&name.as_str()));
         command.args(["--config", &format!("profile.dev.package.{name}.opt-level={level}")]);
         command.args(["--config", &format!("profile.dev.package.{name}.debug=false")]);
     }

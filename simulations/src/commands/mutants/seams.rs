@@ -29,9 +29,9 @@ pub fn exists(wanted: &str) -> bool {
 }
 
 /// Runs seeds with a mutant switched on until one of its checkers catches it.
-pub fn run_mutant((mutant, within, checkers): (Mutant, u64, &[Checker])) -> MutantResult {
+pub fn run_mutant((mutant, seed_limit, checkers): (Mutant, u64, &[Checker])) -> MutantResult {
     let started = Instant::now();
-    let caught = (1..=within).find_map(|seed| {
+    let caught = (1..=seed_limit).find_map(|seed| {
         let nodes = node_count(seed, 0);
         let config =
             RunConfig { seed, nodes, seconds: 20, mutant: Some(mutant), show_trace: false };
@@ -42,7 +42,7 @@ pub fn run_mutant((mutant, within, checkers): (Mutant, u64, &[Checker])) -> Muta
     MutantResult {
         name: name(mutant),
         crate_name: String::from("(seam)"),
-        within,
+        seed_limit,
         took: started.elapsed(),
         outcome: caught.unwrap_or_else(|| MutantOutcome::Missed(description(mutant))),
     }

@@ -15,14 +15,14 @@ pub struct SourceMutant {
     /// Its file name without the extension.
     pub name: String,
     /// A one-sentence description of the bug.
-    pub breaks: String,
+    pub description: String,
     /// The simulation that must catch it.
     pub tier: Tier,
     /// The first seed to run. Normally 1. If few seeds expose the mutant, its file names a seed
     /// that is known to expose it.
-    pub from: u64,
+    pub first_seed: u64,
     /// Number of seeds, starting at `from`, within which it must be caught.
-    pub within: u64,
+    pub seed_limit: u64,
     /// The replacements.
     pub edits: Vec<Edit>,
 }
@@ -101,7 +101,14 @@ fn read(path: &Path) -> Result<SourceMutant, String> {
     let failed = |error: &dyn std::fmt::Display| format!("{}: {error}", path.display());
     let text = fs::read_to_string(path).map_err(|error| failed(&error))?;
     let file: MutantFile = toml::from_str(&text).map_err(|error| failed(&error))?;
-    let MutantFile { breaks, tier, from, within, judges, edit: edits } = file;
+    let MutantFile {
+        breaks: description,
+        tier,
+        from: first_seed,
+        within: seed_limit,
+        judges,
+        edit: edits,
+    } = file;
     let judges = judges.iter().map(|name| Checker::from_str(name, false));
     let judges: Vec<Checker> = judges.collect::<Result<_, _>>().map_err(|error| failed(&error))?;
     let tier = match (tier.as_str(), judges.is_empty()) {
@@ -110,10 +117,10 @@ fn read(path: &Path) -> Result<SourceMutant, String> {
         _ => return Err(failed(&"tier must be model without judges, or cluster with judges")),
     };
     let name = path.file_stem().and_then(|stem| stem.to_str()).unwrap_or_default().to_owned();
-    if edits.is_empty() || within == 0 || from == 0 {
+    if edits.is_empty() || seed_limit == 0 || first_seed == 0 {
         return Err(failed(&"at least one edit is required, and from and within must be positive"));
     }
-    Ok(SourceMutant { number: 0, name, breaks, tier, from, within, edits })
+    Ok(SourceMutant { number: 0, name, description, tier, first_seed, seed_limit, edits })
 }
 
 impl SourceMutant {

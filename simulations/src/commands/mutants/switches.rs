@@ -1,7 +1,7 @@
 //! Builds one source tree with every mutant behind a switch, so that a single build serves all
 //! runs.
 //!
-//! A mutated function gets one extra body per mutant and selects one on each call. [`VARIABLE`]
+//! A mutated function gets one extra body per mutant and selects one on each call. [`MUTANT_ENV_VAR`]
 //! selects the mutant of a process. The original source has no switches.
 
 use super::source::{Edit, SourceMutant, root};
@@ -11,7 +11,7 @@ use std::ops::Range;
 use std::path::{Path, PathBuf};
 
 /// The environment variable with the number of the active mutant. If it is unset, none is active.
-pub const VARIABLE: &str = "SIMULATIONS_BUG";
+pub const MUTANT_ENV_VAR: &str = "SIMULATIONS_BUG";
 
 /// The source of `planted()`, which returns the number of the active mutant, read once per process
 /// from `SIMULATIONS_BUG`. It is appended to every mutated crate, and declares `extern crate std`
@@ -44,7 +44,7 @@ pub fn apply_all(mutants: &[SourceMutant]) -> Result<BTreeMap<PathBuf, String>, 
         files
             .insert(file.to_owned(), text.map_err(|error| format!("{}: {error}", file.display()))?);
     }
-    let libraries: BTreeSet<PathBuf> = files.keys().map(|file| library(file)).collect();
+    let libraries: BTreeSet<PathBuf> = files.keys().map(|file| crate_lib_path(file)).collect();
     for library in libraries {
         let text = files.remove(&library).map_or_else(|| read(&library), Ok)?;
         files.insert(library, text + SELECTOR_SOURCE);
@@ -59,7 +59,7 @@ fn add_switches(mut text: String, edits: &[(usize, &Edit)]) -> Result<String, St
     for (_, edit) in always {
         text = edit.replace(&text)?;
     }
-    let bodies = bodies(&text);
+    let bodies = function_bodies(&text);
     let mut variants: BTreeMap<usize, BTreeMap<usize, String>> = BTreeMap::new();
     for (mutant, edit) in edits {
         let range = edit.locate(&text)?;
@@ -88,7 +88,7 @@ fn add_switches(mut text: String, edits: &[(usize, &Edit)]) -> Result<String, St
 /// Returns the ranges of function bodies, excluding the braces, outer ones first. Relies on
 /// rustfmt's layout: a signature ends at the first line that ends with a brace, and the body at the
 /// first lone brace with the signature's indentation.
-fn bodies(text: &str) -> Vec<Range<usize>> {
+fn function_bodies(text: &str) -> Vec<Range<usize>> {
     let mut lines = Vec::new();
     let mut at = 0;
     for line in text.split_inclusive('\n') {
@@ -110,7 +110,7 @@ fn bodies(text: &str) -> Vec<Range<usize>> {
 }
 
 /// Returns the `lib.rs` of the crate that a file belongs to.
-fn library(file: &Path) -> PathBuf {
+fn crate_lib_path(file: &Path) -> PathBuf {
     file.iter().take(2).collect::<PathBuf>().join("src/lib.rs")
 }
 
@@ -120,7 +120,7 @@ fn read(file: &Path) -> Result<String, String> {
 
 #[cfg(test)]
 mod tests {
-    use super::{SELECTOR_SOURCE, VARIABLE, add_switches, apply_all};
+    use super::{MUTANT_ENV_VAR, SELECTOR_SOURCE, add_switches, apply_all};
     use crate::commands::mutants::source::{Edit, load_mutants};
     use std::path::Path;
 
@@ -130,14 +130,17 @@ mod tests {
         assert!(mutants.len() >= 18, "only {} mutants", mutants.len());
         let files = apply_all(&mutants).unwrap();
         assert!(files.contains_key(Path::new("crates/ledger/src/lib.rs")));
-        assert!(SELECTOR_SOURCE.contains(VARIABLE));
+        assert!(SELECTOR_SOURCE.contains(MUTANT_ENV_VAR));
         for mutant in mutants {
             let (name, arm) = (&mutant.name, format!("\n{} => {{", mutant.number));
             for Edit { file, always, .. } in &mutant.edits {
                 assert!(file.starts_with("crates/"), "{name}");
                 assert!(*always || files[Path::new(file)].contains(&arm), "{name}");
             }
-            assert!(mutant.breaks.ends_with('.'), "the description of {name} must be a sentence");
+            assert!(
+                mutant.description.ends_with('.'),
+                "the description of {name} must be a sentence"
+            );
         }
     }
 

@@ -65,7 +65,11 @@ impl Model {
         }
     }
 
-    pub(crate) fn change(&mut self, id: CommitmentId, change: impl FnOnce(&mut Commitment)) {
+    pub(crate) fn change_commitment(
+        &mut self,
+        id: CommitmentId,
+        change: impl FnOnce(&mut Commitment),
+    ) {
         if let Some(commitment) = self.commitments.get_mut(&id) {
             change(commitment);
         }
@@ -84,8 +88,8 @@ impl Model {
         together.retain(|member| status(member).is_some_and(Status::is_live));
         for member in together {
             let place = self.commitments[&member].place;
-            self.end(member, Ending::Cancelled);
-            self.offer_freed(place);
+            self.end_commitment(member, Ending::Cancelled);
+            self.offer_freed_slot(place);
         }
         Ok(Done::Plain)
     }
@@ -100,7 +104,7 @@ impl Model {
 
         self.set_basis(operation.commitment, basis);
         let (records_arrival, now) = (self.level.0 >= 3, self.moment);
-        self.change(operation.commitment, |booking| {
+        self.change_commitment(operation.commitment, |booking| {
             booking.status = Status::Arrived;
             booking.overdue = false;
             booking.deadline = Moment::MAX;
@@ -140,7 +144,7 @@ impl Model {
         if booking.status != Status::Arrived {
             return Err(Rejection::NotArrived);
         }
-        self.end(id, Ending::Fulfilled);
+        self.end_commitment(id, Ending::Fulfilled);
         Ok(Done::Plain)
     }
 
@@ -168,13 +172,13 @@ impl Model {
                 return Err(Rejection::SlotNotBegun);
             }
         }
-        self.end(operation.commitment, Ending::NoShow);
+        self.end_commitment(operation.commitment, Ending::NoShow);
         Ok(Done::Plain)
     }
 
     pub(crate) fn dispute(&mut self, operation: &Dispute) -> Result<Done, Rejection> {
         self.live_booking(operation.commitment)?;
-        self.change(operation.commitment, |booking| {
+        self.change_commitment(operation.commitment, |booking| {
             booking.extras.dispute = Some(operation.reason.clone())
         });
         Ok(Done::Plain)

@@ -73,9 +73,9 @@ impl Model {
                 // Close the other emergency referral, because the patient needs only one place.
                 self.close_referral(other, CloseReason::TakenElsewhere);
             } else if held {
-                self.end(place, Ending::Released);
+                self.end_commitment(place, Ending::Released);
             } else {
-                self.end(place, Ending::Transferred);
+                self.end_commitment(place, Ending::Transferred);
             }
         }
     }

@@ -51,7 +51,7 @@ impl Model {
             matches!(item.status, Status::Booked | Status::Arrived)
                 && (exists && item.person.is_some())
                 && item.person.map(resolve) == booking.person.map(resolve)
-                && (item.granted >= booking.deadline && item.fencing != booking.fencing)
+                && (item.granted_at >= booking.deadline && item.fencing != booking.fencing)
                 && self.conflicts(item.place, booking.place)
         });
         let booking: Vec<_> = since.map(|(id, _)| *id).take(32).collect();
@@ -109,7 +109,8 @@ impl Model {
         if let Some((referral, stage)) = referral {
             self.restore_referral(referral, id, stage);
         }
-        for (other, reason) in settled.map_or_else(Vec::new, |at| self.closed_at(id, at)) {
+        for (other, reason) in settled.map_or_else(Vec::new, |at| self.referrals_closed_at(id, at))
+        {
             if reason == CloseReason::Returned {
                 self.restore_referral(other, id, Stage::Returned);
             } else {
@@ -137,7 +138,7 @@ impl Model {
             }
             _ => Moment::MAX,
         };
-        self.ended.retain(|ended| *ended != id);
+        self.ended_commitments.retain(|ended| *ended != id);
         if let (Place::Slot(slot), Status::Ended(ending)) = (booking.place, booking.status) {
             self.count_visit(slot, ending, false);
         }
@@ -149,7 +150,7 @@ impl Model {
                 ward.last_number = ward.last_number.max(number);
             });
         }
-        self.change(id, |booking| {
+        self.change_commitment(id, |booking| {
             (booking.status, booking.number, booking.deadline) = (restored, number, deadline);
             booking.overdue = false;
             if restored == Status::Booked {
@@ -177,12 +178,12 @@ impl Model {
             }
             self.check_not_in_slot(booking.person, booking.place, &[])?;
             let taken = self.live_count_at(booking.place);
-            let is_busy = self.is_busy(booking.place, &booking.group(own));
+            let is_busy = self.is_practitioner_busy(booking.place, &booking.group(own));
             let full = (taken >= agenda.slot_capacity(slot.index) || is_busy) && !overcapacity;
             let uncountable = taken >= usize::from(u8::MAX);
             return if full || uncountable { Err(Rejection::GivenAway) } else { Ok(0) };
         };
-        let ward = self.open_service(id)?.ward.clone().ok_or(Rejection::WrongKind)?;
+        let ward = self.require_open_service(id)?.ward.clone().ok_or(Rejection::WrongKind)?;
         let number = booking.number;
         let counted = ward.accounts_for(number);
         let still_counted =
@@ -269,7 +270,11 @@ impl Model {
 
     /// Returns the referrals of the booking's patient that were closed at time `at` with the reason
     /// `TakenElsewhere` or `Returned`.
-    fn closed_at(&self, booking: CommitmentId, at: Moment) -> Vec<(ReferralId, CloseReason)> {
+    fn referrals_closed_at(
+        &self,
+        booking: CommitmentId,
+        at: Moment,
+    ) -> Vec<(ReferralId, CloseReason)> {
         let Some(person) = self.commitments[&booking].person else { return Vec::new() };
         let resolve = |id| if self.people.contains_key(&id) { self.merge_target(id) } else { id };
         let closed = self.referrals.iter().filter_map(|(id, referral)| {
@@ -285,8 +290,8 @@ impl Model {
     /// booking, so that a correction can reopen them.
     pub(crate) fn record_referrals_closed(&mut self, booking: CommitmentId) {
         let now = self.moment;
-        if self.level.0 >= 3 && !self.closed_at(booking, now).is_empty() {
-            self.change(booking, |booking| {
+        if self.level.0 >= 3 && !self.referrals_closed_at(booking, now).is_empty() {
+            self.change_commitment(booking, |booking| {
                 booking.extras.referrals_closed_at = AddedField(Some(now))
             });
         }

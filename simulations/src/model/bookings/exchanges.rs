@@ -26,7 +26,7 @@ impl Model {
 
         for (id, target) in [(operation.one, &other), (operation.other, &first_booking)] {
             self.envelopes.remove(&id);
-            self.change(id, |booking| {
+            self.change_commitment(id, |booking| {
                 (booking.place, booking.number) = (target.place, target.number);
             });
         }
@@ -41,7 +41,7 @@ impl Model {
     fn exchange_appointments(&mut self, operation: Exchange) -> Result<Done, Rejection> {
         let alone = |id| {
             Some(self.upcoming_booking(id)?)
-                .filter(|first_booking| first_booking.joint.count == 1)
+                .filter(|first_booking| first_booking.group_position.count == 1)
                 .ok_or(Rejection::GrantedTogether)
         };
         let (first_booking, other) = (alone(operation.one)?, alone(operation.other)?);
@@ -60,9 +60,9 @@ impl Model {
             let new = after.insert_commitment(Commitment {
                 place,
                 fencing: self.revision,
-                granted: self.moment,
+                granted_at: self.moment,
                 arrival_seconds: 0,
-                person: self.patient(was.person)?.or(was.person),
+                person: self.patient_to_check(was.person)?.or(was.person),
                 author: self.transfer_author(was),
                 extras: CommitmentExtras {
                     basis,
@@ -73,7 +73,7 @@ impl Model {
                 ..was.clone()
             });
             after.on_transferred(id, new);
-            after.end(id, Ending::Transferred);
+            after.end_commitment(id, Ending::Transferred);
             after.link_successor(id, new);
         }
         *self = after;
@@ -94,16 +94,16 @@ impl Model {
         booking: &Commitment,
         place: Place,
     ) -> Result<Option<Basis>, Rejection> {
-        let patient = self.patient(booking.person)?;
+        let patient = self.patient_to_check(booking.person)?;
         self.check_alive(booking.person)?;
         let Some(person) = patient else { return Ok(None) };
         let carries =
             |basis: &Basis| [BasisKind::Emergency, BasisKind::Consent].contains(&basis.kind);
         let current = booking.extras.basis.filter(carries);
-        let current = current.filter(|_| booking.extras.decision_deadline.is_none());
+        let current_basis = current.filter(|_| booking.extras.decision_deadline.is_none());
         let basis = self.authorise(
             person,
-            &AccessRequest { current, ..self.access_request(place, Action::Book, 0) },
+            &AccessRequest { current_basis, ..self.access_request(place, Action::Book, 0) },
         )?;
         if basis.is_some() && self.author.is_none() {
             return Err(Rejection::RoleMissing);

@@ -1,6 +1,6 @@
 //! Transfers of slots that were booked together.
 
-use crate::model::schedules::agendas::span;
+use crate::model::schedules::agendas::slot_span;
 use crate::model::{Commitment, Model};
 use ledger::model::{CommitmentExtras, CommitmentId, Ending, Place, ServiceKind, Status};
 use ledger::operations::Transfer;
@@ -12,7 +12,7 @@ impl Model {
         let all = own.group(operation.commitment);
         let time_span = |place| {
             let Place::Slot(slot) = place else { return None };
-            Some(span(&self.agendas.get(&slot.agenda)?.shape, slot.index.into()))
+            Some(slot_span(&self.agendas.get(&slot.agenda)?.shape, slot.index.into()))
         };
         let is_simultaneous = |id: &CommitmentId| {
             let participant = self.commitments.get(id).filter(|item| item.status == Status::Booked);
@@ -41,19 +41,19 @@ impl Model {
 
         let first = CommitmentId(self.next_commitment);
         let freed: Vec<_> = all.iter().map(|id| self.commitments[id].place).collect();
-        all.iter().for_each(|id| self.end(*id, Ending::Transferred));
+        all.iter().for_each(|id| self.end_commitment(*id, Ending::Transferred));
         for (id, new) in all.iter().zip(new) {
             let new = self.insert_commitment(new);
             self.on_transferred(*id, new);
             self.link_successor(*id, new);
         }
-        freed.into_iter().for_each(|place| self.offer_freed(place));
+        freed.into_iter().for_each(|place| self.offer_freed_slot(place));
         let choices =
             std::array::from_fn(|position| if position < all.len() { choice as u8 } else { 0 });
         Ok(Done::Granted(Granted {
             first,
             fencing: self.revision,
-            items: own.joint.count,
+            items: own.group_position.count,
             choices,
         }))
     }
@@ -82,16 +82,16 @@ impl Model {
             if let Some(previous) = previous.filter(|_| place != old.place) {
                 overcapacity.clone_from(&previous.extras.overcapacity);
             } else if place != old.place {
-                self.check_invitations(place, before, (None, old.person), (None, old.granted))?;
+                self.check_invitations(place, before, (None, old.person), (None, old.granted_at))?;
                 self.check_not_in_slot(old.person, place, before)?;
-                overcapacity = self.overbooked(place);
+                overcapacity = self.overbooking_reason(place);
             }
             new.push(Commitment {
                 place,
                 fencing: self.revision,
-                granted: self.moment,
+                granted_at: self.moment,
                 arrival_seconds: 0,
-                person: self.patient(old.person)?.or(old.person),
+                person: self.patient_to_check(old.person)?.or(old.person),
                 author: self.transfer_author(old),
                 extras: CommitmentExtras {
                     basis,
@@ -173,7 +173,7 @@ impl Model {
             options.retain(|place| self.start_of(*place).seconds() == start);
             options.sort_by_key(|place| (*place != old, *place));
             if let (Place::Slot(to), 8..) = (to, self.level.0) {
-                let (begins, ends) = span(&self.agendas[&to.agenda].shape, to.index.into());
+                let (begins, ends) = slot_span(&self.agendas[&to.agenda].shape, to.index.into());
                 let around =
                     slots.iter().filter(|(_, item)| item.start <= begins && ends <= item.end);
                 options.extend(around.map(|(slot, _)| Place::Slot(*slot)));

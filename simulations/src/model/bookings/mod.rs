@@ -12,8 +12,8 @@ pub(crate) mod series;
 use super::consent::legal_basis::AccessRequest;
 use super::{Commitment, Model, ModelMutant};
 use ledger::limits::{
-    ARRIVAL_SECONDS_MAX, CANDIDATES_MAX, COMMITMENTS_MAX, HOLD_SECONDS_MAX, HOLD_SECONDS_MIN,
-    ITEMS_MAX,
+    ARRIVAL_SECONDS_MAX, CANDIDATES_MAX, COMMITMENTS_MAX, HOLD_ITEMS_MAX, HOLD_SECONDS_MAX,
+    HOLD_SECONDS_MIN,
 };
 use ledger::model::{
     Action, Author, Basis, BasisKind, Booker, CommitmentExtras, CommitmentId, Ending,
@@ -52,13 +52,13 @@ impl Model {
     ) -> Result<Granted, Rejection> {
         self.check_hold_request(operation)?;
         let overcapacity = operation.overcapacity.is_some();
-        let patient = self.patient(operation.person)?;
+        let patient = self.patient_to_check(operation.person)?;
         self.check_alive(operation.person)?;
         let allows_another =
             operation.allow_conflict.0 == Some(true) || operation.triage == Some(Triage::Red);
         let checked_person = operation.person.filter(|_| referral.is_none() && !allows_another);
         let held = operation.terms != Terms::Book && referral.is_none();
-        let (mut choices, mut places, mut bases) = ([0; ITEMS_MAX], Vec::new(), Vec::new());
+        let (mut choices, mut places, mut bases) = ([0; HOLD_ITEMS_MAX], Vec::new(), Vec::new());
         for (item, choice) in operation.items.iter().zip(&mut choices) {
             let lawful = |place| match patient {
                 Some(person) => self.basis_at(
@@ -188,7 +188,7 @@ impl Model {
         &self,
         operation: &Hold,
         place: Place,
-        joint: GroupPosition,
+        group_position: GroupPosition,
         awaits_consent: bool,
     ) -> Commitment {
         let (status, deadline) = match operation.terms {
@@ -202,16 +202,17 @@ impl Model {
                 (Status::Booked, self.booking_deadline(place, operation.arrival_seconds))
             }
         };
-        let overcapacity = operation.overcapacity.clone().or_else(|| self.overbooked(place));
+        let overcapacity =
+            operation.overcapacity.clone().or_else(|| self.overbooking_reason(place));
         Commitment {
             place,
             number: 0,
             status,
-            joint,
+            group_position,
             overdue: false,
             fencing: self.revision,
             deadline,
-            granted: self.moment,
+            granted_at: self.moment,
             arrival_seconds: operation.arrival_seconds,
             person: operation.person,
             author: self.author,
@@ -227,7 +228,7 @@ impl Model {
             self.set_basis(member, basis);
             let held = &self.commitments[&member];
             let deadline = self.booking_deadline(held.place, held.arrival_seconds);
-            self.change(member, |held| {
+            self.change_commitment(member, |held| {
                 held.status = Status::Booked;
                 held.deadline = deadline;
             });
@@ -249,9 +250,9 @@ impl Model {
     pub(super) fn release(&mut self, operation: &Release) -> Result<Done, Rejection> {
         let hold = self.live_hold(operation.commitment, operation.fencing)?;
         for member in hold.group(operation.commitment) {
-            self.end(member, Ending::Released);
+            self.end_commitment(member, Ending::Released);
         }
-        self.offer_freed(hold.place);
+        self.offer_freed_slot(hold.place);
         Ok(Done::Plain)
     }
 
@@ -261,7 +262,7 @@ impl Model {
         }
         let hold = self.live_hold(operation.commitment, operation.fencing)?;
         let deadline = self.moment.plus_seconds(u64::from(operation.seconds));
-        if deadline > hold.granted.plus_seconds(u64::from(HOLD_SECONDS_MAX)) {
+        if deadline > hold.granted_at.plus_seconds(u64::from(HOLD_SECONDS_MAX)) {
             return Err(Rejection::OutOfBounds { bound: Limit::HoldSeconds });
         }
         let stays = self.has_mutant(ModelMutant::FencingStays);
@@ -270,13 +271,18 @@ impl Model {
         let bases = self.recheck_all(&together, Action::Hold)?;
         for (member, basis) in together.iter().zip(bases) {
             self.set_basis(*member, basis);
-            self.change(*member, |held| {
+            self.change_commitment(*member, |held| {
                 held.deadline = deadline;
                 held.fencing = fencing;
             });
         }
-        let items = hold.joint.count;
-        Ok(Done::Granted(Granted { first: together[0], fencing, items, choices: [0; ITEMS_MAX] }))
+        let items = hold.group_position.count;
+        Ok(Done::Granted(Granted {
+            first: together[0],
+            fencing,
+            items,
+            choices: [0; HOLD_ITEMS_MAX],
+        }))
     }
 
     /// Returns the author to record on a transferred booking. That is normally the caller, but the
@@ -326,7 +332,7 @@ impl Model {
         if booking.extras.series.0.is_none() {
             self.on_direct_booking(granted.first);
         }
-        self.offer_freed(booking.place);
+        self.offer_freed_slot(booking.place);
         Ok(Done::Granted(granted))
     }
 
@@ -336,7 +342,7 @@ impl Model {
         booking: &Commitment,
         booker: Booker,
     ) -> Result<Granted, Rejection> {
-        let patient = self.patient(booking.person)?;
+        let patient = self.patient_to_check(booking.person)?;
         self.check_alive(booking.person)?;
         // Carry the booking's current legal basis over to the new place if it is an emergency or a
         // consent. An emergency still applies after a transfer. A consent whose only evidence is a
@@ -345,11 +351,11 @@ impl Model {
         let carries =
             |basis: &Basis| [BasisKind::Emergency, BasisKind::Consent].contains(&basis.kind);
         let current = booking.extras.basis.filter(carries);
-        let current = current.filter(|_| booking.extras.decision_deadline.is_none());
+        let current_basis = current.filter(|_| booking.extras.decision_deadline.is_none());
         let lawful = |place| match patient {
             Some(person) => {
                 let access = AccessRequest {
-                    current,
+                    current_basis,
                     ..self.access_request(place, Action::Book, operation.arrival_seconds)
                 };
                 self.basis_at(person, &access, place, &[])
@@ -358,7 +364,7 @@ impl Model {
         };
         let (choice, basis) = if self.has_mutant(ModelMutant::TransferFreesFirst) {
             let mut without = self.clone();
-            without.end(operation.commitment, Ending::Transferred);
+            without.end_commitment(operation.commitment, Ending::Transferred);
             without.first_available(&operation.candidates, |place| {
                 without.check_capacity_for(booker, place, &[], false)?;
                 lawful(place)
@@ -366,10 +372,10 @@ impl Model {
         } else {
             self.first_available(&operation.candidates, |place| {
                 self.check_capacity_for_move(booker, place, operation.commitment)?;
-                let emergency = current.filter(|basis| basis.kind == BasisKind::Emergency);
+                let emergency = current_basis.filter(|basis| basis.kind == BasisKind::Emergency);
                 let triage = emergency.map(|_| Triage::Red);
                 let requester = (None, booking.person);
-                self.check_invitations(place, &[], requester, (triage, booking.granted))?;
+                self.check_invitations(place, &[], requester, (triage, booking.granted_at))?;
                 let basis = lawful(place)?;
                 self.check_not_in_slot(booking.person, place, &[])?;
                 Ok(basis)
@@ -385,7 +391,7 @@ impl Model {
         let moved = self.moved_booking(operation, booking, place, patient, basis);
         let first = self.insert_commitment(moved);
         self.on_transferred(operation.commitment, first);
-        self.end(operation.commitment, Ending::Transferred);
+        self.end_commitment(operation.commitment, Ending::Transferred);
         self.link_successor(operation.commitment, first);
         if booking.status == Status::Arrived {
             self.on_admitted(first);
@@ -403,16 +409,17 @@ impl Model {
         patient: Option<PersonId>,
         basis: Option<Basis>,
     ) -> Commitment {
-        let (overcapacity, transferred_from) = (self.overbooked(place), Some(operation.commitment));
+        let (overcapacity, transferred_from) =
+            (self.overbooking_reason(place), Some(operation.commitment));
         Commitment {
             place,
             number: 0,
             status: Status::Booked,
-            joint: GroupPosition { index: 0, count: 1 },
+            group_position: GroupPosition { index: 0, count: 1 },
             overdue: false,
             fencing: self.revision,
             deadline: self.booking_deadline(place, operation.arrival_seconds),
-            granted: self.moment,
+            granted_at: self.moment,
             arrival_seconds: operation.arrival_seconds,
             person: patient.or(booking.person),
             author: self.transfer_author(booking),
@@ -439,7 +446,7 @@ fn exceeded_limit(operation: &Hold) -> Option<Limit> {
         Terms::Hold { seconds: 0 } | Terms::Book => true,
         Terms::Hold { seconds } => (HOLD_SECONDS_MIN..=HOLD_SECONDS_MAX).contains(&seconds),
     };
-    if operation.items.is_empty() || operation.items.len() > ITEMS_MAX {
+    if operation.items.is_empty() || operation.items.len() > HOLD_ITEMS_MAX {
         Some(Limit::Legs)
     } else if operation
         .items

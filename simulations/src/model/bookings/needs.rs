@@ -50,10 +50,10 @@ impl Model {
         self.end_searches(person, CloseReason::Died, |_, _, _| true);
         for (_, id, _) in &ahead {
             if self.commitments.get(id).is_some_and(|item| item.status == Status::Booked) {
-                self.end(*id, Ending::Cancelled);
+                self.end_commitment(*id, Ending::Cancelled);
             }
         }
-        ahead.iter().for_each(|(.., place)| self.offer_freed(*place));
+        ahead.iter().for_each(|(.., place)| self.offer_freed_slot(*place));
     }
 
     /// Records a death, or retracts one that was recorded by mistake.
@@ -108,7 +108,7 @@ impl Model {
         }
         for hold in held {
             if self.commitments.get(&hold).is_some_and(|item| item.status == Status::Held) {
-                self.end(hold, Ending::Released);
+                self.end_commitment(hold, Ending::Released);
             }
         }
     }

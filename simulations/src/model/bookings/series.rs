@@ -27,7 +27,7 @@ impl Model {
         all.into_iter().skip_while(|item| *item != id).collect()
     }
 
-    fn changeable_rest(&self, id: CommitmentId) -> Result<Vec<(CommitmentId, Place)>, Rejection> {
+    fn changeable_visits(&self, id: CommitmentId) -> Result<Vec<(CommitmentId, Place)>, Rejection> {
         let booking = self.live_booking(id)?;
         if booking.extras.series.0.is_none() {
             return Err(Rejection::NotInSeries);
@@ -41,9 +41,9 @@ impl Model {
     }
 
     pub(crate) fn cancel_series(&mut self, operation: &CancelSeries) -> Result<Done, Rejection> {
-        let visits = self.changeable_rest(operation.commitment)?;
-        visits.iter().for_each(|(id, _)| self.end(*id, Ending::Cancelled));
-        visits.iter().for_each(|(_, place)| self.offer_freed(*place));
+        let visits = self.changeable_visits(operation.commitment)?;
+        visits.iter().for_each(|(id, _)| self.end_commitment(*id, Ending::Cancelled));
+        visits.iter().for_each(|(_, place)| self.offer_freed_slot(*place));
         Ok(Done::Plain)
     }
 
@@ -51,7 +51,7 @@ impl Model {
         &mut self,
         operation: &TransferSeries,
     ) -> Result<Done, Rejection> {
-        let visits = self.changeable_rest(operation.commitment)?;
+        let visits = self.changeable_visits(operation.commitment)?;
         if let Err(unknown @ (Rejection::UnknownAgenda | Rejection::UnknownSlot)) =
             self.check_capacity(operation.place, &[], true)
         {
@@ -92,7 +92,7 @@ impl Model {
                 reason => reason,
             })?;
         }
-        visits.iter().for_each(|(_, place)| after.offer_freed(*place));
+        visits.iter().for_each(|(_, place)| after.offer_freed_slot(*place));
         let first = CommitmentId(self.next_commitment);
         *self = after;
         Ok(Done::Series { first, booked: u64::MAX >> (64 - visits.len()) })
@@ -131,8 +131,8 @@ impl Model {
     pub(crate) fn link_successor(&mut self, old: CommitmentId, new: CommitmentId) {
         if self.level.0 >= 9 {
             let series = self.commitments[&old].extras.series;
-            self.change(old, |item| item.extras.successor.0 = Some(new));
-            self.change(new, |item| {
+            self.change_commitment(old, |item| item.extras.successor.0 = Some(new));
+            self.change_commitment(new, |item| {
                 (item.extras.series, item.extras.transferred_from) = (series, Some(old))
             });
         }

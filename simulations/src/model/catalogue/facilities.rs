@@ -22,7 +22,7 @@ impl Model {
         }
         let existing = self.facility_by_codes(operation)?;
         if let Some(id) = existing {
-            let facility = self.open_facility(id)?;
+            let facility = self.require_open_facility(id)?;
             let is_former_code =
                 facility.aliases.iter().any(|alias| alias.clues == operation.clues);
             let restores_code = operation.aliases.iter().any(|alias| alias.clues == facility.clues);
@@ -31,7 +31,7 @@ impl Model {
             }
         }
         let mut record = match existing {
-            Some(id) => self.open_facility(id)?.clone(),
+            Some(id) => self.require_open_facility(id)?.clone(),
             None => Facility {
                 clues: operation.clues,
                 profile: operation.profile.clone(),
@@ -52,9 +52,9 @@ impl Model {
 
         let next = u32::try_from(self.facilities.len()).unwrap_or(u32::MAX);
         let id = existing.unwrap_or(FacilityId(next));
-        self.directory.insert(record.clues, id);
+        self.facility_by_clues.insert(record.clues, id);
         for alias in &record.aliases {
-            self.directory.insert(alias.clues, id);
+            self.facility_by_clues.insert(alias.clues, id);
         }
         self.facilities.insert(id, record);
         self.catalogue_revision = self.revision;
@@ -69,7 +69,7 @@ impl Model {
         codes.extend(operation.aliases.iter().map(|alias| alias.clues));
         let matches: Vec<(Clues, FacilityId)> = codes
             .into_iter()
-            .filter_map(|clues| self.directory.get(&clues).map(|id| (clues, *id)))
+            .filter_map(|clues| self.facility_by_clues.get(&clues).map(|id| (clues, *id)))
             .collect();
         for pair in matches.windows(2) {
             let ((one, here), (other, there)) = (pair[0], pair[1]);
@@ -140,7 +140,7 @@ impl Model {
             profile: put.profile.clone(),
             open: true,
             intake: Intake::default(),
-            trust: Unreliability::default(),
+            unreliability: Unreliability::default(),
             timetable: None,
             waiting_list: Vec::new(),
             attendance: Default::default(),

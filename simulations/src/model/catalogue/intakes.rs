@@ -3,7 +3,7 @@
 use crate::model::consent::legal_basis::AccessRequest;
 use crate::model::{Model, ModelMutant};
 use ledger::limits::BEDS_PER_SERVICE_MAX;
-use ledger::model::QUEUE_HEAD_START;
+use ledger::model::QUEUE_DELAY_SECONDS;
 use ledger::model::{
     Basis, BasisKind, PersonId, Place, ReferralId, Role, ServiceId, Stage, Triage,
 };
@@ -13,7 +13,7 @@ use ledger::{Done, Limit, Rejection};
 impl Model {
     pub(crate) fn set_intake(&mut self, operation: &SetIntake) -> Result<Done, Rejection> {
         self.require_role(&[Role::Facility, Role::Operator])?;
-        let service = self.open_service(operation.service)?;
+        let service = self.require_open_service(operation.service)?;
         let (reserved, before) = (u32::from(operation.intake.reserved), service.intake);
         if reserved > 0 && service.ward.is_none() {
             return Err(Rejection::WrongKind);
@@ -47,11 +47,11 @@ impl Model {
         let level = policy.map(|policy| policy.emergency);
         let urgent = access.triage.is_some_and(|triage| level.is_some_and(|least| triage <= least));
         let continues_emergency =
-            access.current.is_some_and(|basis| basis.kind == BasisKind::Emergency);
+            access.current_basis.is_some_and(|basis| basis.kind == BasisKind::Emergency);
         if let (Place::Bed(id), true) = (place, foreign && !urgent && !continues_emergency) {
             let reserved = u32::from(self.services[&id].intake.reserved);
             let in_command = together.iter().filter(|taken| **taken == place).count() as u32;
-            let (free, _) = self.beds_at(id);
+            let (free, _) = self.free_beds_and_excess(id);
             let short = free <= in_command + reserved;
             if reserved > 0 && short && !self.has_mutant(ModelMutant::ReserveIgnored) {
                 return Err(Rejection::Reserved);
@@ -64,7 +64,7 @@ impl Model {
     /// those whose search has excluded that service. Emergencies come first, and then the others by
     /// request time, adjusted for triage level.
     #[must_use]
-    pub fn queue_for(&self, id: ServiceId) -> Vec<ReferralId> {
+    pub fn referrals_queued_for(&self, id: ServiceId) -> Vec<ReferralId> {
         let Some(service) = self.services.get(&id) else { return Vec::new() };
         let waiting = self.referrals.iter().filter(|(_, referral)| {
             referral.stage == Stage::Searching
@@ -74,7 +74,7 @@ impl Model {
         });
         let priority = waiting.map(|(number, referral)| {
             let triage = self.urgency(referral).unwrap_or(Triage::Blue);
-            let start = QUEUE_HEAD_START.0[triage as usize - 1];
+            let start = QUEUE_DELAY_SECONDS.0[triage as usize - 1];
             let emergency_rank =
                 [Triage::Red, Triage::Orange].iter().position(|level| *level == triage);
             let priority = referral.requested.plus_seconds(u64::from(start));

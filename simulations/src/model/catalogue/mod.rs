@@ -15,7 +15,7 @@ use ledger::operations::{
 use ledger::{Done, Limit, Rejection};
 
 impl Model {
-    pub(super) fn open_facility(&self, id: FacilityId) -> Result<&Facility, Rejection> {
+    pub(super) fn require_open_facility(&self, id: FacilityId) -> Result<&Facility, Rejection> {
         let facility = self.facilities.get(&id).ok_or(Rejection::UnknownFacility)?;
         match facility.status {
             FacilityStatus::Open => Ok(facility),
@@ -23,9 +23,9 @@ impl Model {
         }
     }
 
-    pub(super) fn open_service(&self, id: ServiceId) -> Result<&Service, Rejection> {
+    pub(super) fn require_open_service(&self, id: ServiceId) -> Result<&Service, Rejection> {
         let service = self.services.get(&id).ok_or(Rejection::UnknownService)?;
-        self.open_facility(service.facility)?;
+        self.require_open_facility(service.facility)?;
         if service.open { Ok(service) } else { Err(Rejection::ServiceClosed) }
     }
 
@@ -41,7 +41,7 @@ impl Model {
     /// Returns the live commitments of a service. Beds are ordered by their commitment number in
     /// the ward; slots by agenda, and then oldest first.
     #[must_use]
-    pub fn live_at(&self, service: ServiceId) -> Vec<CommitmentId> {
+    pub fn live_commitments_at(&self, service: ServiceId) -> Vec<CommitmentId> {
         let mut found: Vec<_> = self
             .commitments
             .iter()
@@ -56,11 +56,11 @@ impl Model {
     }
 
     fn check_no_commitments(&self, services: &[ServiceId]) -> Result<(), Rejection> {
-        let live: Vec<_> = services.iter().flat_map(|id| self.live_at(*id)).collect();
+        let live: Vec<_> = services.iter().flat_map(|id| self.live_commitments_at(*id)).collect();
         reject_if_live(&live)
     }
 
-    fn close(&mut self, id: ServiceId) {
+    fn mark_service_closed(&mut self, id: ServiceId) {
         if let Some(service) = self.services.get_mut(&id) {
             service.open = false;
             service.timetable = None;
@@ -94,11 +94,11 @@ impl Model {
     }
 
     pub(super) fn close_facility(&mut self, operation: &CloseFacility) -> Result<Done, Rejection> {
-        let facility = self.open_facility(operation.facility)?;
+        let facility = self.require_open_facility(operation.facility)?;
         let services: Vec<_> = facility.services.values().copied().collect();
         self.check_no_commitments(&services)?;
 
-        services.into_iter().for_each(|service| self.close(service));
+        services.into_iter().for_each(|service| self.mark_service_closed(service));
         self.change_facility(operation.facility, |facility| {
             facility.status = FacilityStatus::Closed
         });
@@ -106,10 +106,10 @@ impl Model {
     }
 
     pub(super) fn close_service(&mut self, operation: &CloseService) -> Result<Done, Rejection> {
-        self.open_service(operation.service)?;
+        self.require_open_service(operation.service)?;
         self.check_no_commitments(&[operation.service])?;
 
-        self.close(operation.service);
+        self.mark_service_closed(operation.service);
         self.catalogue_revision = self.revision;
         Ok(Done::Plain)
     }
@@ -136,7 +136,7 @@ impl Model {
 
     pub(super) fn reopen_service(&mut self, operation: &ReopenService) -> Result<Done, Rejection> {
         let service = self.services.get(&operation.service).ok_or(Rejection::UnknownService)?;
-        self.open_facility(service.facility)?;
+        self.require_open_facility(service.facility)?;
         if let Some(service) = self.services.get_mut(&operation.service).filter(|found| !found.open)
         {
             service.open = true;
@@ -146,8 +146,8 @@ impl Model {
     }
 
     pub(super) fn merge_facility(&mut self, operation: &MergeFacility) -> Result<Done, Rejection> {
-        let duplicate = self.open_facility(operation.duplicate)?.clone();
-        let survivor = self.open_facility(operation.into)?;
+        let duplicate = self.require_open_facility(operation.duplicate)?.clone();
+        let survivor = self.require_open_facility(operation.into)?;
         if operation.duplicate == operation.into {
             return Err(Rejection::SameFacility);
         }
@@ -159,10 +159,10 @@ impl Model {
         let services: Vec<_> = duplicate.services.into_values().collect();
         self.check_no_commitments(&services)?;
 
-        services.into_iter().for_each(|service| self.close(service));
+        services.into_iter().for_each(|service| self.mark_service_closed(service));
         if !self.has_mutant(ModelMutant::MergedCodesStay) {
             codes.iter().for_each(|alias| {
-                self.directory.insert(alias.clues, operation.into);
+                self.facility_by_clues.insert(alias.clues, operation.into);
             });
         }
         self.change_facility(operation.duplicate, |facility| {

@@ -18,8 +18,9 @@ pub(crate) fn lone_statement(consent: &Consent) -> Option<Attestation> {
 }
 
 /// Returns whether the action is for a commitment that already depends on this consent.
-pub(crate) fn continues(access: &AccessRequest, id: ConsentId) -> bool {
-    access.current.map(|basis| (basis.kind, basis.reference)) == Some((BasisKind::Consent, id.0))
+pub(crate) fn already_relies_on(access: &AccessRequest, id: ConsentId) -> bool {
+    access.current_basis.map(|basis| (basis.kind, basis.reference))
+        == Some((BasisKind::Consent, id.0))
 }
 
 impl Model {
@@ -49,15 +50,16 @@ impl Model {
             return alone || rules.is_none_or(|rules| rules.countersigned.has(access.purpose));
         };
         let dependents = self.dependants_of(BasisKind::Consent, id.0);
-        let has_booking = dependents.iter().any(|id| self.commitments[id].fencing <= self.finished);
+        let has_booking =
+            dependents.iter().any(|id| self.commitments[id].fencing <= self.completed_revision);
         let is_second =
             has_booking && (access.action == Action::Hold || access.action == Action::Book);
-        alone && (continues(access, id) || !statement.used && !is_second)
+        alone && (already_relies_on(access, id) || !statement.used && !is_second)
     }
 
     /// Once a visit based on a consent is over, marks that consent as used if its evidence is a
     /// staff statement without a countersignature.
-    pub(crate) fn use_statement(&mut self, basis: Option<Basis>, ending: Ending) {
+    pub(crate) fn mark_statement_used(&mut self, basis: Option<Basis>, ending: Ending) {
         let is_over = [Ending::Fulfilled, Ending::NoShow, Ending::Unreported].contains(&ending);
         let basis = basis.filter(|basis| is_over && basis.kind == BasisKind::Consent);
         let consent = basis.and_then(|basis| self.consents.get_mut(&ConsentId(basis.reference)));

@@ -1,6 +1,6 @@
 //! The legal basis for cross-institution care, found by evaluating each policy rule in order.
 
-use super::evidence::{continues, lone_statement};
+use super::evidence::{already_relies_on, lone_statement};
 use crate::model::{Model, ModelMutant};
 use ledger::limits::{COMMITMENTS_PER_BASIS_MAX, EMERGENCY_SECONDS_MAX};
 use ledger::model::{
@@ -24,7 +24,7 @@ pub(crate) struct AccessRequest {
     /// The consent or order must stay valid beyond this time.
     pub valid_beyond: Moment,
     /// The commitment's current legal basis, if any.
-    pub current: Option<Basis>,
+    pub current_basis: Option<Basis>,
     /// The triage level.
     pub triage: Option<Triage>,
     /// Whether the patient may be asked for consent.
@@ -44,7 +44,10 @@ impl Model {
 
     /// Resolves the patient whose legal basis must be checked. Returns `None` if there is no
     /// policy, or if no person is given and the policy does not require one yet.
-    pub(crate) fn patient(&self, person: Option<PersonId>) -> Result<Option<PersonId>, Rejection> {
+    pub(crate) fn patient_to_check(
+        &self,
+        person: Option<PersonId>,
+    ) -> Result<Option<PersonId>, Rejection> {
         let Some((_, policy)) = self.policy() else { return Ok(None) };
         match person {
             Some(person) => self.resolve_person(person).map(Some),
@@ -79,7 +82,7 @@ impl Model {
             action,
             starts_at,
             valid_beyond,
-            current: None,
+            current_basis: None,
             triage: None,
             may_request_consent: false,
         }
@@ -106,7 +109,7 @@ impl Model {
         if self.covering_institutions(id).contains(&access.institution) {
             return Ok(None);
         }
-        if let Some(kept) = access.current.filter(|basis| basis.kind == BasisKind::Kept) {
+        if let Some(kept) = access.current_basis.filter(|basis| basis.kind == BasisKind::Kept) {
             return Ok(Some(kept));
         }
         let mut reasons = Vec::new();
@@ -122,7 +125,8 @@ impl Model {
                 Err(reason) => reasons.extend(reason),
             }
         }
-        if let Some(request_basis) = access.current.filter(|b| b.kind == BasisKind::ConsentRequest)
+        if let Some(request_basis) =
+            access.current_basis.filter(|b| b.kind == BasisKind::ConsentRequest)
         {
             let request = ConsentRequestId(request_basis.reference);
             if access.action == Action::Book && self.has_mutant(ModelMutant::UnansweredConfirmed) {
@@ -142,7 +146,7 @@ impl Model {
     ///
     /// # Errors
     /// Returns the rejection if there is no legal basis.
-    pub fn permitted(
+    pub fn permitting_basis(
         &self,
         id: PersonId,
         institution: InstitutionCode,
@@ -153,14 +157,14 @@ impl Model {
             return Err(Rejection::NeedsPermission { institution, purpose });
         }
         let (starts_at, valid_beyond) = (self.moment, self.moment);
-        let (current, triage, may_request_consent) = (None, None, false);
+        let (current_basis, triage, may_request_consent) = (None, None, false);
         let access = AccessRequest {
             institution,
             purpose,
             action,
             starts_at,
             valid_beyond,
-            current,
+            current_basis,
             triage,
             may_request_consent,
         };
@@ -168,7 +172,7 @@ impl Model {
     }
 
     fn find_basis(&self, id: PersonId, kind: BasisKind, access: &AccessRequest) -> BasisLookup {
-        let current = access.current.filter(|basis| basis.kind == kind);
+        let current = access.current_basis.filter(|basis| basis.kind == kind);
         match kind {
             BasisKind::Consent => self.consent_for(id, access),
             BasisKind::JudicialOrder => self.order_for(id, access),
@@ -204,7 +208,7 @@ impl Model {
         // statement. 1: a consent with only such a statement that this commitment already depends
         // on. 2: any other consent with only such a statement.
         let rank = |id, consent| {
-            lone_statement(consent).map_or(0, |_| 2 - u8::from(continues(access, id)))
+            lone_statement(consent).map_or(0, |_| 2 - u8::from(already_relies_on(access, id)))
         };
         let up_to = |last| {
             let ranked = usable.iter().filter(|(id, consent)| rank(**id, consent) <= last);
@@ -274,21 +278,21 @@ impl Model {
         )
     }
 
-    /// Returns the legal basis for a commitment's next action, given its `current` basis.
+    /// Returns the legal basis for a commitment's next action, given its `current_basis` basis.
     pub(crate) fn recheck_basis_from(
         &self,
         id: CommitmentId,
         action: Action,
-        current: Option<Basis>,
+        current_basis: Option<Basis>,
     ) -> Result<Option<Basis>, Rejection> {
         let commitment = &self.commitments[&id];
         if action == Action::Receive && commitment.person.is_none() {
             return Ok(None);
         }
-        match self.patient(commitment.person) {
+        match self.patient_to_check(commitment.person) {
             Ok(Some(person)) => {
                 let access = self.access_request_of(id, action);
-                let access = AccessRequest { current, ..access };
+                let access = AccessRequest { current_basis, ..access };
                 let until = commitment.extras.decision_deadline;
                 let decision_deadline =
                     until.filter(|_| self.level.supports(Feature::OwnershipChecks));
@@ -307,7 +311,7 @@ impl Model {
                 // On arrival, skip the limit on how many commitments may depend on one legal basis,
                 // so that it never turns an arriving patient away.
                 if action != Action::Receive {
-                    self.check_basis_change(current, found)?;
+                    self.check_basis_change(current_basis, found)?;
                 }
                 Ok(found)
             }

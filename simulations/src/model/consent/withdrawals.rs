@@ -21,7 +21,7 @@ impl Model {
 
     /// Returns the live bookings that await a person's decision.
     #[must_use]
-    pub fn undecided_of(&self, person: PersonId) -> BTreeSet<CommitmentId> {
+    pub fn undecided_bookings(&self, person: PersonId) -> BTreeSet<CommitmentId> {
         let waiting = self.commitments.iter().filter(|(_, c)| {
             let is_own = c.person.is_some_and(|id| self.resolve_person(id) == Ok(person));
             is_own && c.status.is_live() && c.extras.decision_deadline.is_some()
@@ -32,7 +32,7 @@ impl Model {
     /// Sets a commitment's legal basis and clears any pending decision. An unchanged basis keeps
     /// its policy version.
     pub(crate) fn set_basis(&mut self, id: CommitmentId, basis: Option<Basis>) {
-        self.change(id, |commitment| {
+        self.change_commitment(id, |commitment| {
             commitment.extras.decision_deadline = None;
             let basis_key = |basis: Option<Basis>| basis.map(|basis| (basis.kind, basis.reference));
             if basis_key(commitment.extras.basis) != basis_key(basis) {
@@ -57,7 +57,7 @@ impl Model {
             let status = self.commitments.get(member).map(|commitment| commitment.status);
             status == Some(Status::Held) || status == Some(Status::Booked)
         });
-        together.iter().for_each(|member| self.end(*member, Ending::Withdrawn));
+        together.iter().for_each(|member| self.end_commitment(*member, Ending::Withdrawn));
         together.len() as u32
     }
 
@@ -103,7 +103,7 @@ impl Model {
     fn await_decision(&mut self, id: CommitmentId) {
         let seconds = self.policies.last().map_or(0, |policy| policy.decide_seconds);
         let until = self.moment.plus_seconds(u64::from(seconds));
-        self.change(id, |booking| booking.extras.decision_deadline = Some(until));
+        self.change_commitment(id, |booking| booking.extras.decision_deadline = Some(until));
     }
 
     /// Returns the legal basis that an appointment will have when it starts, by the current policy
@@ -111,7 +111,7 @@ impl Model {
     fn basis_at_start(&self, id: CommitmentId) -> Result<Option<Basis>, Rejection> {
         let booking = &self.commitments[&id];
         let then = Self { moment: self.start_of(booking.place), ..self.clone() };
-        let Ok(Some(person)) = then.patient(booking.person) else { return Ok(None) };
+        let Ok(Some(person)) = then.patient_to_check(booking.person) else { return Ok(None) };
         match then.authorise(person, &then.access_request_of(id, Action::Receive))? {
             Some(found) => self.check_basis_limit(&found, 1).map(|()| Some(found)),
             None => Ok(None),

@@ -15,7 +15,7 @@ pub struct Feed {
     /// When the last part was received.
     pub received_at: Moment,
     /// Total number of lines that changed something.
-    pub changed: u64,
+    pub changed_lines: u64,
 }
 
 impl Model {
@@ -52,7 +52,7 @@ impl Model {
         let feed = Feed {
             sequence: expected,
             received_at: self.moment,
-            changed: feed.changed + changed as u64,
+            changed_lines: feed.changed_lines + changed as u64,
         };
         self.feeds.insert(operation.institution, feed);
         Ok(Done::FeedApplied { changed: changed as u32, unknown: unknown as u32 })

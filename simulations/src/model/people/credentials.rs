@@ -38,7 +38,7 @@ impl Model {
             CredentialChange::Reinstate => CredentialStatus::Active,
             _ => return Ok(self.next_credential(id, current)),
         };
-        self.set_status(id, next);
+        self.set_credential_status(id, next);
         Ok(Done::Plain)
     }
 
@@ -57,7 +57,7 @@ impl Model {
         Done::Plain
     }
 
-    fn set_status(&mut self, id: PersonId, status: CredentialStatus) {
+    fn set_credential_status(&mut self, id: PersonId, status: CredentialStatus) {
         let Some(current) = self.people.get(&id).and_then(|person| person.credential) else {
             return;
         };
@@ -72,7 +72,7 @@ impl Model {
 
     /// Revokes a person's credential, if they have one.
     pub(crate) fn revoke_credential(&mut self, id: PersonId) {
-        self.set_status(id, CredentialStatus::Revoked);
+        self.set_credential_status(id, CredentialStatus::Revoked);
     }
 
     /// Returns the credentials that today's revocation list must contain.

@@ -24,7 +24,7 @@ impl Model {
         let opens = emergency
             && extras.decision_deadline.is_none()
             && self.level.supports(Feature::OwnershipChecks);
-        let basis = self.permitted(person, institution, Action::Disclose, purpose);
+        let basis = self.permitting_basis(person, institution, Action::Disclose, purpose);
         if opens { Ok(()) } else { basis.map(drop) }
     }
 
@@ -57,7 +57,7 @@ impl Model {
         operation: &PublishEnvelopeKey,
     ) -> Result<Done, Rejection> {
         self.require_role(&[Role::Facility, Role::Operator])?;
-        let mut keys = self.open_facility(operation.facility)?.envelope_keys.clone();
+        let mut keys = self.require_open_facility(operation.facility)?.envelope_keys.clone();
         let PublishEnvelopeKey { facility, clues, public, fingerprint } = *operation;
         if keys.last().map(|newest| newest.fingerprint) != Some(fingerprint) {
             keys.retain(|existing| existing.fingerprint != fingerprint);
@@ -102,7 +102,7 @@ impl Model {
         let is_staff = |author: Author| matches!(author.role, Role::Desk | Role::Facility);
         match operation.institution {
             Some(institution) => {
-                self.permitted(person, institution, Action::Disclose, operation.purpose)?;
+                self.permitting_basis(person, institution, Action::Disclose, operation.purpose)?;
             }
             // Once there is a policy, staff must name the institution on whose behalf they read.
             None if !self.policies.is_empty() && self.author.is_some_and(is_staff) => {

@@ -7,7 +7,7 @@ use ledger::model::{CommitmentId, Feature, PersonId, Role};
 impl Model {
     /// Returns whether the caller acts for someone other than `person`. Returns false if either
     /// person is absent.
-    fn names_another(&self, person: Option<PersonId>) -> bool {
+    fn acts_for_another(&self, person: Option<PersonId>) -> bool {
         let resolve = |id| self.resolve_person(id).unwrap_or(id);
         let named = self.caller.person.0.zip(person);
         named.is_some_and(|(named, person)| resolve(named) != resolve(person))
@@ -15,23 +15,23 @@ impl Model {
 
     /// Fails with `OtherPerson` if the caller acts for someone other than `person`.
     pub(crate) fn check_named_person(&self, person: Option<PersonId>) -> Result<(), Rejection> {
-        if self.names_another(person) { Err(Rejection::OtherPerson) } else { Ok(()) }
+        if self.acts_for_another(person) { Err(Rejection::OtherPerson) } else { Ok(()) }
     }
 
     /// Returns whether the caller is a citizen whose caller context names this person.
     pub(crate) fn is_self_request(&self, person: Option<PersonId>) -> bool {
         let citizen = self.author.is_some_and(|author| author.role == Role::Citizen);
         let names_person = self.caller.person.0.is_some() && person.is_some();
-        citizen && names_person && !self.names_another(person)
+        citizen && names_person && !self.acts_for_another(person)
     }
 
     /// Returns whether the caller is a desk that is attending this person, at a facility of an
     /// institution that covers the person. Always false without a policy.
     pub(crate) fn is_at_own_desk(&self, person: Option<PersonId>) -> bool {
         let desk = self.author.is_some_and(|author| author.role == Role::Desk);
-        let is_present = self.caller.person.0.is_some() && !self.names_another(person);
+        let is_present = self.caller.person.0.is_some() && !self.acts_for_another(person);
         let caller_facility = self.caller.facility.0.and_then(|id| self.facilities.get(&id));
-        let pair = caller_facility.zip(self.patient(person).ok().flatten());
+        let pair = caller_facility.zip(self.patient_to_check(person).ok().flatten());
         let is_covered = pair.is_some_and(|(at, id)| {
             self.covering_institutions(id).contains(&at.profile.institution)
         });

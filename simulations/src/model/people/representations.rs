@@ -1,7 +1,7 @@
 //! Representatives: who may act for a person, and what they may do.
 
 use crate::model::Model;
-use ledger::limits::{REPRESENTATION_DAYS_MAX, REPRESENTATIVES_MAX, REPRESENTED_MAX};
+use ledger::limits::{REPRESENTATION_DAYS_MAX, REPRESENTATIVES_MAX, REPRESENTED_PEOPLE_MAX};
 use ledger::model::{Day, PersonId, Representation, RepresentationKind, Role};
 use ledger::operations::{ConsentAnswer, EndRepresentation};
 use ledger::{Done, Limit, Operation, Rejection};
@@ -56,7 +56,7 @@ impl Model {
             return Err(Rejection::OutOfBounds { bound: Limit::RepresentationDays });
         } else if others.iter().filter(|item| item.person == pair[0]).count() >= REPRESENTATIVES_MAX
             || others.iter().filter(|item| item.representative == pair[1]).count()
-                >= REPRESENTED_MAX
+                >= REPRESENTED_PEOPLE_MAX
         {
             return Err(Rejection::OutOfBounds { bound: Limit::Representatives });
         }

@@ -46,7 +46,7 @@ impl Model {
         let ahead = ahead.count();
         let in_command = together.iter().filter(|taken| **taken == place).count();
         let free = match place {
-            Place::Bed(service) => self.beds_at(service).0 as usize,
+            Place::Bed(service) => self.free_beds_and_excess(service).0 as usize,
             Place::Slot(slot) => {
                 let capacity = self.agendas[&slot.agenda].slot_capacity(slot.index);
                 capacity.saturating_sub(self.live_count_at(place))

@@ -30,7 +30,7 @@ impl Model {
     }
 
     /// Returns a referral that is not closed.
-    pub(super) fn open_referral(&self, id: ReferralId) -> Result<Referral, Rejection> {
+    pub(super) fn require_open_referral(&self, id: ReferralId) -> Result<Referral, Rejection> {
         let existed = id.0 < self.next_referral;
         let unknown = if existed { Rejection::Forgotten } else { Rejection::UnknownReferral };
         let referral = self.referrals.get(&id).ok_or(unknown)?;
@@ -57,7 +57,7 @@ impl Model {
 
     /// Sets the referral that a commitment belongs to.
     pub(super) fn set_referral(&mut self, commitment: CommitmentId, id: Option<ReferralId>) {
-        self.change(commitment, |commitment| commitment.extras.referral = id);
+        self.change_commitment(commitment, |commitment| commitment.extras.referral = id);
     }
 
     /// Builds the result of a referral operation.
@@ -93,12 +93,12 @@ impl Model {
             return Err(Rejection::OutOfBounds { bound: Limit::Need });
         }
         if let Some(origin) = operation.origin {
-            self.open_facility(origin)?;
+            self.require_open_facility(origin)?;
         }
         if operation.known_at.0.is_some_and(|stored| !self.facilities.contains_key(&stored)) {
             return Err(Rejection::UnknownFacility);
         }
-        self.patient(operation.person)?;
+        self.patient_to_check(operation.person)?;
         self.check_alive(operation.person)?;
         let person = operation.person.map(|person| self.resolve_person(person).unwrap_or(person));
         let level = operation
@@ -150,7 +150,7 @@ impl Model {
         operation: &TriageReferral,
     ) -> Result<Done, Rejection> {
         let author = self.require_role(&STAFF)?;
-        let mut referral = self.open_referral(operation.referral)?;
+        let mut referral = self.require_open_referral(operation.referral)?;
         let stage = referral.stage;
         if matches!(stage, Stage::Arrived | Stage::Admitted | Stage::ReturnOwed | Stage::Returned) {
             return Err(Rejection::WrongStage { stage });
@@ -231,7 +231,7 @@ impl Model {
             EarlyCloseReason::Died => CloseReason::Died,
             EarlyCloseReason::Improved => CloseReason::Improved,
         };
-        let referral = self.open_referral(operation.referral)?;
+        let referral = self.require_open_referral(operation.referral)?;
         self.check_referral_access(&referral)?;
         // Once the patient has arrived, the referral can be closed early only because of a death.
         let stage = referral.stage;

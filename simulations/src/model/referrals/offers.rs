@@ -19,7 +19,7 @@ type OvercapacityReason = Text<REASON_BYTES_MAX>;
 impl Model {
     pub(crate) fn answer_offer(&mut self, operation: &AnswerOffer) -> Result<Done, Rejection> {
         self.require_role(&[Role::Facility, Role::Operator])?;
-        let referral = self.open_referral(operation.referral)?;
+        let referral = self.require_open_referral(operation.referral)?;
         let offer = referral.offers.iter().find(|offer| offer.number == operation.offer);
         let offer = *offer.ok_or(Rejection::UnknownOffer)?;
         if !offer.answer.is_open() {
@@ -62,7 +62,7 @@ impl Model {
         number: u32,
         overcapacity: Option<OvercapacityReason>,
     ) -> Result<(), Rejection> {
-        let referral = self.open_referral(id)?;
+        let referral = self.require_open_referral(id)?;
         let offer = referral.offers.iter().find(|offer| offer.number == number).copied();
         let offer = offer.ok_or(Rejection::UnknownOffer)?;
         let hold = match offer.kind {
@@ -76,7 +76,7 @@ impl Model {
                 self.set_basis(hold, basis);
                 let held = &self.commitments[&hold];
                 let deadline = self.booking_deadline(held.place, held.arrival_seconds);
-                self.change(hold, |held| {
+                self.change_commitment(hold, |held| {
                     (held.status, held.deadline) = (Status::Booked, deadline);
                 });
                 self.mark_accepted(id, number, hold);
@@ -178,7 +178,7 @@ impl Model {
             self.lower_reliability(offer.service);
         }
         if let OfferKind::Held(hold) = offer.kind {
-            self.end(hold, Ending::Released);
+            self.end_commitment(hold, Ending::Released);
         }
     }
 
@@ -227,7 +227,7 @@ impl Model {
         for offer in open {
             self.end_offer(id, offer.number, answer);
             if let OfferKind::Held(hold) = offer.kind {
-                self.end(hold, Ending::Released);
+                self.end_commitment(hold, Ending::Released);
             }
         }
     }
@@ -237,11 +237,12 @@ impl Model {
     pub(crate) fn lower_reliability(&mut self, id: ServiceId) {
         let now = self.moment;
         let Some(service) = self.services.get_mut(&id) else { return };
-        let weeks = now.seconds_since(service.trust.since) / UNRELIABILITY_HALF_LIFE_SECONDS;
+        let weeks =
+            now.seconds_since(service.unreliability.since) / UNRELIABILITY_HALF_LIFE_SECONDS;
         for _ in 0..weeks.min(16) {
-            service.trust.count /= 2;
+            service.unreliability.count /= 2;
         }
-        service.trust.count = service.trust.count.saturating_add(1);
-        service.trust.since = now;
+        service.unreliability.count = service.unreliability.count.saturating_add(1);
+        service.unreliability.since = now;
     }
 }

@@ -99,7 +99,7 @@ impl Model {
     fn expire_offer(&mut self, id: ReferralId, offer: &Offer) {
         match offer.kind {
             OfferKind::Held(hold) if self.commitments[&hold].status == Status::Held => {
-                self.end(hold, Ending::Expired);
+                self.end_commitment(hold, Ending::Expired);
             }
             OfferKind::Held(_) => {}
             _ if offer.answer == OfferAnswer::Agreed => {

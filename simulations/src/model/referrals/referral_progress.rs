@@ -27,7 +27,7 @@ impl Model {
                 Some(expected)
             }
         };
-        let referral = self.open_referral(operation.referral)?;
+        let referral = self.require_open_referral(operation.referral)?;
         self.check_referral_access(&referral)?;
         let is_departure = matches!(operation.progress, Progress::Departed { .. });
         let is_valid = match referral.stage {
@@ -66,13 +66,13 @@ impl Model {
                     0 => ARRIVAL_SECONDS_DEFAULT,
                     seconds => seconds,
                 };
-                let original_deadline = waits.granted.plus_seconds(wait_seconds.into());
+                let original_deadline = waits.granted_at.plus_seconds(wait_seconds.into());
                 original_deadline.max(at.plus_seconds(ARRIVAL_MARGIN_SECONDS))
             }
             waits => waits.deadline.max(at.plus_seconds(ARRIVAL_MARGIN_SECONDS)),
         });
         if let Some(new_deadline) = new_deadline {
-            self.change(booking, |booking| {
+            self.change_commitment(booking, |booking| {
                 (booking.deadline, booking.overdue) = (new_deadline, false)
             });
         }
@@ -94,7 +94,7 @@ impl Model {
         {
             return Err(Rejection::OutOfBounds { bound: Limit::Candidates });
         }
-        let referral = self.open_referral(operation.referral)?;
+        let referral = self.require_open_referral(operation.referral)?;
         let origin = referral.origin.filter(|_| referral.stage == Stage::ReturnOwed);
         let origin = origin.ok_or(Rejection::WrongStage { stage: referral.stage })?;
         match &operation.method {
@@ -168,7 +168,7 @@ impl Model {
         let visits = old.extras.modality.0 == Some(ledger::model::Modality::InPerson);
         let stays = self.service_of(old.place) == self.service_of(new.place);
         if stays && (!visits || old.extras.basis == new.extras.basis) {
-            self.change(to, |new| new.extras.modality = old.extras.modality);
+            self.change_commitment(to, |new| new.extras.modality = old.extras.modality);
         }
         let Some(id) = self.commitments[&from].extras.referral else { return };
         self.set_referral(from, None);
@@ -212,17 +212,17 @@ impl Model {
         // patient who did not come is always late.
         let late = was.overdue || matches!(was.place, Place::Slot(_));
         match referral.stage {
-            Stage::Offered => self.hold_ended(named, &referral, id, was, ending),
+            Stage::Offered => self.on_hold_ended(named, &referral, id, was, ending),
             Stage::Arrived | Stage::Admitted if !self.has_other_origin(&referral, was) => {
                 self.close_referral(named, CloseReason::Discharged);
             }
             Stage::Arrived | Stage::Admitted if self.has_mutant(ModelMutant::NoReturnOwed) => {
                 self.close_referral(named, CloseReason::Discharged);
             }
-            Stage::Arrived | Stage::Admitted => self.owe_return(named),
+            Stage::Arrived | Stage::Admitted => self.require_return(named),
             Stage::Returned => match ending {
-                Ending::Cancelled | Ending::Withdrawn => self.owe_return(named),
-                Ending::NoShow if !late => self.owe_return(named),
+                Ending::Cancelled | Ending::Withdrawn => self.require_return(named),
+                Ending::NoShow if !late => self.require_return(named),
                 _ => self.close_referral(named, CloseReason::Unreturned),
             },
             _ if late && ending == Ending::NoShow => {
@@ -230,7 +230,7 @@ impl Model {
             }
             _ if ending == Ending::Unreported => {
                 if self.has_other_origin(&referral, was) {
-                    self.owe_return(named);
+                    self.require_return(named);
                     self.escalate(named);
                 } else {
                     self.close_referral(named, CloseReason::Expired);
@@ -246,7 +246,7 @@ impl Model {
     /// Returns the facility that `facility` was merged into, or `facility` itself if it was not
     /// merged.
     fn resolve_facility(&self, facility: FacilityId) -> FacilityId {
-        self.directory[&self.facilities[&facility].clues]
+        self.facility_by_clues[&self.facilities[&facility].clues]
     }
 
     /// Returns whether the referral's origin is a different facility than the booking's.
@@ -256,7 +256,7 @@ impl Model {
         referral.origin.is_some_and(|origin| Some(self.resolve_facility(origin)) != at)
     }
 
-    fn hold_ended(
+    fn on_hold_ended(
         &mut self,
         id: ReferralId,
         referral: &Referral,
@@ -307,7 +307,7 @@ impl Model {
         });
     }
 
-    fn owe_return(&mut self, id: ReferralId) {
+    fn require_return(&mut self, id: ReferralId) {
         let now = self.moment;
         self.change_referral(id, |referral| {
             (referral.stage, referral.since) = (Stage::ReturnOwed, now);
@@ -334,9 +334,9 @@ impl Model {
         let late = matches!(reason, CloseReason::Expired | CloseReason::Unreturned);
         match self.commitments.get(&commitment).map(|stored| stored.status) {
             _ if self.has_mutant(ModelMutant::ClosedKeepsPlace) => {}
-            Some(Status::Held) => self.end(commitment, Ending::Released),
-            Some(Status::Booked) if late => self.end(commitment, Ending::NoShow),
-            Some(Status::Booked) => self.end(commitment, Ending::Cancelled),
+            Some(Status::Held) => self.end_commitment(commitment, Ending::Released),
+            Some(Status::Booked) if late => self.end_commitment(commitment, Ending::NoShow),
+            Some(Status::Booked) => self.end_commitment(commitment, Ending::Cancelled),
             _ => {}
         }
     }

@@ -22,7 +22,7 @@ impl Model {
         if let Some(limit) = self.offering_limit_exceeded(&operation.offering) {
             return Err(Rejection::OutOfBounds { bound: limit });
         }
-        let round = self.open_referral(operation.referral)?.round;
+        let round = self.require_open_referral(operation.referral)?.round;
         if round != operation.round && !self.has_mutant(ModelMutant::StaleProposalApplied) {
             return Err(Rejection::ReferralMoved { round });
         }
@@ -46,7 +46,7 @@ impl Model {
 
     /// Makes offers from a search result.
     fn apply_offering(&mut self, id: ReferralId, offering: &Offering) -> Result<(), Rejection> {
-        let referral = self.open_referral(id)?;
+        let referral = self.require_open_referral(id)?;
         let wrong = Rejection::WrongStage { stage: referral.stage };
         let triage = self.urgency(&referral).ok_or_else(|| wrong.clone())?;
         let replaces_offers =
@@ -145,7 +145,7 @@ impl Model {
         for offer in offers {
             numbers.push(self.put_offer(id, offer));
         }
-        self.referrals.entry(id).and_modify(trim);
+        self.referrals.entry(id).and_modify(trim_ended_offers);
         for number in &numbers {
             let offers = &self.referrals[&id].offers;
             let offer_kind =
@@ -181,7 +181,7 @@ impl Model {
     /// asked for consent.
     fn offer_basis(&self, referral: &Referral, offer: &Offer) -> Result<Option<Basis>, Rejection> {
         self.check_alive(referral.person)?;
-        let Some(person) = self.patient(referral.person)? else { return Ok(None) };
+        let Some(person) = self.patient_to_check(referral.person)? else { return Ok(None) };
         let triage = self.urgency(referral);
         let access = |action| AccessRequest {
             triage,
@@ -317,7 +317,7 @@ impl Model {
 }
 
 /// Drops a referral's oldest ended offers until it has at most `OFFERS_MAX`.
-fn trim(referral: &mut Referral) {
+fn trim_ended_offers(referral: &mut Referral) {
     while referral.offers.len() > OFFERS_MAX {
         let ended = referral.offers.iter().position(|offer| !offer.answer.is_open());
         referral.offers.remove(ended.unwrap_or(0));

@@ -39,7 +39,7 @@ impl Model {
         });
         for kind in holds {
             if let OfferKind::Held(hold) = kind {
-                self.change(hold, |hold| hold.deadline = due);
+                self.change_commitment(hold, |hold| hold.deadline = due);
             }
         }
     }
@@ -84,7 +84,9 @@ impl Model {
         let basis = self.emergency_basis(id, hold)?;
         self.set_basis(hold, basis);
         let deadline = self.booking_deadline(held.place, held.arrival_seconds);
-        self.change(hold, |held| (held.status, held.deadline) = (Status::Booked, deadline));
+        self.change_commitment(hold, |held| {
+            (held.status, held.deadline) = (Status::Booked, deadline)
+        });
         self.change_referral(id, |referral| {
             for offer in referral.offers.iter_mut().filter(|offer| offer.number == number) {
                 (offer.kind, offer.basis) = (OfferKind::Notified(hold), AddedField(basis));
@@ -103,16 +105,19 @@ impl Model {
         hold: CommitmentId,
     ) -> Result<Option<Basis>, Rejection> {
         let held = self.commitments[&hold].clone();
-        let current = held.extras.basis.filter(|_| held.extras.decision_deadline.is_none());
-        let Some(person) = self.patient(held.person)? else { return Ok(held.extras.basis) };
+        let current_basis = held.extras.basis.filter(|_| held.extras.decision_deadline.is_none());
+        let Some(person) = self.patient_to_check(held.person)? else {
+            return Ok(held.extras.basis);
+        };
         let triage = self.urgency(&self.referrals[&id]);
         let access = self.access_request(held.place, Action::Book, held.arrival_seconds);
-        let new_basis = self.authorise(person, &AccessRequest { current, triage, ..access })?;
-        self.check_basis_change(current, new_basis)?;
+        let new_basis =
+            self.authorise(person, &AccessRequest { current_basis, triage, ..access })?;
+        self.check_basis_change(current_basis, new_basis)?;
         let emergency =
             |basis: Option<Basis>| basis.map(|item| item.kind) == Some(BasisKind::Emergency);
         Ok(match (new_basis, self.author) {
-            (Some(basis), Some(author)) if emergency(new_basis) && !emergency(current) => {
+            (Some(basis), Some(author)) if emergency(new_basis) && !emergency(current_basis) => {
                 let justification =
                     self.require_justification(held.person.unwrap_or(person), hold, author);
                 Some(Basis { reference: justification.0, ..basis })

@@ -13,27 +13,27 @@ use ledger::{Done, Limit, Rejection};
 impl Agenda {
     /// Returns the number of slots.
     #[must_use]
-    pub fn slots(&self) -> u64 {
-        slots(&self.shape)
+    pub fn slot_count(&self) -> u64 {
+        slot_count(&self.shape)
     }
 
     /// Returns a slot's start time.
     #[must_use]
     pub fn slot_start(&self, index: u16) -> Moment {
-        span(&self.shape, u64::from(index)).0
+        slot_span(&self.shape, u64::from(index)).0
     }
 
     /// Returns whether the slot exists and has not been evicted.
     #[must_use]
     pub fn has_slot(&self, index: u16) -> bool {
         let row = index / self.shape.columns;
-        row < self.shape.rows && row >= self.weeks_over.unwrap_or(0)
+        row < self.shape.rows && row >= self.evicted_weeks.unwrap_or(0)
     }
 
     /// Returns the index of the last row of slots that the next eviction removes: the oldest
     /// remaining week of a weekly agenda, or the final row of any other agenda.
     pub(crate) fn next_evicted_row(&self) -> u16 {
-        self.weeks_over.unwrap_or(self.shape.rows - 1)
+        self.evicted_weeks.unwrap_or(self.shape.rows - 1)
     }
 
     /// Returns when the agenda's next rows of slots (see `next_evicted_row`) are evicted from the
@@ -50,7 +50,7 @@ impl Agenda {
         for marks in [&mut self.blocked, &mut self.dropped, &mut self.closed] {
             marks.retain(|index| snapshot.has_slot(*index));
         }
-        self.served.retain(|index| snapshot.has_slot(*index));
+        self.fulfilled_slots.retain(|index| snapshot.has_slot(*index));
         self.practitioners.retain(|index, _| snapshot.has_slot(*index));
     }
 
@@ -59,12 +59,12 @@ impl Agenda {
         if last_end(&self.shape) <= other.start || last_end(other) <= self.shape.start {
             return false;
         }
-        let others: Vec<_> = (0..slots(other)).map(|index| span(other, index)).collect();
+        let others: Vec<_> = (0..slot_count(other)).map(|index| slot_span(other, index)).collect();
         let is_relevant = |index: &u16| {
-            self.has_slot(*index) && !(self.weeks_over.is_some() && self.dropped.contains(index))
+            self.has_slot(*index) && !(self.evicted_weeks.is_some() && self.dropped.contains(index))
         };
-        (0..self.slots() as u16).filter(is_relevant).any(|index| {
-            let (begins, ends) = span(&self.shape, index.into());
+        (0..self.slot_count() as u16).filter(is_relevant).any(|index| {
+            let (begins, ends) = slot_span(&self.shape, index.into());
             others.iter().any(|(from, until)| begins < *until && *from < ends)
         })
     }
@@ -72,7 +72,7 @@ impl Agenda {
 
 impl Model {
     pub(crate) fn publish_agenda(&mut self, operation: &PublishAgenda) -> Result<Done, Rejection> {
-        let service = self.open_service(operation.service)?;
+        let service = self.require_open_service(operation.service)?;
         if service.profile.kind.is_bed() {
             return Err(Rejection::WrongKind);
         }
@@ -94,11 +94,12 @@ impl Model {
         &mut self,
         service: ServiceId,
         shape: AgendaShape,
-        weeks_over: Option<u16>,
+        evicted_weeks: Option<u16>,
     ) -> AgendaId {
         let id = AgendaId(self.next_agenda);
         self.next_agenda += 1;
-        let (blocked, dropped, closed, sessions, served, practitioners) = Default::default();
+        let (blocked, dropped, closed, sessions, fulfilled_slots, practitioners) =
+            Default::default();
         self.agendas.insert(
             id,
             Agenda {
@@ -107,9 +108,9 @@ impl Model {
                 blocked,
                 closed,
                 sessions,
-                served,
+                fulfilled_slots,
                 dropped,
-                weeks_over,
+                evicted_weeks,
                 practitioners,
             },
         );
@@ -119,7 +120,7 @@ impl Model {
     pub(crate) fn shape_violation(&self, shape: &AgendaShape) -> Option<Limit> {
         let row = u64::from(shape.columns) * u64::from(shape.step_seconds);
         let latest = self.moment.plus_seconds(AGENDA_AHEAD_SECONDS_MAX);
-        if !(1..=u64::from(SLOTS_PER_AGENDA_MAX)).contains(&slots(shape)) {
+        if !(1..=u64::from(SLOTS_PER_AGENDA_MAX)).contains(&slot_count(shape)) {
             Some(Limit::Slots)
         } else if !(1..=shape.step_seconds).contains(&shape.length_seconds) {
             Some(Limit::SlotLength)
@@ -138,7 +139,7 @@ impl Model {
         let agenda = self.agendas.get_mut(&operation.agenda).ok_or(Rejection::UnknownAgenda)?;
         let range =
             u64::from(operation.first)..u64::from(operation.first) + u64::from(operation.count);
-        if range.is_empty() || range.end > agenda.slots() {
+        if range.is_empty() || range.end > agenda.slot_count() {
             return Err(Rejection::UnknownSlot);
         }
         for slot in (operation.first..).take(usize::from(operation.count)) {
@@ -162,7 +163,7 @@ impl Model {
 
     /// Returns the live commitments in an agenda, in the order they were granted.
     #[must_use]
-    pub fn live_in(&self, agenda: AgendaId) -> Vec<CommitmentId> {
+    pub fn live_commitments_in(&self, agenda: AgendaId) -> Vec<CommitmentId> {
         let in_agenda = |place| matches!(place, Place::Slot(slot) if slot.agenda == agenda);
         let live =
             self.commitments.iter().filter(|(_, c)| c.status.is_live() && in_agenda(c.place));
@@ -176,19 +177,19 @@ impl Model {
         if !self.agendas.contains_key(&operation.agenda) {
             return Err(Rejection::UnknownAgenda);
         }
-        reject_if_live(&self.live_in(operation.agenda))?;
+        reject_if_live(&self.live_commitments_in(operation.agenda))?;
 
         self.agendas.remove(&operation.agenda);
         Ok(Done::Plain)
     }
 }
 
-fn slots(shape: &AgendaShape) -> u64 {
+fn slot_count(shape: &AgendaShape) -> u64 {
     u64::from(shape.columns) * u64::from(shape.rows)
 }
 
 /// Returns a slot's start and end times.
-pub(crate) fn span(shape: &AgendaShape, index: u64) -> (Moment, Moment) {
+pub(crate) fn slot_span(shape: &AgendaShape, index: u64) -> (Moment, Moment) {
     let (row, column) = (index / u64::from(shape.columns), index % u64::from(shape.columns));
     let after = row * u64::from(shape.row_seconds) + column * u64::from(shape.step_seconds);
     let begins = shape.start.plus_seconds(after);
@@ -196,5 +197,5 @@ pub(crate) fn span(shape: &AgendaShape, index: u64) -> (Moment, Moment) {
 }
 
 pub(crate) fn last_end(shape: &AgendaShape) -> Moment {
-    span(shape, slots(shape) - 1).1
+    slot_span(shape, slot_count(shape) - 1).1
 }

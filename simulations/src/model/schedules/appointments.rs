@@ -1,6 +1,6 @@
 //! Appointments: attendance confirmation, waiting lists and series.
 
-use super::agendas::span;
+use super::agendas::slot_span;
 use crate::model::places::is_unlawful;
 use crate::model::{Commitment, Model};
 use ledger::limits::{
@@ -24,7 +24,7 @@ impl Model {
             .attendance_confirmed_at
             .0
             .or(Some(self.moment));
-        self.change(operation.commitment, |item| {
+        self.change_commitment(operation.commitment, |item| {
             item.extras.attendance_confirmed_at.0 = confirmed_at
         });
         Ok(Done::Plain)
@@ -38,7 +38,7 @@ impl Model {
             let Place::Slot(slot) = self.commitments.get(id)?.place else { return None };
             let agenda = self.agendas.get(&slot.agenda)?;
             let kind = self.services[&agenda.service].profile.kind;
-            Some((span(&agenda.shape, slot.index.into()), kind))
+            Some((slot_span(&agenda.shape, slot.index.into()), kind))
         };
         let (own, _) = visit(&operation.commitment).ok_or(Rejection::NotRemote)?;
         let is_specialist = |id: &CommitmentId| {
@@ -52,7 +52,7 @@ impl Model {
             return Err(Rejection::AlreadyEnded);
         }
         let mut after = self.clone();
-        after.change(id, |item| item.extras.modality.0 = Some(operation.modality));
+        after.change_commitment(id, |item| item.extras.modality.0 = Some(operation.modality));
         after.set_basis(id, after.recheck_basis(id, Action::Book)?);
         *self = after;
         Ok(Done::Plain)
@@ -78,7 +78,7 @@ impl Model {
             self.author.filter(|item| item.role != Role::Auditor).ok_or(Rejection::RoleMissing)?;
         let mut list = self.appointment_service(service)?.waiting_list.clone();
         self.check_named_person(Some(person))?;
-        let patient = self.patient(Some(person))?;
+        let patient = self.patient_to_check(Some(person))?;
         self.check_alive(Some(person))?;
         if let Some(patient) = patient {
             self.authorise(patient, &self.access_request(Place::Bed(service), Action::Book, 0))?;
@@ -104,7 +104,7 @@ impl Model {
         if list[position].latest <= list[position].earliest_offer(since) {
             return Err(Rejection::OutOfBounds { bound: Limit::WaitingTime });
         }
-        *self.waiters(service) = list;
+        *self.waiting_list_mut(service) = list;
         Ok(Done::Plain)
     }
 
@@ -119,7 +119,7 @@ impl Model {
             && self.resolve_person(entry.person) != Err(Rejection::PersonErased);
         let hold = self.offered_hold(entry);
         let access = self.access_request(Place::Bed(operation.service), Action::Book, 0);
-        let patient = self.patient(Some(entry.person)).ok().flatten();
+        let patient = self.patient_to_check(Some(entry.person)).ok().flatten();
         let denial = patient.and_then(|patient| self.authorise(patient, &access).err());
         let lawful = self.level.0 < 6 || !denial.as_ref().is_some_and(is_unlawful);
         let wants = !entry.is_exhausted(self.moment)
@@ -128,8 +128,8 @@ impl Model {
         if hold.is_some() || (is_active && lawful && service.open && wants) {
             self.check_entry_owner(operation.service, entry)?;
         }
-        hold.into_iter().for_each(|hold| self.end(hold, Ending::Released));
-        self.waiters(operation.service).remove(position);
+        hold.into_iter().for_each(|hold| self.end_commitment(hold, Ending::Released));
+        self.waiting_list_mut(operation.service).remove(position);
         Ok(Done::Plain)
     }
 
@@ -152,10 +152,10 @@ impl Model {
         self.author = Some(entry.author);
         let terms = Terms::Hold { seconds: WAITING_HOLD_SECONDS };
         let granted = self.grant_places(
-            &Hold::plain(vec![operation.place], terms, Some(operation.person)),
+            &Hold::with_defaults(vec![operation.place], terms, Some(operation.person)),
             None,
         )?;
-        let entry = &mut self.waiters(service)[position];
+        let entry = &mut self.waiting_list_mut(service)[position];
         entry.offered.push(operation.place);
         entry.hold = Some(granted.first);
         Ok(Done::Granted(granted))
@@ -163,7 +163,7 @@ impl Model {
 
     /// Offers a freed slot, as part of the same command, to the first waiting patient who did not
     /// ignore their last offer.
-    pub(crate) fn offer_freed(&mut self, place: Place) {
+    pub(crate) fn offer_freed_slot(&mut self, place: Place) {
         let Some(service) = self.service_of(place).filter(|_| self.level.0 >= 7) else { return };
         let (caller, mut tried) = ((self.author, std::mem::take(&mut self.caller)), 0);
         for entry in self.services[&service].waiting_list.clone() {
@@ -191,7 +191,11 @@ impl Model {
             let booker = Booker { is_follow_up: index > 0, ..self.booker() };
             free.retain(|place| after.check_capacity_for(booker, *place, &[], false).is_ok());
             let tried = (!free.is_empty() && starts > self.moment).then(|| {
-                after.grant_as(booker, &Hold::plain(free, Terms::Book, operation.person), None)
+                after.grant_as(
+                    booker,
+                    &Hold::with_defaults(free, Terms::Book, operation.person),
+                    None,
+                )
             });
             match tried.unwrap_or(Err(Rejection::Taken)) {
                 Ok(_) => booked += 1 << index,
@@ -215,13 +219,15 @@ impl Model {
         let first = CommitmentId(self.next_commitment);
         let visits =
             (first.0..after.next_commitment).map(CommitmentId).filter(|_| self.level.0 >= 9);
-        visits.clone().for_each(|id| after.change(id, |item| item.extras.series.0 = Some(first)));
+        visits
+            .clone()
+            .for_each(|id| after.change_commitment(id, |item| item.extras.series.0 = Some(first)));
         visits.for_each(|id| after.on_direct_booking(id));
         *self = after;
         Ok(Done::Series { first, booked })
     }
 
-    pub(crate) fn waiters(&mut self, service: ServiceId) -> &mut Vec<WaitingEntry> {
+    pub(crate) fn waiting_list_mut(&mut self, service: ServiceId) -> &mut Vec<WaitingEntry> {
         &mut self.services.get_mut(&service).expect("the service exists").waiting_list
     }
 

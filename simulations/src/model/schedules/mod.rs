@@ -8,8 +8,8 @@ pub(crate) mod waiting;
 
 use super::{Model, ModelMutant, Service};
 use ledger::limits::{
-    AGENDAS_PER_SERVICE_MAX, LISTED_CONFLICTS_MAX, OFFSETS_MAX, SLOTS_PER_AGENDA_MAX,
-    SLOTS_PER_SCHEDULE_MAX,
+    AGENDAS_PER_SERVICE_MAX, LISTED_CONFLICTS_MAX, SLOTS_PER_AGENDA_MAX, SLOTS_PER_SCHEDULE_MAX,
+    UTC_OFFSETS_MAX,
 };
 use ledger::model::{
     AgendaId, AgendaShape, Ending, Horizon, Moment, Place, PlannedSlot, Practitioners, Revision,
@@ -26,7 +26,7 @@ const SCHEDULE_OUT_OF_BOUNDS: Rejection = Rejection::OutOfBounds { bound: Limit:
 
 impl Model {
     pub(super) fn appointment_service(&self, id: ServiceId) -> Result<&Service, Rejection> {
-        let service = self.open_service(id)?;
+        let service = self.require_open_service(id)?;
         if service.ward.is_some() { Err(Rejection::WrongKind) } else { Ok(service) }
     }
 
@@ -121,7 +121,7 @@ impl Model {
     pub fn slots_of(&self, service: ServiceId) -> Vec<(SlotId, PlannedSlot)> {
         let agendas = self.agendas.iter().filter(|(_, agenda)| agenda.service == service);
         let slots = agendas.flat_map(|(&agenda, existing)| {
-            (0..).map(move |index| SlotId { agenda, index }).zip(existing.shape.openings())
+            (0..).map(move |index| SlotId { agenda, index }).zip(existing.shape.planned_slots())
         });
         let slots = slots.filter(|(id, _)| self.agendas[&id.agenda].has_slot(id.index));
         slots.collect()
@@ -133,9 +133,9 @@ impl Model {
         shapes: &[AgendaShape],
         staff: Option<&Practitioners>,
     ) -> Result<SlotsByPractitioner, Rejection> {
-        let count: u64 = shapes.iter().map(|shape| u64::from(shape.slots())).sum();
+        let count: u64 = shapes.iter().map(|shape| u64::from(shape.slot_count())).sum();
         if count > SLOTS_PER_SCHEDULE_MAX
-            || horizon.offsets.len() > OFFSETS_MAX
+            || horizon.offsets.len() > UTC_OFFSETS_MAX
             || staff.is_some_and(|all| all.numbers.len() != shapes.len())
         {
             return Err(SCHEDULE_OUT_OF_BOUNDS);
@@ -147,7 +147,7 @@ impl Model {
         for (at, shape) in shapes.iter().enumerate() {
             let practitioner = staff.map(|all| all.numbers[at]).filter(|number| *number != 0);
             let (slots, rows) = required.entry(practitioner).or_default();
-            slots.extend(shape.openings().filter(|slot| slot.start > self.moment));
+            slots.extend(shape.planned_slots().filter(|slot| slot.start > self.moment));
             rows.push(*shape);
         }
         let wrong = required.values().any(|(slots, _)| {
@@ -210,7 +210,7 @@ impl Model {
             }
         }
         for id in open.iter().map(|(slot, _)| slot.agenda).collect::<BTreeSet<_>>() {
-            after.shorten(id);
+            after.shorten_agenda(id);
         }
         after.add_slots(service, required, closed);
         if after.agendas.values().filter(|item| item.service == service).count()
@@ -266,16 +266,20 @@ impl Model {
         let weekly = self.level.0 >= 8;
         for (practitioner, (mut wanted, shapes)) in required {
             wanted.retain(|item| item.capacity > 0);
-            for row in
-                if weekly { rows(&shapes, &wanted) } else { AgendaShape::from_openings(wanted) }
-            {
+            for row in if weekly {
+                group_into_rows(&shapes, &wanted)
+            } else {
+                AgendaShape::from_planned_slots(wanted)
+            } {
                 let id = if weekly {
                     self.add_week(service, row, practitioner)
                 } else {
                     self.add_agenda(service, row, None)
                 };
                 let agenda = self.agendas.get_mut(&id).expect("the agenda was just added");
-                for (index, slot) in ((agenda.shape.rows - 1) * row.columns..).zip(row.openings()) {
+                for (index, slot) in
+                    ((agenda.shape.rows - 1) * row.columns..).zip(row.planned_slots())
+                {
                     agenda.blocked.extend(closed(slot).then_some(index));
                     agenda.practitioners.extend(practitioner.map(|number| (index, number)));
                 }
@@ -285,7 +289,7 @@ impl Model {
 
     /// Removes an agenda if none of its slots is needed. For a weekly agenda, drops the last weeks
     /// if none of their slots is needed.
-    fn shorten(&mut self, id: AgendaId) {
+    fn shorten_agenda(&mut self, id: AgendaId) {
         let mut agenda = self.agendas[&id].clone();
         let is_needed = |index: &u16| {
             let booked = self.live_count_at(Place::Slot(SlotId { agenda: id, index: *index })) > 0;
@@ -298,10 +302,10 @@ impl Model {
             });
             agenda.has_slot(*index) && (booked || marked || (is_correctable && self.level.0 >= 9))
         };
-        match (0..agenda.slots() as u16).filter(is_needed).max() {
+        match (0..agenda.slot_count() as u16).filter(is_needed).max() {
             None => drop(self.agendas.remove(&id)),
             Some(last)
-                if agenda.weeks_over.is_some() && !self.has_mutant(ModelMutant::WeeksNotCut) =>
+                if agenda.evicted_weeks.is_some() && !self.has_mutant(ModelMutant::WeeksNotCut) =>
             {
                 agenda.shape.rows = last / agenda.shape.columns + 1;
                 agenda.trim();
@@ -323,10 +327,10 @@ impl Model {
         let (week, may_continue) = (7 * 86_400, !self.has_mutant(ModelMutant::WeekNotContinued));
         let continues = self.agendas.iter_mut().rfind(|(_, item)| {
             let longer = AgendaShape { rows: item.shape.rows + 1, ..item.shape };
-            (may_continue && item.service == service && item.weeks_over.is_some())
-                && item.practitioners.get(&(item.slots() as u16 - 1)).copied() == practitioner
+            (may_continue && item.service == service && item.evicted_weeks.is_some())
+                && item.practitioners.get(&(item.slot_count() as u16 - 1)).copied() == practitioner
                 && longer.each_row().last() == Some(row)
-                && longer.slots() <= SLOTS_PER_AGENDA_MAX
+                && longer.slot_count() <= SLOTS_PER_AGENDA_MAX
                 && u64::from(row.columns) * u64::from(row.step_seconds) <= week
         });
         let Some((id, agenda)) = continues else {
@@ -340,11 +344,11 @@ impl Model {
 
 /// Groups the `slots` to publish into rows. Slots that are adjacent in one row of `shapes` stay in
 /// one row as long as their capacity is equal.
-fn rows(shapes: &[AgendaShape], slots: &[PlannedSlot]) -> Vec<AgendaShape> {
+fn group_into_rows(shapes: &[AgendaShape], slots: &[PlannedSlot]) -> Vec<AgendaShape> {
     let mut rows: Vec<AgendaShape> = Vec::new();
     for given in shapes.iter().flat_map(|shape| shape.each_row()) {
         let mut before = None;
-        for PlannedSlot { start, end, .. } in given.openings() {
+        for PlannedSlot { start, end, .. } in given.planned_slots() {
             let slot = slots.iter().find(|item| (item.start, item.end) == (start, end));
             let slot_capacity = slot.map(|item| item.capacity);
             match (slot_capacity, rows.last_mut()) {

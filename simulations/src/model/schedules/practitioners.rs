@@ -1,6 +1,6 @@
 //! A practitioner cannot have patients in two services of a facility at once.
 
-use super::agendas::span;
+use super::agendas::slot_span;
 use crate::model::{Model, ModelMutant};
 use ledger::Rejection;
 use ledger::model::{Booker, CommitmentId, Place, SlotId};
@@ -16,7 +16,7 @@ impl Model {
     /// Returns whether a slot's practitioner has a patient in another service at the time of the
     /// slot, not counting the commitments in `ignored`.
     #[must_use]
-    pub fn is_busy(&self, place: Place, ignored: &[CommitmentId]) -> bool {
+    pub fn is_practitioner_busy(&self, place: Place, ignored: &[CommitmentId]) -> bool {
         let Place::Slot(slot) = place else { return false };
         !self.has_mutant(ModelMutant::PractitionerIgnored)
             && self.works_elsewhere(self.practitioner(place), slot, ignored)
@@ -31,7 +31,9 @@ impl Model {
         moving: CommitmentId,
     ) -> Result<(), Rejection> {
         match self.check_capacity_for(booker, place, &[], false) {
-            Err(Rejection::PractitionerBusy) if !self.is_busy(place, &[moving]) => Ok(()),
+            Err(Rejection::PractitionerBusy) if !self.is_practitioner_busy(place, &[moving]) => {
+                Ok(())
+            }
             result => result,
         }
     }
@@ -45,7 +47,7 @@ impl Model {
     ) -> bool {
         let describe = |slot: SlotId| {
             let agenda = &self.agendas[&slot.agenda];
-            let (from, until) = span(&agenda.shape, slot.index.into());
+            let (from, until) = slot_span(&agenda.shape, slot.index.into());
             (self.services[&agenda.service].facility, agenda.service, from, until)
         };
         let mut live =

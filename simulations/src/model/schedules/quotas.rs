@@ -1,6 +1,6 @@
 //! Slot quotas, booking at the facility's desk, and overbooking.
 
-use super::agendas::{last_end, span};
+use super::agendas::{last_end, slot_span};
 use crate::model::{Agenda, Model};
 use ledger::limits::REASON_BYTES_MAX;
 use ledger::model::{
@@ -17,9 +17,9 @@ impl Agenda {
     /// two of them overlap, keeps the earlier session.
     fn sessions_of(&self, mut list: Vec<Session>, all: Option<&Sessions>) -> Vec<Session> {
         list.retain(|item| {
-            let mut slots = (0..self.slots() as u16).filter(|index| self.has_slot(*index));
+            let mut slots = (0..self.slot_count() as u16).filter(|index| self.has_slot(*index));
             let is_plain = item.practitioner.0.is_none() && self.practitioners.is_empty();
-            (is_plain && self.weeks_over.is_none())
+            (is_plain && self.evicted_weeks.is_none())
                 || slots.any(|index| {
                     (item.from..item.until).contains(&self.slot_start(index))
                         && self.practitioners.get(&index).copied() == item.practitioner.0
@@ -65,10 +65,15 @@ impl Model {
     }
 
     /// Returns whether the caller may book a slot that has already started.
-    pub(crate) fn may_be_late(&self, agenda: &Agenda, index: u16, booker: Booker) -> bool {
+    pub(crate) fn may_book_started_slot(
+        &self,
+        agenda: &Agenda,
+        index: u16,
+        booker: Booker,
+    ) -> bool {
         let (shape, columns) = (&agenda.shape, u64::from(agenda.shape.columns));
-        let own = span(shape, index.into()).1;
-        let row = span(shape, (u64::from(index) / columns + 1) * columns - 1).1;
+        let own = slot_span(shape, index.into()).1;
+        let row = slot_span(shape, (u64::from(index) / columns + 1) * columns - 1).1;
         let alone = shape.step_seconds - shape.length_seconds >= 3_600;
         let end = agenda.session(index).map_or(if alone { own } else { row }, |item| item.until);
         self.is_at_counter(agenda, booker) && self.moment < end.min(own.plus_seconds(43_200))
@@ -93,7 +98,7 @@ impl Model {
 
     /// Returns the reason to record on a new booking in this slot, "overbooked because of
     /// no-shows", if the slot's regular capacity is already taken.
-    pub(crate) fn overbooked(&self, place: Place) -> Option<Text<REASON_BYTES_MAX>> {
+    pub(crate) fn overbooking_reason(&self, place: Place) -> Option<Text<REASON_BYTES_MAX>> {
         let Place::Slot(slot) = place else { return None };
         let full = self.live_count_at(place) >= self.agendas[&slot.agenda].shape.capacity.into();
         Text::new("sobrecupo por inasistencias").ok().filter(|_| full)
@@ -119,13 +124,13 @@ impl Model {
             (Ending::NoShow, false) => attendance.no_shows = attendance.no_shows.saturating_sub(1),
             (Ending::Fulfilled, true) => {
                 attendance.fulfilled += 1;
-                agenda.served.push(slot.index);
-                agenda.served.sort_unstable();
+                agenda.fulfilled_slots.push(slot.index);
+                agenda.fulfilled_slots.sort_unstable();
             }
             (Ending::Fulfilled, false) => {
                 attendance.fulfilled = attendance.fulfilled.saturating_sub(1);
-                if let Ok(at) = agenda.served.binary_search(&slot.index) {
-                    agenda.served.remove(at);
+                if let Ok(at) = agenda.fulfilled_slots.binary_search(&slot.index) {
+                    agenda.fulfilled_slots.remove(at);
                 }
             }
             _ => {}
@@ -160,10 +165,10 @@ impl Model {
             own.list = agenda.sessions_of(own.list, given);
             own.overbooking = own.overbooking.min(half.min(20) as u8);
             let mut changes = is_new;
-            if agenda.weeks_over.is_some() {
+            if agenda.evicted_weeks.is_some() {
                 let is_used = |item: &Session| {
                     let mut all =
-                        (0..agenda.slots() as u16).filter(|index| agenda.has_slot(*index));
+                        (0..agenda.slot_count() as u16).filter(|index| agenda.has_slot(*index));
                     all.any(|index| (item.from..item.until).contains(&agenda.slot_start(index)))
                 };
                 own.list.retain(is_used);

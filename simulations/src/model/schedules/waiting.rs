@@ -20,9 +20,9 @@ impl Model {
                 )
                 && item.person.map(resolve) == Some(resolve(entry.person))
                 && self.service_of(item.place) == Some(service)
-                && (item.joint.count, item.extras.series.0) == (1, None)
+                && (item.group_position.count, item.extras.series.0) == (1, None)
                 && self.start_of(item.place) >= entry.earliest
-                && (item.granted > entry.since
+                && (item.granted_at > entry.since
                     || self.start_of(item.place) > entry.since.plus_seconds(7_200))
         });
         let mut all: Vec<_> = visits_of_patient
@@ -49,11 +49,12 @@ impl Model {
         let Some(service) = self.service_of(place).filter(|_| !self.is_blocked(place)) else {
             return;
         };
-        let Some(position) = self.waiters(service).iter().position(|item| item.hold == Some(id))
+        let Some(position) =
+            self.waiting_list_mut(service).iter().position(|item| item.hold == Some(id))
         else {
             return self.on_direct_booking(id);
         };
-        let entry = self.waiters(service).remove(position);
+        let entry = self.waiting_list_mut(service).remove(position);
         let later = self.visits_satisfying(service, &entry).into_iter().find(|(start, old, at)| {
             self.commitments[old].status == Status::Booked
                 && (*start > self.start_of(place) || self.is_blocked(*at))
@@ -62,9 +63,9 @@ impl Model {
             later.filter(|(_, old, _)| self.authorised_commitment(*old).is_ok())
         {
             self.on_transferred(old, id);
-            self.end(old, Ending::Transferred);
+            self.end_commitment(old, Ending::Transferred);
             self.link_successor(old, id);
-            self.offer_freed(freed);
+            self.offer_freed_slot(freed);
         }
     }
 
@@ -76,20 +77,20 @@ impl Model {
         };
         let (service, start) = (self.agendas[&slot.agenda].service, self.start_of(booking.place));
         let Some(position) = self.waiting_position(service, person) else { return };
-        let entry = self.waiters(service)[position].clone();
+        let entry = self.waiting_list_mut(service)[position].clone();
         if start < entry.earliest || start >= entry.latest {
             return;
         }
-        let is_single = booking.joint.count == 1 && booking.extras.series.0.is_none();
+        let is_single = booking.group_position.count == 1 && booking.extras.series.0.is_none();
         let keeps_waiting = is_single && start > entry.earliest_offer(self.moment);
         if !keeps_waiting {
-            self.waiters(service).remove(position);
+            self.waiting_list_mut(service).remove(position);
         }
         let Some(offer) = self.offered_hold(&entry) else { return };
         let offered = self.commitments[&offer].place;
         if !keeps_waiting || self.start_of(offered) >= start {
-            self.end(offer, Ending::Released);
-            self.offer_freed(offered);
+            self.end_commitment(offer, Ending::Released);
+            self.offer_freed_slot(offered);
         }
     }
 
@@ -102,13 +103,13 @@ impl Model {
     }
 
     pub(crate) fn withdraw_offers(&mut self, service: ServiceId, closed: impl Fn(SlotId) -> bool) {
-        for position in 0..self.waiters(service).len() {
-            let hold = self.waiters(service)[position].hold;
+        for position in 0..self.waiting_list_mut(service).len() {
+            let hold = self.waiting_list_mut(service)[position].hold;
             let Some(hold) = hold.filter(|hold| self.is_offer(service, *hold)) else { continue };
             let place = self.commitments[&hold].place;
             if matches!(place, Place::Slot(slot) if closed(slot)) {
-                self.end(hold, Ending::Released);
-                let entry = &mut self.waiters(service)[position];
+                self.end_commitment(hold, Ending::Released);
+                let entry = &mut self.waiting_list_mut(service)[position];
                 entry.hold = None;
                 entry.offered.retain(|offered| *offered != place);
             }

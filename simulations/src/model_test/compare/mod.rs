@@ -31,7 +31,7 @@ fn expect_equal<T: PartialEq + Debug>(
 ///
 /// # Errors
 /// Returns the first difference.
-pub fn free_places(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
+pub fn compare_free_places(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     let free = model.free_places();
     let mut wards = free.beds.iter();
     for (id, service) in ledger.services_from(ServiceId(0)) {
@@ -47,12 +47,12 @@ pub fn free_places(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
             return Err(format!("agenda {id}: missing from the model"));
         };
         expect_equal("agenda", &id, modelled)?;
-        expect_equal("slots", &(agenda.shape.slots() as usize), &slots.len())?;
+        expect_equal("slots", &(agenda.shape.slot_count() as usize), &slots.len())?;
         for (index, expected) in (0..).zip(slots) {
-            if agenda.available(index) != *expected {
+            if agenda.free_places(index) != *expected {
                 expect_equal(
                     &format!("free in slot {id}-{index}"),
-                    &agenda.available(index),
+                    &agenda.free_places(index),
                     expected,
                 )?;
             }
@@ -68,20 +68,20 @@ pub fn free_places(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
 ///
 /// # Errors
 /// Returns the first difference.
-pub fn full_state(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
-    counters(ledger, model)?;
+pub fn compare_full_state(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
+    compare_counters(ledger, model)?;
     let institutions = ledger.institutions().map(|(code, i)| (code, i.clone())).collect();
     expect_equal("institutions", &institutions, &model.institutions)?;
-    facilities(ledger, model)?;
-    services(ledger, model)?;
-    agendas(ledger, model)?;
-    commitments(ledger, model)?;
-    people::people(ledger, model)?;
-    referrals::referrals(ledger, model)?;
-    requests(ledger, model)
+    compare_facilities(ledger, model)?;
+    compare_services(ledger, model)?;
+    compare_agendas(ledger, model)?;
+    compare_commitments(ledger, model)?;
+    people::compare_people(ledger, model)?;
+    referrals::compare_referrals(ledger, model)?;
+    compare_requests(ledger, model)
 }
 
-fn counters(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
+fn compare_counters(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     let meta = ledger.meta();
     expect_equal("moment", &meta.moment, &model.moment)?;
     expect_equal("revision", &meta.revision, &model.revision)?;
@@ -98,7 +98,7 @@ fn counters(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     expect_equal("commitments", &ledger.commitment_count(), &(model.commitments.len() as u64))
 }
 
-fn facilities(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
+fn compare_facilities(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     for (id, facility) in ledger.facilities_from(FacilityId(0)) {
         let Some(expected) = model.facilities.get(&id) else {
             return Err(format!("facility {id}: missing from the model"));
@@ -112,16 +112,16 @@ fn facilities(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
         let services = expected.services.iter().map(|(code, id)| (code.clone(), *id)).collect();
         expect_equal(&subject, &facility.services, &services)?;
         if facility.status == FacilityStatus::Open {
-            expect_equal(&subject, &ledger.resolve(&facility.clues), &Some(id))?;
+            expect_equal(&subject, &ledger.resolve_clues(&facility.clues), &Some(id))?;
         }
     }
-    for (clues, id) in &model.directory {
-        expect_equal(&format!("facility of {clues}"), &ledger.resolve(clues), &Some(*id))?;
+    for (clues, id) in &model.facility_by_clues {
+        expect_equal(&format!("facility of {clues}"), &ledger.resolve_clues(clues), &Some(*id))?;
     }
     Ok(())
 }
 
-fn services(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
+fn compare_services(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     for (id, service) in ledger.services_from(ServiceId(0)) {
         let Some(expected) = model.services.get(&id) else {
             return Err(format!("service {id}: missing from the model"));
@@ -137,26 +137,26 @@ fn services(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
         expect_equal(
             &subject,
             &(service.intake, service.unreliability),
-            &(expected.intake, expected.trust),
+            &(expected.intake, expected.unreliability),
         )?;
         let live: Vec<_> = ledger.live_commitments_of(service).collect();
-        expect_equal(&subject, &live, &model.live_at(id))?;
+        expect_equal(&subject, &live, &model.live_commitments_at(id))?;
         expect_equal(&subject, &service.ward.is_some(), &expected.ward.is_some())?;
         if let (Some(ward), Service { ward: Some(expected), .. }) = (&service.ward, expected) {
-            self::ward(&subject, ward, expected)?;
+            compare_ward(&subject, ward, expected)?;
         }
     }
     Ok(())
 }
 
-fn ward(subject: &str, ward: &KeptWard, expected: &Ward) -> Result<(), Difference> {
+fn compare_ward(subject: &str, ward: &KeptWard, expected: &Ward) -> Result<(), Difference> {
     expect_equal(subject, &ward.registered, &expected.registered)?;
-    expect_equal(subject, &ward.claim, &expected.claim)?;
+    expect_equal(subject, &ward.claim, &expected.excess_claim)?;
     expect_equal(subject, &ward.last_heard, &expected.reported_at)?;
-    expect_equal(subject, &ward.counted.0, &expected.counted)?;
+    expect_equal(subject, &ward.counted.0, &expected.counted_at)?;
     expect_equal(subject, &ward.last_number, &expected.last_number)?;
     expect_equal(subject, &ward.placed_through.0.unwrap_or(0), &expected.eased_through)?;
-    expect_equal(subject, &ward.contradicted.0.unwrap_or(0), &expected.contradicted)?;
+    expect_equal(subject, &ward.contradicted.0.unwrap_or(0), &expected.contradiction_count)?;
     expect_equal(subject, &(ward.returned as usize), &expected.acknowledged_free.len())?;
     expect_equal(subject, &ward.awaiting_return, &expected.awaiting_return())?;
     let report = ward.report.as_ref().map(|report| crate::model::WardReport {
@@ -170,7 +170,7 @@ fn ward(subject: &str, ward: &KeptWard, expected: &Ward) -> Result<(), Differenc
     expect_equal(subject, &report, &expected.last_report)
 }
 
-fn agendas(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
+fn compare_agendas(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     for (id, agenda) in ledger.agendas_from(AgendaId(0)) {
         let Some(expected) = model.agendas.get(&id) else {
             return Err(format!("agenda {id}: missing from the model"));
@@ -186,33 +186,34 @@ fn agendas(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
             ledger::model::Sessions { list, ..*all }
         });
         expect_equal(&subject, &sessions, &expected.sessions)?;
-        expect_equal(&subject, &agenda.evicted_weeks.0, &expected.weeks_over)?;
-        let staffed = agenda.slots().filter_map(|index| Some((index, agenda.practitioner(index)?)));
+        expect_equal(&subject, &agenda.evicted_weeks.0, &expected.evicted_weeks)?;
+        let staffed =
+            agenda.slot_range().filter_map(|index| Some((index, agenda.practitioner(index)?)));
         expect_equal(&subject, &staffed.collect(), &expected.practitioners)?;
         expect_equal(
             &subject,
             &agenda.served.0.clone().unwrap_or_default().slots,
-            &expected.served,
+            &expected.fulfilled_slots,
         )?;
         expect_equal(
             &subject,
             &agenda.dropped.0.clone().unwrap_or_default().slots,
             &expected.dropped,
         )?;
-        expect_equal(&subject, &agenda.taken.ids().collect(), &model.live_in(id))?;
+        expect_equal(&subject, &agenda.taken.ids().collect(), &model.live_commitments_in(id))?;
     }
     Ok(())
 }
 
-fn commitments(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
+fn compare_commitments(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     for (id, actual) in ledger.commitments_from(CommitmentId(0)) {
         let Some(expected) = model.commitments.get(&id) else {
             return Err(format!("commitment {id}: missing from the model"));
         };
-        commitment(id, actual, expected)?;
+        compare_commitment(id, actual, expected)?;
     }
-    let ended: Vec<_> = ledger.ended_from(0).map(|(_, id)| id).collect();
-    expect_equal("order of ended commitments", &ended, &model.ended)?;
+    let ended: Vec<_> = ledger.ended_commitments_from(0).map(|(_, id)| id).collect();
+    expect_equal("order of ended commitments", &ended, &model.ended_commitments)?;
     let places: BTreeSet<Place> = model.commitments.values().map(|c| c.place).collect();
     for place in places {
         let capacity = ledger.check_capacity(place, model.moment);
@@ -225,49 +226,61 @@ fn commitments(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     Ok(())
 }
 
-fn commitment(id: CommitmentId, actual: &Kept, expected: &Commitment) -> Result<(), Difference> {
+fn compare_commitment(
+    id: CommitmentId,
+    actual: &Kept,
+    expected: &Commitment,
+) -> Result<(), Difference> {
     let subject = format!("commitment {id}");
     let extras = actual.extras.as_deref().cloned().unwrap_or_else(CommitmentExtras::default);
     expect_equal(&subject, &(actual.place, actual.number), &(expected.place, expected.number))?;
     expect_equal(&subject, &(actual.status, actual.overdue), &(expected.status, expected.overdue))?;
-    expect_equal(&subject, &(actual.group, actual.fencing), &(expected.joint, expected.fencing))?;
+    expect_equal(
+        &subject,
+        &(actual.group, actual.fencing),
+        &(expected.group_position, expected.fencing),
+    )?;
     expect_equal(
         &subject,
         &(actual.deadline, actual.granted),
-        &(expected.deadline, expected.granted),
+        &(expected.deadline, expected.granted_at),
     )?;
     expect_equal(&subject, &actual.arrival_seconds, &expected.arrival_seconds)?;
     expect_equal(&subject, &(actual.person, actual.author), &(expected.person, expected.author))?;
     expect_equal(&subject, &extras, &expected.extras)
 }
 
-fn requests(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
+fn compare_requests(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     let modelled = &model.requests;
     expect_equal(
         "remembered",
         &ledger.request_counts(),
-        &(modelled.unique.len(), modelled.streams.len()),
+        &(modelled.by_id.len(), modelled.streams.len()),
     )?;
-    for ((uuid, receipt), (id, expected)) in ledger.unique_requests_from(0).zip(&modelled.unique) {
+    for ((uuid, receipt), (id, expected)) in ledger.unique_requests_from(0).zip(&modelled.by_id) {
         expect_equal("request", &uuid, id)?;
-        self::receipt(&format!("request {uuid:x}"), receipt, expected)?;
+        compare_cached_outcome(&format!("request {uuid:x}"), receipt, expected)?;
     }
     for ((id, stream), (modelled, expected)) in ledger.streams().zip(&modelled.streams) {
         expect_equal("stream", &id, modelled)?;
         let subject = format!("stream {id:x}");
-        expect_equal(&subject, &(stream.first, stream.used), &(expected.first, expected.used))?;
+        expect_equal(
+            &subject,
+            &(stream.first, stream.used),
+            &(expected.first_sequence, expected.last_used_at),
+        )?;
         expect_equal(&subject, &(stream.outcomes.len() as usize), &expected.responses.len())?;
         for ((at, receipt), (modelled, expected)) in
             stream.outcomes.iter_from(0).zip(&expected.responses)
         {
             expect_equal(&subject, &at, modelled)?;
-            self::receipt(&subject, receipt, expected)?;
+            compare_cached_outcome(&subject, receipt, expected)?;
         }
     }
     Ok(())
 }
 
-fn receipt(
+fn compare_cached_outcome(
     subject: &str,
     receipt: &CachedOutcome,
     expected: &CachedRequest,

@@ -14,14 +14,14 @@ use std::fmt::Debug;
 ///
 /// # Errors
 /// Returns the first difference.
-pub fn people(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
-    counters(ledger, model)?;
-    records(ledger, model)?;
-    legal_records(ledger, model)?;
-    authorisations(ledger, model)
+pub fn compare_people(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
+    compare_counters(ledger, model)?;
+    compare_records(ledger, model)?;
+    compare_legal_records(ledger, model)?;
+    compare_authorisations(ledger, model)
 }
 
-fn counters(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
+fn compare_counters(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     let meta = ledger.meta();
     expect_equal("people", &ledger.people_count(), &(model.people.len() as u64))?;
     expect_equal("next consent", &meta.next_consent, &model.next_consent)?;
@@ -30,7 +30,7 @@ fn counters(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     expect_equal("next justification", &meta.next_justification, &model.next_justification)
 }
 
-fn records(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
+fn compare_records(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     let representations = model.valid_representations();
     for (id, person) in ledger.people_from(0) {
         let Some(expected) = model.people.get(&id) else {
@@ -43,8 +43,10 @@ fn records(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
             let own_records = representations
                 .iter()
                 .filter(|item| [item.person, item.representative].contains(&id));
-            let found =
-                [ledger.representatives(id, model.moment), ledger.represented(id, model.moment)];
+            let found = [
+                ledger.representatives(id, model.moment),
+                ledger.people_represented_by(id, model.moment),
+            ];
             let both = [found.concat(), own_records.copied().collect()].map(|mut all: Vec<_>| {
                 all.sort_by_key(|item| {
                     (item.person, item.representative, item.kind as u8, item.until)
@@ -71,10 +73,11 @@ fn records(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
         }
     }
     let feeds: BTreeMap<InstitutionCode, Feed> = ledger
-        .feeds()
+        .affiliation_feeds()
         .map(|(code, feed)| {
-            let (sequence, received_at, changed) = (feed.sequence, feed.received_at, feed.changed);
-            (code, Feed { sequence, received_at, changed })
+            let (sequence, received_at, changed_lines) =
+                (feed.sequence, feed.received_at, feed.changed);
+            (code, Feed { sequence, received_at, changed_lines })
         })
         .collect();
     expect_equal("feeds", &feeds, &model.feeds)?;
@@ -87,21 +90,25 @@ fn link_set<'a>(links: impl Iterator<Item = &'a Link>) -> BTreeSet<(u8, [u8; 16]
     links.map(|link| (link.version.get(), link.token)).collect()
 }
 
-fn legal_records(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
+fn compare_legal_records(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     let logins = ledger.token_revocations().collect();
-    expect_equal("token revocations", &logins, &model.logins)?;
+    expect_equal("token revocations", &logins, &model.logins_ended_at)?;
     expect_equal("calendars", &ledger.calendars().collect(), &model.calendars)?;
     let policies: Vec<_> = ledger.policies().map(|(_, policy)| policy.clone()).collect();
     expect_equal("policies", &policies, &model.policies)?;
-    table("consent", ledger.consents_from(ConsentId(0)), &model.consents)?;
-    table("order", ledger.orders_from(OrderId(0)), &model.orders)?;
-    table("question", ledger.consent_requests_from(ConsentRequestId(0)), &model.consent_requests)?;
-    table("owed", ledger.justifications_from(JustificationId(0)), &model.justifications)?;
-    table("envelope", ledger.envelopes_from(CommitmentId(0)), &model.envelopes)
+    compare_table("consent", ledger.consents_from(ConsentId(0)), &model.consents)?;
+    compare_table("order", ledger.orders_from(OrderId(0)), &model.orders)?;
+    compare_table(
+        "question",
+        ledger.consent_requests_from(ConsentRequestId(0)),
+        &model.consent_requests,
+    )?;
+    compare_table("owed", ledger.justifications_from(JustificationId(0)), &model.justifications)?;
+    compare_table("envelope", ledger.envelopes_from(CommitmentId(0)), &model.envelopes)
 }
 
 /// Compares two tables, record by record.
-pub(super) fn table<'a, K, R>(
+pub(super) fn compare_table<'a, K, R>(
     subject: &str,
     mut found: impl Iterator<Item = (K, &'a R)>,
     expected: &'a BTreeMap<K, R>,
@@ -118,7 +125,7 @@ where
 
 /// Compares the ledger with the model on which commitments depend on each consent and judicial
 /// order, and on which legal basis each institution has to act for each person.
-fn authorisations(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
+fn compare_authorisations(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     let consents = model.consents.keys().map(|id| (BasisKind::Consent, id.0));
     let orders = model.orders.keys().map(|id| (BasisKind::JudicialOrder, id.0));
     for (kind, number) in consents.chain(orders) {
@@ -131,7 +138,7 @@ fn authorisations(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     let institutions: BTreeSet<_> =
         model.facilities.values().map(|facility| facility.profile.institution).collect();
     for (id, _) in own {
-        person(ledger, model, *id)?;
+        compare_person(ledger, model, *id)?;
         for institution in &institutions {
             for (action, purpose) in [
                 (Action::Hold, Purpose::Booking),
@@ -139,7 +146,7 @@ fn authorisations(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
                 (Action::Disclose, Purpose::ReferralDocuments),
             ] {
                 let found = ledger.legal_basis(*id, *institution, action, purpose, model.moment);
-                let expected = model.permitted(*id, *institution, action, purpose);
+                let expected = model.permitting_basis(*id, *institution, action, purpose);
                 expect_equal(
                     &format!("{action:?} for {id:?} at {institution}"),
                     &found,
@@ -151,7 +158,7 @@ fn authorisations(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     Ok(())
 }
 
-fn person(ledger: &Ledger, model: &Model, id: PersonId) -> Result<(), Difference> {
+fn compare_person(ledger: &Ledger, model: &Model, id: PersonId) -> Result<(), Difference> {
     let subject = format!("person {id:?}");
     let covering = ledger.covering_institutions(id, model.moment);
     let covering = covering.map(|all| all.into_iter().map(|(code, _)| code).collect());
@@ -164,8 +171,8 @@ fn person(ledger: &Ledger, model: &Model, id: PersonId) -> Result<(), Difference
     let own_records: Vec<_> = own_records.map(|(consent, _)| *consent).collect();
     let found: Vec<_> = ledger.consents_of(id).map(|(consent, _)| consent).collect();
     expect_equal(&subject, &found, &own_records)?;
-    let undecided: BTreeSet<_> = ledger.undecided_of(id).collect();
-    expect_equal(&subject, &undecided, &model.undecided_of(id))?;
+    let undecided: BTreeSet<_> = ledger.undecided_bookings_of(id).collect();
+    expect_equal(&subject, &undecided, &model.undecided_bookings(id))?;
     let requests = model.consent_requests.iter().filter(|(_, request)| request.person == id);
     let requests: Vec<_> = requests.map(|(request, _)| *request).collect();
     let waiting = ledger.consent_requests_of(id).map(|(request, _)| request);

@@ -1,6 +1,6 @@
 //! Compares referrals with the model: every record, and the order of every listing.
 
-use super::people::table;
+use super::people::compare_table;
 use super::{Difference, expect_equal};
 use crate::model::Model;
 use ledger::Ledger;
@@ -11,19 +11,23 @@ use std::collections::BTreeSet;
 ///
 /// # Errors
 /// Returns the first difference.
-pub fn referrals(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
+pub fn compare_referrals(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     expect_equal("next referral", &ledger.meta().next_referral, &model.next_referral)?;
-    table("referral", ledger.referrals_from(ReferralId(0)), &model.referrals)?;
+    compare_table("referral", ledger.referrals_from(ReferralId(0)), &model.referrals)?;
     let open = || model.referrals.iter().filter(|(_, referral)| referral.stage.is_open());
     let late = open().filter_map(|(id, referral)| {
         Some(((model.worklist_priority(referral), referral.escalated?), *id))
     });
-    expect_equal("the worklist", &ids(ledger.escalated()), &sorted(late))?;
+    expect_equal("the worklist", &ids(ledger.escalated_referrals()), &ids_sorted_by_key(late))?;
     let stages: BTreeSet<Stage> = open().map(|(_, referral)| referral.stage).collect();
     for stage in stages {
         let at = open().filter(|(_, referral)| referral.stage == stage);
-        let at = sorted(at.map(|(id, referral)| (referral.since, *id)));
-        expect_equal(&format!("referrals at {stage:?}"), &ids(ledger.referrals_at(stage)), &at)?;
+        let at = ids_sorted_by_key(at.map(|(id, referral)| (referral.since, *id)));
+        expect_equal(
+            &format!("referrals at {stage:?}"),
+            &ids(ledger.referrals_at_stage(stage)),
+            &at,
+        )?;
     }
     let people: BTreeSet<PersonId> = open().filter_map(|(_, referral)| referral.person).collect();
     for person in people {
@@ -38,27 +42,35 @@ pub fn referrals(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
             &model.blocking_referral(*id, referral),
         )?;
     }
-    model.services.keys().try_for_each(|service| at_service(ledger, model, *service))
+    model.services.keys().try_for_each(|service| compare_at_service(ledger, model, *service))
 }
 
 /// Compares the ledger with the model on the referrals that have an open offer to a service, and on
 /// those queued for a place there.
-fn at_service(ledger: &Ledger, model: &Model, service: ServiceId) -> Result<(), Difference> {
+fn compare_at_service(
+    ledger: &Ledger,
+    model: &Model,
+    service: ServiceId,
+) -> Result<(), Difference> {
     let offered = model.referrals.iter().filter(|(_, referral)| {
         let mut offers = referral.offers.iter();
         offers.any(|offer| offer.service == service && offer.answer.is_open())
     });
     let offered: Vec<ReferralId> = offered.map(|(id, _)| *id).collect();
-    expect_equal(&format!("offered to {service}"), &ids(ledger.offered_to(service)), &offered)?;
+    expect_equal(
+        &format!("offered to {service}"),
+        &ids(ledger.referrals_offered_to(service)),
+        &offered,
+    )?;
     let queue = ids(ledger.queue_for(service, usize::MAX));
-    expect_equal(&format!("the queue for {service}"), &queue, &model.queue_for(service))
+    expect_equal(&format!("the queue for {service}"), &queue, &model.referrals_queued_for(service))
 }
 
 fn ids<'a>(found: impl Iterator<Item = (ReferralId, &'a Referral)>) -> Vec<ReferralId> {
     found.map(|(id, _)| id).collect()
 }
 
-fn sorted<K: Ord>(keyed: impl Iterator<Item = (K, ReferralId)>) -> Vec<ReferralId> {
+fn ids_sorted_by_key<K: Ord>(keyed: impl Iterator<Item = (K, ReferralId)>) -> Vec<ReferralId> {
     let keyed: BTreeSet<(K, ReferralId)> = keyed.collect();
     keyed.into_iter().map(|(_, id)| id).collect()
 }

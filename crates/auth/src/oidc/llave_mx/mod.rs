@@ -23,13 +23,13 @@ const CODE_BYTES_MAX: usize = 1_024;
 #[serde(deny_unknown_fields)]
 pub(crate) struct LlaveMx {
     /// The URL of the sign-in page.
-    #[serde(default = "login")]
+    #[serde(default = "default_login_url")]
     pub login: String,
     /// The URL of the token endpoint.
-    #[serde(default = "token")]
+    #[serde(default = "default_token_url")]
     pub token: String,
     /// The URL of the user data endpoint.
-    #[serde(default = "person")]
+    #[serde(default = "default_person_url")]
     pub person: String,
     /// The app's redirect URL, as registered with Llave MX.
     pub redirect: String,
@@ -43,13 +43,13 @@ pub(crate) struct LlaveMx {
     pub password: String,
     /// The names of the response fields.
     #[serde(default)]
-    pub fields: Fields,
+    pub fields: ResponseFieldNames,
 }
 
 /// The field names in Llave MX responses.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(default, deny_unknown_fields)]
-pub(crate) struct Fields {
+pub(crate) struct ResponseFieldNames {
     /// The name of the response field that holds the access token for fetching user data.
     pub token: String,
     /// The name of the response field that holds the account's number.
@@ -59,23 +59,23 @@ pub(crate) struct Fields {
     /// The name of the response field that marks an account as verified, by being `true` or equal
     /// to `verified_as`. If unset, no account is verified.
     pub verified: String,
-    /// The text in the field named by [`Fields::verified`] that marks an account as verified.
+    /// The text in the field named by [`ResponseFieldNames::verified`] that marks an account as verified.
     pub verified_as: String,
 }
 
-fn login() -> String {
+fn default_login_url() -> String {
     "https://www.llave.gob.mx/oauth.xhtml".to_owned()
 }
 
-fn token() -> String {
+fn default_token_url() -> String {
     "https://www.api.llave.gob.mx/ws/rest/oauth/obtenerToken".to_owned()
 }
 
-fn person() -> String {
+fn default_person_url() -> String {
     "https://www.api.llave.gob.mx/ws/rest/oauth/datosUsuario".to_owned()
 }
 
-impl Default for Fields {
+impl Default for ResponseFieldNames {
     fn default() -> Self {
         Self {
             token: "accessToken".to_owned(),
@@ -168,11 +168,13 @@ impl LlaveMx {
         let request = agent.post(&self.token).header("authorization", self.basic_auth());
         let request = request.header("content-type", "application/json");
         let fields = parse_response(request.send(body.to_string()))?;
-        let token = text(&fields, &self.fields.token).ok_or(CitizenSignInError::InvalidCode)?;
+        let token =
+            field_text(&fields, &self.fields.token).ok_or(CitizenSignInError::InvalidCode)?;
         let request = agent.get(&self.person).header("authorization", self.basic_auth());
         let fields = parse_response(request.header("accessToken", token.as_str()).call())?;
-        let number = text(&fields, &self.fields.account).ok_or(CitizenSignInError::Unavailable)?;
-        let curp = text(&fields, &self.fields.curp).ok_or(CitizenSignInError::NoCurp)?;
+        let number =
+            field_text(&fields, &self.fields.account).ok_or(CitizenSignInError::Unavailable)?;
+        let curp = field_text(&fields, &self.fields.curp).ok_or(CitizenSignInError::NoCurp)?;
         let verified = match fields.get(&self.fields.verified) {
             Some(Value::Bool(verified)) => *verified,
             Some(Value::String(value)) => !value.is_empty() && *value == self.fields.verified_as,
@@ -210,7 +212,7 @@ fn parse_response(
 }
 
 /// Returns a field's value as text.
-fn text(fields: &Map<String, Value>, field: &str) -> Option<Zeroizing<String>> {
+fn field_text(fields: &Map<String, Value>, field: &str) -> Option<Zeroizing<String>> {
     match fields.get(field)? {
         Value::String(text) => Some(text.trim()).filter(|text| !text.is_empty()),
         Value::Number(number) => return Some(Zeroizing::new(number.to_string())),

@@ -1,6 +1,6 @@
 //! Token authentication.
 
-use crate::limits::{FILE_INTERVAL, LEEWAY_SECONDS, TOKEN_BYTES_MAX};
+use crate::limits::{FILE_RELOAD_INTERVAL, LEEWAY_SECONDS, TOKEN_BYTES_MAX};
 use crate::tokens::callers::{CallersConfig, TrustedIssuer};
 use crate::tokens::claims::Claims;
 use crate::tokens::cryptography::decode_unverified;
@@ -29,7 +29,7 @@ pub enum AuthError {
     /// The issuer is trusted, but the key is unknown even after a refresh.
     UnknownKey,
     /// The signature algorithm is not allowed for this issuer.
-    Algorithm,
+    DisallowedAlgorithm,
     /// The signature is invalid.
     BadSignature,
     /// It is not an access token; for example, it is an ID token.
@@ -69,7 +69,7 @@ impl AuthError {
             Self::Malformed => "malformed",
             Self::UnknownIssuer => "unknownIssuer",
             Self::UnknownKey => "unknownKey",
-            Self::Algorithm => "algorithm",
+            Self::DisallowedAlgorithm => "algorithm",
             Self::BadSignature => "forged",
             Self::WrongTokenType => "otherKind",
             Self::WrongAudience => "otherAudience",
@@ -122,8 +122,8 @@ impl Authenticator {
     /// # Errors
     /// If the file, or a key file that it refers to, is invalid.
     pub fn open(file: &Path, cluster: &str) -> Result<Self, Texts<String>> {
-        cryptography::install();
-        let text = http_client::file(file)?;
+        cryptography::install_provider();
+        let text = http_client::read_text_file(file)?;
         let first = CallersConfig::open(&text, cluster, &CallersConfig::default())?;
         let (sender, callers) = watch::channel(Arc::new(first));
         let (file, cluster) = (file.to_path_buf(), cluster.to_owned());
@@ -194,7 +194,7 @@ impl Authenticator {
     /// # Errors
     /// Fails for the first setting that would cause every token of an issuer to be rejected.
     pub fn check_issuers(&self) -> Result<(), Texts<String>> {
-        issuer_check::settings(&self.callers.borrow())
+        issuer_check::check_settings(&self.callers.borrow())
     }
 
     /// Fetches the keys of every remote issuer, and blocks until all have responded.
@@ -203,12 +203,12 @@ impl Authenticator {
     /// The first issuer whose keys cannot be fetched or used.
     pub fn check_remote_keys(&self) -> Result<(), Texts<String>> {
         let callers = self.callers.borrow().clone();
-        issuer_check::remote_keys(&callers)
+        issuer_check::check_remote_keys(&callers)
     }
 
     /// Returns the citizen sign-in service; `None` if it is not configured.
     #[must_use]
-    pub fn citizens(&self) -> Option<Arc<CitizenSignIn>> {
+    pub fn citizen_sign_in(&self) -> Option<Arc<CitizenSignIn>> {
         self.callers.borrow().citizens.clone()
     }
 
@@ -232,7 +232,7 @@ impl CallersConfig {
         let (issuer, keyring) = trusted.ok_or(AuthError::UnknownIssuer)?;
         let algorithm: Option<Algorithm> = header.alg.parse().ok();
         let algorithm = algorithm.filter(|algorithm| issuer.algorithms.contains(algorithm));
-        let algorithm = algorithm.ok_or(AuthError::Algorithm)?;
+        let algorithm = algorithm.ok_or(AuthError::DisallowedAlgorithm)?;
         if header.crit.is_some() || !issuer.accepts_type(header.typ.as_deref()) {
             // cupo supports no critical header extensions, so any token with a `crit` header is
             // rejected.
@@ -249,7 +249,7 @@ impl CallersConfig {
         for key in keys.matching(header.kid.as_deref(), algorithm) {
             outcome = decode::<Claims>(token, key, &validation)
                 .map(|decoded| decoded.claims)
-                .map_err(|error| reason(error.kind()));
+                .map_err(|error| to_auth_error(error.kind()));
             if outcome != Err(AuthError::BadSignature) {
                 break;
             }
@@ -273,14 +273,16 @@ impl TrustedIssuer {
     }
 }
 
-fn reason(error: &ErrorKind) -> AuthError {
+fn to_auth_error(error: &ErrorKind) -> AuthError {
     match error {
         ErrorKind::InvalidSignature => AuthError::BadSignature,
         ErrorKind::ExpiredSignature => AuthError::Expired,
         ErrorKind::ImmatureSignature => AuthError::NotYetValid,
         ErrorKind::InvalidAudience => AuthError::WrongAudience,
         ErrorKind::MissingRequiredClaim(claim) if claim == "aud" => AuthError::WrongAudience,
-        ErrorKind::InvalidAlgorithm | ErrorKind::UnsupportedAlgorithm => AuthError::Algorithm,
+        ErrorKind::InvalidAlgorithm | ErrorKind::UnsupportedAlgorithm => {
+            AuthError::DisallowedAlgorithm
+        }
         _ => AuthError::Malformed,
     }
 }
@@ -292,11 +294,11 @@ fn reload_loop(
     text: String,
     callers: &watch::Sender<Arc<CallersConfig>>,
 ) {
-    let _guard = crate::supervision::Guard("callers-reload");
+    let _guard = crate::supervision::PanicGuard("callers-reload");
     let mut previous = Ok(text);
     while !callers.is_closed() {
-        thread::sleep(FILE_INTERVAL);
-        let contents = http_client::file(file);
+        thread::sleep(FILE_RELOAD_INTERVAL);
+        let contents = http_client::read_text_file(file);
         if contents == previous {
             continue;
         }

@@ -6,7 +6,7 @@ use audit::{Finding, Jurisdiction, Problem, Report, VerifyError};
 use clap::Args;
 use client::call;
 use errors::Exit;
-use errors::problem;
+use errors::file_problem_message;
 use errors::{Explain, Explanation};
 use i18n::Texts;
 use i18n::localize;
@@ -42,7 +42,7 @@ pub struct ExportArgs {
 pub enum ExportError {
     /// The file cannot be read or written.
     #[error("{file}: {error}")]
-    File {
+    FileAccessFailed {
         /// The file's path.
         file: String,
         /// The I/O error.
@@ -110,7 +110,7 @@ fn print_report(context: &Context, report: &Report) -> Result<Exit, CommandError
     context.print_record(&tables::EXPORT, &tables::export(report))?;
     let header = &report.header;
     if header.base.revision > 0 {
-        let (first, key) = (header.base.revision + 1, audit::to_hex(&header.key));
+        let (first, key) = (header.base.revision + 1, audit::to_hex(&header.public_key));
         Notice::VerifiedFrom { first, node: header.node, key }.print(context.language);
     }
     Ok(Exit::Success)
@@ -133,31 +133,31 @@ fn describe_corruption(finding: &Finding) -> Texts<String> {
         Problem::UnknownFormat => "export.Foreign",
         Problem::Truncated => "export.Short",
         Problem::TrailingData => "export.Long",
-        Problem::Checksum => "export.Checksum",
-        Problem::Frame => "export.Frame",
-        Problem::Text(_) => "export.Text",
-        Problem::Gap => "export.Gap",
-        Problem::Chain => "export.Chain",
-        Problem::Events(_) => "export.Events",
-        Problem::Signature => "export.Signature",
+        Problem::ChecksumMismatch => "export.Checksum",
+        Problem::InvalidFrame => "export.Frame",
+        Problem::MalformedText(_) => "export.Text",
+        Problem::RevisionGap => "export.Gap",
+        Problem::ChainMismatch => "export.Chain",
+        Problem::InconsistentEvents(_) => "export.Events",
+        Problem::InvalidSignature => "export.Signature",
         Problem::UntrustedKey => "export.Stranger",
         Problem::HeadMismatch => "export.Head",
         Problem::TrailerMismatch => "export.End",
     };
-    let summary = problem(name, &[("said", &finding.problem.to_string())]);
-    let (offset, first) = (finding.offset.to_string(), finding.first.to_string());
-    let location = problem("export.where", &[("offset", &offset), ("first", &first)]);
+    let summary = file_problem_message(name, &[("said", &finding.problem.to_string())]);
+    let (offset, first) = (finding.offset.to_string(), finding.first_revision.to_string());
+    let location = file_problem_message("export.where", &[("offset", &offset), ("first", &first)]);
     t!("cli-place", what = summary, place = location)
 }
 
 fn file_error(file: &Path, error: io::Error) -> ExportError {
-    ExportError::File { file: file.display().to_string(), error }
+    ExportError::FileAccessFailed { file: file.display().to_string(), error }
 }
 
 impl Explain for ExportError {
     fn explain(&self) -> Explanation {
         match self {
-            Self::File { file, error } => Explanation::new(
+            Self::FileAccessFailed { file, error } => Explanation::new(
                 if error.kind() == io::ErrorKind::NotFound { Exit::NotFound } else { Exit::Other },
                 "EXPORT_FILE",
                 t!("cli-cannot-use", file),
@@ -185,17 +185,22 @@ mod tests {
             (Problem::UnknownFormat, "no es una exportación", "not a journal export"),
             (Problem::Truncated, "está truncado", "is truncated"),
             (Problem::TrailingData, "datos después del fin", "data after the end"),
-            (Problem::Checksum, "suma de verificación", "checksum does not match"),
-            (Problem::Frame, "bloque inesperado", "unexpected frame"),
-            (Problem::Gap, "faltan revisiones", "revisions are missing"),
-            (Problem::Chain, "no coincide con su hash", "does not match its hash"),
-            (Problem::Events("a detail"), "los eventos no coinciden", "batch: a detail"),
-            (Problem::Signature, "la firma no corresponde", "signature does not match"),
+            (Problem::ChecksumMismatch, "suma de verificación", "checksum does not match"),
+            (Problem::InvalidFrame, "bloque inesperado", "unexpected frame"),
+            (Problem::RevisionGap, "faltan revisiones", "revisions are missing"),
+            (Problem::ChainMismatch, "no coincide con su hash", "does not match its hash"),
+            (
+                Problem::InconsistentEvents("a detail"),
+                "los eventos no coinciden",
+                "batch: a detail",
+            ),
+            (Problem::InvalidSignature, "la firma no corresponde", "signature does not match"),
             (Problem::UntrustedKey, "no es de confianza", "untrusted key"),
             (Problem::HeadMismatch, "cabecera firmada", "signed head"),
             (Problem::TrailerMismatch, "registro final", "end record"),
         ] {
-            let finding = Finding { problem, offset: 9, batch: None, first: 1, last: None };
+            let finding =
+                Finding { problem, offset: 9, batch: None, first_revision: 1, last_revision: None };
             let text = describe_corruption(&finding);
             assert!(text.es.contains(es) && text.es.contains("byte 9"), "{text:?}");
             assert!(text.en.contains(en) && text.en.contains("byte 9"), "{text:?}");

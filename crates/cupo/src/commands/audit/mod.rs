@@ -48,7 +48,7 @@ pub enum AuditCommand {
     },
     #[command(about = localize(t!("help-audit-who-saw")))]
     WhoSaw {
-        #[arg(value_parser = values::person, value_name = "UUID",
+        #[arg(value_parser = values::parse_person_id, value_name = "UUID",
             help = localize(t!("help-audit-who-saw-person")))]
         person: Uuid,
         /// Pagination options.
@@ -96,7 +96,7 @@ pub struct EventFilter {
 /// Fails if a call fails or a file cannot be used.
 pub async fn run(context: &Context, args: AuditCommand) -> Result<Exit, CommandError> {
     match args {
-        AuditCommand::Head { revision } => head(context, revision).await,
+        AuditCommand::Head { revision } => print_heads(context, revision).await,
         AuditCommand::Tail(args) => tail::run(context, &args).await,
         AuditCommand::Search { of, to, page } => search(context, &of, to, &page).await,
         AuditCommand::WhoSaw { person, page } => who_saw(context, person, &page).await,
@@ -108,7 +108,7 @@ pub async fn run(context: &Context, args: AuditCommand) -> Result<Exit, CommandE
 
 /// Prints every server's journal head. Succeeds if every server returns a validly signed head and
 /// all heads at the same revision match.
-async fn head(context: &Context, revision: Option<u64>) -> Result<Exit, CommandError> {
+async fn print_heads(context: &Context, revision: Option<u64>) -> Result<Exit, CommandError> {
     let request = v1::GetHeadRequest { revision };
     let responses = context.session.broadcast(call!(AuditServiceClient::get_head, request)).await;
     let results: Vec<(&str, Result<v1::SignedHead, String>)> = responses
@@ -155,7 +155,7 @@ async fn who_saw(context: &Context, person: Uuid, page: &PageArgs) -> Result<Exi
         institution_code: context.session.institution(),
     };
     let response = request!(context, read, AuditServiceClient::who_saw, request)?;
-    context.print_rows(&tables::ACCESS.with(response.events.iter().map(tables::access)))?;
+    context.print_rows(&tables::ACCESS.with_rows(response.events.iter().map(tables::access)))?;
     Ok(print_page_footer(
         context,
         response.events.len(),
@@ -180,7 +180,7 @@ async fn search(
     };
     let response = request!(context, read, AuditServiceClient::search_events, request)?;
     context.print_rows(
-        &tables::EVENT.with(response.events.iter().map(|event| tables::event(event, ""))),
+        &tables::EVENT.with_rows(response.events.iter().map(|event| tables::event(event, ""))),
     )?;
     Ok(print_page_footer(
         context,

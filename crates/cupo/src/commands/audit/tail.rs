@@ -27,7 +27,7 @@ pub struct TailArgs {
     #[arg(long, value_parser = values::clues, value_name = "CLUES",
         help = localize(t!("help-only-facility")))]
     pub facility: Option<Clues>,
-    #[arg(long, value_parser = values::person, value_name = "UUID",
+    #[arg(long, value_parser = values::parse_person_id, value_name = "UUID",
         help = localize(t!("help-audit-tail-person")))]
     pub person: Option<Uuid>,
     #[arg(long, value_parser = values::author, value_name = "ROLE:N",
@@ -50,7 +50,7 @@ pub async fn run(context: &Context, args: &TailArgs) -> Result<Exit, CommandErro
         institution_code: context.session.institution(),
     };
     let mut printer = context.printer();
-    printer.header(&tables::EVENT)?;
+    printer.print_header(&tables::EVENT)?;
     let interrupt = tokio::signal::ctrl_c();
     tokio::pin!(interrupt);
     loop {
@@ -64,7 +64,7 @@ pub async fn run(context: &Context, args: &TailArgs) -> Result<Exit, CommandErro
             match message {
                 Ok(Some(response)) => {
                     for event in &response.events {
-                        printer.line(&tables::EVENT, &tables::event(event, ""))?;
+                        printer.print_streamed_row(&tables::EVENT, &tables::event(event, ""))?;
                     }
                     request.first = response.revision + 1;
                 }

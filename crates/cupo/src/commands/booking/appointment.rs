@@ -2,7 +2,7 @@
 //! `modality`.
 
 use super::get::BookingArg;
-use crate::commands::schedule::recurring::date;
+use crate::commands::schedule::recurring::date_text;
 use crate::commands::{CommandError, Context};
 use bytes::Bytes;
 use calendar::LocalDate;
@@ -47,7 +47,7 @@ pub enum AppointmentCommand {
     #[command(about = localize(t!("help-booking-keeping-waiting")))]
     Waiting(WaitingListArgs),
     #[command(about = localize(t!("help-booking-keeping-series")))]
-    Series(Series),
+    Series(SeriesArgs),
     #[command(about = localize(t!("help-booking-keeping-connect")))]
     Connect(BookingArg),
     #[command(about = localize(t!("help-booking-keeping-modality")))]
@@ -80,24 +80,24 @@ pub struct WaitingListArgs {
     #[arg(value_name = "SERVICE",
         help = localize(t!("help-booking-list-service")))]
     service: String,
-    #[arg(long, value_parser = values::person, value_name = "UUID",
+    #[arg(long, value_parser = values::parse_person_id, value_name = "UUID",
         help = localize(t!("help-patient-number-uuid-never")))]
     person: Option<Uuid>,
 }
 
 /// Arguments of `cupo booking series`.
 #[derive(Debug, Args)]
-pub struct Series {
+pub struct SeriesArgs {
     #[arg(value_name = "PLACE",
         help = localize(t!("help-booking-series-place")))]
     place: String,
-    #[arg(long, value_parser = values::person, value_name = "UUID",
+    #[arg(long, value_parser = values::parse_person_id, value_name = "UUID",
         help = localize(t!("help-patient-number-uuid-never")))]
     person: Option<Uuid>,
     #[arg(long, value_name = "N",
         help = localize(t!("help-booking-series-count")))]
     count: u32,
-    #[arg(long, value_parser = shifts::days, value_name = "DAYS",
+    #[arg(long, value_parser = shifts::parse_days, value_name = "DAYS",
         help = localize(t!("help-booking-series-days")))]
     days: Option<shifts::Days>,
     #[arg(long, value_name = "N",
@@ -140,8 +140,8 @@ pub async fn run(context: &Context, command: AppointmentCommand) -> Result<Exit,
             let request = v1::JoinWaitingListRequest {
                 service: on.service,
                 person: person_bytes(on.person),
-                first_date: date(first_date),
-                last_date: date(last_date),
+                first_date: date_text(first_date),
+                last_date: date_text(last_date),
                 policy_version,
                 author,
                 request_id,
@@ -193,7 +193,7 @@ async fn connect(context: &Context, args: &BookingArg) -> Result<Exit, CommandEr
     Ok(Exit::Success)
 }
 
-async fn series(context: &Context, args: Series) -> Result<Exit, CommandError> {
+async fn series(context: &Context, args: SeriesArgs) -> Result<Exit, CommandError> {
     let (author, request_id) = context.author_and_request_id();
     let request = v1::BookSeriesRequest {
         place: args.place,

@@ -36,7 +36,7 @@ pub enum BookingChange {
         /// The first booking.
         #[command(flatten)]
         booking: BookingArg,
-        #[arg(value_parser = values::commitment, value_name = "OTHER",
+        #[arg(value_parser = values::parse_commitment_id, value_name = "OTHER",
             help = localize(t!("help-booking-exchange-with")))]
         with: u64,
     },

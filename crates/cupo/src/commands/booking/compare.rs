@@ -31,7 +31,7 @@ sheet! {
         "name" t!("column-difference-name") => Cell::text(name.unwrap_or_default());
         "request_id" t!("column-difference-request-id") => Cell::text(&listed.request);
         "finding" t!("column-difference-finding") => finding;
-        "listed_status" t!("column-difference-listed-status") => Cell::text(&listed.status);
+        "listed_status" t!("column-difference-listed-status") => Cell::text(&listed.status_code);
         "status" t!("column-difference-status") => status;
         "listed_place" t!("column-difference-listed-place") => Cell::text(&listed.place);
         "place" t!("column-difference-place") => place;
@@ -43,7 +43,7 @@ sheet! {
 struct ListedBooking {
     number: Option<u64>,
     request: String,
-    status: String,
+    status_code: String,
     place: String,
 }
 
@@ -61,9 +61,9 @@ enum Lookup {
 /// # Errors
 /// Fails if the file is not a valid list or the cluster does not respond.
 pub async fn run(context: &Context, file: &Path) -> Result<Exit, CommandError> {
-    let bytes = crate::commands::table_files::list(file, LIST_BYTES_MAX)?;
+    let bytes = crate::commands::table_files::read_table_or_json(file, LIST_BYTES_MAX)?;
     let listed = context.with_warnings(|warnings| read(&bytes, warnings));
-    let listed = listed.map_err(|problem| files::invalid(file, problem))?;
+    let listed = listed.map_err(|problem| files::invalid_file_error(file, problem))?;
     let mut rows = Vec::new();
     for booking in &listed {
         let lookup = context.look_up(booking).await?;
@@ -113,7 +113,7 @@ fn difference_row(listed: &ListedBooking, lookup: &Lookup) -> Option<Row<DIFFERE
         Lookup::Evicted => {
             // The ledger evicts only bookings that have ended, so this one differs only if the
             // client's list shows it as still active.
-            let live = ["held", "booked", "arrived"].contains(&listed.status.as_str());
+            let live = ["held", "booked", "arrived"].contains(&listed.status_code.as_str());
             live.then_some(ENDED)?
         }
         Lookup::Found(commitment) => {
@@ -122,9 +122,9 @@ fn difference_row(listed: &ListedBooking, lookup: &Lookup) -> Option<Row<DIFFERE
                 Cell::text(&commitment.place),
             );
             let differs = |listed_value: &str, cell: &Cell| {
-                !listed_value.is_empty() && listed_value != cell.field()
+                !listed_value.is_empty() && listed_value != cell.to_csv_field()
             };
-            (differs(&listed.status, &actual_status) || differs(&listed.place, &actual_place))
+            (differs(&listed.status_code, &actual_status) || differs(&listed.place, &actual_place))
                 .then_some(())?;
             (status, place) = (actual_status, actual_place);
             DIFFERS
@@ -140,15 +140,15 @@ const DIFFERS: Cell = Cell::Label { code: "otherwise", names: t!("cli-differs") 
 /// Parses a list of bookings from JSON, NDJSON, or a table with a heading row.
 fn read(bytes: &[u8], warnings: &mut Warnings) -> Result<Vec<ListedBooking>, Texts<String>> {
     if !table::encoding::is_json(bytes) {
-        return rows(bytes, warnings);
+        return parse_table_rows(bytes, warnings);
     }
-    let records = json(&table::encoding::decode(bytes))?;
+    let records = parse_json_records(&table::encoding::decode(bytes))?;
     let mut keys: BTreeSet<_> = records.iter().flatten().map(|(key, _)| key.as_str()).collect();
     keys.retain(|key| {
         !ListColumn::is_informational(key)
             && ListColumn::HEADINGS.iter().all(|(name, _)| name.0 != *key)
     });
-    warnings.unread_columns(&keys.into_iter().map(String::from).collect::<Vec<_>>());
+    warnings.add_unread_columns(&keys.into_iter().map(String::from).collect::<Vec<_>>());
     let read = (1..).zip(records).map(|(index, record)| {
         let field = |key: &str| {
             record.iter().find(|(name, _)| name == key).map_or("", |(_, value)| value.trim())
@@ -163,7 +163,7 @@ impl ListedBooking {
     fn from_fields<'a>(field: impl Fn(&'static str) -> &'a str) -> Result<Self, Texts<String>> {
         let name = [field("name"), field("id")].into_iter().find(|name| !name.is_empty());
         let number = name.map(|name| {
-            wire::names::code(name)
+            wire::names::last_segment(name)
                 .parse()
                 .map_err(|_| t!("cli-not-booking", name = format!("{name:?}")))
         });
@@ -171,24 +171,29 @@ impl ListedBooking {
         if number.is_none() && request.is_empty() {
             return Err(t!("cli-none-fields-name-id").into());
         }
-        Ok(Self { number: number.transpose()?, request, status: status(field("status")), place })
+        Ok(Self {
+            number: number.transpose()?,
+            request,
+            status_code: status_code(field("status")),
+            place,
+        })
     }
 }
 
 /// Converts a status name in either language and any case to its code.
-fn status(text: &str) -> String {
+fn status_code(text: &str) -> String {
     let text = text.to_lowercase();
     let all = (1..=CommitmentStatus::Withdrawn.into()).map(tables::labels::commitment_status);
     let matches = |word: &Cell| {
         [Language::Es, Language::En].iter().any(|language| word.to_display_text(*language) == text)
     };
-    all.into_iter().find(matches).map_or_else(|| text.clone(), |word| word.field())
+    all.into_iter().find(matches).map_or_else(|| text.clone(), |word| word.to_csv_field())
 }
 
 /// The key-value pairs of a JSON object.
 type Record = Vec<(String, String)>;
 
-fn json(text: &str) -> Result<Vec<Record>, Texts<String>> {
+fn parse_json_records(text: &str) -> Result<Vec<Record>, Texts<String>> {
     let invalid = |error: serde_json::Error| {
         t!("cli-json-invalid", line = error.line(), column = error.column(), error)
     };
@@ -237,7 +242,10 @@ impl table::Column for ListColumn {
     }
 }
 
-fn rows(bytes: &[u8], warnings: &mut Warnings) -> Result<Vec<ListedBooking>, Texts<String>> {
+fn parse_table_rows(
+    bytes: &[u8],
+    warnings: &mut Warnings,
+) -> Result<Vec<ListedBooking>, Texts<String>> {
     let (mut records, mut errors) = (Vec::new(), LineErrors::default());
     let read = table::read::<ListColumn>(bytes, |line, row| {
         let row = row.map_err(|invalid| invalid.texts());
@@ -281,7 +289,7 @@ mod tests {
         let expected = [
             ListedBooking {
                 number: Some(12),
-                status: "booked".into(),
+                status_code: "booked".into(),
                 place: "facilities/A/slots/0-1".into(),
                 ..ListedBooking::default()
             },

@@ -23,7 +23,7 @@ use wire::v1::{Commitment, CommitmentStatus, Consistency, GetBookingRequest};
 /// The argument that identifies a booking.
 #[derive(Clone, Debug, Args)]
 pub struct BookingArg {
-    #[arg(value_parser = values::commitment, value_name = "BOOKING",
+    #[arg(value_parser = values::parse_commitment_id, value_name = "BOOKING",
         help = localize(t!("help-booking-booking-number")))]
     pub booking: u64,
 }
@@ -44,7 +44,11 @@ pub async fn run(context: &Context, args: &BookingArg) -> Result<Exit, CommandEr
 ///
 /// # Errors
 /// Fails if the booking is not active, a call fails, or the file cannot be written.
-pub async fn slip(context: &Context, args: &BookingArg, to: &Path) -> Result<Exit, CommandError> {
+pub async fn write_slip(
+    context: &Context,
+    args: &BookingArg,
+    to: &Path,
+) -> Result<Exit, CommandError> {
     let name = format!("bookings/{}", args.booking);
     let request = GetBookingRequest { name, consistency: None };
     let response = request!(context, read, BookingServiceClient::get_booking, request)?;
@@ -65,7 +69,7 @@ pub async fn slip(context: &Context, args: &BookingArg, to: &Path) -> Result<Exi
     let destination = destination.ok_or(ClientError::IncompleteResponse { what: "service" })?;
     files::write_private(
         to,
-        &output::drawing::pdf(&slip::pages(&booking, &teleconsultation.sides, &destination)),
+        &output::drawing::pdf(&slip::render_pages(&booking, &teleconsultation.sides, &destination)),
     )?;
     Ok(Exit::Success)
 }

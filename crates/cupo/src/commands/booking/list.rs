@@ -23,13 +23,13 @@ pub struct BookingList {
         help = localize(t!("help-only-facility")),
         conflicts_with = "person")]
     pub facility: Option<Clues>,
-    #[arg(long, value_parser = values::person, value_name = "UUID",
+    #[arg(long, value_parser = values::parse_person_id, value_name = "UUID",
         help = localize(t!("help-only-person")))]
     pub person: Option<Uuid>,
     #[arg(long, value_parser = values::relative_day, value_name = "YYYY-MM-DD",
         help = localize(t!("help-booking-list-day")), requires = "facility")]
     pub day: Option<LocalDate>,
-    #[arg(long, value_parser = shifts::number::<1>, value_name = "N", requires = "facility",
+    #[arg(long, value_parser = shifts::parse_number::<1>, value_name = "N", requires = "facility",
         conflicts_with = "person",
         help = localize(t!("help-booking-list-practitioner")))]
     pub practitioner: Option<u32>,
@@ -46,7 +46,7 @@ pub struct BookingList {
 pub async fn run(context: &Context, args: &BookingList) -> Result<Exit, CommandError> {
     match (args.facility, args.person, args.day) {
         (Some(clues), _, day) if let Some(practitioner) = args.practitioner => {
-            practitioner_day(context, clues, practitioner, day).await
+            list_practitioner_day(context, clues, practitioner, day).await
         }
         (Some(clues), _, None) => list_active(context, clues, &args.page).await,
         (Some(clues), _, Some(day)) => history::list_by_day(context, clues, day, &args.page).await,
@@ -56,14 +56,14 @@ pub async fn run(context: &Context, args: &BookingList) -> Result<Exit, CommandE
     }
 }
 
-async fn practitioner_day(
+async fn list_practitioner_day(
     context: &Context,
     clues: Clues,
     practitioner: u32,
     day: Option<LocalDate>,
 ) -> Result<Exit, CommandError> {
     let (parent, date) =
-        (format!("facilities/{clues}"), crate::commands::schedule::recurring::date(day));
+        (format!("facilities/{clues}"), crate::commands::schedule::recurring::date_text(day));
     let request = GetPractitionerDayRequest { parent, practitioner, date, consistency: None };
     let response = request!(context, read, BookingServiceClient::get_practitioner_day, request)?;
     let rows: Vec<_> =

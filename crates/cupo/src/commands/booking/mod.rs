@@ -75,7 +75,7 @@ pub async fn run(context: &Context, command: BookingCommand) -> Result<Exit, Com
         BookingCommand::Create(args) => take::book(context, &args).await,
         BookingCommand::Transfer(to) => take::transfer(context, &to).await,
         BookingCommand::Get(booked) => get::run(context, &booked).await,
-        BookingCommand::Slip { booked, to } => get::slip(context, &booked, &to).await,
+        BookingCommand::Slip { booked, to } => get::write_slip(context, &booked, &to).await,
         BookingCommand::Stranded { clues, moves: false } => stranded::run(context, clues).await,
         BookingCommand::Stranded { clues, .. } => stranded::move_all(context, clues).await,
         BookingCommand::History(booked) => history::run(context, &booked).await,

@@ -72,7 +72,7 @@ async fn move_each(
             }
             let request = TransferBookingRequest {
                 name: stranded.booking.unwrap_or_default().name,
-                candidates: take::candidates(&places),
+                candidates: take::candidate_places(&places),
                 author: context.session.author(),
                 request_id: Uuid::now_v7().to_string(),
                 ..Default::default()
@@ -106,7 +106,7 @@ fn print_remaining(context: &Context, total: u32) {
 ///
 /// # Errors
 /// Fails if the call fails.
-pub(crate) async fn alternatives(
+pub(crate) async fn fetch_alternatives(
     context: &Context,
     name: &str,
 ) -> Result<Vec<String>, ClientError> {

@@ -11,7 +11,7 @@ use errors::Exit;
 use errors::LocalError;
 use errors::{Explain, Explanation};
 use i18n::{Texts, t};
-use input::values::MemberValue;
+use input::values::MemberArgument;
 use output::tables;
 use wire::v1::cluster_service_client::ClusterServiceClient;
 use wire::v1::{ErrorReason, GetStatusResponse, InitializeRequest, Member, Role};
@@ -21,17 +21,17 @@ use wire::v1::{ErrorReason, GetStatusResponse, InitializeRequest, Member, Role};
 /// # Errors
 /// Fails before bootstrapping if the caller is not an operator, since the policy needs one as its
 /// author. After any other failure, run the command again to resume.
-pub async fn run(context: &Context, requested: Vec<MemberValue>) -> Result<Exit, CommandError> {
+pub async fn run(context: &Context, requested: Vec<MemberArgument>) -> Result<Exit, CommandError> {
     let session = &context.session;
     // If no author is given, let a signed-in caller proceed: the servers check the role in that
     // case.
     let is_operator =
         session.author().map_or(session.is_signed_in(), |author| author.role() == Role::Operator);
     if !is_operator {
-        return Err(LocalError::NoOperator.into());
+        return Err(LocalError::NotAnOperator.into());
     }
     // The servers resolve host names, so only IP addresses are checked here.
-    let parsed = |member: &MemberValue| Some((member.node, member.address.parse().ok()?));
+    let parsed = |member: &MemberArgument| Some((member.node, member.address.parse().ok()?));
     check_addresses(&requested.iter().filter_map(parsed).collect::<Vec<_>>(), 0)?;
     let servers = context.session.broadcast(Attempt::status).await;
     let parsed = servers.iter().filter_map(|(_, response)| response.as_ref().ok());
@@ -43,7 +43,7 @@ pub async fn run(context: &Context, requested: Vec<MemberValue>) -> Result<Exit,
         // Already bootstrapped: let the servers reject the request.
         Some(members) => bootstrap(context, members).await?,
         None if requested.is_empty() => bootstrap(context, all_as_members(servers)?).await?,
-        None => bootstrap(context, requested.into_iter().map(member).collect()).await?,
+        None => bootstrap(context, requested.into_iter().map(to_member).collect()).await?,
     };
     // Install the policy even if raising the feature level fails, because without a policy, access
     // to patient data is not checked.
@@ -52,12 +52,12 @@ pub async fn run(context: &Context, requested: Vec<MemberValue>) -> Result<Exit,
     let rows: Vec<_> = members.iter().map(tables::membership).collect();
     context.print_table(&tables::MEMBERSHIP, &rows)?;
     Notice::PolicyInstalled { version }.print(context.language);
-    raised.map_or_else(|error| level_not_raised(context, error), |_| Ok(Exit::Success))
+    raised.map_or_else(|error| report_level_not_raised(context, error), |_| Ok(Exit::Success))
 }
 
 /// Reports that the new cluster is not at the newest feature level. A member that is down or runs
 /// an older version causes a warning, as during any upgrade; every other cause fails the command.
-fn level_not_raised(context: &Context, error: ClientError) -> Result<Exit, CommandError> {
+fn report_level_not_raised(context: &Context, error: ClientError) -> Result<Exit, CommandError> {
     let Explanation { description, cause, .. } = error.explain();
     context.print_notice(t!("cli-warning-cluster").into());
     if error.reason() != Some(ErrorReason::UpgradeRefused) {
@@ -69,7 +69,7 @@ fn level_not_raised(context: &Context, error: ClientError) -> Result<Exit, Comma
     Ok(Exit::Success)
 }
 
-fn member(MemberValue { node: id, address }: MemberValue) -> Member {
+fn to_member(MemberArgument { node: id, address }: MemberArgument) -> Member {
     Member { id, address, voter: true }
 }
 
@@ -85,7 +85,7 @@ type StatusResponses = Vec<(String, Result<GetStatusResponse, ClientError>)>;
 /// Returns a member entry for every server. Fails if any server did not respond.
 fn all_as_members(servers: StatusResponses) -> Result<Vec<Member>, ClientError> {
     let members = servers.into_iter().map(|(address, response)| {
-        response.map(|status| member(MemberValue { node: status.node_id, address }))
+        response.map(|status| to_member(MemberArgument { node: status.node_id, address }))
     });
     members.collect()
 }

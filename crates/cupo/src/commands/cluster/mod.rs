@@ -12,7 +12,7 @@ use errors::Exit;
 use i18n::localize;
 use i18n::t;
 use input::values;
-use input::values::MemberValue;
+use input::values::MemberArgument;
 
 /// Subcommands for cluster membership.
 #[derive(Debug, Subcommand)]
@@ -21,9 +21,9 @@ pub enum ClusterCommand {
     Status,
     #[command(about = localize(t!("help-cluster-init")))]
     Init {
-        #[arg(long = "member", value_parser = values::member, value_name = "N=HOST:PORT",
+        #[arg(long = "member", value_parser = values::parse_member, value_name = "N=HOST:PORT",
             help = localize(t!("help-cluster-init-members")))]
-        members: Vec<MemberValue>,
+        members: Vec<MemberArgument>,
     },
     #[command(about = localize(t!("help-cluster-upgrade")))]
     Upgrade {

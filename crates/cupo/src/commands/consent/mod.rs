@@ -78,7 +78,7 @@ pub enum ConsentCommand {
     },
     #[command(about = localize(t!("help-consent-decide")))]
     Decide {
-        #[arg(value_parser = values::commitment, value_name = "BOOKING",
+        #[arg(value_parser = values::parse_commitment_id, value_name = "BOOKING",
             help = localize(t!("help-booking-booking-number")))]
         booking: u64,
         #[arg(long, value_parser = choices::disposition, value_name = "keep|release",
@@ -111,7 +111,7 @@ pub struct Scope {
         value_delimiter = ',', value_name = "PURPOSE",
         help = localize(t!("help-consent-scope-purposes")))]
     pub purposes: Vec<i32>,
-    #[arg(long = "institution", value_parser = choices::institution, value_delimiter = ',',
+    #[arg(long = "institution", value_parser = choices::parse_institution, value_delimiter = ',',
         value_name = "IMS",
         help = localize(t!("help-consent-scope-institutions")))]
     pub institutions: Vec<String>,
@@ -126,7 +126,7 @@ pub struct Scope {
 impl Scope {
     /// Converts to the API message.
     #[must_use]
-    pub fn message(&self) -> v1::Scope {
+    pub fn to_message(&self) -> v1::Scope {
         v1::Scope {
             purposes: self.purposes.clone(),
             institution_codes: self.institutions.clone(),
@@ -150,7 +150,7 @@ pub struct StatementArgs {
 impl StatementArgs {
     /// Converts to the API message.
     #[must_use]
-    pub const fn message(&self) -> v1::Utterance {
+    pub const fn to_message(&self) -> v1::Utterance {
         v1::Utterance { channel: self.channel, witness: self.witness }
     }
 }
@@ -164,9 +164,9 @@ pub struct CredentialArg {
 }
 
 impl CredentialArg {
-    fn code(&self) -> Result<String, CommandError> {
+    fn read_code(&self) -> Result<String, CommandError> {
         let Some(file) = &self.credential else { return Ok(String::new()) };
-        Ok(files::line(file, CREDENTIAL_TEXT_CHARACTERS_MAX + 2)?.trim().to_owned())
+        Ok(files::read_file_or_line(file, CREDENTIAL_TEXT_CHARACTERS_MAX + 2)?.trim().to_owned())
     }
 }
 
@@ -196,17 +196,17 @@ sheet! {
     /// A person's consents, consent requests, undecided bookings and judicial orders.
     PERMISSIONS permissions(answer: &GetPermissionsResponse) {
         "consents" t!("column-listed-consents") =>
-            Cell::Records(tables::CONSENT.with(answer.consents.iter().map(tables::consent)));
+            Cell::Records(tables::CONSENT.with_rows(answer.consents.iter().map(tables::consent)));
         "requests" t!("column-listed-requests") => {
             let requests = answer.requests.iter().map(tables::consent_request);
-            Cell::Records(tables::CONSENT_REQUEST.with(requests))
+            Cell::Records(tables::CONSENT_REQUEST.with_rows(requests))
         };
         "undecided" t!("column-listed-undecided") => {
             let undecided = answer.undecided.iter().map(tables::commitment);
-            Cell::Records(tables::COMMITMENT.with(undecided))
+            Cell::Records(tables::COMMITMENT.with_rows(undecided))
         };
         "orders" t!("column-listed-orders") =>
-            Cell::Records(tables::ORDER.with(answer.orders.iter().map(tables::order)));
+            Cell::Records(tables::ORDER.with_rows(answer.orders.iter().map(tables::order)));
     }
 }
 
@@ -229,8 +229,8 @@ pub(super) async fn run(context: &Context, command: &ConsentCommand) -> Result<E
             let request = RevokeConsentRequest {
                 id: *id,
                 bookings: bookings.unwrap_or_default(),
-                credential_code: presented.code()?,
-                given: Some(given.message()),
+                credential_code: presented.read_code()?,
+                given: Some(given.to_message()),
                 policy_version: None,
                 author,
                 request_id,
@@ -243,7 +243,7 @@ pub(super) async fn run(context: &Context, command: &ConsentCommand) -> Result<E
             let request = DecideBookingRequest {
                 name: format!("bookings/{booking}"),
                 disposal: *disposal,
-                given: Some(given.message()),
+                given: Some(given.to_message()),
                 policy_version: None,
                 author,
                 request_id,
@@ -264,9 +264,9 @@ async fn grant(
     let (author, request_id) = context.author_and_request_id();
     let request = GrantConsentRequest {
         person: Some(person_reference(person_args)?),
-        scope: Some(scope.message()),
-        credential_code: presented.code()?,
-        given: Some(statement.message()),
+        scope: Some(scope.to_message()),
+        credential_code: presented.read_code()?,
+        given: Some(statement.to_message()),
         policy_version: None,
         author,
         request_id,
@@ -286,9 +286,9 @@ async fn respond(
     let request = AnswerConsentRequestRequest {
         id,
         granted: !answer.no,
-        credential_code: presented.code()?,
+        credential_code: presented.read_code()?,
         until_time: answer.yes_until.and_then(wire::time::timestamp),
-        given: Some(statement.message()),
+        given: Some(statement.to_message()),
         policy_version: None,
         author,
         request_id,

@@ -15,9 +15,9 @@ use identity::limits::{
     CREDENTIAL_TEXT_CHARACTERS_MAX, KEY_BYTES, KEY_FILE_BYTES_MAX, REVOCATION_LIST_BYTES_MAX,
 };
 use identity::{
-    Bilingual, Credential, Day, Issuer, Midnight, PresentationTime, PublishedKey, PublishedKeys,
-    PublishedKeysError, RandomBytes, RevocationList, RevocationStatus, SignedCredential, Verified,
-    Verifier,
+    Bilingual, Credential, Day, ExpiryMidnight, Issuer, PresentationTime, PublishedKey,
+    PublishedKeys, PublishedKeysError, RandomBytes, RevocationList, RevocationStatus,
+    SignedCredential, VerifiedCredential, Verifier,
 };
 use input::files;
 use input::values;
@@ -45,7 +45,7 @@ pub struct CredentialVerify {
     #[arg(long, value_name = "FILE",
         help = localize(t!("help-credential-verify-list")))]
     pub list: Option<PathBuf>,
-    #[arg(long, value_parser = values::day, value_name = "YYYY-MM-DD",
+    #[arg(long, value_parser = values::parse_day, value_name = "YYYY-MM-DD",
         help = localize(t!("help-credential-verify-on")))]
     pub on: Option<LocalDate>,
 }
@@ -61,7 +61,7 @@ pub struct CredentialSign {
     /// The person whose credential is fetched from the cluster.
     #[command(flatten)]
     pub named: PersonArgs,
-    #[arg(long, value_parser = values::day, value_name = "YYYY-MM-DD",
+    #[arg(long, value_parser = values::parse_day, value_name = "YYYY-MM-DD",
         help = localize(t!("help-credential-sign-from")))]
     pub from: Option<LocalDate>,
     #[arg(long, help = localize(t!("help-credential-sign-for-others")))]
@@ -93,13 +93,13 @@ pub enum CredentialKey {
         #[arg(long, value_name = "FILE",
             help = localize(t!("help-credential-publish-with")))]
         with: Option<PathBuf>,
-        #[arg(long, value_parser = values::day, value_name = "YYYY-MM-DD",
+        #[arg(long, value_parser = values::parse_day, value_name = "YYYY-MM-DD",
             help = localize(t!("help-credential-publish-from")))]
         from: Option<LocalDate>,
-        #[arg(long, value_parser = values::day, value_name = "YYYY-MM-DD",
+        #[arg(long, value_parser = values::parse_day, value_name = "YYYY-MM-DD",
             help = localize(t!("help-credential-publish-until")))]
         until: LocalDate,
-        #[arg(long, value_parser = values::day, value_name = "YYYY-MM-DD",
+        #[arg(long, value_parser = values::parse_day, value_name = "YYYY-MM-DD",
             help = localize(t!("help-credential-publish-honoured-until")))]
         honoured_until: LocalDate,
     },
@@ -123,7 +123,7 @@ const ISSUED_BYTES_MAX: usize = 16 << 10;
 
 /// The side of one QR module (square dot) in pixels, enough for screens and for printing at 300
 /// dpi.
-const MODULE_PIXELS: u32 = 8;
+const QR_MODULE_PIXELS: u32 = 8;
 
 sheet! {
     /// The summary of a signed revocation list.
@@ -135,7 +135,7 @@ sheet! {
 
 sheet! {
     /// A credential that passed verification.
-    VERIFIED verified_row(held: &Verified) {
+    VERIFIED verified_row(held: &VerifiedCredential) {
         let Credential { person, generation, issued, expires } = held.credential;
         "number" t!("column-holds-number") =>
             Cell::Text(Uuid::from_u128(person.0.get()).to_string());
@@ -151,7 +151,7 @@ sheet! {
 }
 
 /// Generates a signing key, or publishes its public key.
-pub(crate) fn key(command: &CredentialKey) -> Result<Exit, CommandError> {
+pub(crate) fn run_key_command(command: &CredentialKey) -> Result<Exit, CommandError> {
     match command {
         CredentialKey::New { to } => {
             let issuer = Issuer::generate(&random_bytes::<KEY_BYTES>()?);
@@ -164,9 +164,9 @@ pub(crate) fn key(command: &CredentialKey) -> Result<Exit, CommandError> {
                 Some(file) => read_published_keys(file)?.iter().cloned().collect(),
                 None => Vec::new(),
             };
-            let invalid = |error: PublishedKeysError| files::invalid(key, error.texts());
+            let invalid = |error: PublishedKeysError| files::invalid_file_error(key, error.texts());
             let (from, until, honoured) =
-                (day_or_today(*from)?, day(*until)?, day(*honoured_until)?);
+                (day_or_today(*from)?, to_day_number(*until)?, to_day_number(*honoured_until)?);
             keys.push(PublishedKey::of(&issuer, from, until, honoured).map_err(invalid)?);
             let keys = PublishedKeys::new(keys).map_err(invalid)?;
             std::io::stdout().write_all(keys.to_text().as_bytes())?;
@@ -179,7 +179,7 @@ pub(crate) fn key(command: &CredentialKey) -> Result<Exit, CommandError> {
 pub(crate) async fn sign(context: &Context, args: &CredentialSign) -> Result<Exit, CommandError> {
     let issuer = read_issuer(&args.key)?;
     let (number, generation, until) = match &args.issued {
-        Some(file) => issued(file)?,
+        Some(file) => read_issued_credential(file)?,
         None => {
             let person = Some(person_reference(&args.named)?);
             let session = &context.session;
@@ -193,12 +193,12 @@ pub(crate) async fn sign(context: &Context, args: &CredentialSign) -> Result<Exi
     };
     let expires = Day::parse(&until).and_then(|until| until.0.checked_sub(1)).map(Day);
     let credential = Credential {
-        person: person(&number).ok_or(LocalError::NoCredential)?,
+        person: parse_person_id(&number).ok_or(LocalError::NoCredential)?,
         generation: u16::try_from(generation).map_err(|_| LocalError::NoCredential)?,
         issued: day_or_today(args.from)?,
         expires: expires.ok_or(LocalError::NoCredential)?,
     };
-    let midnight = if args.for_others { Midnight::Mexico } else { Midnight::Utc };
+    let midnight = if args.for_others { ExpiryMidnight::Mexico } else { ExpiryMidnight::Utc };
     let signed = issuer.issue_until(credential, midnight);
     let signed = signed.map_err(|error| LocalError::impossible(error.texts()))?;
     writeln!(std::io::stdout(), "{}", signed.to_text())?;
@@ -206,8 +206,8 @@ pub(crate) async fn sign(context: &Context, args: &CredentialSign) -> Result<Exi
 }
 
 /// Reads the person's ID, the generation and the end date from the output of `issue -o json`.
-fn issued(file: &Path) -> Result<(Bytes, u32, String), LocalError> {
-    let text = files::text(file, ISSUED_BYTES_MAX)?;
+fn read_issued_credential(file: &Path) -> Result<(Bytes, u32, String), LocalError> {
+    let text = files::read_text(file, ISSUED_BYTES_MAX)?;
     let parsed = || {
         let json: serde_json::Value = serde_json::from_str(&text).ok()?;
         let number = Uuid::parse_str(json["number"].as_str()?).ok()?;
@@ -216,17 +216,17 @@ fn issued(file: &Path) -> Result<(Bytes, u32, String), LocalError> {
         Some((number, generation, json["until_date"].as_str()?.to_owned()))
     };
     let problem = t!("cli-provide-output-cupo");
-    parsed().ok_or_else(|| files::invalid(file, problem.into()))
+    parsed().ok_or_else(|| files::invalid_file_error(file, problem.into()))
 }
 
 /// Verifies a credential offline.
 pub(crate) fn verify(context: &Context, args: &CredentialVerify) -> Result<Exit, CommandError> {
     let mut verifier = Verifier::new(read_published_keys(&args.keys)?);
     if let Some(file) = &args.list {
-        let bytes = files::bytes(file, REVOCATION_LIST_BYTES_MAX)?;
+        let bytes = files::read_bytes(file, REVOCATION_LIST_BYTES_MAX)?;
         verifier
             .set_revocation_list(&bytes)
-            .map_err(|error| files::invalid(file, error.texts()))?;
+            .map_err(|error| files::invalid_file_error(file, error.texts()))?;
     }
     let at_seconds = output::tables::now().seconds();
     let presented = PresentationTime { day: day_or_today(args.on)?, at_seconds };
@@ -246,15 +246,15 @@ pub(crate) fn verify(context: &Context, args: &CredentialVerify) -> Result<Exit,
 }
 
 /// Renders a credential to the requested image files.
-pub(crate) fn picture(args: &CredentialPicture) -> Result<Exit, CommandError> {
+pub(crate) fn write_pictures(args: &CredentialPicture) -> Result<Exit, CommandError> {
     let signed = read_signed_credential(&args.text)?;
-    let invalid = |error: PictureError| files::invalid(&args.text, error.texts());
+    let invalid = |error: PictureError| files::invalid_file_error(&args.text, error.texts());
     if let Some(file) = &args.to.svg {
         files::write(file, output::drawing::card(&signed).map_err(invalid)?.svg().as_bytes())?;
     }
     if let Some(file) = &args.to.png {
         let picture = QrImage::encode(&signed).map_err(invalid)?;
-        files::write(file, &picture.png(MODULE_PIXELS).map_err(invalid)?)?;
+        files::write(file, &picture.png(QR_MODULE_PIXELS).map_err(invalid)?)?;
     }
     if let Some(file) = &args.to.pdf {
         let sheet = output::drawing::sheet(std::slice::from_ref(&signed)).map_err(invalid)?;
@@ -264,7 +264,7 @@ pub(crate) fn picture(args: &CredentialPicture) -> Result<Exit, CommandError> {
 }
 
 /// Signs the list of credentials that the registry has revoked.
-pub(crate) async fn list(
+pub(crate) async fn sign_revocation_list(
     context: &Context,
     key: &Path,
     to: &Path,
@@ -276,7 +276,7 @@ pub(crate) async fn list(
     let mut request = ListVoidCredentialsRequest { page_size, page_token: String::new() };
     loop {
         let page = request!(context, read, PeopleServiceClient::list_void_credentials, request)?;
-        revoked.extend(page.credentials.iter().filter_map(entry));
+        revoked.extend(page.credentials.iter().filter_map(revocation_entry));
         if page.next_page_token.is_empty() {
             break;
         }
@@ -292,28 +292,29 @@ pub(crate) async fn list(
     Ok(Exit::Success)
 }
 
-fn entry(revoked: &VoidCredential) -> Option<(PersonId, u16)> {
-    Some((person(&revoked.number)?, u16::try_from(revoked.generation).ok()?))
+fn revocation_entry(revoked: &VoidCredential) -> Option<(PersonId, u16)> {
+    Some((parse_person_id(&revoked.number)?, u16::try_from(revoked.generation).ok()?))
 }
 
-fn person(number: &[u8]) -> Option<PersonId> {
+fn parse_person_id(number: &[u8]) -> Option<PersonId> {
     let number = u128::from_be_bytes(number.try_into().ok()?);
     NonZeroU128::new(number).map(PersonId)
 }
 
 fn read_issuer(file: &Path) -> Result<Issuer, LocalError> {
-    let text = zeroize::Zeroizing::new(files::text(file, KEY_FILE_BYTES_MAX)?);
-    Issuer::parse(&text).map_err(|error| files::invalid(file, error.texts()))
+    let text = zeroize::Zeroizing::new(files::read_text(file, KEY_FILE_BYTES_MAX)?);
+    Issuer::parse(&text).map_err(|error| files::invalid_file_error(file, error.texts()))
 }
 
 fn read_published_keys(file: &Path) -> Result<PublishedKeys, LocalError> {
-    let text = files::text(file, KEY_FILE_BYTES_MAX)?;
-    PublishedKeys::parse(&text).map_err(|error| files::invalid(file, error.texts()))
+    let text = files::read_text(file, KEY_FILE_BYTES_MAX)?;
+    PublishedKeys::parse(&text).map_err(|error| files::invalid_file_error(file, error.texts()))
 }
 
 fn read_signed_credential(file: &Path) -> Result<SignedCredential, LocalError> {
-    let text = files::text(file, CREDENTIAL_TEXT_CHARACTERS_MAX + 2)?;
-    SignedCredential::from_text(text.trim()).map_err(|error| files::invalid(file, error.texts()))
+    let text = files::read_text(file, CREDENTIAL_TEXT_CHARACTERS_MAX + 2)?;
+    SignedCredential::from_text(text.trim())
+        .map_err(|error| files::invalid_file_error(file, error.texts()))
 }
 
 /// Returns today's date in central Mexico, by the local system clock.
@@ -321,14 +322,14 @@ fn today() -> Day {
     ledger::model::Day::of(output::tables::now()).into()
 }
 
-fn day(date: LocalDate) -> Result<Day, LocalError> {
+fn to_day_number(date: LocalDate) -> Result<Day, LocalError> {
     let out_of_range = || LocalError::impossible(t!("cli-outside-years-0-9999", date));
     Day::parse(&date.to_string()).ok_or_else(out_of_range)
 }
 
 /// Returns the given day, or today.
 fn day_or_today(date: Option<LocalDate>) -> Result<Day, LocalError> {
-    date.map_or_else(|| Ok(today()), day)
+    date.map_or_else(|| Ok(today()), to_day_number)
 }
 
 /// Returns random bytes from the operating system's RNG.

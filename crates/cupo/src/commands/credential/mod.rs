@@ -81,11 +81,13 @@ pub(super) async fn run(
 ) -> Result<Exit, CommandError> {
     match command {
         CredentialCommand::Change(change) => change_credential(context, change).await,
-        CredentialCommand::Key(key) => files::key(key),
+        CredentialCommand::Key(key) => files::run_key_command(key),
         CredentialCommand::Sign(args) => files::sign(context, args).await,
         CredentialCommand::Verify(args) => files::verify(context, args),
-        CredentialCommand::Picture(args) => files::picture(args),
-        CredentialCommand::List { key, to, next } => files::list(context, key, to, *next).await,
+        CredentialCommand::Picture(args) => files::write_pictures(args),
+        CredentialCommand::List { key, to, next } => {
+            files::sign_revocation_list(context, key, to, *next).await
+        }
     }
 }
 

@@ -50,7 +50,7 @@ pub struct NewService {
         value_parser = clap::value_parser!(u32).range(1..=i64::from(BEDS_PER_SERVICE_MAX)),
         help = localize(t!("help-facility-new-service-beds")))]
     beds: Option<u32>,
-    #[arg(long, conflicts_with = "specialty", value_parser = values::area,
+    #[arg(long, conflicts_with = "specialty", value_parser = values::parse_bed_area,
         value_name = "general|intensive|emergency|…",
         help = localize(t!("help-facility-new-service-area")))]
     area: Option<i32>,
@@ -67,10 +67,10 @@ pub struct NewService {
 }
 
 impl NewService {
-    fn record(&self) -> ServiceRecord {
+    fn to_record(&self) -> ServiceRecord {
         let Some(beds) = self.beds else {
             let specialty = self.specialty.expect("clap requires --specialty without --beds");
-            return catalogue::clinic(&self.service, specialty, self.teleconsultation);
+            return catalogue::clinic_record(&self.service, specialty, self.teleconsultation);
         };
         let bed = BedType {
             area: self.area.unwrap_or(BedArea::General.into()),
@@ -79,7 +79,7 @@ impl NewService {
             ventilator: self.ventilator,
             ..BedType::default()
         };
-        catalogue::ward(&self.service, bed, beds)
+        catalogue::ward_record(&self.service, bed, beds)
     }
 }
 
@@ -92,11 +92,12 @@ pub async fn add(context: &Context, new: &NewService) -> Result<Exit, CommandErr
     let request = GetFacilityRequest { name: format!("facilities/{}", new.clues), consistency };
     let facility = request!(context, read, CatalogueServiceClient::get_facility, request)?;
     let facility = facility.facility.unwrap_or_default();
-    if let Some(conflict) = catalogue::conflict(&facility, &new.service, new.beds.is_some()) {
+    if let Some(conflict) = catalogue::service_conflict(&facility, &new.service, new.beds.is_some())
+    {
         context.print_notice(conflict);
         return Ok(Exit::Conflict);
     }
-    let record = catalogue::with_service(&facility, new.record());
+    let record = catalogue::with_service(&facility, new.to_record());
     let (facilities, (author, request_id)) = (vec![record], context.author_and_request_id());
     let request = ImportFacilitiesRequest { facilities, author, request_id, ..Default::default() };
     let response = request!(context, send, CatalogueServiceClient::import_facilities, request)?;
@@ -127,7 +128,7 @@ pub async fn merge(context: &Context, duplicate: Clues, into: Clues) -> Result<E
 /// Fails if the call fails or is rejected, for example because of conflicting bookings.
 pub async fn close(context: &Context, target: &FacilityOrService) -> Result<Exit, CommandError> {
     let (author, request_id) = context.author_and_request_id();
-    let (name, policy_version) = (name(target), None);
+    let (name, policy_version) = (resource_name(target), None);
     if target.service.is_some() {
         let request = CloseFacilityServiceRequest { name, policy_version, author, request_id };
         let response =
@@ -145,7 +146,7 @@ pub async fn close(context: &Context, target: &FacilityOrService) -> Result<Exit
 /// Fails if the call fails or is rejected.
 pub async fn reopen(context: &Context, target: &FacilityOrService) -> Result<Exit, CommandError> {
     let (author, request_id) = context.author_and_request_id();
-    let (name, policy_version) = (name(target), None);
+    let (name, policy_version) = (resource_name(target), None);
     if target.service.is_some() {
         let request = ReopenFacilityServiceRequest { name, policy_version, author, request_id };
         let response =
@@ -157,7 +158,7 @@ pub async fn reopen(context: &Context, target: &FacilityOrService) -> Result<Exi
     context.print_changed(&request.name, response.revision)
 }
 
-fn name(target: &FacilityOrService) -> String {
+fn resource_name(target: &FacilityOrService) -> String {
     match &target.service {
         Some(service) => format!("facilities/{}/services/{service}", target.clues),
         None => format!("facilities/{}", target.clues),
@@ -174,7 +175,7 @@ pub async fn confirm(
     beds: u32,
 ) -> Result<Exit, CommandError> {
     let (author, request_id) = context.author_and_request_id();
-    let (name, policy_version) = (name(target), None);
+    let (name, policy_version) = (resource_name(target), None);
     let request = ConfirmCapacityRequest { name, beds, policy_version, author, request_id };
     let response = request!(context, send, CatalogueServiceClient::confirm_capacity, request)?;
     context.print_changed(&request.name, response.revision)

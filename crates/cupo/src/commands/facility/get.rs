@@ -19,7 +19,7 @@ use wire::v1::{Capacity, Facility, GetFacilityRequest, ListCapacitiesRequest};
 /// Fails if the facility does not exist or a call fails.
 pub async fn run(context: &Context, clues: Clues) -> Result<Exit, CommandError> {
     let facility = context.get_facility(clues).await?;
-    let beds = beds(context, &facility).await?;
+    let beds = fetch_bed_counts(context, &facility).await?;
     let now = tables::now();
     match context.format {
         Format::Table => print_tables(context, &facility, &beds, now)?,
@@ -44,7 +44,7 @@ pub async fn run(context: &Context, clues: Clues) -> Result<Exit, CommandError> 
 
 /// Fetches the bed counts of a facility's wards. One request is enough, because all services of a
 /// facility fit in one page.
-pub(crate) async fn beds(
+pub(crate) async fn fetch_bed_counts(
     context: &Context,
     facility: &Facility,
 ) -> Result<Vec<Capacity>, CommandError> {

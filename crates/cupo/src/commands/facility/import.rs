@@ -53,7 +53,7 @@ sheet! {
 
 sheet! {
     /// The JSON output: the counts, with the report nested in them.
-    SUMMARY summary(counts: Counts, dry_run: bool, report: Vec<Row<REMARK>>) {
+    SUMMARY summary(counts: ImportCounts, dry_run: bool, report: Vec<Row<REMARK>>) {
         "dry_run" t!("column-summary-dry-run") => Cell::Flag(dry_run);
         "rows" t!("column-summary-rows") => Cell::Count(counts.rows);
         "imported" t!("column-summary-imported") => Cell::Count(counts.imported);
@@ -61,7 +61,7 @@ sheet! {
         "warned" t!("column-summary-warned") => Cell::Count(counts.warned);
         "skipped" t!("column-summary-skipped") => Cell::Count(counts.skipped);
         "refused" t!("column-summary-refused") => Cell::Count(counts.rejected_rows);
-        "report" t!("column-summary-report") => Cell::Records(REMARK.with(report));
+        "report" t!("column-summary-report") => Cell::Records(REMARK.with_rows(report));
     }
 }
 
@@ -75,7 +75,7 @@ const LINES_SHOWN_MAX: usize = 100;
 /// # Errors
 /// Fails if the file cannot be parsed or the cluster rejects the import.
 pub async fn run(context: &Context, args: &Import, today: Moment) -> Result<Exit, CommandError> {
-    let bytes = crate::commands::table_files::table(&args.file)?;
+    let bytes = crate::commands::table_files::read_table(&args.file)?;
     let mut catalogue = Catalogue::read(&bytes, today)?;
     context.warn(&catalogue.warnings);
     if !args.dry_run {
@@ -91,7 +91,7 @@ pub async fn run(context: &Context, args: &Import, today: Moment) -> Result<Exit
         .take(shown_count)
         .map(|remark| row(remark, context.language))
         .collect();
-    let counts = Counts::of(&catalogue);
+    let counts = ImportCounts::of(&catalogue);
     let shown_count = rows.len();
     if context.format == Format::Json {
         context.print_record(&SUMMARY, &summary(counts, args.dry_run, rows))?;
@@ -99,7 +99,7 @@ pub async fn run(context: &Context, args: &Import, today: Moment) -> Result<Exit
         context.print_table(&REMARK, &rows)?;
     }
     let omitted = catalogue.diagnostics.len() - shown_count.min(catalogue.diagnostics.len());
-    for line in counts.lines(args.dry_run, omitted) {
+    for line in counts.summary_lines(args.dry_run, omitted) {
         eprintln!("{}", line.into_language(context.language));
     }
     let has_rejections =
@@ -118,7 +118,7 @@ async fn send(context: &Context, catalogue: &mut Catalogue) -> Result<(), Comman
     // for example because the catalogue changed while it was being listed.
     let existing = ExistingFacilities::fetch(&context.session).await.unwrap_or_default();
     let unchanged = catalogue.compare_with(&existing);
-    let bar = progress(catalogue.accepted());
+    let bar = progress(catalogue.accepted_count());
     for batch in catalogue.facilities.chunks(BATCH_ROWS) {
         let rows: Vec<_> = batch.iter().map(|(_, facility)| facility).collect();
         let outcomes = import_batch(&context.session, &rows, false).await?;
@@ -126,7 +126,7 @@ async fn send(context: &Context, catalogue: &mut Catalogue) -> Result<(), Comman
             if outcome.reason() != ErrorReason::Unspecified {
                 let mut details: Vec<_> = outcome.metadata.clone().into_iter().collect();
                 details.sort_unstable();
-                let problem = Problem::Cluster { reason: outcome.reason(), details };
+                let problem = Problem::RejectedByCluster { reason: outcome.reason(), details };
                 let rejection = RowRejection { column: None, problem };
                 let (clues, kind) =
                     (facility.clues.to_string(), DiagnosticKind::Rejected(rejection));
@@ -138,7 +138,7 @@ async fn send(context: &Context, catalogue: &mut Catalogue) -> Result<(), Comman
     bar.finish_and_clear();
     catalogue.facilities.retain(|(line, _)| !rejected.contains_key(line));
     let old = catalogue.facilities.iter().filter(|(line, _)| unchanged.contains(line));
-    catalogue.unchanged = old.count() as u64;
+    catalogue.unchanged_count = old.count() as u64;
     catalogue.diagnostics.extend(rejected.into_values());
     catalogue.diagnostics.sort_by_key(|remark| remark.line);
     Ok(())
@@ -161,7 +161,7 @@ async fn preserve_existing_profiles(
 
 /// The number of rows with each outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Counts {
+struct ImportCounts {
     rows: u64,
     imported: u64,
     unchanged: u64,
@@ -170,7 +170,7 @@ struct Counts {
     rejected_rows: u64,
 }
 
-impl Counts {
+impl ImportCounts {
     fn of(catalogue: &Catalogue) -> Self {
         let count = |predicate: fn(&DiagnosticKind) -> bool| {
             let remarks = catalogue.diagnostics.iter();
@@ -182,9 +182,9 @@ impl Counts {
             lines.len() as u64
         };
         Self {
-            rows: catalogue.rows,
-            imported: catalogue.accepted() - catalogue.unchanged,
-            unchanged: catalogue.unchanged,
+            rows: catalogue.row_count,
+            imported: catalogue.accepted_count() - catalogue.unchanged_count,
+            unchanged: catalogue.unchanged_count,
             warned: count(|finding| matches!(finding, DiagnosticKind::Warned(_))),
             skipped: count(|finding| matches!(finding, DiagnosticKind::Skipped(_))),
             rejected_rows: count(|finding| matches!(finding, DiagnosticKind::Rejected(_))),
@@ -192,7 +192,7 @@ impl Counts {
     }
 
     /// Formats the counts for display, with the number of omitted report rows.
-    fn lines(self, dry_run: bool, omitted: usize) -> Vec<Texts<String>> {
+    fn summary_lines(self, dry_run: bool, omitted: usize) -> Vec<Texts<String>> {
         let Self { rows, imported, unchanged, warned, skipped, rejected_rows } = self;
         let texts = match dry_run {
             true => t!("cli-imported"),
@@ -227,18 +227,22 @@ mod tests {
 
     #[test]
     fn repeated_import_reports_unchanged_rows() {
-        let mut catalogue = Catalogue { rows: 5, ..Catalogue::default() };
+        let mut catalogue = Catalogue { row_count: 5, ..Catalogue::default() };
         let country = synthetic::SyntheticCountry { seed: 1, facilities: 40 };
         let sample = country.establishments().take(3).zip(2..);
         catalogue.facilities =
             sample.map(|(establishment, line)| (line, establishment.record)).collect();
-        let summary_line = |catalogue: &Catalogue| Counts::of(catalogue).lines(false, 0)[0].clone();
+        let summary_line =
+            |catalogue: &Catalogue| ImportCounts::of(catalogue).summary_lines(false, 0)[0].clone();
         assert!(summary_line(&catalogue).en.starts_with("5 rows: 3 were imported, 0 skipped"));
-        catalogue.unchanged = 2;
+        catalogue.unchanged_count = 2;
         let again = summary_line(&catalogue);
         assert!(again.en.starts_with("5 rows: 1 were imported, 2 unchanged"), "{}", again.en);
         assert!(again.es.contains("2 sin cambios"), "{}", again.es);
-        let row = summary(Counts::of(&catalogue), true, Vec::new());
-        assert_eq!((row[2].field(), row[3].field()), ("1".to_owned(), "2".to_owned()));
+        let row = summary(ImportCounts::of(&catalogue), true, Vec::new());
+        assert_eq!(
+            (row[2].to_csv_field(), row[3].to_csv_field()),
+            ("1".to_owned(), "2".to_owned())
+        );
     }
 }

@@ -35,7 +35,7 @@ pub struct FacilityList {
 
 /// Parses a state into its two-letter code. An empty string means all states.
 fn parse_state_filter(text: &str) -> Result<String, ValueError> {
-    if text.is_empty() { Ok(String::new()) } else { values::state(text) }
+    if text.is_empty() { Ok(String::new()) } else { values::parse_state(text) }
 }
 
 /// Lists a page of facilities.

@@ -31,7 +31,7 @@ pub struct NeedArgs {
         help = localize(t!("help-kind-care")),
         value_name = "bed|outpatient|teleconsultation")]
     pub kind: Kind,
-    #[arg(long, value_name = "general|intensive|emergency|…", value_parser = values::area,
+    #[arg(long, value_name = "general|intensive|emergency|…", value_parser = values::parse_bed_area,
         help = localize(t!("help-need-needed-area")))]
     pub area: Option<i32>,
     #[arg(long, value_name = "adult|paediatric", value_parser = values::age_group,
@@ -44,7 +44,7 @@ pub struct NeedArgs {
     #[arg(long, value_name = "general-practice|cardiology|8|…", value_parser = values::specialty,
         help = localize(t!("help-need-needed-specialty")))]
     pub specialty: Option<i32>,
-    #[arg(long, value_name = "LAT,LON", value_parser = input::location::position,
+    #[arg(long, value_name = "LAT,LON", value_parser = input::location::parse_position,
         help = localize(t!("help-need-needed-near")), allow_hyphen_values = true)]
     pub near: Option<Location>,
     #[arg(long, value_name = "TIME", value_parser = time::range_start,
@@ -66,7 +66,7 @@ impl NeedArgs {
     ///
     /// # Errors
     /// Fails if a time is ambiguous or its time zone is unknown.
-    pub fn span(&self) -> Result<[Option<Moment>; 2], ValueError> {
+    pub fn time_range(&self) -> Result<[Option<Moment>; 2], ValueError> {
         let moment =
             |time: Option<TimeInput>| time.map(|time| time.resolve_near(self.near)).transpose();
         Ok([moment(self.from)?, moment(self.until)?])
@@ -74,9 +74,9 @@ impl NeedArgs {
 }
 
 /// Converts the arguments to a `Need`, without the radius and the institutions.
-pub fn message(args: &NeedArgs) -> Need {
+pub fn to_need_message(args: &NeedArgs) -> Need {
     // Argument validation has already rejected an invalid range.
-    let [from, until] = args.span().unwrap_or_default();
+    let [from, until] = args.time_range().unwrap_or_default();
     let slot = || SlotNeed {
         specialty: args.specialty.unwrap_or(Specialty::GeneralPractice.into()),
         earliest_time: from.and_then(wire::time::timestamp),

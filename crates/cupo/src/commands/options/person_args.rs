@@ -18,19 +18,19 @@ use wire::v1::{PersonReference, Standing, TemporaryIdentifier};
 #[derive(Clone, Debug, Args)]
 #[group(id = "named", required = true, multiple = false)]
 pub struct PersonArgs {
-    #[arg(long, value_parser = values::person, value_name = "UUID",
+    #[arg(long, value_parser = values::parse_person_id, value_name = "UUID",
         help = localize(t!("help-named-number")))]
     pub number: Option<Uuid>,
     #[arg(long, value_name = "FILE|-",
         help = localize(t!("help-named-curp")))]
     pub curp: Option<PathBuf>,
-    #[arg(long, value_parser = temporary, value_name = "KIND:CLUES:LABEL",
+    #[arg(long, value_parser = parse_temporary_id, value_name = "KIND:CLUES:LABEL",
         help = localize(t!("help-named-temporary")))]
     pub temporary: Option<TemporaryIdentifier>,
 }
 
 /// Parses a temporary identifier such as `newborn:OCIMB000123:W-17`.
-fn temporary(text: &str) -> Result<TemporaryIdentifier, ValueError> {
+fn parse_temporary_id(text: &str) -> Result<TemporaryIdentifier, ValueError> {
     let parsed = || {
         let (kind, rest) = text.split_once(':')?;
         let (clues, label) = rest.split_once(':')?;
@@ -55,7 +55,7 @@ const CURP_FILE_BYTES_MAX: usize = 256;
 pub(crate) fn person_reference(args: &PersonArgs) -> Result<PersonReference, LocalError> {
     let person = match (&args.number, &args.curp, &args.temporary) {
         (Some(number), _, _) => return Ok(reference_by_id(*number)),
-        (_, Some(file), _) => Some(Person::Curp(curp(file)?)),
+        (_, Some(file), _) => Some(Person::Curp(read_curp(file)?)),
         (_, _, Some(temporary)) => Some(Person::Temporary(temporary.clone())),
         (None, None, None) => None,
     };
@@ -69,7 +69,7 @@ pub(crate) fn reference_by_id(number: Uuid) -> PersonReference {
 }
 
 /// Reads and validates the CURP in a file.
-pub(crate) fn curp(file: &Path) -> Result<String, LocalError> {
-    let text = files::line(file, CURP_FILE_BYTES_MAX)?;
-    values::curp(&text).map_err(|error| files::invalid(file, error.texts()))
+pub(crate) fn read_curp(file: &Path) -> Result<String, LocalError> {
+    let text = files::read_file_or_line(file, CURP_FILE_BYTES_MAX)?;
+    values::curp(&text).map_err(|error| files::invalid_file_error(file, error.texts()))
 }

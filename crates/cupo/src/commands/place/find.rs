@@ -41,17 +41,17 @@ pub struct PlaceFind {
     #[arg(long, value_name = "SPECIALTY", value_parser = values::specialty, conflicts_with = "days",
         help = localize(t!("help-place-find-same-day")))]
     pub same_day: Vec<i32>,
-    #[arg(long, value_name = "BOOKING", value_parser = values::commitment, conflicts_with = "until",
+    #[arg(long, value_name = "BOOKING", value_parser = values::parse_commitment_id, conflicts_with = "until",
         requires = "specialty",
         help = localize(t!("help-place-find-earlier-than")))]
     pub earlier_than: Option<u64>,
-    #[arg(long, value_name = "KM", value_parser = values::kilometres, requires = "near",
+    #[arg(long, value_name = "KM", value_parser = values::parse_km_as_metres, requires = "near",
         help = localize(t!("help-place-find-within")))]
     pub within: Option<u32>,
     #[arg(long = "institution", value_name = "IMB",
         help = localize(t!("help-only-institution-imb")))]
     pub institutions: Vec<String>,
-    #[arg(long, value_parser = values::person, value_name = "UUID",
+    #[arg(long, value_parser = values::parse_person_id, value_name = "UUID",
         help = localize(t!("help-patient-number-uuid-never")))]
     pub person: Option<Uuid>,
     #[arg(long, value_parser = choices::triage, value_name = "COLOUR",
@@ -77,7 +77,7 @@ pub struct PlaceFind {
 /// # Errors
 /// Fails if a call fails.
 pub async fn run(context: &Context, args: &PlaceFind) -> Result<Exit, CommandError> {
-    let mut request = request(context, args);
+    let mut request = search_request(context, args);
     if let (Some(id), Some(Kind::Outpatient(slot) | Kind::Teleconsultation(slot))) =
         (args.earlier_than, request.need.as_mut().and_then(|need| need.kind.as_mut()))
     {
@@ -99,7 +99,7 @@ pub async fn run(context: &Context, args: &PlaceFind) -> Result<Exit, CommandErr
         .candidates
         .iter()
         .flat_map(|place| place.days.iter().map(move |day| tables::clinic_day(place, day)));
-    let days = tables::CLINIC_DAY.with(days);
+    let days = tables::CLINIC_DAY.with_rows(days);
     if context.format == Format::Table && !days.is_empty() {
         print_stderr(&"");
         context.print_rows(&days)?;
@@ -178,16 +178,16 @@ fn print_supplement<T>(
     if context.format == Format::Table && !rows.is_empty() {
         print_stderr(&"");
         let mut printer = Printer::new(io::stderr(), Format::Table, context.language);
-        printer.records(sheet, rows)?;
+        printer.print_table(sheet, rows)?;
     }
     Ok(())
 }
 
-fn request(context: &Context, args: &PlaceFind) -> SearchPlacesRequest {
+fn search_request(context: &Context, args: &PlaceFind) -> SearchPlacesRequest {
     let person = args.person.map(|id| Bytes::copy_from_slice(id.as_bytes()));
     let known_at = args.known_at.map(|clues| format!("facilities/{clues}"));
     SearchPlacesRequest {
-        need: Some(need(args)),
+        need: Some(need_from_args(args)),
         limit: args.limit,
         consistency: None,
         person: person.unwrap_or_default(),
@@ -196,19 +196,19 @@ fn request(context: &Context, args: &PlaceFind) -> SearchPlacesRequest {
         known_at: known_at.unwrap_or_default(),
         view: CandidateView::Full.into(),
         author: context.session.author(),
-        hours: args.suiting.message(),
+        hours: args.suiting.to_message(),
         days: args.days,
         same_day: args.same_day.clone(),
     }
 }
 
-fn need(args: &PlaceFind) -> Need {
+fn need_from_args(args: &PlaceFind) -> Need {
     let institutions = args.institutions.iter();
     Need {
         radius_metres: args.within.unwrap_or_default(),
         institutions: institutions
             .map(|code| format!("institutions/{}", code.to_uppercase()))
             .collect(),
-        ..crate::commands::options::need::message(&args.need)
+        ..crate::commands::options::need::to_need_message(&args.need)
     }
 }

@@ -27,10 +27,10 @@ use wire::v1::catalogue_service_client::CatalogueServiceClient;
 #[derive(Clone, Debug, Args)]
 pub struct PlaceSheet {
     #[arg(long = "state", value_name = "OC,PL,…", required = true, value_delimiter = ',',
-        value_parser = values::state,
+        value_parser = values::parse_state,
         help = localize(t!("help-place-sheet-states")))]
     pub states: Vec<String>,
-    #[arg(long, value_name = "LAT,LON", value_parser = input::location::position,
+    #[arg(long, value_name = "LAT,LON", value_parser = input::location::parse_position,
         allow_hyphen_values = true,
         help = localize(t!("help-place-sheet-near")))]
     pub near: Option<Location>,
@@ -47,7 +47,7 @@ pub struct PlaceSheet {
 pub enum SheetError {
     /// The file cannot be written.
     #[error("cannot write {file}: {error}")]
-    File {
+    WriteFailed {
         /// The file's path.
         file: String,
         /// The I/O error.
@@ -55,7 +55,7 @@ pub enum SheetError {
     },
     /// A state has no facility with beds.
     #[error("no facility of {state} has beds")]
-    State {
+    NoBedsInState {
         /// The state's code.
         state: String,
     },
@@ -82,8 +82,8 @@ pub async fn run(context: &Context, args: &PlaceSheet) -> Result<Exit, CommandEr
 async fn refresh(context: &Context, args: &PlaceSheet) -> Result<(), CommandError> {
     let list = read(context, args).await?;
     write(&args.to, &list.html(context.language))
-        .map_err(|error| SheetError::File { file: args.to.display().to_string(), error })?;
-    let (file, rows) = (args.to.display().to_string(), list.rows());
+        .map_err(|error| SheetError::WriteFailed { file: args.to.display().to_string(), error })?;
+    let (file, rows) = (args.to.display().to_string(), list.ward_count());
     Notice::SheetWritten { file, rows }.print(context.language);
     Ok(())
 }
@@ -102,13 +102,14 @@ async fn read(context: &Context, args: &PlaceSheet) -> Result<RegionalBedList, C
     let mut data = RegionData::default();
     for state in &args.states {
         data.facilities(context, state).await?;
-        data.capacities(context, state).await?;
+        data.fetch_capacities(context, state).await?;
     }
     let now = tables::now();
     let zone = data.zone().and_then(|name| Zone::parse(name).ok());
-    let read_at = zone.unwrap_or(Zone::CAPITAL).display(now);
-    let unreported = data.beds.iter().filter(|beds| is_silent(beds)).count();
-    let full = data.beds.iter().filter(|beds| !is_silent(beds) && beds.available == 0).count();
+    let read_at = zone.unwrap_or(Zone::MEXICO_CITY).display(now);
+    let unreported_wards = data.beds.iter().filter(|beds| is_silent(beds)).count();
+    let full_wards =
+        data.beds.iter().filter(|beds| !is_silent(beds) && beds.available == 0).count();
     let mut areas: BTreeMap<i32, Vec<Ward>> = BTreeMap::new();
     for beds in data.beds.iter().filter(|beds| !is_silent(beds) && beds.available > 0) {
         let Some(v1::service_kind::Kind::Bed(kind)) =
@@ -116,7 +117,7 @@ async fn read(context: &Context, args: &PlaceSheet) -> Result<RegionalBedList, C
         else {
             continue;
         };
-        if let Some(ward) = data.ward(context, args, beds, kind) {
+        if let Some(ward) = data.ward_row(context, args, beds, kind) {
             areas.entry(kind.area).or_default().push(ward);
         }
     }
@@ -126,7 +127,7 @@ async fn read(context: &Context, args: &PlaceSheet) -> Result<RegionalBedList, C
     });
     let areas = areas.collect();
     let (states, revision) = (args.states.clone(), data.revision);
-    Ok(RegionalBedList { states, read_at, revision, areas, full, unreported })
+    Ok(RegionalBedList { states, read_at, revision, areas, full_wards, unreported_wards })
 }
 
 fn is_silent(beds: &v1::Capacity) -> bool {
@@ -171,14 +172,18 @@ impl RegionData {
         // Fail if the state has no facility with beds, because an empty list would be misread as
         // all hospitals being full.
         let is_in_state =
-            |facility: &v1::Facility| wire::names::code(&facility.name).starts_with(state);
+            |facility: &v1::Facility| wire::names::last_segment(&facility.name).starts_with(state);
         if self.facilities.values().any(is_in_state) {
             return Ok(());
         }
-        Err(SheetError::State { state: state.to_owned() }.into())
+        Err(SheetError::NoBedsInState { state: state.to_owned() }.into())
     }
 
-    async fn capacities(&mut self, context: &Context, state: &str) -> Result<(), CommandError> {
+    async fn fetch_capacities(
+        &mut self,
+        context: &Context,
+        state: &str,
+    ) -> Result<(), CommandError> {
         let mut request = v1::ListCapacitiesRequest {
             parent: "facilities/-".to_owned(),
             page_size: PAGE_SIZE_MAX,
@@ -202,7 +207,7 @@ impl RegionData {
         self.facilities.values().next().map(|facility| facility.time_zone.as_str())
     }
 
-    fn ward(
+    fn ward_row(
         &self,
         context: &Context,
         args: &PlaceSheet,
@@ -217,10 +222,10 @@ impl RegionData {
         let zone = Zone::parse(&facility.time_zone).ok();
         let position = facility.position.unwrap_or_default();
         Some(Ward {
-            clues: wire::names::code(&facility.name).to_owned(),
+            clues: wire::names::last_segment(&facility.name).to_owned(),
             name: facility.display_name.clone(),
             telephone: facility.telephone.clone(),
-            institution: wire::names::code(&facility.institution).to_owned(),
+            institution: wire::names::last_segment(&facility.institution).to_owned(),
             level: human(tables::level(facility.level)),
             attributes: attributes.join(", "),
             free: beds.available,
@@ -228,7 +233,10 @@ impl RegionData {
                 .map_or_else(String::new, |moment| local_time_text(zone, moment)),
             is_stale: beds.freshness() != v1::Freshness::Fresh,
             kilometres: args.near.map(|near| {
-                kilometres((near.latitude, near.longitude), (position.latitude, position.longitude))
+                distance_km(
+                    (near.latitude, near.longitude),
+                    (position.latitude, position.longitude),
+                )
             }),
         })
     }
@@ -236,12 +244,12 @@ impl RegionData {
 
 /// Formats a time as local hours and minutes.
 fn local_time_text(zone: Option<Zone>, moment: Moment) -> String {
-    zone.map_or_else(String::new, |zone| zone.local(moment).time.to_string()[..5].to_owned())
+    zone.map_or_else(String::new, |zone| zone.to_local(moment).time.to_string()[..5].to_owned())
 }
 
 /// Returns the great-circle distance between two points in degrees (haversine formula), in whole
 /// kilometres.
-fn kilometres(from: (f64, f64), to: (f64, f64)) -> u32 {
+fn distance_km(from: (f64, f64), to: (f64, f64)) -> u32 {
     const RADIUS: f64 = 6_371.0;
     let (dy, dx) = ((to.0 - from.0).to_radians(), (to.1 - from.1).to_radians());
     let across = from.0.to_radians().cos() * to.0.to_radians().cos();
@@ -252,14 +260,14 @@ fn kilometres(from: (f64, f64), to: (f64, f64)) -> u32 {
 impl Explain for SheetError {
     fn explain(&self) -> Explanation {
         match self {
-            Self::File { file, error } => Explanation::new(
+            Self::WriteFailed { file, error } => Explanation::new(
                 Exit::Other,
                 "SHEET_FILE",
                 t!("cli-cannot-write", file),
                 i18n::error_chain(error),
                 t!("cli-check-path-permissions-free"),
             ),
-            Self::State { state } => Explanation::new(
+            Self::NoBedsInState { state } => Explanation::new(
                 Exit::NotFound,
                 "SHEET_STATE",
                 t!("cli-no-facility-beds", state),
@@ -277,9 +285,9 @@ mod tests {
     #[test]
     fn computes_great_circle_distances() {
         let (mexico, oaxaca, tijuana) = ((19.43, -99.13), (17.06, -96.72), (32.51, -117.04));
-        assert_eq!(kilometres(mexico, mexico), 0);
-        assert_eq!(kilometres(mexico, oaxaca), 366);
-        assert_eq!(kilometres(mexico, tijuana), 2_300);
+        assert_eq!(distance_km(mexico, mexico), 0);
+        assert_eq!(distance_km(mexico, oaxaca), 366);
+        assert_eq!(distance_km(mexico, tijuana), 2_300);
     }
 
     #[test]

@@ -20,10 +20,10 @@ use wire::v1::{self, ListSlotsRequest};
 /// A filter on weekdays and hours.
 #[derive(Clone, Debug, Default, Args)]
 pub struct HoursFilter {
-    #[arg(long, value_parser = hours::weekday, value_delimiter = ',', value_name = "thursday,…",
+    #[arg(long, value_parser = hours::parse_weekday, value_delimiter = ',', value_name = "thursday,…",
         help = localize(t!("help-place-suiting-weekday")))]
     pub weekday: Vec<i32>,
-    #[arg(long, value_parser = hours::part, value_name = "8:00-12:00|morning|…",
+    #[arg(long, value_parser = hours::parse_day_part, value_name = "8:00-12:00|morning|…",
         help = localize(t!("help-place-suiting-hours")))]
     pub hours: Option<DayPart>,
 }
@@ -31,7 +31,7 @@ pub struct HoursFilter {
 impl HoursFilter {
     /// Converts to the API message. Returns `None` if no filter is set.
     #[must_use]
-    pub fn message(&self) -> Option<v1::Hours> {
+    pub fn to_message(&self) -> Option<v1::Hours> {
         let is_unfiltered = self.weekday.is_empty() && self.hours.is_none();
         let DayPart { from_minute, until_minute } = self.hours.unwrap_or_default();
         (!is_unfiltered).then(|| v1::Hours {
@@ -76,13 +76,13 @@ pub async fn run(context: &Context, args: &PlaceSlots) -> Result<Exit, CommandEr
         parent,
         page_size: args.page.page_size,
         page_token: args.page.page_token.clone(),
-        hours: args.suiting.message(),
+        hours: args.suiting.to_message(),
         by_day: args.day.is_none(),
         ..Default::default()
     };
     if let Some(day) = args.day {
         let zone =
-            Zone::parse(&context.get_facility(clues).await?.time_zone).unwrap_or(Zone::CAPITAL);
+            Zone::parse(&context.get_facility(clues).await?.time_zone).unwrap_or(Zone::MEXICO_CITY);
         let midnight = |day: Option<LocalDate>| {
             day.map(|day| TimeInput::Day(day).resolve_in(zone))
                 .transpose()
@@ -106,7 +106,13 @@ pub async fn run(context: &Context, args: &PlaceSlots) -> Result<Exit, CommandEr
     if let Some(day) =
         args.day.filter(|_| slots.is_empty() && request.parent.contains("/services/"))
     {
-        holidays::explain_empty_day(context, clues, wire::names::code(&request.parent), day).await;
+        holidays::explain_empty_day(
+            context,
+            clues,
+            wire::names::last_segment(&request.parent),
+            day,
+        )
+        .await;
     }
     if args.day.is_some() && slots.is_empty() && request.page_token.is_empty() {
         print_next_day(context, &request).await?;

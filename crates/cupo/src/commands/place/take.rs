@@ -33,14 +33,14 @@ pub struct ReservationArgs {
     #[arg(long, value_name = "PLACE,…",
         help = localize(t!("help-place-taking-also")))]
     pub also: Vec<String>,
-    #[arg(long, value_parser = values::person, value_name = "UUID",
+    #[arg(long, value_parser = values::parse_person_id, value_name = "UUID",
         help = localize(t!("help-patient-number-uuid-never")))]
     pub person: Option<Uuid>,
     #[arg(long, value_parser = choices::triage, value_name = "COLOUR",
         help = localize(t!("help-triage-level")))]
     pub triage: Option<i32>,
     #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "N",
-        value_parser = arrival_seconds(), help = localize(t!("help-how-long-bed-reserved")))]
+        value_parser = arrival_seconds_parser(), help = localize(t!("help-how-long-bed-reserved")))]
     pub arrival_seconds: u32,
     #[arg(long, value_name = "REASON", help = localize(t!("help-declare-overcapacity-no")))]
     pub overcapacity: Option<String>,
@@ -56,7 +56,7 @@ pub struct HoldCreate {
     #[command(flatten)]
     pub taking: ReservationArgs,
     #[arg(long, value_name = "N",
-        help = localize(t!("help-place-hold-create-seconds")), value_parser = hold_seconds())]
+        help = localize(t!("help-place-hold-create-seconds")), value_parser = hold_seconds_parser())]
     pub seconds: Option<u32>,
     #[arg(long, requires = "person",
         help = localize(t!("help-place-hold-create-ask-person")))]
@@ -66,7 +66,7 @@ pub struct HoldCreate {
 /// A hold and its fencing token.
 #[derive(Clone, Debug, Args)]
 pub struct FencedHold {
-    #[arg(value_parser = values::commitment, value_name = "HOLD",
+    #[arg(value_parser = values::parse_commitment_id, value_name = "HOLD",
         help = localize(t!("help-place-fenced-hold")))]
     pub hold: u64,
     #[arg(long, value_name = "N",
@@ -75,13 +75,13 @@ pub struct FencedHold {
 }
 
 /// Returns the parser for a hold's duration, in seconds.
-pub(crate) fn hold_seconds() -> RangedI64ValueParser<u32> {
+pub(crate) fn hold_seconds_parser() -> RangedI64ValueParser<u32> {
     RangedI64ValueParser::new().range(i64::from(HOLD_SECONDS_MIN)..=i64::from(HOLD_SECONDS_MAX))
 }
 
 /// Returns the parser for how long a booked bed stays reserved for the patient's arrival, in
 /// seconds.
-pub(crate) fn arrival_seconds() -> RangedI64ValueParser<u32> {
+pub(crate) fn arrival_seconds_parser() -> RangedI64ValueParser<u32> {
     RangedI64ValueParser::new().range(0..=i64::from(ARRIVAL_SECONDS_MAX))
 }
 
@@ -95,9 +95,9 @@ pub struct TransferArgs {
         help = localize(t!("help-place-booking-places-places")))]
     pub places: Vec<String>,
     #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "N",
-        value_parser = arrival_seconds(), help = localize(t!("help-how-long-bed-reserved")))]
+        value_parser = arrival_seconds_parser(), help = localize(t!("help-how-long-bed-reserved")))]
     pub arrival_seconds: u32,
-    #[arg(long, conflicts_with = "arrival_seconds",
+    #[arg(long, conflicts_with = "arrival_seconds_parser",
         help = localize(t!("help-place-booking-places-following")))]
     pub following: bool,
 }
@@ -112,7 +112,7 @@ pub async fn hold(context: &Context, args: &HoldCreate) -> Result<Exit, CommandE
         legs: booking_items(&args.taking),
         hold_seconds: args.seconds.unwrap_or_default(),
         arrival_seconds: args.taking.arrival_seconds,
-        person: person(&args.taking),
+        person: person_bytes(&args.taking),
         triage: args.taking.triage.unwrap_or_default(),
         ask_person: args.ask_person,
         overcapacity_reason: args.taking.overcapacity.clone().unwrap_or_default(),
@@ -134,7 +134,7 @@ pub async fn book(context: &Context, args: &ReservationArgs) -> Result<Exit, Com
     let request = BookRequest {
         legs: booking_items(args),
         arrival_seconds: args.arrival_seconds,
-        person: person(args),
+        person: person_bytes(args),
         triage: args.triage.unwrap_or_default(),
         overcapacity_reason: args.overcapacity.clone().unwrap_or_default(),
         another: args.another,
@@ -154,7 +154,7 @@ pub async fn transfer(context: &Context, args: &TransferArgs) -> Result<Exit, Co
     let (author, request_id) = context.author_and_request_id();
     let name = format!("bookings/{}", args.booking.booking);
     let places = match args.places.as_slice() {
-        [] => stranded::alternatives(context, &name).await?,
+        [] => stranded::fetch_alternatives(context, &name).await?,
         requested => requested.to_vec(),
     };
     if places.is_empty() {
@@ -172,7 +172,7 @@ pub async fn transfer(context: &Context, args: &TransferArgs) -> Result<Exit, Co
     }
     let request = TransferBookingRequest {
         name,
-        candidates: candidates(&places),
+        candidates: candidate_places(&places),
         arrival_seconds: args.arrival_seconds,
         author,
         request_id,
@@ -270,20 +270,20 @@ pub(crate) async fn print_conflicts(context: &Context, names: &[String]) {
 }
 
 fn booking_items(args: &ReservationArgs) -> Vec<Leg> {
-    let first = Leg { candidates: candidates(&args.places) };
+    let first = Leg { candidates: candidate_places(&args.places) };
     let additional = args.also.iter().map(|options| {
         let options: Vec<String> =
             options.split(',').map(|entry| entry.trim().to_owned()).collect();
-        Leg { candidates: candidates(&options) }
+        Leg { candidates: candidate_places(&options) }
     });
     std::iter::once(first).chain(additional).collect()
 }
 
-pub(crate) fn candidates(places: &[String]) -> Vec<Place> {
+pub(crate) fn candidate_places(places: &[String]) -> Vec<Place> {
     let to_place = |name: &String| Place { place: Some(place::Place::Name(name.clone())) };
     places.iter().map(to_place).collect()
 }
 
-fn person(args: &ReservationArgs) -> Bytes {
+fn person_bytes(args: &ReservationArgs) -> Bytes {
     args.person.map(|id| Bytes::copy_from_slice(id.as_bytes())).unwrap_or_default()
 }

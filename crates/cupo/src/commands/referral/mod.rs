@@ -36,7 +36,7 @@ pub enum ReferralCommand {
     Request(Box<ReferralRequest>),
     #[command(about = localize(t!("help-referral-triage")))]
     Triage {
-        #[arg(value_parser = values::referral, value_name = "REFERRAL",
+        #[arg(value_parser = values::parse_referral_id, value_name = "REFERRAL",
             help = localize(t!("help-referral-referral-number")))]
         id: u64,
         #[arg(long, value_parser = choices::triage, value_name = "COLOUR",
@@ -54,13 +54,13 @@ pub enum ReferralCommand {
     FindingsSample,
     #[command(about = localize(t!("help-referral-show")))]
     Show {
-        #[arg(value_parser = values::referral, value_name = "REFERRAL",
+        #[arg(value_parser = values::parse_referral_id, value_name = "REFERRAL",
             help = localize(t!("help-referral-referral-number")))]
         id: u64,
     },
     #[command(about = localize(t!("help-referral-sheet")))]
     Sheet {
-        #[arg(value_parser = values::referral, value_name = "REFERRAL",
+        #[arg(value_parser = values::parse_referral_id, value_name = "REFERRAL",
             help = localize(t!("help-referral-referral-number")))]
         id: u64,
         #[arg(long, value_name = "FILE|-",
@@ -75,20 +75,20 @@ pub enum ReferralCommand {
     Answer(OfferReply),
     #[command(about = localize(t!("help-referral-advance")))]
     Advance {
-        #[arg(value_parser = values::referral, value_name = "REFERRAL",
+        #[arg(value_parser = values::parse_referral_id, value_name = "REFERRAL",
             help = localize(t!("help-referral-referral-number")))]
         id: u64,
         #[arg(long, value_parser = choices::progress,
             help = localize(t!("help-referral-advance-to")),
             value_name = "transport-arranged|departed|admitted")]
         to: i32,
-        #[arg(long, value_name = "TIME", value_parser = time::expected,
+        #[arg(long, value_name = "TIME", value_parser = time::parse_future_time,
             help = localize(t!("help-referral-advance-expected")))]
         expected: Option<TimeInput>,
     },
     #[command(about = localize(t!("help-referral-close")))]
     Close {
-        #[arg(value_parser = values::referral, value_name = "REFERRAL",
+        #[arg(value_parser = values::parse_referral_id, value_name = "REFERRAL",
             help = localize(t!("help-referral-referral-number")))]
         id: u64,
         #[arg(long, value_parser = choices::close_reason,
@@ -98,7 +98,7 @@ pub enum ReferralCommand {
     },
     #[command(about = localize(t!("help-referral-return")))]
     Return {
-        #[arg(value_parser = values::referral, value_name = "REFERRAL",
+        #[arg(value_parser = values::parse_referral_id, value_name = "REFERRAL",
             help = localize(t!("help-referral-referral-number")))]
         id: u64,
         #[arg(value_name = "PLACE", required_unless_present = "reason",
@@ -141,7 +141,7 @@ pub struct ReferralRequest {
     #[arg(long, value_parser = values::clues, value_name = "CLUES",
         help = localize(t!("help-clues-referring-facility")))]
     pub origin: Option<Clues>,
-    #[arg(long, value_parser = values::person, value_name = "UUID",
+    #[arg(long, value_parser = values::parse_person_id, value_name = "UUID",
         help = localize(t!("help-patient-number-uuid-never")))]
     pub person: Option<Uuid>,
     #[arg(long, value_parser = values::clues, value_name = "CLUES",
@@ -170,7 +170,7 @@ pub struct ReferralList {
     pub escalated: bool,
     #[arg(long, help = localize(t!("help-referral-list-without-people")))]
     pub without_people: bool,
-    #[arg(long, value_name = "OC", value_parser = values::state,
+    #[arg(long, value_name = "OC", value_parser = values::parse_state,
         help = localize(t!("help-only-state-first-two")))]
     pub state: Option<String>,
     /// Pagination options.
@@ -181,7 +181,7 @@ pub struct ReferralList {
 /// A facility's answer to an offer.
 #[derive(Clone, Debug, Args)]
 pub struct OfferReply {
-    #[arg(value_parser = values::referral, value_name = "REFERRAL",
+    #[arg(value_parser = values::parse_referral_id, value_name = "REFERRAL",
         help = localize(t!("help-referral-referral-number")))]
     pub id: u64,
     #[arg(long, value_name = "N", help = localize(t!("help-referral-offer-reply-offer")))]
@@ -227,7 +227,7 @@ pub async fn run(context: &Context, command: &ReferralCommand) -> Result<Exit, C
         }
         ReferralCommand::Triage { id, triage, findings } => {
             let request = v1::TriageReferralRequest {
-                name: name(*id),
+                name: referral_name(*id),
                 triage: triage.unwrap_or_default(),
                 suggestion: None,
                 findings: read_findings(findings.as_deref())?,
@@ -244,7 +244,7 @@ pub async fn run(context: &Context, command: &ReferralCommand) -> Result<Exit, C
         ReferralCommand::Advance { id, to, expected } => {
             let expected = resolve_at_destination(context, *id, *expected).await?;
             let request = v1::AdvanceReferralRequest {
-                name: name(*id),
+                name: referral_name(*id),
                 stage: *to,
                 expected_time: expected.and_then(wire::time::timestamp),
                 policy_version,
@@ -254,7 +254,7 @@ pub async fn run(context: &Context, command: &ReferralCommand) -> Result<Exit, C
             request!(context, send, ReferralServiceClient::advance_referral, request)?
         }
         ReferralCommand::Close { id, reason } => {
-            let (name, reason) = (name(*id), *reason);
+            let (name, reason) = (referral_name(*id), *reason);
             let request =
                 v1::CloseReferralRequest { name, reason, policy_version, author, request_id };
             request!(context, send, ReferralServiceClient::close_referral, request)?
@@ -294,8 +294,8 @@ async fn print_change(
 /// Reads the clinical findings from a file, if one is given.
 fn read_findings(file: Option<&Path>) -> Result<Option<v1::Findings>, CommandError> {
     let read = |file: &Path| {
-        let text = files::text(file, findings::BYTES_MAX)?;
-        findings::read(&text).map_err(|error| files::invalid(file, error.texts()))
+        let text = files::read_text(file, findings::BYTES_MAX)?;
+        findings::read(&text).map_err(|error| files::invalid_file_error(file, error.texts()))
     };
     Ok(file.map(read).transpose()?)
 }
@@ -325,7 +325,7 @@ fn print_triage_rules(
     Ok(())
 }
 
-fn name(id: u64) -> String {
+fn referral_name(id: u64) -> String {
     format!("referrals/{id}")
 }
 
@@ -340,7 +340,7 @@ async fn resolve_at_destination(
         Some(TimeInput::Moment(moment)) => return Ok(Some(moment)),
         Some(local) => local,
     };
-    let request = v1::GetReferralRequest { name: name(id), consistency: None };
+    let request = v1::GetReferralRequest { name: referral_name(id), consistency: None };
     let response = request!(context, read, ReferralServiceClient::get_referral, request)?;
     let commitment = response.referral.unwrap_or_default().commitment;
     let zone = match commitment.is_empty() {
@@ -351,17 +351,17 @@ async fn resolve_at_destination(
     Ok(Some(moment.map_err(|error| LocalError::impossible(error.texts()))?))
 }
 
-fn facility(clues: Option<Clues>) -> String {
+fn facility_name_or_empty(clues: Option<Clues>) -> String {
     clues.map_or_else(String::new, |clues| format!("facilities/{clues}"))
 }
 
 pub(super) fn create_request(args: &ReferralRequest) -> v1::CreateReferralRequest {
     let person = args.person.map(|id| Bytes::copy_from_slice(id.as_bytes()));
     v1::CreateReferralRequest {
-        origin: facility(args.origin),
-        known_at: facility(args.known_at),
+        origin: facility_name_or_empty(args.origin),
+        known_at: facility_name_or_empty(args.known_at),
         person: person.unwrap_or_default(),
-        need: Some(need::message(&args.need)),
+        need: Some(need::to_need_message(&args.need)),
         triage: args.triage.unwrap_or_default(),
         ..Default::default()
     }
@@ -369,7 +369,7 @@ pub(super) fn create_request(args: &ReferralRequest) -> v1::CreateReferralReques
 
 fn answer_request(reply: &OfferReply) -> v1::AnswerOfferRequest {
     v1::AnswerOfferRequest {
-        name: name(reply.id),
+        name: referral_name(reply.id),
         offer: reply.offer,
         accepted: reply.accept,
         refusal: reply.refuse.unwrap_or_default(),
@@ -381,7 +381,7 @@ fn answer_request(reply: &OfferReply) -> v1::AnswerOfferRequest {
 fn return_request(id: u64, places: &[String], reason: Option<i32>) -> v1::ReturnReferralRequest {
     let place = |name: &String| v1::Place { place: Some(v1::place::Place::Name(name.clone())) };
     v1::ReturnReferralRequest {
-        name: name(id),
+        name: referral_name(id),
         candidates: places.iter().map(place).collect(),
         reason: reason.unwrap_or_default(),
         ..Default::default()
@@ -391,7 +391,7 @@ fn return_request(id: u64, places: &[String], reason: Option<i32>) -> v1::Return
 /// Prints a referral. In table format its offers and candidates follow; other formats include them
 /// in the record.
 async fn show(context: &Context, id: u64) -> Result<Exit, CommandError> {
-    let request = v1::GetReferralRequest { name: name(id), consistency: None };
+    let request = v1::GetReferralRequest { name: referral_name(id), consistency: None };
     let response = request!(context, read, ReferralServiceClient::get_referral, request)?;
     let referral = response.referral.ok_or(ClientError::IncompleteResponse { what: "referral" })?;
     context.print_record(&tables::REFERRAL, &tables::referral(&referral, context.language))?;
@@ -399,10 +399,10 @@ async fn show(context: &Context, id: u64) -> Result<Exit, CommandError> {
     if context.format != Format::Table {
         return Ok(Exit::Success);
     }
-    let offers = tables::MADE_OFFER.with(referral.offers.iter().map(tables::made_offer));
+    let offers = tables::MADE_OFFER.with_rows(referral.offers.iter().map(tables::made_offer));
     let decision = referral.decision.unwrap_or_default();
-    let rows = tables::DECISION_ROW.with(decision.rows.iter().map(tables::decision_row));
-    let exclusions = tables::EXCLUSION.with(decision.exclusions.iter().map(tables::exclusion));
+    let rows = tables::DECISION_ROW.with_rows(decision.rows.iter().map(tables::decision_row));
+    let exclusions = tables::EXCLUSION.with_rows(decision.exclusions.iter().map(tables::exclusion));
     if decision.check == v1::DecisionCheck::Broken as i32 {
         Notice::DecisionMismatch.print(context.language);
     }
@@ -414,8 +414,8 @@ async fn show(context: &Context, id: u64) -> Result<Exit, CommandError> {
 
 async fn list(context: &Context, args: &ReferralList) -> Result<Exit, CommandError> {
     let request = v1::ListReferralsRequest {
-        origin: facility(args.origin),
-        asked: facility(args.asked),
+        origin: facility_name_or_empty(args.origin),
+        asked: facility_name_or_empty(args.asked),
         stage: args.stage.unwrap_or_default(),
         escalated: args.escalated,
         without_people: args.without_people,
@@ -435,8 +435,8 @@ async fn returns(
     page: &PageArgs,
 ) -> Result<Exit, CommandError> {
     let request = v1::ListReturnsRequest {
-        parent: facility(by),
-        origin: facility(origin),
+        parent: facility_name_or_empty(by),
+        origin: facility_name_or_empty(origin),
         page_size: page.page_size,
         page_token: page.page_token.clone(),
         consistency: None,
@@ -459,7 +459,7 @@ fn print_referrals(
 
 async fn offers(context: &Context, clues: Clues, page: &PageArgs) -> Result<Exit, CommandError> {
     let request = v1::ListOffersRequest {
-        parent: facility(Some(clues)),
+        parent: facility_name_or_empty(Some(clues)),
         page_size: page.page_size,
         page_token: page.page_token.clone(),
         consistency: None,

@@ -28,30 +28,31 @@ pub async fn run(
     to: &Path,
 ) -> Result<Exit, CommandError> {
     let read = |file: &Path| {
-        let text = Zeroizing::new(files::text(file, Note::BYTES_MAX)?);
-        Note::parse(&text).map_err(|error| files::invalid(file, error.texts()))
+        let text = Zeroizing::new(files::read_text(file, Note::BYTES_MAX)?);
+        Note::parse(&text).map_err(|error| files::invalid_file_error(file, error.texts()))
     };
     let note = note.map(read).transpose()?;
     let request = v1::GetReferralRequest { name: format!("referrals/{id}"), consistency: None };
     let response = request!(context, read, ReferralServiceClient::get_referral, request)?;
-    let referral = response.referral.ok_or(ClientError::IncompleteResponse { what: "referral" })?;
-    let booking = booking(context, &referral).await?;
-    let sender = fetch_party(context, &referral.origin).await?;
+    let add_referral_section =
+        response.referral.ok_or(ClientError::IncompleteResponse { what: "referral" })?;
+    let booking = fetch_booking(context, &add_referral_section).await?;
+    let sender = fetch_party(context, &add_referral_section.origin).await?;
     let service = match &booking {
         Some(booking) => &booking.service,
-        None => accepting_service(&referral),
+        None => accepting_service(&add_referral_section),
     };
     let receiver = service.split_once("/services/").map_or("", |(facility, _)| facility);
     let receiver = fetch_party(context, receiver).await?;
     let printed_at = wire::time::timestamp(tables::now());
-    let sheet = TransferForm { referral, sender, receiver, booking, note, printed_at };
-    files::write_private(to, &output::drawing::pdf(&transfer::pages(&sheet)))?;
+    let sheet = TransferForm { add_referral_section, sender, receiver, booking, note, printed_at };
+    files::write_private(to, &output::drawing::pdf(&transfer::render_pages(&sheet)))?;
     Ok(Exit::Success)
 }
 
 /// Fetches the booking at the destination. Returns `None` once the referral has reached the
 /// counter-referral stage, because its commitment is then the follow-up visit at the origin.
-async fn booking(
+async fn fetch_booking(
     context: &Context,
     referral: &v1::Referral,
 ) -> Result<Option<v1::Commitment>, CommandError> {
@@ -74,11 +75,11 @@ pub(crate) async fn fetch_party(
     context: &Context,
     name: &str,
 ) -> Result<Option<Party>, CommandError> {
-    let Ok(clues) = Clues::parse(wire::names::code(name)) else { return Ok(None) };
+    let Ok(clues) = Clues::parse(wire::names::last_segment(name)) else { return Ok(None) };
     let facility = context.get_facility(clues).await?;
     let request = v1::ListInstitutionsRequest { page_size: PAGE_SIZE_MAX, ..Default::default() };
     let page = request!(context, read, CatalogueServiceClient::list_institutions, request)?;
-    let code = wire::names::code(&facility.institution);
+    let code = wire::names::last_segment(&facility.institution);
     let found_institution =
         page.institutions.iter().find(|entry| entry.name == facility.institution);
     let institution = match found_institution {

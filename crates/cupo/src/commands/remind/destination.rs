@@ -7,9 +7,9 @@ use client::ClientError;
 use errors::LocalError;
 use i18n::localize;
 use i18n::{Message, t};
-use notifications::channels::Mail;
+use notifications::channels::SmtpClient;
 use notifications::channels::Webhook;
-use notifications::channels::{Channel, PERSON};
+use notifications::channels::{Channel, PERSON_PLACEHOLDER};
 use notifications::outbox::hash;
 use std::path::{Path, PathBuf, absolute};
 
@@ -38,7 +38,7 @@ pub struct Destination {
 impl Destination {
     /// Returns a hash of these options and of the secret file's modification time, which changes
     /// whenever the channel's settings do.
-    pub fn settings(&self) -> u64 {
+    pub fn settings_hash(&self) -> u64 {
         let modified = self.secret.as_ref().and_then(|file| file.metadata().ok()?.modified().ok());
         hash(format!("{self:?} {modified:?}").as_bytes())
     }
@@ -59,7 +59,7 @@ impl Destination {
             Self { smtp: Some(server), mail_from: Some(from), mail_to: Some(to), .. } => {
                 let login = self.secret.as_deref().map(secret_text).transpose();
                 let login = login.map_err(ClientError::from)?;
-                let mail = mail(server, login.as_ref().map(|text| text.as_str()), from, to);
+                let mail = mail_channel(server, login.as_ref().map(|text| text.as_str()), from, to);
                 Ok(mail.map_err(LocalError::impossible)?)
             }
             _ => {
@@ -70,17 +70,19 @@ impl Destination {
     }
 }
 
-pub(crate) fn mail(
+pub(crate) fn mail_channel(
     server: &str,
     login: Option<&str>,
     from: &str,
     to: &str,
 ) -> Result<Channel, Message> {
-    if !Mail::is_mailbox(from) {
+    if !SmtpClient::is_mailbox(from) {
         return Err(t!("cli-mail-must-bare-address"));
     }
-    if !to.contains(PERSON) || !Mail::is_mailbox(&to.replace(PERSON, "0")) {
+    if !to.contains(PERSON_PLACEHOLDER)
+        || !SmtpClient::is_mailbox(&to.replace(PERSON_PLACEHOLDER, "0"))
+    {
         return Err(t!("cli-mail-must-address-contains"));
     }
-    Ok(Channel::Mail(Mail::new(server, login, from)?, to.to_owned()))
+    Ok(Channel::Mail(SmtpClient::new(server, login, from)?, to.to_owned()))
 }

@@ -20,7 +20,7 @@ use notifications::channels::DeliveryError;
 use notifications::limits::REMINDER_HOURS_MAX;
 use notifications::outbox::Outbox;
 use notifications::plan::Options;
-use notifications::round::{Counts, Environment};
+use notifications::round::{DeliveryCounts, Environment};
 use notifications::text::Reminder;
 use notifications::timing::QuietHours;
 use output::Cell;
@@ -79,13 +79,13 @@ sheet! {
 /// # Errors
 /// When running periodically, fails only on errors that are not retryable.
 pub fn run(common: &GlobalOptions, args: &Remind) -> Result<Exit, CommandError> {
-    let mut settings = args.destination.settings();
+    let mut settings = args.destination.settings_hash();
     let mut channel = args.destination.channel(&args.outbox)?;
     let mut outbox = Outbox::open(&args.outbox, args.facility)?;
     loop {
         // Rebuild the channel when the secret file changes, so that no restart is needed. Keep the
         // old channel while the new file is invalid, as it may be half written.
-        let current = args.destination.settings();
+        let current = args.destination.settings_hash();
         if current != settings
             && let Ok(renewed) = args.destination.channel(&args.outbox)
         {
@@ -123,7 +123,7 @@ async fn run_round(
     let context = &Context::new(common)?;
     let options =
         Options { hours_before: &args.before, quiet: args.quiet, no_show_cost: args.cost };
-    let Counts { sent, unsent } =
+    let DeliveryCounts { sent, unsent } =
         notifications::round::run(&RealEnvironment { context, channel }, options, outbox).await?;
     if args.every.is_none() || sent + unsent > 0 {
         context.print_record(&ROUND, &round_row(sent, unsent, outbox))?;
@@ -142,7 +142,7 @@ impl Environment for RealEnvironment<'_> {
         tables::now()
     }
 
-    async fn journal(
+    async fn read_journal(
         &self,
         facility: String,
         first: u64,
@@ -161,7 +161,7 @@ impl Environment for RealEnvironment<'_> {
         Ok(())
     }
 
-    async fn booking(&self, id: u64) -> Result<GetBookingResponse, notifications::Error> {
+    async fn fetch_booking(&self, id: u64) -> Result<GetBookingResponse, notifications::Error> {
         let consistency = Some(Consistency { want: Some(Want::Linearizable(true)) });
         let request = GetBookingRequest { name: format!("bookings/{id}"), consistency };
         match request!(self.context, read, BookingServiceClient::get_booking, request) {
@@ -173,7 +173,7 @@ impl Environment for RealEnvironment<'_> {
         }
     }
 
-    async fn facility(&self, clues: Clues) -> Result<Facility, notifications::Error> {
+    async fn fetch_facility(&self, clues: Clues) -> Result<Facility, notifications::Error> {
         Ok(self.context.get_facility(clues).await?)
     }
 

@@ -17,7 +17,7 @@ pub(crate) async fn read(
     file: &Path,
     facility: Option<Clues>,
 ) -> Result<BTreeMap<String, Vec<Shift>>, CommandError> {
-    let bytes = crate::commands::table_files::table(file)?;
+    let bytes = crate::commands::table_files::read_table(file)?;
     let table =
         context.with_warnings(|warnings| shifts::read_shifts(&bytes, facility, warnings))?;
     let is_other = |name: &&String| facility.is_some_and(|clues| !name.contains(clues.as_str()));
@@ -25,7 +25,7 @@ pub(crate) async fn read(
         context.print_notice(t!("cli-warning-clues-column", other));
     }
     let facilities = table.keys().filter_map(|name| Clues::parse(name.split('/').nth(1)?).ok());
-    let existing = services(context, facilities.collect()).await?;
+    let existing = fetch_service_names(context, facilities.collect()).await?;
     // Publishing replaces all shifts of a service, so group the rows by resolved service, since
     // they may spell its name differently.
     let mut resolved = BTreeMap::<_, Vec<_>>::new();
@@ -42,7 +42,7 @@ pub(crate) async fn read(
 /// Returns the resource names of these facilities' services. Each name uses the facility code
 /// (CLUES) as the caller gave it, even if that is a former code, so that it matches the names in
 /// the timetable file.
-async fn services(
+async fn fetch_service_names(
     context: &Context,
     facilities: BTreeSet<Clues>,
 ) -> Result<Vec<String>, CommandError> {
@@ -52,7 +52,7 @@ async fn services(
             Err(error) if error.explain().exit == Exit::NotFound => Vec::new(),
             facility => facility?.services,
         };
-        let codes = services.iter().map(|service| wire::names::code(&service.name));
+        let codes = services.iter().map(|service| wire::names::last_segment(&service.name));
         names.extend(codes.map(|code| format!("facilities/{clues}/services/{code}")));
     }
     Ok(names)

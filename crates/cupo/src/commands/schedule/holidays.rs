@@ -21,7 +21,7 @@ use wire::v1::catalogue_service_client::CatalogueServiceClient;
 pub enum CalendarCommand {
     #[command(about = localize(t!("help-schedule-calendar-holidays")))]
     Holidays {
-        #[arg(value_parser = choices::institution, value_name = "IMS",
+        #[arg(value_parser = choices::parse_institution, value_name = "IMS",
             help = localize(t!("help-schedule-holidays-institution")))]
         institution: String,
         #[arg(long, value_name = "FILE", help = localize(t!("help-schedule-holidays-file")))]
@@ -40,7 +40,7 @@ pub enum CalendarCommand {
         #[arg(long, conflicts_with = "clues",
             help = localize(t!("help-schedule-recompute-all")))]
         all: bool,
-        #[arg(long, value_parser = choices::institution, value_name = "IMS",
+        #[arg(long, value_parser = choices::parse_institution, value_name = "IMS",
             conflicts_with = "clues", help = localize(t!("help-only-institution-imb")))]
         institution: Option<String>,
         /// Whether to only preview the change, and whether it may remove booked slots.
@@ -67,12 +67,14 @@ pub async fn run(context: &Context, command: &CalendarCommand) -> Result<Exit, C
             }
             let facilities = match clues {
                 Some(clues) => vec![*clues],
-                None => facilities(context, institution.clone().unwrap_or_default()).await?,
+                None => {
+                    fetch_open_facilities(context, institution.clone().unwrap_or_default()).await?
+                }
             };
             let mut services = Vec::new();
             for clues in facilities {
                 let selection = ServiceSelection { clues, service: service.clone() };
-                services.extend(selection.names(context, None).await?);
+                services.extend(selection.service_names(context, None).await?);
             }
             let responses = recurring::recompute(context, services, *care).await?;
             let mut count: u32 = responses.iter().map(|response| response.affected_total).sum();
@@ -105,7 +107,7 @@ pub async fn run(context: &Context, command: &CalendarCommand) -> Result<Exit, C
 }
 
 fn read_holidays(context: &Context, file: &Path) -> Result<Vec<v1::Holiday>, CommandError> {
-    let bytes = crate::commands::table_files::table(file)?;
+    let bytes = crate::commands::table_files::read_table(file)?;
     // The file name may be recorded as the holidays' source, which every user can read, so leave
     // out the directory.
     let name = file.file_name().filter(|name| *name != "-").unwrap_or("stdin".as_ref());
@@ -157,7 +159,7 @@ async fn find_institution(
     let request = v1::ListInstitutionsRequest { page_size, consistency, ..Default::default() };
     let all =
         request!(context, read, CatalogueServiceClient::list_institutions, request)?.institutions;
-    let codes: Vec<_> = all.iter().map(|entry| wire::names::code(&entry.name)).collect();
+    let codes: Vec<_> = all.iter().map(|entry| wire::names::last_segment(&entry.name)).collect();
     let index = codes.iter().position(|entry| *entry == code);
     if index.is_none() {
         let codes = codes.join(", ");
@@ -191,7 +193,7 @@ async fn show_or_set_holidays(
 }
 
 /// Lists the open facilities of an institution, or of all institutions.
-async fn facilities(
+async fn fetch_open_facilities(
     context: &Context,
     institution_code: String,
 ) -> Result<Vec<Clues>, CommandError> {
@@ -201,7 +203,7 @@ async fn facilities(
     let mut all = Vec::new();
     loop {
         let page = request!(context, read, CatalogueServiceClient::list_facilities, request)?;
-        let codes = page.facilities.iter().map(|entry| wire::names::code(&entry.name));
+        let codes = page.facilities.iter().map(|entry| wire::names::last_segment(&entry.name));
         all.extend(codes.filter_map(|code| Clues::parse(code).ok()));
         if page.next_page_token.is_empty() {
             return Ok(all);

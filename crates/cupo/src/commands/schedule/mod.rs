@@ -78,7 +78,7 @@ pub async fn run(context: &Context, command: &ScheduleCommand) -> Result<Exit, C
         ScheduleCommand::Open(hours) => (hours, false, false),
     };
     let facility = context.get_facility(hours.clues).await?;
-    let (start, end) = hours.moments(&facility.time_zone).unwrap_or_default();
+    let (start, end) = hours.start_and_end(&facility.time_zone).unwrap_or_default();
     let service = format!("facilities/{}/services/{}", hours.clues, hours.service);
     let (start_time, end_time) = (timestamp(start), timestamp(end));
     let window = SlotWindow { service, start_time, end_time, blocked };
@@ -113,7 +113,7 @@ pub async fn run(context: &Context, command: &ScheduleCommand) -> Result<Exit, C
 
 impl WindowArgs {
     /// Returns the start and end of the window, or `None` if the zone or date is invalid.
-    fn moments(&self, zone: &str) -> Option<(Moment, Moment)> {
+    fn start_and_end(&self, zone: &str) -> Option<(Moment, Moment)> {
         let zone = Zone::parse(zone).ok()?;
         let midnight = LocalTime::new(0, 0, 0).ok()?;
         let start = zone.moment_or_next(self.day, self.from.unwrap_or(midnight)).ok()?;
@@ -142,12 +142,13 @@ mod tests {
         let hours = |from: Option<&str>, to: Option<&str>| WindowArgs {
             clues: values::clues("BCSSA000015").expect("a code"),
             service: "consulta".to_owned(),
-            day: values::day("2027-03-14").expect("a day"),
+            day: values::parse_day("2027-03-14").expect("a day"),
             from: from.map(|text| time::time_of_day(text).expect("an hour")),
             to: to.map(|text| parse_end_time(text).expect("an hour")),
         };
         let length = |hours: WindowArgs| {
-            let (start, end) = hours.moments("America/Tijuana").expect("a valid zone and date");
+            let (start, end) =
+                hours.start_and_end("America/Tijuana").expect("a valid zone and date");
             end.seconds_since(start) / 3_600
         };
         assert_eq!(length(hours(None, None)), 23, "daylight saving starts on that day");

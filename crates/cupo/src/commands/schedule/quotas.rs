@@ -29,7 +29,7 @@ pub struct Quotas {
 
 impl Quotas {
     /// Converts to the API message.
-    pub fn message(&self) -> v1::Quotas {
+    pub fn to_message(&self) -> v1::Quotas {
         v1::Quotas {
             walk_in: self.walk_in.unwrap_or_default(),
             desk: self.desk.unwrap_or_default(),

@@ -24,7 +24,7 @@ use wire::v1::capacity_service_client::CapacityServiceClient;
 #[derive(Debug, Subcommand)]
 pub enum RecurringCommand {
     #[command(about = localize(t!("help-schedule-standing-publish")))]
-    Publish(Box<Publish>),
+    Publish(Box<PublishArgs>),
     #[command(about = localize(t!("help-schedule-standing-show")))]
     Show {
         /// The facility and service.
@@ -38,7 +38,7 @@ pub enum RecurringCommand {
         no_shows: bool,
     },
     #[command(about = localize(t!("help-schedule-standing-except")))]
-    Except(Except),
+    Except(ExceptionArgs),
 }
 
 /// Selects one service of a facility, or all that have a schedule.
@@ -65,7 +65,7 @@ pub struct ImpactOptions {
 
 /// Arguments of `cupo schedule publish`: one shift, or a table of shifts.
 #[derive(Debug, Args)]
-pub struct Publish {
+pub struct PublishArgs {
     #[arg(value_parser = values::clues, value_name = "CLUES", required_unless_present = "file",
         help = localize(t!("help-facility-current-former")))]
     clues: Option<Clues>,
@@ -79,34 +79,34 @@ pub struct Publish {
         ],
         help = localize(t!("help-schedule-publish-file")))]
     file: Option<PathBuf>,
-    #[arg(long, value_parser = shifts::days, value_name = "DAYS",
+    #[arg(long, value_parser = shifts::parse_days, value_name = "DAYS",
         required_unless_present = "file",
         help = localize(t!("help-schedule-publish-days")))]
     days: Option<shifts::Days>,
-    #[arg(long, value_parser = shifts::hour, value_name = "8:00",
+    #[arg(long, value_parser = shifts::parse_time, value_name = "8:00",
         required_unless_present = "file",
         help = localize(t!("help-schedule-publish-from")))]
     from: Option<shifts::TypedTime>,
-    #[arg(long, value_parser = shifts::hour, value_name = "14:00",
+    #[arg(long, value_parser = shifts::parse_time, value_name = "14:00",
         required_unless_present = "file",
         help = localize(t!("help-schedule-publish-to")))]
     to: Option<shifts::TypedTime>,
-    #[arg(long, value_parser = positive(), value_name = "N",
+    #[arg(long, value_parser = positive_number_parser(), value_name = "N",
         required_unless_present = "file",
         help = localize(t!("help-schedule-publish-minutes")))]
     minutes: Option<u32>,
     #[arg(long, value_name = "N",
         help = localize(t!("help-schedule-publish-buffer")))]
     buffer: Option<u32>,
-    #[arg(long, value_parser = positive(), value_name = "N",
+    #[arg(long, value_parser = positive_number_parser(), value_name = "N",
         help = localize(t!("help-schedule-publish-capacity")))]
     capacity: Option<u32>,
-    #[arg(long, value_parser = positive(), value_name = "N", requires = "first_date",
+    #[arg(long, value_parser = positive_number_parser(), value_name = "N", requires = "first_date",
         help = localize(t!("help-schedule-publish-every-weeks")))]
     every_weeks: Option<u32>,
-    #[arg(long, value_parser = shifts::weeks, value_name = "1,3,last",
+    #[arg(long, value_parser = shifts::parse_month_weeks, value_name = "1,3,last",
         help = localize(t!("help-schedule-publish-month-weeks")))]
-    month_weeks: Option<shifts::Weeks>,
+    month_weeks: Option<shifts::WeeksOfMonth>,
     #[arg(long, value_parser = values::relative_day, value_name = "YYYY-MM-DD",
         help = localize(t!("help-schedule-publish-first-date")))]
     first_date: Option<LocalDate>,
@@ -116,7 +116,7 @@ pub struct Publish {
     #[arg(long,
         help = localize(t!("help-schedule-publish-on-holidays")))]
     on_holidays: bool,
-    #[arg(long, value_parser = shifts::number::<1>, value_name = "N",
+    #[arg(long, value_parser = shifts::parse_number::<1>, value_name = "N",
         help = localize(t!("help-schedule-publish-practitioner")))]
     practitioner: Option<u32>,
     #[command(flatten)]
@@ -124,7 +124,7 @@ pub struct Publish {
     #[arg(long, value_name = "N",
         help = localize(t!("help-schedule-publish-horizon-days")))]
     horizon_days: Option<u32>,
-    #[arg(long, value_parser = shifts::minute, value_name = "7:00",
+    #[arg(long, value_parser = shifts::parse_minute_of_day, value_name = "7:00",
         help = localize(t!("help-schedule-publish-release")))]
     release: Option<u32>,
     #[arg(long, value_name = "PERCENT",
@@ -142,7 +142,7 @@ pub struct Publish {
 
 /// Arguments of `cupo schedule except`: a closure or an extra session.
 #[derive(Debug, Args)]
-pub struct Except {
+pub struct ExceptionArgs {
     #[command(flatten)]
     of: ServiceSelection,
     #[arg(long, value_parser = values::relative_day, value_name = "YYYY-MM-DD",
@@ -151,23 +151,23 @@ pub struct Except {
     #[arg(long, value_parser = values::relative_day, value_name = "YYYY-MM-DD",
         help = localize(t!("help-schedule-except-last-date")))]
     last_date: Option<LocalDate>,
-    #[arg(long, value_parser = shifts::minute, value_name = "9:00",
+    #[arg(long, value_parser = shifts::parse_minute_of_day, value_name = "9:00",
         help = localize(t!("help-schedule-except-from")))]
     from: Option<u32>,
-    #[arg(long, value_parser = shifts::minute, value_name = "12:00",
+    #[arg(long, value_parser = shifts::parse_minute_of_day, value_name = "12:00",
         help = localize(t!("help-schedule-except-to")))]
     to: Option<u32>,
-    #[arg(long, value_parser = positive(), value_name = "N",
+    #[arg(long, value_parser = positive_number_parser(), value_name = "N",
         requires_all = ["service", "from", "to"],
         help = localize(t!("help-schedule-except-minutes")))]
     minutes: Option<u32>,
-    #[arg(long, value_parser = positive(), value_name = "N", requires = "minutes",
+    #[arg(long, value_parser = positive_number_parser(), value_name = "N", requires = "minutes",
         help = localize(t!("help-schedule-except-capacity")))]
     capacity: Option<u32>,
-    #[arg(long, value_parser = shifts::number::<1>, value_name = "N",
+    #[arg(long, value_parser = shifts::parse_number::<1>, value_name = "N",
         help = localize(t!("help-schedule-except-practitioner")))]
     practitioner: Option<u32>,
-    #[arg(long, conflicts_with = "minutes",
+    #[arg(long, conflicts_with = "minute_range",
         help = localize(t!("help-schedule-except-remove")))]
     remove: bool,
     #[command(flatten)]
@@ -175,7 +175,7 @@ pub struct Except {
 }
 
 /// Returns a parser that rejects 0, which means "unset" in API messages.
-fn positive() -> RangedI64ValueParser<u32> {
+fn positive_number_parser() -> RangedI64ValueParser<u32> {
     RangedI64ValueParser::new().range(1..=i64::from(calendar::DAY_MINUTES))
 }
 
@@ -251,8 +251,12 @@ pub async fn run(context: &Context, command: &RecurringCommand) -> Result<Exit, 
             )?;
         }
         RecurringCommand::Except(args) => {
-            let requests =
-                args.of.names(context, args.practitioner).await?.into_iter().map(|service| {
+            let requests = args
+                .of
+                .service_names(context, args.practitioner)
+                .await?
+                .into_iter()
+                .map(|service| {
                     let (exception, remove) = (Some(args.exception()), args.remove);
                     v1::ExceptScheduleRequest { service, exception, remove, ..Default::default() }
                 });
@@ -348,7 +352,9 @@ impl ServiceSelection {
         let mut schedules_found =
             request!(context, read, CapacityServiceClient::get_schedules, request)?.schedules;
         schedules_found.retain(|entry| {
-            self.service.as_ref().is_none_or(|code| code == wire::names::code(&entry.service))
+            self.service
+                .as_ref()
+                .is_none_or(|code| code == wire::names::last_segment(&entry.service))
         });
         Ok(schedules_found)
     }
@@ -356,7 +362,7 @@ impl ServiceSelection {
     /// Returns the resource name of the selected service or, if none is selected, the names of all
     /// services that have a schedule. If `practitioner` is given, the latter are limited to
     /// services where that practitioner has a shift.
-    pub(crate) async fn names(
+    pub(crate) async fn service_names(
         &self,
         context: &Context,
         practitioner: Option<u32>,
@@ -372,7 +378,7 @@ impl ServiceSelection {
     }
 }
 
-impl Publish {
+impl PublishArgs {
     async fn shifts(
         &self,
         context: &Context,
@@ -380,7 +386,7 @@ impl Publish {
         if let Some(file) = &self.file {
             return file::read(context, file, self.clues).await;
         }
-        let [from_minute, until_minute] = minutes(self.from, self.to)?;
+        let [from_minute, until_minute] = minute_range(self.from, self.to)?;
         let shift = v1::Shift {
             weekdays: self.days.clone().unwrap_or_default(),
             from_minute,
@@ -390,11 +396,11 @@ impl Publish {
             capacity: self.capacity.unwrap_or_default(),
             every_weeks: self.every_weeks.unwrap_or_default(),
             month_weeks: self.month_weeks.clone().unwrap_or_default(),
-            first_date: date(self.first_date),
-            last_date: date(self.last_date),
+            first_date: date_text(self.first_date),
+            last_date: date_text(self.last_date),
             on_holidays: self.on_holidays,
             practitioner: self.practitioner.unwrap_or_default(),
-            quotas: Some(self.quotas.message()),
+            quotas: Some(self.quotas.to_message()),
         };
         let name = self.clues.zip(self.service.as_ref());
         let name = name.map(|(clues, code)| format!("facilities/{clues}/services/{code}"));
@@ -402,11 +408,11 @@ impl Publish {
     }
 }
 
-impl Except {
+impl ExceptionArgs {
     fn exception(&self) -> v1::ScheduleException {
         v1::ScheduleException {
             first_date: self.day.to_string(),
-            last_date: date(self.last_date),
+            last_date: date_text(self.last_date),
             from_minute: self.from.unwrap_or_default(),
             until_minute: self.to.unwrap_or_default(),
             slot_minutes: self.minutes.unwrap_or_default(),
@@ -417,18 +423,18 @@ impl Except {
 }
 
 /// Formats an optional date for an API message; empty for `None`.
-pub(crate) fn date(day: Option<LocalDate>) -> String {
+pub(crate) fn date_text(day: Option<LocalDate>) -> String {
     day.map(|day| day.to_string()).unwrap_or_default()
 }
 
 /// Converts `--from` and `--to` to minutes since midnight, or returns zeros if they are absent.
 /// Rejects an ambiguous range such as "from 9 to 6".
-fn minutes(
+fn minute_range(
     from: Option<shifts::TypedTime>,
     to: Option<shifts::TypedTime>,
 ) -> Result<[u32; 2], LocalError> {
     let Some((from, to)) = from.zip(to) else { return Ok([0; 2]) };
-    shifts::span([from, to]).map_err(|(end, error)| {
+    shifts::resolve_shift_minutes([from, to]).map_err(|(end, error)| {
         let (flag, texts) = (["--from", "--to"][end], error.texts());
         LocalError::impossible(Texts::from_fn(|language| {
             format!("{flag}: {}", texts.get(language))

@@ -17,18 +17,18 @@ use wire::v1::{EndCalendarRequest, ShareCalendarRequest, ShareCalendarResponse};
 #[derive(Debug, Subcommand)]
 pub enum SubscriptionCommand {
     #[command(about = localize(t!("help-subscription-calendar-share")))]
-    Share(Owner),
+    Share(CalendarOwner),
     #[command(about = localize(t!("help-subscription-calendar-end")))]
-    End(Owner),
+    End(CalendarOwner),
 }
 
 /// The service or person whose calendar it is.
 #[derive(Debug, Args)]
-pub struct Owner {
+pub struct CalendarOwner {
     #[arg(value_name = "SERVICE", conflicts_with = "person",
         help = localize(t!("help-subscription-owner-service")))]
     service: Option<String>,
-    #[arg(long, value_parser = values::person, value_name = "UUID",
+    #[arg(long, value_parser = values::parse_person_id, value_name = "UUID",
         help = localize(t!("help-patient-number-uuid-never")))]
     person: Option<Uuid>,
 }

@@ -26,7 +26,7 @@ use wire::v1::{CopySnapshotRequest, VerifySnapshotResponse};
 pub enum BackupError {
     /// The directory cannot be used.
     #[error("{directory}: {reason}")]
-    Directory {
+    UnusableDirectory {
         /// The directory's path.
         directory: String,
         /// The cause.
@@ -83,7 +83,7 @@ impl BackupDirectory {
         for chunk in &backup.chunks {
             reader.chunk(&chunk.hash)?;
         }
-        self.checkpoints.collect()?;
+        self.checkpoints.collect_garbage()?;
         Ok(())
     }
 }
@@ -111,7 +111,7 @@ pub(crate) async fn download(
         async move { client.copy_snapshot(request).await }
     };
     let mut parts = session.read(open_stream).await?;
-    let mut writer = destination.checkpoints.write().map_err(to_error)?;
+    let mut writer = destination.checkpoints.begin_checkpoint().map_err(to_error)?;
     let (bar, mut bytes) = (progress(0), 0);
     loop {
         let part = parts.message().await.map_err(|status| session.stream_error(status))?;
@@ -150,8 +150,8 @@ pub(crate) fn verify(directory: &Path) -> Result<VerifySnapshotResponse, BackupE
     Ok(VerifySnapshotResponse {
         revision: report.revision.0,
         digest: format!("{:016x}", report.digest.0),
-        recomputed_digest: format!("{:016x}", report.recomputed.0),
-        equal: report.digest == report.recomputed,
+        recomputed_digest: format!("{:016x}", report.recomputed_digest.0),
+        equal: report.digest == report.recomputed_digest,
         checkpoint_bytes: report.checkpoint_bytes,
         journal_revision: report.journal_revision.0,
         damage: report.corruption.unwrap_or_default(),
@@ -159,7 +159,10 @@ pub(crate) fn verify(directory: &Path) -> Result<VerifySnapshotResponse, BackupE
 }
 
 fn directory_error(directory: &Path, error: &dyn std::error::Error) -> BackupError {
-    BackupError::Directory { directory: directory.display().to_string(), reason: error.to_string() }
+    BackupError::UnusableDirectory {
+        directory: directory.display().to_string(),
+        reason: error.to_string(),
+    }
 }
 
 /// Converts a storage error to a backup error.
@@ -169,14 +172,14 @@ fn store_error(directory: &str, error: &StoreError) -> BackupError {
         StoreError::Corrupt { .. } => {
             BackupError::Corrupt { directory, corruption: error.describe() }
         }
-        other => BackupError::Directory { directory, reason: other.to_string() },
+        other => BackupError::UnusableDirectory { directory, reason: other.to_string() },
     }
 }
 
 impl Explain for BackupError {
     fn explain(&self) -> Explanation {
         match self {
-            Self::Directory { directory, reason } => Explanation::new(
+            Self::UnusableDirectory { directory, reason } => Explanation::new(
                 Exit::Other,
                 "COPY_DIRECTORY",
                 t!("cli-cannot-use-2", directory),

@@ -71,7 +71,7 @@ async fn save(
     let responses =
         context.session.broadcast(call!(ClusterServiceClient::save_snapshot, save)).await;
     let rows = responses.iter().map(|(address, response)| {
-        let problem = problem(context, response);
+        let problem = error_text(context, response);
         tables::snapshot(address, response.as_ref().map_err(|_| problem.as_str()))
     });
     context.print_table(&tables::SNAPSHOT, &rows.collect::<Vec<_>>())?;
@@ -105,7 +105,7 @@ async fn verify(context: &Context) -> Result<bool, CommandError> {
         }
     }
     let rows = responses.iter().map(|(address, response)| {
-        let problem = problem(context, response);
+        let problem = error_text(context, response);
         tables::verified(address, response.as_ref().map_err(|_| problem.as_str()))
     });
     context.print_table(&tables::VERIFIED, &rows.collect::<Vec<_>>())?;
@@ -131,7 +131,7 @@ fn is_intact(report: &VerifySnapshotResponse) -> bool {
 }
 
 /// Describes a server's error in the process's language; empty on success.
-fn problem<T>(context: &Context, response: &Result<T, ClientError>) -> String {
+fn error_text<T>(context: &Context, response: &Result<T, ClientError>) -> String {
     let describe = |error: &ClientError| error.summary().into_language(context.language);
     response.as_ref().err().map(describe).unwrap_or_default()
 }

@@ -12,7 +12,7 @@ use errors::{Explain, Explanation};
 use i18n::localize;
 use i18n::{Texts, t};
 use identity::Curp;
-use node::restore::{self, KeyOptions, RestoreSummary};
+use node::restore::{self, KeyCheckOptions, RestoreSummary};
 use output::Cell;
 use output::sheet;
 use output::tables;
@@ -96,13 +96,16 @@ pub enum RestoreRejection {
 pub async fn run(context: &Context, args: &SnapshotRestore) -> Result<Exit, CommandError> {
     let configuration = config::read(&args.files)?;
     ensure_no_leader(context, &configuration).await?;
-    let known_curp = args.known_curp.as_deref().map(person_args::curp).transpose()?;
+    let known_curp = args.known_curp.as_deref().map(person_args::read_curp).transpose()?;
     let known_curp = known_curp.map(|text| Curp::parse(&text).expect("it was validated"));
-    let options = KeyOptions { known_curp, accept_other_keys: args.accept_other_keys };
+    let options = KeyCheckOptions { known_curp, accept_other_keys: args.accept_other_keys };
     let restoration = restore::plan(&configuration, &args.from, &options)?;
     let accepted = args.accept_loss;
-    let restored =
-        if accepted { restoration.execute(&configuration)? } else { restoration.outcome() };
+    let restored = if accepted {
+        restoration.execute(&configuration)?
+    } else {
+        restoration.predicted_summary()
+    };
     context.print_record(&RESTORED, &outcome(&configuration, &restored, accepted))?;
     for problem in &restored.recovered.problems {
         Notice::SourceUnreadable { problem: problem.clone() }.print(context.language);

@@ -95,7 +95,8 @@ impl CareParties {
 
     /// Returns the parties that may change a referral.
     pub fn referral(view: &View, record: &Referral) -> Self {
-        let facilities = record.origin.into_iter().chain(referral_message::receiver(view, record));
+        let facilities =
+            record.origin.into_iter().chain(referral_message::receiving_facility(view, record));
         Self {
             person: record.person,
             author: Some(record.author),
@@ -154,34 +155,36 @@ fn is_provisional(view: &View, person: PersonId) -> bool {
 /// Checks that the policy lists `author` as allowed to upload an affiliation feed (an institution's
 /// list of the people it covers). Uploads are restricted because listing a person gives the
 /// institution's staff access to that person's records.
-fn may_feed(view: &View, author: Author) -> Result<(), ApiError> {
+fn check_may_upload_feed(view: &View, author: Author) -> Result<(), ApiError> {
     let is_listed = view.policy().is_some_and(|(_, policy)| policy.feeders().contains(&author));
     // Until the cluster's feature level supports `AffiliationFeeders`, a policy cannot list who may
     // upload feeds. Allow every upload until then, so that existing feeds keep working.
     if is_listed || !view.level().supports(Feature::AffiliationFeeders) {
         return Ok(());
     }
-    Err(ApiError::with(ErrorReason::FeedNotPermitted, &[("login", &author)]))
+    Err(ApiError::with_metadata(ErrorReason::FeedNotPermitted, &[("login", &author)]))
 }
 
 /// Returns the error for an action reserved for other roles.
 fn wrong_role(caller: Author, roles: &str) -> ApiError {
     let facts: [(&str, &dyn Display); 2] = [("login", &caller), ("roles", &roles)];
-    ApiError::with(ErrorReason::OtherRole, &facts)
+    ApiError::with_metadata(ErrorReason::OtherRole, &facts)
 }
 
 impl CallerIdentity {
     /// Rejects access to a resource that the caller does not own, according to their authenticated
     /// role.
     pub fn authorize(&self, view: &View, resource: &Resource) -> Result<(), ApiError> {
-        let Some(author) = self.author else { return Self::authorize_anonymous(resource) };
+        let Some(author) = self.parse_author_header else {
+            return Self::authorize_anonymous(resource);
+        };
         if let Resource::Login(owner) = resource {
             return if *owner == author { Ok(()) } else { Err(wrong_role(author, "operator")) };
         }
         match author.role {
             Role::Citizen => self.authorize_citizen(view, author, resource),
             Role::Operator | Role::Auditor => match resource {
-                Resource::Feed(code) => self.on_behalf_of(view, Some(*code)).map(drop),
+                Resource::Feed(code) => self.acting_institution(view, Some(*code)).map(drop),
                 _ => Ok(()),
             },
             Role::Desk | Role::Facility => self.authorize_staff(view, author, resource),
@@ -228,7 +231,7 @@ impl CallerIdentity {
         if is_owner {
             return Ok(());
         }
-        Err(ApiError::with(ErrorReason::NotYourself, &[("login", &author)]))
+        Err(ApiError::with_metadata(ErrorReason::NotYourself, &[("login", &author)]))
     }
 
     fn authorize_staff(
@@ -256,14 +259,14 @@ impl CallerIdentity {
             Resource::Record(person)
             | Resource::Representation(person, _)
             | Resource::Identity(person)
-            | Resource::Death(person) => self.covers(view, author, *person),
+            | Resource::Death(person) => self.check_coverage(view, author, *person),
             Resource::Feed(code) => {
-                self.on_behalf_of(view, Some(*code))?;
-                may_feed(view, author)
+                self.acting_institution(view, Some(*code))?;
+                check_may_upload_feed(view, author)
             }
             Resource::CareParties(care) => {
                 let is_author = care.author == Some(author);
-                let covers = |person| self.covers(view, author, person).is_ok();
+                let covers = |person| self.check_coverage(view, author, person).is_ok();
                 let is_attending = care.person.is_some_and(|person| {
                     self.is_or_attends(view, person)
                         && (self.credential_presented || covers(person))
@@ -284,7 +287,7 @@ impl CallerIdentity {
 
     /// Whether the person has arrived at the caller's facility and has not left.
     fn has_admitted(&self, view: &View, person: PersonId) -> bool {
-        let all = view.owned_by(person).filter_map(|id| view.commitment(id));
+        let all = view.live_commitments_of_person(person).filter_map(|id| view.commitment(id));
         let mut services = all
             .filter(|commitment| commitment.status == Status::Arrived)
             .filter_map(|commitment| view.service_of(commitment.place));
@@ -300,12 +303,17 @@ impl CallerIdentity {
     /// Returns whether the caller may see a record about themselves that `author` created. A
     /// citizen with an unverified account sees only the records that they created themselves.
     pub fn may_see(&self, author: Option<Author>) -> bool {
-        !self.is_unverified() || author == self.author
+        !self.is_unverified() || author == self.parse_author_header
     }
 
     /// Rejects a staff caller if the person is covered only by institutions other than the
     /// caller's.
-    pub fn covers(&self, view: &View, author: Author, person: PersonId) -> Result<(), ApiError> {
+    pub fn check_coverage(
+        &self,
+        view: &View,
+        author: Author,
+        person: PersonId,
+    ) -> Result<(), ApiError> {
         let covering = view.covering_institutions(person, view.moment()).unwrap_or_default();
         let own = self.own_institution(view);
         let is_own = covering.iter().any(|(code, _)| Some(*code) == own);
@@ -316,13 +324,13 @@ impl CallerIdentity {
         let login = own.map_or_else(|| author.to_string(), |code| code.to_string());
         let facts: [(&str, &dyn Display); 2] =
             [("login", &login), ("asked", &requested.join(", "))];
-        Err(ApiError::with(ErrorReason::NotYourInstitution, &facts))
+        Err(ApiError::with_metadata(ErrorReason::NotYourInstitution, &facts))
     }
 
     /// Returns whether this person is the caller, or the patient being attended.
     fn is_or_attends(&self, view: &View, person: PersonId) -> bool {
         let resolve = |id| view.person(id).map_or(id, |(resolve, _)| resolve);
-        self.person.is_some_and(|own| resolve(own) == resolve(person))
+        self.parse_person_header.is_some_and(|own| resolve(own) == resolve(person))
     }
 
     /// Returns whether the caller acts for `facility`. A caller who has a facility acts only for
@@ -330,7 +338,7 @@ impl CallerIdentity {
     fn works_at(&self, view: &View, facility: FacilityId) -> bool {
         match self.facility {
             Some(own) => {
-                let own = view.resolve(&own).map(|own| view.surviving_facility(own));
+                let own = view.resolve_clues(&own).map(|own| view.surviving_facility(own));
                 own == Some(view.surviving_facility(facility))
             }
             None => {
@@ -342,7 +350,7 @@ impl CallerIdentity {
 
     /// Returns the caller's institution: from their credentials, or else from their facility.
     pub fn own_institution(&self, view: &View) -> Option<InstitutionCode> {
-        let facility = || view.facility(view.resolve(&self.facility?)?);
+        let facility = || view.facility(view.resolve_clues(&self.facility?)?);
         self.institution.or_else(|| facility().map(|record| record.profile.institution))
     }
 
@@ -351,7 +359,7 @@ impl CallerIdentity {
         let own = own.or_else(|| self.institution.map(|own| own.to_string()));
         let login = own.unwrap_or_else(|| author.to_string());
         let facts: [(&str, &dyn Display); 2] = [("login", &login), ("asked", &requested)];
-        ApiError::with(ErrorReason::NotYourFacility, &facts)
+        ApiError::with_metadata(ErrorReason::NotYourFacility, &facts)
     }
 
     /// Returns the institution on whose behalf the caller reads personal data; by default their
@@ -360,12 +368,12 @@ impl CallerIdentity {
     ///
     /// # Errors
     /// [`ErrorReason::NotYourInstitution`] if the caller may not act for the requested institution.
-    pub fn on_behalf_of(
+    pub fn acting_institution(
         &self,
         view: &View,
         requested: Option<InstitutionCode>,
     ) -> Result<Option<InstitutionCode>, ApiError> {
-        let Some(author) = self.authenticated() else {
+        let Some(author) = self.authenticated_author() else {
             let is_trusted = self.authentication == Authentication::TrustedLoopback;
             return if is_trusted { Ok(requested) } else { Err(ErrorReason::LoginMissing.into()) };
         };
@@ -378,7 +386,7 @@ impl CallerIdentity {
             Some(code) => {
                 let login = own.map_or_else(|| author.to_string(), |own| own.to_string());
                 let facts: [(&str, &dyn Display); 2] = [("login", &login), ("asked", &code)];
-                Err(ApiError::with(ErrorReason::NotYourInstitution, &facts))
+                Err(ApiError::with_metadata(ErrorReason::NotYourInstitution, &facts))
             }
         }
     }

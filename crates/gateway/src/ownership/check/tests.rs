@@ -264,7 +264,7 @@ fn identity_headers_must_agree_with_credentials() {
     let [_, (_, clerk), .., (_, ana), _, (_, operator), _] = callers();
     let beto = ("x-cupo-person", "00000000-0000-0000-0000-000000000002");
     let with_beto = read(of(clerk), &[beto]).expect("staff may specify the patient");
-    assert_eq!(with_beto.person, Some(person(2)));
+    assert_eq!(with_beto.parse_person_header, Some(person(2)));
     let rejection = |caller_context, headers: &[_]| {
         read(caller_context, headers).expect_err("the header contradicts the credentials").reason()
     };
@@ -279,17 +279,17 @@ fn identity_headers_must_agree_with_credentials() {
     read(of(clerk), &[("x-cupo-author", "desk:21")]).expect("the header matches the credentials");
     read(of(operator), &[("x-cupo-facility", FACILITIES[1])])
         .expect("an operator may act for a facility");
-    let own_person = clerk.on_behalf_of(&view, None);
+    let own_person = clerk.acting_institution(&view, None);
     assert_eq!(own_person, Ok(Some(code("IMB"))), "the institution defaults to the caller's");
-    assert!(clerk.on_behalf_of(&view, Some(code("IMS"))).is_err());
-    assert_eq!(ana.on_behalf_of(&view, None), Ok(None));
+    assert!(clerk.acting_institution(&view, Some(code("IMS"))).is_err());
+    assert_eq!(ana.acting_institution(&view, None), Ok(None));
 }
 
 #[test]
 fn naming_a_person_of_another_institution_gives_no_access() {
     let view = sample_view();
     let [_, (_, clerk), ..] = callers();
-    let with_beto = CallerIdentity { person: Some(person(2)), ..clerk };
+    let with_beto = CallerIdentity { parse_person_header: Some(person(2)), ..clerk };
     let booking = CareParties::booking(
         &view,
         view.commitment(CommitmentId(1)).expect("Beto's booking exists"),

@@ -32,13 +32,17 @@ pub(crate) async fn page(
 ) -> Result<v1::ListBookingHistoryResponse, ApiError> {
     let view = gateway.replica.view();
     let limit = pagination::page_size(input.page_size, PAGE_ENTRIES_MAX)?;
-    let (mut subject, mut merged) = (parse_subject(&view, input)?, Vec::new());
+    let (mut subject, mut merged_person_ids) = (parse_subject(&view, input)?, Vec::new());
     if let HistorySubject::Person(person) = &mut subject {
-        merged = view.ids_of(*person);
-        *person = merged.remove(0);
+        merged_person_ids = view.ids_of(*person);
+        *person = merged_person_ids.remove(0);
     }
-    let query =
-        HistoryQuery { subject, merged, after: parse_page_token(&input.page_token)?, limit };
+    let query = HistoryQuery {
+        subject,
+        merged_person_ids,
+        after: parse_page_token(&input.page_token)?,
+        limit,
+    };
     if let HistorySubject::Person(person) = &query.subject {
         let (author, institution_code) = (input.author.as_ref(), &input.institution_code);
         gateway.record_history_read(call, *person, Reader { author, institution_code }).await?;
@@ -63,7 +67,7 @@ pub(crate) async fn page(
         let people = page.entries.iter().flat_map(|entry| &entry.events);
         gateway.record_listed_people(call, people.filter_map(|event| event.kind.person()));
     }
-    let histories = page.entries.iter().map(|entry| history(&view, entry)).collect();
+    let histories = page.entries.iter().map(|entry| history_message(&view, entry)).collect();
     let next = page.next.map_or_else(String::new, |token| audit::to_hex(&token.to_bytes()));
     let (next_page_token, revision) = (next, page.revision.0);
     Ok(v1::ListBookingHistoryResponse { histories, next_page_token, revision })
@@ -88,7 +92,7 @@ fn parse_subject(
     Ok(match &input.by {
         None => return Err(missing("by").into()),
         Some(Asked::Person(bytes)) => HistorySubject::Person(
-            request::person("person", bytes)?.ok_or_else(|| missing("person"))?,
+            request::parse_person_id("person", bytes)?.ok_or_else(|| missing("person"))?,
         ),
         Some(Asked::Name(name)) => HistorySubject::Commitment(names::commitment("name", name)?),
         Some(Asked::FacilityTimes(value)) => {
@@ -104,7 +108,7 @@ fn parse_subject(
     })
 }
 
-fn history(view: &View, entry: &HistoryEntry) -> v1::BookingHistory {
+fn history_message(view: &View, entry: &HistoryEntry) -> v1::BookingHistory {
     v1::BookingHistory {
         name: names::booking_name(entry.commitment),
         id: entry.commitment.0,

@@ -6,9 +6,9 @@ use crate::limits::PAGE_SIZE_MAX;
 use crate::live::live_commitments;
 use crate::ownership::check::{CareParties, Resource};
 use crate::pagination::{self, PageCapacity};
-use crate::services::catalogue::next_page;
+use crate::services::catalogue::encode_page_token;
 use crate::state::GatewayState;
-use calendar::schedule::at;
+use calendar::schedule::moment_at_minute;
 use calendar::{DAY_MINUTES, Zone};
 use ledger::model::{CommitmentId, Purpose};
 use wire::convert::commitment;
@@ -22,16 +22,20 @@ pub(crate) async fn find(
 ) -> Result<v1::GetBookingResponse, ApiError> {
     let id = names::commitment("name", &input.name)?;
     let view = gateway.read(call, input.consistency.as_ref()).await?;
-    let booking = view
-        .commitment(id)
-        .ok_or_else(|| InputError::unknown("name", &input.name, view.missing_commitment(id)))?;
+    let booking = view.commitment(id).ok_or_else(|| {
+        InputError::unknown("name", &input.name, view.missing_commitment_error(id))
+    })?;
     let referral = booking.referral().and_then(|id| view.referral(id));
     let care = CareParties::booking(&view, booking).with_readers(&view, referral);
     gateway.check_ownership(call, &view, &Resource::CareParties(care))?;
     gateway.record_disclosure_async(call, booking.person, None, Purpose::Booking);
     let commitment = Some(commitment::message(&view, id, booking));
-    let teleconsultation =
-        crate::services::teleconsultations::message(&view, call, id, gateway.now(&view));
+    let teleconsultation = crate::services::teleconsultations::teleconsultation_message(
+        &view,
+        call,
+        id,
+        gateway.now(&view),
+    );
     Ok(v1::GetBookingResponse { commitment, teleconsultation, revision: view.revision().0 })
 }
 
@@ -45,8 +49,9 @@ pub(crate) async fn list_live(
         (pagination::page_size(input.page_size, PAGE_SIZE_MAX)?, input.consistency);
     let filter_request =
         v1::ListBookingsRequest { parent: input.parent.clone(), ..Default::default() };
-    let filter = pagination::filter(&filter_request);
-    let page = gateway.page::<[u64; 2]>(call, &input.page_token, filter, consistency);
+    let filter = pagination::filter_fingerprint(&filter_request);
+    let page =
+        gateway.page_view_and_start::<[u64; 2]>(call, &input.page_token, filter, consistency);
     let (view, from) = page.await?;
     let facility = names::facility(&view, "parent", &input.parent)?;
     gateway.check_ownership(call, &view, &Resource::Facility(facility))?;
@@ -72,7 +77,7 @@ pub(crate) async fn list_live(
         commitments.push(message);
     }
     gateway.record_facility_listing(call, facility, people);
-    let next_page_token = next_page(&view, next, filter);
+    let next_page_token = encode_page_token(&view, next, filter);
     Ok(v1::ListBookingsResponse { commitments, next_page_token, revision: view.revision().0 })
 }
 
@@ -90,12 +95,15 @@ pub(crate) async fn practitioner_day(
     gateway.check_ownership(call, &view, &Resource::Facility(id))?;
     let facility = view.facility(id).ok_or(ledger::Rejection::UnknownFacility)?;
     let zone = Zone::parse(&facility.profile.zone);
-    let zone = zone.map_err(|_| FieldError::new("facility.time_zone", Problem::Zone))?;
+    let zone = zone.map_err(|_| FieldError::new("facility.time_zone", Problem::InvalidTimeZone))?;
     let day = match input.date.as_str() {
-        "" => zone.local(gateway.now(&view)).date.day(),
-        date => time::day("date", date)?,
+        "" => zone.to_local(gateway.now(&view)).date.day_number(),
+        date => time::parse_day("date", date)?,
     };
-    let moment = |minute| at(zone, day, minute).map_err(|_| FieldError::new("date", Problem::Date));
+    let moment = |minute| {
+        moment_at_minute(zone, day, minute)
+            .map_err(|_| FieldError::new("date", Problem::InvalidDate))
+    };
     let (from, until) = (moment(0)?, moment(DAY_MINUTES)?);
 
     let services = facility.services.iter().filter_map(|(_, id)| view.service(*id));

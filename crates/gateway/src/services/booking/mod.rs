@@ -79,14 +79,14 @@ impl BookingService for Booking {
         input.person = call.caller.patient(input.person);
         let held = async {
             let operation =
-                |view: &View, input: &_| booking::hold(view, input).map(Operation::Hold);
+                |view: &View, input: &_| booking::parse_hold(view, input).map(Operation::Hold);
             let changed = self.0.change(&call, &input, operation).await?;
             let view = self.0.view_at_least(&call, changed.revision).await;
             let view = view.unwrap_or_else(|| self.0.replica.view());
             let requested_place =
                 |item: usize, choice: usize| input.legs.get(item)?.candidates.get(choice);
             let mut response = grant_response(&view, &changed, Stands::Held, requested_place)?;
-            response.expire_time = expiry(&view, &changed.done).and_then(time::timestamp);
+            response.expire_time = hold_expiry(&view, &changed.done).and_then(time::timestamp);
             response.in_the_way =
                 self.0.conflicts(&call, &changed, created_commitments(&changed)).await;
             Ok(response)
@@ -101,15 +101,15 @@ impl BookingService for Booking {
         let (call, mut input) = self.0.begin(request)?;
         input.person = call.caller.patient(input.person);
         let booked = async {
-            let operation =
-                |view: &View, input: &_| booking::book(view, input).map(Operation::Hold);
+            let operation = |view: &View, input: &_| {
+                booking::parse_book_request(view, input).map(Operation::Hold)
+            };
             let changed = self.0.change(&call, &input, operation).await?;
             let requested_place =
                 |item: usize, choice: usize| input.legs.get(item)?.candidates.get(choice);
-            let response = self
-                .0
-                .replica
-                .look_up(|view| grant_response(view, &changed, Stands::Booked, requested_place))?;
+            let response = self.0.replica.with_latest_view(|view| {
+                grant_response(view, &changed, Stands::Booked, requested_place)
+            })?;
             let in_the_way = self.0.conflicts(&call, &changed, created_commitments(&changed)).await;
             Ok(v1::GrantResponse { in_the_way, ..response })
         };
@@ -239,9 +239,9 @@ impl BookingService for Booking {
             };
             let changed = self.0.change(&call, &input, operation).await?;
             let view = self.0.view_at_least(&call, changed.revision).await;
-            let expiry = view.and_then(|view| expiry(&view, &changed.done));
+            let expiry = view.and_then(|view| hold_expiry(&view, &changed.done));
             Ok(v1::ExtendHoldResponse {
-                fencing: grant(&changed)?.fencing.0,
+                fencing: granted_result(&changed)?.fencing.0,
                 revision: changed.revision.0,
                 expire_time: expiry.and_then(time::timestamp),
             })
@@ -255,14 +255,14 @@ impl BookingService for Booking {
     ) -> Result<Response<v1::GrantResponse>, Status> {
         let (call, input) = self.0.begin(request)?;
         let moved = async {
-            let operation =
-                |view: &View, input: &_| booking::transfer(view, input).map(Operation::Transfer);
+            let operation = |view: &View, input: &_| {
+                booking::parse_transfer(view, input).map(Operation::Transfer)
+            };
             let changed = self.0.change(&call, &input, operation).await?;
             let candidate = |_: usize, choice: usize| input.candidates.get(choice);
-            let mut response = self
-                .0
-                .replica
-                .look_up(|view| grant_response(view, &changed, Stands::Booked, candidate))?;
+            let mut response = self.0.replica.with_latest_view(|view| {
+                grant_response(view, &changed, Stands::Booked, candidate)
+            })?;
             if response.grants.len() > 1 {
                 let view = self.0.view_at_least(&call, changed.revision).await;
                 response
@@ -332,7 +332,7 @@ async fn correct(
     if ended == Some(Ending::Cancelled)
         && let Some(view) = gateway.view_at_least(call, changed.revision).await
     {
-        let visits = series::cancelled_from(&view, commitment).into_iter();
+        let visits = series::cancelled_visits_from(&view, commitment).into_iter();
         still_cancelled.extend(visits.map(names::booking_name));
     }
     Ok(v1::ChangeResponse { revision: changed.revision.0, still_cancelled, ..Default::default() })
@@ -346,12 +346,12 @@ fn grant_response<'a>(
     status: Stands,
     requested_place: impl Fn(usize, usize) -> Option<&'a v1::Place>,
 ) -> Result<v1::GrantResponse, ApiError> {
-    let grant = grant(changed)?;
+    let grant = granted_result(changed)?;
     let place_of = |item: usize, choice: usize| -> Option<Place> {
         place::from_message(view, requested_place(item, choice)?).ok()
     };
     Ok(v1::GrantResponse {
-        grants: booking::grants(view, grant, status, place_of),
+        grants: booking::grant_messages(view, grant, status, place_of),
         fencing: grant.fencing.0,
         revision: changed.revision.0,
         ..Default::default()
@@ -369,7 +369,7 @@ fn set_current_place(view: Option<&View>, participant: &mut v1::Grant) {
     (participant.place, participant.place_number) = location.unwrap_or_default();
 }
 
-fn grant(changed: &AppliedChange) -> Result<&Granted, ApiError> {
+fn granted_result(changed: &AppliedChange) -> Result<&Granted, ApiError> {
     match &changed.done {
         Done::Granted(granted) => Ok(granted),
         _ => Err(Rejection::Internal.into()),
@@ -390,7 +390,7 @@ pub(super) fn created_commitments(
 }
 
 /// Returns the expiry of a granted hold, while it is still held.
-fn expiry(view: &View, done: &Done) -> Option<Moment> {
+fn hold_expiry(view: &View, done: &Done) -> Option<Moment> {
     match done {
         Done::Granted(granted) => {
             let commitment = view.commitment(granted.first)?;

@@ -3,8 +3,8 @@
 use super::visit_problem::RequestedVisits;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::search::slots::{booker, zone_of};
-use crate::services::appointments::patient;
+use crate::search::slots::{booker_for_caller, zone_of};
+use crate::services::appointments::patient_or_caller;
 use crate::state::GatewayState;
 use ledger::limits::SERIES_VISITS_MAX;
 use ledger::model::{AddedField, CommitmentId, Ending, Place, Status};
@@ -22,19 +22,20 @@ pub(super) async fn book(
     call: &CallContext,
     input: &v1::BookSeriesRequest,
 ) -> Result<v1::BookSeriesResponse, ApiError> {
-    let person = patient(call, &input.person)?;
+    let person = patient_or_caller(call, &input.person)?;
     let count = in_range("count", input.count, 1, SERIES_VISITS_MAX as u16)?;
     let every_weeks = in_range("every_weeks", input.every_weeks.max(1), 1, YEAR_WEEKS)?;
     let weekdays = numbers_to_bits("weekdays", &input.weekdays, 7)?;
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
-    let place = slot(&view, &input.place)?;
+    let place = resolve_slot(&view, &input.place)?;
     let (service, service_record) = view.service_of(place).ok_or(Rejection::UnknownSlot)?;
     let (zone, first_start) = (zone_of(&view, service_record)?, view.start_of(place));
-    let starts = calendar::schedule::series(zone, first_start, weekdays, every_weeks);
+    let starts = calendar::schedule::series_start_times(zone, first_start, weekdays, every_weeks);
     let starts = starts.take(count.into()).collect();
     let (best_effort, practitioner) = (input.best_effort, AddedField(view.practitioner(place)));
     let operation = BookSeries { service, person, starts, best_effort, practitioner };
-    let booker = booker(&view, call, call.caller.author(input.author.as_ref())?);
+    let booker =
+        booker_for_caller(&view, call, call.caller.parse_author_header(input.author.as_ref())?);
     let (now, moving) = (gateway.now(&view), &[][..]);
     let series = RequestedVisits {
         view: &view,
@@ -80,9 +81,9 @@ pub(super) async fn cancel(
         .await
         .unwrap_or_else(|| gateway.replica.view());
     let ended_at = |id| view.commitment(id).map(|visit| visit.deadline);
-    let mut cancelled = cancelled_from(&view, commitment);
+    let mut cancelled = cancelled_visits_from(&view, commitment);
     cancelled.retain(|id| ended_at(*id) == ended_at(commitment));
-    let bookings = messages(&view, cancelled);
+    let bookings = visit_messages(&view, cancelled);
     Ok(v1::SeriesResponse { bookings, revision: changed.revision.0, in_the_way: Vec::new() })
 }
 
@@ -94,7 +95,7 @@ pub(super) async fn transfer(
 ) -> Result<v1::SeriesResponse, ApiError> {
     let commitment = names::commitment("name", &input.name)?;
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
-    let place = slot(&view, &input.place)?;
+    let place = resolve_slot(&view, &input.place)?;
     let (_, service) = view.service_of(place).ok_or(Rejection::UnknownSlot)?;
     let series = RequestedVisits {
         view: &view,
@@ -102,9 +103,13 @@ pub(super) async fn transfer(
         zone: zone_of(&view, service)?,
         first_start: view.start_of(place),
         person: view.commitment(commitment).and_then(|visit| visit.person),
-        booker: booker(&view, call, call.caller.author(input.author.as_ref())?),
+        booker: booker_for_caller(
+            &view,
+            call,
+            call.caller.parse_author_header(input.author.as_ref())?,
+        ),
         now: gateway.now(&view),
-        moving: &view.this_and_following(commitment),
+        moving: &view.this_and_later_visits(commitment),
     };
 
     let operation = Operation::TransferSeries(TransferSeries { commitment, place });
@@ -119,14 +124,14 @@ pub(super) async fn transfer(
         .await
         .unwrap_or_else(|| gateway.replica.view());
     Ok(v1::SeriesResponse {
-        bookings: messages(&after, moved.clone().collect()),
+        bookings: visit_messages(&after, moved.clone().collect()),
         revision: changed.revision.0,
         in_the_way: gateway.conflicts(call, &changed, moved).await,
     })
 }
 
 /// Returns the recently cancelled visits of a booking's series, from that booking's time on.
-pub(super) fn cancelled_from(view: &View, id: CommitmentId) -> Vec<CommitmentId> {
+pub(super) fn cancelled_visits_from(view: &View, id: CommitmentId) -> Vec<CommitmentId> {
     let Some(booking) = view.commitment(id) else { return Vec::new() };
     let visits = booking.series().into_iter().flat_map(|series| view.visits_of(series));
     let cancelled = visits.filter(|(_, visit)| {
@@ -136,18 +141,18 @@ pub(super) fn cancelled_from(view: &View, id: CommitmentId) -> Vec<CommitmentId>
     cancelled.map(|(id, _)| id).collect()
 }
 
-fn slot(view: &View, name: &str) -> Result<Place, ApiError> {
+fn resolve_slot(view: &View, name: &str) -> Result<Place, ApiError> {
     let place = names::place(view, "place", name)?;
     if let Place::Bed(_) = place {
         let pattern = "facilities/{clues}/slots/{agenda}-{index}";
-        return Err(FieldError::new("place", Problem::Name { pattern }).into());
+        return Err(FieldError::new("place", Problem::MalformedName { pattern }).into());
     }
     Ok(place)
 }
 
 /// Converts visits to messages, sorted by time. The patient id is omitted, because returning it
 /// would need an audit record.
-fn messages(view: &View, mut ids: Vec<CommitmentId>) -> Vec<v1::Commitment> {
+fn visit_messages(view: &View, mut ids: Vec<CommitmentId>) -> Vec<v1::Commitment> {
     ids.sort_by_key(|id| view.commitment(*id).map(|visit| view.start_of(visit.place)));
     let message = |id: CommitmentId| match view.commitment(id) {
         Some(visit) => {

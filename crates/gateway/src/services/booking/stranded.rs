@@ -49,9 +49,9 @@ pub(crate) async fn block(
         });
     }
     let id = RequestId::Unique(request::uuid("request_id", &input.request_id)?);
-    let author = call.caller.author(input.author.as_ref())?;
+    let author = call.caller.parse_author_header(input.author.as_ref())?;
     let caller = gateway.caller_context(call)?;
-    let policy = request::policy(input.policy_version);
+    let policy = request::expected_policy_version(input.policy_version);
     // Each agenda gets its own command. Blocking is idempotent, so only the first command carries
     // the request ID.
     let ids = std::iter::once(id).chain(std::iter::repeat(RequestId::Natural));
@@ -82,10 +82,10 @@ fn selected_blocks(
     input: &v1::BlockSlotsRequest,
 ) -> Result<Vec<BlockSlots>, InputError> {
     let Some(window) = &input.window else {
-        return Ok(vec![agenda::block("block", input.block.as_ref())?]);
+        return Ok(vec![agenda::parse_slot_block("block", input.block.as_ref())?]);
     };
     if input.block.is_some() {
-        return Err(FieldError::new("window", Problem::Count { actual: 2, max: 1 }).into());
+        return Err(FieldError::new("window", Problem::TooManyItems { actual: 2, max: 1 }).into());
     }
     let id = names::service(view, "window.service", &window.service)?;
     let moment = |field: &str, value: &Option<prost_types::Timestamp>| {
@@ -146,7 +146,8 @@ pub(crate) async fn list(
     matches_found.sort_unstable();
     let total = u32::try_from(matches_found.len()).unwrap_or(u32::MAX);
     let (mut bookings, mut suggested, mut people) = (Vec::new(), Vec::new(), Vec::new());
-    let caller = crate::search::slots::booker(&view, call, call.caller.author);
+    let caller =
+        crate::search::slots::booker_for_caller(&view, call, call.caller.parse_author_header);
     for (start, id) in matches_found.into_iter().take(STRANDED_MAX) {
         let Some(booking_record) = view.commitment(id) else { continue };
         let rescheduling = Rescheduling {
@@ -191,7 +192,7 @@ fn selected_bookings(
 ) -> Result<Vec<(Moment, CommitmentId)>, ApiError> {
     if parent.starts_with("bookings/") {
         let id = names::commitment("parent", parent)?;
-        let unknown = || InputError::unknown("parent", parent, view.missing_commitment(id));
+        let unknown = || InputError::unknown("parent", parent, view.missing_commitment_error(id));
         let booking_record = view.commitment(id).ok_or_else(unknown)?;
         gateway.check_ownership(
             call,
@@ -237,7 +238,7 @@ impl Rescheduling<'_> {
         let booker = Booker { counter: None, is_follow_up, ..caller };
         let free = self.free_days(service).into_iter().flat_map(|(earliest, latest)| {
             let window =
-                SlotFilter { hours, earliest, latest, from: [0; 2], show_full, booker, now };
+                SlotFilter { hours, earliest, latest, start_key: [0; 2], show_full, booker, now };
             window.slots(view, service, ALTERNATIVE_SLOTS_TRIED + suggested.len())
         });
         let free = free.map(|(_, slot)| slot).filter(|slot| *slot != own);
@@ -256,8 +257,11 @@ impl Rescheduling<'_> {
     fn free_days(&self, service: ServiceId) -> Vec<(Moment, Moment)> {
         let Self { view, id, booking_record, now, suggested, .. } = *self;
         let Some(target) = view.service(service) else { return Vec::new() };
-        let zone = zone_of(view, target).unwrap_or(Zone::CAPITAL);
-        let owned = booking_record.person.into_iter().flat_map(|person| view.owned_by(person));
+        let zone = zone_of(view, target).unwrap_or(Zone::MEXICO_CITY);
+        let owned = booking_record
+            .person
+            .into_iter()
+            .flat_map(|person| view.live_commitments_of_person(person));
         let others = owned
             .filter(|other| booking_record.group_ids(id).all(|participant| participant != *other));
         let places = others.filter_map(|other| {
@@ -270,7 +274,7 @@ impl Rescheduling<'_> {
             view.service_of(*place)
                 .is_some_and(|(_, item)| item.profile.kind == target.profile.kind)
         });
-        let day_of = |place| zone.local(view.start_of(place)).date.day().0;
+        let day_of = |place| zone.to_local(view.start_of(place)).date.day_number().0;
         let gap = booking_record.series().map_or(1, |series| series_gap(view, series, day_of));
         let kept_clear = alike.map(|(place, series)| {
             let (day, gap) =
@@ -313,7 +317,8 @@ fn series_gap(view: &View, series: CommitmentId, day_of: impl Fn(Place) -> u16) 
 /// already suggested.
 fn has_capacity(view: &View, slot: SlotId, suggested: &[(SlotId, CommitmentId)]) -> bool {
     let sent = suggested.iter().filter(|(other, _)| *other == slot).count();
-    view.agenda(slot.agenda).is_some_and(|agenda| usize::from(agenda.available(slot.index)) > sent)
+    view.agenda(slot.agenda)
+        .is_some_and(|agenda| usize::from(agenda.free_places(slot.index)) > sent)
 }
 
 /// Returns the nearest other services of the same kind that have capacity and that the patient may

@@ -2,7 +2,7 @@
 //! that failed, so the cause is worked out here, using the calendar for holidays and closures.
 
 use crate::errors::ApiError;
-use calendar::{Zone, holiday};
+use calendar::{Zone, official_holiday_on};
 use ledger::limits::{DAILY_VISITS_MAX, SAME_DAY_SECONDS};
 use ledger::model::{Agenda, Booker, CommitmentId, Moment, PersonId, Place, Service, Status};
 use ledger::{Rejection, View};
@@ -28,12 +28,12 @@ impl RequestedVisits<'_> {
     /// booked. Other errors are returned unchanged.
     pub fn explain(&self, error: ApiError) -> ApiError {
         let (ApiError::Rejected(Rejection::SeriesBroken { starts })
-        | ApiError::RejectedAt(Rejection::SeriesBroken { starts }, _)) = error
+        | ApiError::RejectedInZone(Rejection::SeriesBroken { starts }, _)) = error
         else {
             return error;
         };
         let cause = self.problem(starts).as_str_name().trim_start_matches("VISIT_PROBLEM_");
-        ApiError::with(
+        ApiError::with_metadata(
             ErrorReason::SeriesBroken,
             &[("starts", &time::text(starts)), ("cause", &cause), ("timeZone", &self.zone)],
         )
@@ -60,7 +60,7 @@ impl RequestedVisits<'_> {
     }
 
     fn slot_problem(&self, agenda: &Agenda, index: u16) -> VisitProblem {
-        let slot = agenda.shape.opening(index);
+        let slot = agenda.shape.planned_slot(index);
         let booker = Booker { is_follow_up: slot.start > self.first_start, ..self.booker };
         let others = agenda.taken.live().iter();
         let taken = others
@@ -72,16 +72,17 @@ impl RequestedVisits<'_> {
             return VisitProblem::Full;
         } else if !agenda.quota_admits(index, booker, self.now) {
             return VisitProblem::OtherQuota;
-        } else if agenda.is_busy(index) {
+        } else if agenda.is_practitioner_busy(index) {
             return VisitProblem::PractitionerBusy;
         }
-        let owned = self.person.into_iter().flat_map(|person| self.view.owned_by(person));
+        let owned =
+            self.person.into_iter().flat_map(|person| self.view.live_commitments_of_person(person));
         let mut same_day = 0;
         for id in owned.filter(|id| !self.moving.contains(id)) {
             let visit = self.view.commitment(id).filter(|visit| visit.status != Status::Held);
             let Some(Place::Slot(other)) = visit.map(|visit| visit.place) else { continue };
             let Some(other_agenda) = self.view.agenda(other.agenda) else { continue };
-            let time = other_agenda.shape.opening(other.index);
+            let time = other_agenda.shape.planned_slot(other.index);
             if time.start < slot.end && slot.start < time.end {
                 return VisitProblem::PatientBusy;
             }
@@ -96,11 +97,11 @@ impl RequestedVisits<'_> {
     /// Returns why the schedule has no slot at this time.
     fn day_problem(&self, start: Moment) -> VisitProblem {
         let Some(timetable) = &self.service.timetable.0 else { return VisitProblem::NoSlot };
-        let local = self.zone.local(start);
-        let (day, minute) = (local.date.day(), local.time.second_of_day() / 60);
+        let local = self.zone.to_local(start);
+        let (day, minute) = (local.date.day_number(), local.time.second_of_day() / 60);
         let own_holidays = self.view.holidays_at(self.service.facility);
-        let is_holiday =
-            holiday(local.date).is_some() || own_holidays.iter().any(|entry| entry.day == day);
+        let is_holiday = official_holiday_on(local.date).is_some()
+            || own_holidays.iter().any(|entry| entry.day == day);
         let mut closures = timetable.schedule.closures.iter();
         let is_closed = closures.any(|entry| {
             let (from, until) = (u32::from(entry.from_minute), u32::from(entry.until_minute));

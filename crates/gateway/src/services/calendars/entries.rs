@@ -1,6 +1,6 @@
 //! Selects the appointments of a calendar and builds their entries.
 
-use super::index::{Booking, Index};
+use super::index::{Booking, CalendarHistory};
 use crate::limits::{
     CALENDAR_AHEAD_SECONDS, CALENDAR_ENTRIES_MAX, CALENDAR_PERSON_PAST_SECONDS,
     CALENDAR_SERVICE_PAST_SECONDS,
@@ -12,12 +12,12 @@ use wire::convert::commitment;
 use wire::{time, v1};
 
 /// Returns a calendar's entries, earliest first.
-pub(super) fn feed(
-    index: &mut Index,
+pub(super) fn calendar_entries(
+    index: &mut CalendarHistory,
     owner: CalendarOwner,
     now: Moment,
 ) -> Result<Vec<v1::CalendarEntry>, HistoryError> {
-    let mut candidates = Vec::from_iter(candidates(index, owner, now)?);
+    let mut candidates = Vec::from_iter(candidate_bookings(index, owner, now)?);
     // Upcoming appointments come first, and then the most recent past ones.
     candidates
         .sort_by_key(|(start, id)| (*start < now, start.micros().abs_diff(now.micros()), *id));
@@ -37,8 +37,8 @@ pub(super) fn feed(
 }
 
 /// Returns the start time and id of the owner's live bookings and recent past visits.
-fn candidates(
-    index: &Index,
+fn candidate_bookings(
+    index: &CalendarHistory,
     owner: CalendarOwner,
     now: Moment,
 ) -> Result<BTreeSet<(Moment, CommitmentId)>, HistoryError> {
@@ -48,7 +48,7 @@ fn candidates(
         CalendarOwner::OfPerson { person } => {
             let from = ago(CALENDAR_PERSON_PAST_SECONDS);
             (
-                view.owned_by(person).collect(),
+                view.live_commitments_of_person(person).collect(),
                 HistorySubject::Person(person),
                 from,
                 Moment::MAX,
@@ -82,7 +82,7 @@ fn candidates(
 /// participating service; these form a single entry, with the ID of the first booking and the time
 /// of the specialist's slot.
 pub(super) fn patient_entry(
-    index: &mut Index,
+    index: &mut CalendarHistory,
     id: CommitmentId,
 ) -> Result<Option<v1::CalendarEntry>, HistoryError> {
     let Some(booking) = visible_booking(index, id)? else { return Ok(None) };
@@ -91,20 +91,23 @@ pub(super) fn patient_entry(
         participants.iter().find(|participant| is_visible(participant.status)).unwrap_or(&booking);
     let time_source =
         participants.iter().find(|participant| index.is_remote(participant)).unwrap_or(first);
-    build(index, first, time_source, &participants).map(Some)
+    build_entry(index, first, time_source, &participants).map(Some)
 }
 
 /// Returns the entry in a service's calendar, with the time of the service's own slot.
 fn service_entry(
-    index: &mut Index,
+    index: &mut CalendarHistory,
     id: CommitmentId,
 ) -> Result<Option<v1::CalendarEntry>, HistoryError> {
     let Some(booking) = visible_booking(index, id)? else { return Ok(None) };
     let participants = index.participants(&booking)?;
-    build(index, &booking, &booking, &participants).map(Some)
+    build_entry(index, &booking, &booking, &participants).map(Some)
 }
 
-fn visible_booking(index: &mut Index, id: CommitmentId) -> Result<Option<Booking>, HistoryError> {
+fn visible_booking(
+    index: &mut CalendarHistory,
+    id: CommitmentId,
+) -> Result<Option<Booking>, HistoryError> {
     Ok(index.booking(id)?.filter(|booking| is_visible(booking.status)))
 }
 
@@ -118,24 +121,28 @@ const fn is_visible(status: Status) -> bool {
     )
 }
 
-fn build(
-    index: &mut Index,
+fn build_entry(
+    index: &mut CalendarHistory,
     booking: &Booking,
     time_source: &Booking,
     participants: &[Booking],
 ) -> Result<v1::CalendarEntry, HistoryError> {
-    let (uid, sequence) = index.identity(booking)?;
+    let (uid, sequence) = index.ical_uid_and_sequence(booking)?;
     let specialist = participants.iter().find(|participant| index.is_remote(participant));
     let modality = specialist
         .and_then(|participant| {
-            commitment::teleconsultation_at(&index.view, participant.service, participant.modality)
+            commitment::modality_and_contact_at(
+                &index.view,
+                participant.service,
+                participant.modality,
+            )
         })
         .map(|(modality, _)| modality);
     Ok(v1::CalendarEntry {
         id: booking.id.0,
         grant_time: time::timestamp(booking.granted),
         start_time: time::timestamp(time_source.start),
-        end_time: index.end(time_source)?.and_then(time::timestamp),
+        end_time: index.slot_end(time_source)?.and_then(time::timestamp),
         stranded: index.view.is_stranded(booking.id),
         uid,
         sequence,

@@ -9,7 +9,7 @@ use ledger::model::{
 use ledger::{Event, EventKind, ScheduleEvent, View};
 use replica::Replica;
 use replica::history::{
-    HistoryEntry, HistoryError, HistoryQuery, HistorySubject, PAGE_ENTRIES_MAX, Trail,
+    AuditTrailKey, HistoryEntry, HistoryError, HistoryQuery, HistorySubject, PAGE_ENTRIES_MAX,
 };
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -35,7 +35,7 @@ pub(super) struct Booking {
     /// affect the booking.
     active_revisions: (Revision, Revision),
     /// The number of this booking's own events that could change its calendar entry.
-    changes: usize,
+    change_count: usize,
 }
 
 impl Booking {
@@ -52,17 +52,19 @@ impl Booking {
                     booking.accepted_revision = is_offer.then_some(event.revision);
                 }
                 EventKind::Corrected { .. } => {
-                    (booking.status, booking.changes) = (Status::Booked, booking.changes + 1);
+                    (booking.status, booking.change_count) =
+                        (Status::Booked, booking.change_count + 1);
                 }
                 EventKind::Ended { ending, .. } => {
-                    (booking.status, booking.changes) =
-                        (Status::Ended(ending), booking.changes + 1);
+                    (booking.status, booking.change_count) =
+                        (Status::Ended(ending), booking.change_count + 1);
                     if ending == Ending::Transferred {
                         booking.active_revisions.1 = event.revision;
                     }
                 }
                 EventKind::Schedule(ScheduleEvent::ModalitySet { modality, .. }) => {
-                    (booking.modality, booking.changes) = (Some(modality), booking.changes + 1);
+                    (booking.modality, booking.change_count) =
+                        (Some(modality), booking.change_count + 1);
                 }
                 _ => {}
             }
@@ -98,7 +100,7 @@ impl Booking {
             moved_from: transferred_from,
             accepted_revision: None,
             active_revisions: (event.revision, Revision(u64::MAX)),
-            changes: 0,
+            change_count: 0,
         })
     }
 
@@ -120,21 +122,21 @@ impl Booking {
             moved_from: None,
             accepted_revision: None,
             active_revisions: (Revision::ZERO, Revision(u64::MAX)),
-            changes: 0,
+            change_count: 0,
         })
     }
 }
 
 /// Reads the history index as of one view's revision, and caches the results for the duration of a
 /// request.
-pub(super) struct Index {
+pub(super) struct CalendarHistory {
     pub view: Arc<View>,
     replica: Replica,
     bookings: BTreeMap<CommitmentId, Option<Booking>>,
-    trails: BTreeMap<Trail, Arc<[Event]>>,
+    trails: BTreeMap<AuditTrailKey, Arc<[Event]>>,
 }
 
-impl Index {
+impl CalendarHistory {
     /// Fails unless the history index has reached the view's revision.
     pub fn new(replica: Replica, view: Arc<View>) -> Result<Self, HistoryError> {
         let revision = replica.history_revision().ok_or(HistoryError::NotReady)?;
@@ -146,12 +148,13 @@ impl Index {
 
     /// The results of a query, without events that are newer than the view.
     pub fn query(&self, mut subject: HistorySubject) -> Result<Vec<HistoryEntry>, HistoryError> {
-        let mut merged = Vec::new();
+        let mut merged_person_ids = Vec::new();
         if let HistorySubject::Person(person) = &mut subject {
-            merged = self.view.ids_of(*person);
-            *person = merged.remove(0);
+            merged_person_ids = self.view.ids_of(*person);
+            *person = merged_person_ids.remove(0);
         }
-        let mut query = HistoryQuery { subject, merged, after: None, limit: PAGE_ENTRIES_MAX };
+        let mut query =
+            HistoryQuery { subject, merged_person_ids, after: None, limit: PAGE_ENTRIES_MAX };
         let mut entries = Vec::new();
         for _ in 0..CALENDAR_HISTORY_PAGES_MAX {
             let page = self.replica.history(&query)?;
@@ -182,10 +185,11 @@ impl Index {
     /// including `booking` itself, sorted by ID.
     pub fn participants(&mut self, booking: &Booking) -> Result<Vec<Booking>, HistoryError> {
         let first = booking.id.0.saturating_sub(booking.group_position.index.into());
-        let (end, mut participants) = (self.end(booking)?, Vec::new());
+        let (end, mut participants) = (self.slot_end(booking)?, Vec::new());
         for id in (first..first + u64::from(booking.group_position.count)).map(CommitmentId) {
             let Some(other) = self.booking(id)? else { continue };
-            let overlaps = Some(other.start) < end && Some(booking.start) < self.end(&other)?;
+            let overlaps =
+                Some(other.start) < end && Some(booking.start) < self.slot_end(&other)?;
             if overlaps || other.start == booking.start {
                 participants.push(other);
             }
@@ -194,11 +198,11 @@ impl Index {
     }
 
     /// When a booking's slot ends; `None` if neither the ledger nor the index has its agenda.
-    pub fn end(&mut self, booking: &Booking) -> Result<Option<Moment>, HistoryError> {
+    pub fn slot_end(&mut self, booking: &Booking) -> Result<Option<Moment>, HistoryError> {
         let mut length =
             self.view.agenda(booking.slot.agenda).map(|agenda| agenda.shape.length_seconds);
         if length.is_none() {
-            let trail = self.trail(Trail::Agenda(booking.slot.agenda))?;
+            let trail = self.trail_events(AuditTrailKey::Agenda(booking.slot.agenda))?;
             length = trail.iter().find_map(|event| match &event.kind {
                 EventKind::AgendaPublished { shape, .. } => Some(shape.length_seconds),
                 _ => None,
@@ -211,11 +215,14 @@ impl Index {
     /// booking, before any moves, so it stays the same when the appointment is moved. The sequence
     /// counts every event that could have changed the calendar entry, so it may skip numbers but
     /// always changes when the entry does.
-    pub fn identity(&mut self, booking: &Booking) -> Result<(String, u32), HistoryError> {
+    pub fn ical_uid_and_sequence(
+        &mut self,
+        booking: &Booking,
+    ) -> Result<(String, u32), HistoryError> {
         let (mut link, mut changes) = (booking.clone(), 0);
         loop {
             for participant in self.participants(&link)? {
-                changes += participant.changes + self.slot_changes(&participant)?;
+                changes += participant.change_count + self.count_slot_changes(&participant)?;
             }
             match self.predecessor(&link)? {
                 Some(earlier) => link = earlier,
@@ -246,10 +253,10 @@ impl Index {
     /// Counts the closures and reopenings of a booking's slot. For a teleconsultation, it also
     /// counts each publication of the service's schedule, because the schedule sets the default
     /// modality.
-    fn slot_changes(&mut self, booking: &Booking) -> Result<usize, HistoryError> {
-        let mut trails = vec![self.trail(Trail::Agenda(booking.slot.agenda))?];
+    fn count_slot_changes(&mut self, booking: &Booking) -> Result<usize, HistoryError> {
+        let mut trails = vec![self.trail_events(AuditTrailKey::Agenda(booking.slot.agenda))?];
         if self.is_remote(booking) {
-            trails.push(self.trail(Trail::Schedule(booking.service))?);
+            trails.push(self.trail_events(AuditTrailKey::Schedule(booking.service))?);
         }
         let affects = |event: &&Event| match event.kind {
             EventKind::SlotsBlocked { first, count, .. }
@@ -270,11 +277,16 @@ impl Index {
         matches!(class, Some(ServiceClass::Teleconsultation(_)))
     }
 
-    fn trail(&mut self, trail: Trail) -> Result<Arc<[Event]>, HistoryError> {
+    fn trail_events(&mut self, trail: AuditTrailKey) -> Result<Arc<[Event]>, HistoryError> {
         if !self.trails.contains_key(&trail) {
             let (mut events, mut after, last) = (Vec::new(), None, self.view.revision());
             for _ in 0..CALENDAR_HISTORY_PAGES_MAX {
-                let page = self.replica.trail(trail, last, after.as_ref(), PAGE_ENTRIES_MAX)?;
+                let page = self.replica.audit_trail_events(
+                    trail,
+                    last,
+                    after.as_ref(),
+                    PAGE_ENTRIES_MAX,
+                )?;
                 events.extend(page.events);
                 after = page.next;
                 if after.is_none() {

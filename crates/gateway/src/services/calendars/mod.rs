@@ -9,7 +9,7 @@ use crate::state::GatewayState;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use i18n::t;
-use index::Index;
+use index::CalendarHistory;
 use ledger::model::{CalendarOwner, Purpose};
 use ledger::operations::PutCalendar;
 use ledger::{Operation, Rejection, View};
@@ -29,7 +29,8 @@ pub(super) async fn share(
     input: &v1::ShareCalendarRequest,
 ) -> Result<v1::ShareCalendarResponse, ApiError> {
     let keys = gateway.settings.identity_keys.as_deref().ok_or(ErrorReason::IdentityKeysMissing)?;
-    let author = call.caller.author(input.author.as_ref())?.ok_or(Rejection::RoleMissing)?;
+    let author =
+        call.caller.parse_author_header(input.author.as_ref())?.ok_or(Rejection::RoleMissing)?;
     let request = format!("{author} {} {} ", input.request_id, input.service);
     let secret = keys.calendar_secret(&[request.as_bytes(), &input.person[..]].concat());
     let secret = URL_SAFE_NO_PAD.encode(secret);
@@ -60,7 +61,10 @@ fn put_calendar(
     person: &Bytes,
     secret: Option<&str>,
 ) -> Result<Operation, InputError> {
-    let owner = match (service, request::person("person", &call.caller.patient(person.clone()))?) {
+    let owner = match (
+        service,
+        request::parse_person_id("person", &call.caller.patient(person.clone()))?,
+    ) {
         ("", Some(person)) => CalendarOwner::OfPerson { person },
         _ if !service.is_empty() && person.is_empty() => {
             CalendarOwner::AtService { service: names::service(view, "service", service)? }
@@ -87,22 +91,25 @@ pub(super) async fn read(
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
     let (owner, calendar) =
         view.calendar(hash(&input.secret)).ok_or(ErrorReason::UnknownCalendar)?;
-    let reader = call
-        .with_caller(CallerIdentity { author: Some(calendar.author), ..CallerIdentity::default() });
+    let reader = call.with_caller(CallerIdentity {
+        parse_author_header: Some(calendar.author),
+        ..CallerIdentity::default()
+    });
     match owner {
         CalendarOwner::AtService { service } => {
             let service = view.service(service).ok_or(Rejection::UnknownService)?;
             gateway.record_list_read(&reader, service.facility);
         }
         CalendarOwner::OfPerson { person } => {
-            if gateway.reads.is_new(calendar, Instant::now()) {
+            if gateway.read_audit.is_new(calendar, Instant::now()) {
                 gateway.record_disclosure_async(&reader, [person], None, Purpose::Booking);
             }
         }
     }
     let now = gateway.now(&view);
     let entries =
-        with_index(gateway, call, &view, move |index| entries::feed(index, owner, now)).await?;
+        with_index(gateway, call, &view, move |index| entries::calendar_entries(index, owner, now))
+            .await?;
     let personal = matches!(owner, CalendarOwner::OfPerson { .. });
     Ok(v1::GetCalendarResponse { entries, personal, revision: view.revision().0 })
 }
@@ -131,14 +138,14 @@ async fn with_index<T: Send + 'static>(
     gateway: &GatewayState,
     call: &CallContext,
     view: &Arc<View>,
-    read: impl FnOnce(&mut Index) -> Result<T, HistoryError> + Send + 'static,
+    read: impl FnOnce(&mut CalendarHistory) -> Result<T, HistoryError> + Send + 'static,
 ) -> Result<T, ApiError> {
     let lags =
         || gateway.replica.history_revision().is_some_and(|indexed| indexed < view.revision());
     while lags() && Instant::now() < call.deadline {
         super::booking::history::wait_for_index(gateway, view.revision()).await;
     }
-    let mut index = Index::new(gateway.replica.clone(), Arc::clone(view))?;
+    let mut index = CalendarHistory::new(gateway.replica.clone(), Arc::clone(view))?;
     let read = tokio::task::spawn_blocking(move || read(&mut index));
     Ok(read.await.map_err(|_| ErrorReason::Stopping)??)
 }

@@ -1,6 +1,6 @@
 //! Consent evidence: how a request supplies it, countersignatures and disputes.
 
-use super::withdrawal;
+use super::withdrawal_response;
 use crate::admission::{CallContext, CallerIdentity};
 use crate::errors::ApiError;
 use crate::ownership::check::{CareParties, Resource};
@@ -26,7 +26,7 @@ pub(crate) async fn with_credential(
     if code.is_empty() {
         return Ok(*call);
     }
-    if call.caller.authenticated().is_some_and(|author| author.role == Role::Citizen) {
+    if call.caller.authenticated_author().is_some_and(|author| author.role == Role::Citizen) {
         return Err(credential_error(t!("api-staff-only")).into());
     }
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
@@ -36,7 +36,7 @@ pub(crate) async fn with_credential(
             _ => credential_error(t!("api-credential-misread-no")),
         })?;
     Ok(call.with_caller(CallerIdentity {
-        person: Some(holder),
+        parse_person_header: Some(holder),
         credential_presented: true,
         ..call.caller
     }))
@@ -54,7 +54,7 @@ pub(crate) fn check_holder(
     person: PersonId,
 ) -> Result<(), FieldError> {
     let person = view.person(person).map_or(person, |(current, _)| current);
-    if call.caller.credential_presented && call.caller.person != Some(person) {
+    if call.caller.credential_presented && call.caller.parse_person_header != Some(person) {
         return Err(credential_error(t!("api-credential-belongs-another")));
     }
     Ok(())
@@ -67,13 +67,13 @@ pub(crate) fn consent_statement(
     statement: Option<&v1::Utterance>,
 ) -> Result<(Channel, Option<u64>), FieldError> {
     let (channel, witness) = person::consent_statement(statement)?;
-    let scanner = call.caller.author.filter(|_| call.caller.credential_presented);
+    let scanner = call.caller.parse_author_header.filter(|_| call.caller.credential_presented);
     Ok((channel, witness.or(scanner.map(|author| author.principal))))
 }
 
 /// Returns the kind of evidence for a consent that this caller records.
 pub(crate) fn evidence(call: &CallContext, view: &View) -> AddedField<Evidence> {
-    let evidence = match call.caller.authenticated() {
+    let evidence = match call.caller.authenticated_author() {
         _ if call.caller.credential_presented => Some(Evidence::Credential),
         Some(author) if author.role == Role::Citizen => Some(Evidence::Account),
         Some(_) => Some(Evidence::StaffStatement),
@@ -125,10 +125,10 @@ pub(crate) async fn dispute(
     call: &CallContext,
     request: &v1::DisputeConsentRequest,
 ) -> Result<v1::WithdrawalResponse, ApiError> {
-    let bookings = person::disposition("bookings", request.bookings)?;
+    let bookings = person::parse_disposition("bookings", request.bookings)?;
     let operation =
         Operation::DisputeConsent(DisputeConsent { consent: ConsentId(request.id), bookings });
-    Ok(withdrawal(&gateway.change(call, request, |_, _| Ok(operation.clone())).await?))
+    Ok(withdrawal_response(&gateway.change(call, request, |_, _| Ok(operation.clone())).await?))
 }
 
 pub(crate) async fn list_disputes(
@@ -136,7 +136,7 @@ pub(crate) async fn list_disputes(
     call: &CallContext,
     request: &v1::ListConsentDisputesRequest,
 ) -> Result<v1::ListConsentDisputesResponse, ApiError> {
-    let author = call.caller.author(request.author.as_ref())?;
+    let author = call.caller.parse_author_header(request.author.as_ref())?;
     let author = author.filter(|author| matches!(author.role, Role::Auditor | Role::Operator));
     let author = author.ok_or(Rejection::RoleMissing)?;
     let read = |view: &View, from: u64, size: usize| {

@@ -83,11 +83,14 @@ impl ConsentService for Consents {
             .await?;
             let operation = |_: &View, input: &v1::RevokeConsentRequest| {
                 let (channel, witness) = consent_statement(&call, input.given.as_ref())?;
-                let bookings = person::disposition("bookings", input.bookings)?;
+                let bookings = person::parse_disposition("bookings", input.bookings)?;
                 let consent = ConsentId(input.id);
                 Ok(Operation::RevokeConsent(RevokeConsent { consent, bookings, channel, witness }))
             };
-            self.0.change(&call, &input, operation).await.map(|changed| withdrawal(&changed))
+            self.0
+                .change(&call, &input, operation)
+                .await
+                .map(|changed| withdrawal_response(&changed))
         };
         call.respond(revoked.await)
     }
@@ -106,13 +109,13 @@ impl ConsentService for Consents {
             .await?;
             let operation = |view: &View, input: &v1::AnswerConsentRequestRequest| {
                 let (channel, witness) = consent_statement(&call, input.given.as_ref())?;
-                let (request, answer) = (ConsentRequestId(input.id), answer(input)?);
+                let (request, answer) = (ConsentRequestId(input.id), parse_consent_answer(input)?);
                 let evidence = evidence(&call, view);
                 let answer = AnswerConsentRequest { request, answer, channel, witness, evidence };
                 Ok(Operation::AnswerConsentRequest(answer))
             };
             let changed = self.0.change(&call, &input, operation).await?;
-            let released = withdrawal(&changed).released;
+            let released = withdrawal_response(&changed).released;
             let (consent_id, revision) = (consent_of(&changed), changed.revision.0);
             let view = self.0.view_at_least(&call, changed.revision).await;
             let holds =
@@ -131,14 +134,17 @@ impl ConsentService for Consents {
         let decided = async {
             let operation = |_: &View, input: &v1::DecideBookingRequest| {
                 let (channel, witness) = person::consent_statement(input.given.as_ref())?;
-                let disposition = person::disposition("disposal", input.disposal)?;
+                let disposition = person::parse_disposition("disposal", input.disposal)?;
                 let missing = || FieldError::new("disposal", Problem::Missing);
                 let disposition = disposition.ok_or_else(missing)?;
                 let commitment = names::commitment("name", &input.name)?;
                 let decided = DecideBooking { commitment, disposition, channel, witness };
                 Ok(Operation::DecideBooking(decided))
             };
-            self.0.change(&call, &input, operation).await.map(|changed| withdrawal(&changed))
+            self.0
+                .change(&call, &input, operation)
+                .await
+                .map(|changed| withdrawal_response(&changed))
         };
         call.respond(decided.await)
     }
@@ -157,7 +163,7 @@ fn dependent_commitments(view: &View, id: ConsentId) -> Vec<String> {
     consent.unwrap_or_default().commitments
 }
 
-pub(super) fn withdrawal(changed: &AppliedChange) -> v1::WithdrawalResponse {
+pub(super) fn withdrawal_response(changed: &AppliedChange) -> v1::WithdrawalResponse {
     let revision = changed.revision.0;
     match changed.done {
         Done::Withdrawn { kept, released, undecided } => {
@@ -167,7 +173,9 @@ pub(super) fn withdrawal(changed: &AppliedChange) -> v1::WithdrawalResponse {
     }
 }
 
-fn answer(input: &v1::AnswerConsentRequestRequest) -> Result<ConsentAnswer, FieldError> {
+fn parse_consent_answer(
+    input: &v1::AnswerConsentRequestRequest,
+) -> Result<ConsentAnswer, FieldError> {
     if !input.granted {
         return Ok(ConsentAnswer::No);
     }
@@ -184,7 +192,8 @@ async fn list(
     let subject = gateway.person_ref("person", input.person.as_ref())?;
     let (author, institution_code) = (input.author.as_ref(), &input.institution_code);
     let reader = Reader { author, institution_code };
-    let view = gateway.disclose(call, &subject, reader, Purpose::ReferralDocuments).await?;
+    let view =
+        gateway.record_read_and_view(call, &subject, reader, Purpose::ReferralDocuments).await?;
     let (id, _) = view.person(subject.find("person", &view)?)?;
     let consents = view.consents_of(id);
     let requests = view.consent_requests_of(id);
@@ -192,8 +201,11 @@ async fn list(
     if call.caller.is_unverified() {
         let is_visible =
             |id: &_| view.commitment(*id).is_some_and(|entry| call.caller.may_see(entry.author));
-        let commitments =
-            view.owned_by(id).filter(is_visible).filter_map(to_message).take(PAGE_SIZE_MAX);
+        let commitments = view
+            .live_commitments_of_person(id)
+            .filter(is_visible)
+            .filter_map(to_message)
+            .take(PAGE_SIZE_MAX);
         let waits = |service: &_| {
             view.service(*service)
                 .and_then(|at| view.waiting_entry(at, id))
@@ -212,8 +224,12 @@ async fn list(
         requests: requests
             .map(|(id, record)| person::consent_request_message(&view, id, record))
             .collect(),
-        undecided: view.undecided_of(id).filter_map(to_message).collect(),
-        commitments: view.owned_by(id).filter_map(to_message).take(PAGE_SIZE_MAX).collect(),
+        undecided: view.undecided_bookings_of(id).filter_map(to_message).collect(),
+        commitments: view
+            .live_commitments_of_person(id)
+            .filter_map(to_message)
+            .take(PAGE_SIZE_MAX)
+            .collect(),
         waiting_services: view
             .waiting_lists_of(id)
             .take(PAGE_SIZE_MAX)

@@ -29,11 +29,11 @@ pub(crate) async fn page(
     let after = history::parse_page_token(&input.page_token)?;
     // Query on a blocking thread, because the index reads from disk.
     let replica = gateway.replica.clone();
-    let read = move || replica.referral(id, after.as_ref(), limit);
+    let read = move || replica.referral_events(id, after.as_ref(), limit);
     let page = tokio::task::spawn_blocking(read).await.map_err(|_| ErrorReason::Stopping)??;
     let view = gateway.replica.view();
     if id.0 >= view.meta().next_referral {
-        return Err(referrals::missing(&view, id, &input.name).into());
+        return Err(referrals::referral_not_found(&view, id, &input.name).into());
     }
     let record = view.referral(id);
     let care = record.map_or_else(
@@ -51,7 +51,7 @@ pub(crate) async fn page(
         events: page.events.iter().map(|record_event| event_message(&view, record_event)).collect(),
         next_page_token: next.unwrap_or_default(),
         revision: page.revision.0,
-        first_revision: page.first.0,
+        first_revision: page.first_retained.0,
     })
 }
 
@@ -63,7 +63,7 @@ fn event_message(view: &View, record_event: &Event) -> v1::Event {
         && let Some(Said::Referral(change)) = &mut message.happening
         && let Some(decision_message) = &mut change.decision
     {
-        explain::check(view, routing, decision_message);
+        explain::add_recomputed_costs(view, routing, decision_message);
     }
     message
 }

@@ -6,7 +6,7 @@ use crate::limits::{PAGE_SCANNED_MAX, PAGE_SIZE_MAX};
 use crate::live::live_commitments;
 use crate::ownership::check::{CareParties, Resource};
 use crate::pagination::{self, PageCapacity};
-use crate::services::catalogue::next_page;
+use crate::services::catalogue::encode_page_token;
 use crate::state::GatewayState;
 use ledger::View;
 use ledger::model::{
@@ -40,9 +40,10 @@ pub(crate) async fn referrals(
         consistency: None,
         ..input
     };
-    let filter = pagination::filter(&query);
-    let (view, from) = gateway.page::<SortKey>(call, &token, filter, consistency).await?;
-    let origin = referral::facility(&view, "origin", &query.origin)?;
+    let filter = pagination::filter_fingerprint(&query);
+    let (view, from) =
+        gateway.page_view_and_start::<SortKey>(call, &token, filter, consistency).await?;
+    let origin = referral::resolve_facility(&view, "origin", &query.origin)?;
     let visible = |record: &Referral| is_visible(gateway, call, &view, record);
     let index = if query.state.is_empty() {
         Arc::default()
@@ -61,22 +62,26 @@ pub(crate) async fn referrals(
             && visible(record)
     };
     let by_number = |_: &Referral| [0, 0];
-    let citizen = call.caller.authenticated().filter(|author| author.role == Role::Citizen);
+    let citizen = call.caller.authenticated_author().filter(|author| author.role == Role::Citizen);
     let sorted: SortedReferrals<'_> = if citizen.is_some() {
-        let visible = call.caller.person.into_iter().flat_map(|person| view.referrals_of(person));
+        let visible = call
+            .caller
+            .parse_person_header
+            .into_iter()
+            .flat_map(|person| view.referrals_of(person));
         with_sort_keys(visible, by_number, from)
-    } else if let Some(facility) = referral::facility(&view, "asked", &query.asked)? {
+    } else if let Some(facility) = referral::resolve_facility(&view, "asked", &query.asked)? {
         let ids = referrals_involving(&view, facility).into_iter();
         with_sort_keys(ids.filter_map(|id| Some((id, view.referral(id)?))), by_number, from)
     } else if query.escalated {
         let since = |record: &Referral| record.escalated.map_or(0, Moment::micros);
         with_sort_keys(
-            view.escalated(),
+            view.escalated_referrals(),
             move |record| [record.escalation_priority() as u64, since(record)],
             from,
         )
     } else if let Some(stage) = stage.and_then(referral::open_stage) {
-        with_sort_keys(view.referrals_at(stage), |record| [0, record.since.micros()], from)
+        with_sort_keys(view.referrals_at_stage(stage), |record| [0, record.since.micros()], from)
     } else {
         with_sort_keys(view.referrals_from(ReferralId(from[2])), by_number, from)
     };
@@ -86,7 +91,7 @@ pub(crate) async fn referrals(
     } else {
         gateway.record_listed_people(call, people);
     }
-    let (next_page_token, revision) = (next_page(&view, next, filter), view.revision().0);
+    let (next_page_token, revision) = (encode_page_token(&view, next, filter), view.revision().0);
     Ok(v1::ListReferralsResponse { referrals, next_page_token, revision })
 }
 
@@ -105,22 +110,23 @@ pub(crate) async fn returns(
         consistency: None,
         ..input
     };
-    let filter = pagination::filter(&query);
-    let (view, from) = gateway.page::<SortKey>(call, &token, filter, consistency).await?;
-    let receiver = referral::facility(&view, "parent", &query.parent)?;
-    let origin = referral::facility(&view, "origin", &query.origin)?;
+    let filter = pagination::filter_fingerprint(&query);
+    let (view, from) =
+        gateway.page_view_and_start::<SortKey>(call, &token, filter, consistency).await?;
+    let receiver = referral::resolve_facility(&view, "parent", &query.parent)?;
+    let origin = referral::resolve_facility(&view, "origin", &query.origin)?;
     let is_match = |record: &Referral| {
         origin.is_none_or(|id| is_same_facility(&view, record.origin, id))
             && receiver.is_none_or(|id| {
-                is_same_facility(&view, referral_message::receiver(&view, record), id)
+                is_same_facility(&view, referral_message::receiving_facility(&view, record), id)
             })
             && is_visible(gateway, call, &view, record)
     };
-    let owed = view.referrals_at(Stage::ReturnOwed);
+    let owed = view.referrals_at_stage(Stage::ReturnOwed);
     let sorted = with_sort_keys(owed, |record| [0, record.since.micros()], from);
     let (referrals, people, next) = page(&view, sorted, size, is_match);
     gateway.record_listed_people(call, people);
-    let (next_page_token, revision) = (next_page(&view, next, filter), view.revision().0);
+    let (next_page_token, revision) = (encode_page_token(&view, next, filter), view.revision().0);
     Ok(v1::ListReturnsResponse { referrals, next_page_token, revision })
 }
 
@@ -133,15 +139,16 @@ pub(crate) async fn offers(
     let (size, consistency) =
         (pagination::page_size(input.page_size, PAGE_SIZE_MAX)?, input.consistency);
     let query = v1::ListOffersRequest { parent: input.parent.clone(), ..Default::default() };
-    let filter = pagination::filter(&query);
-    let page = gateway.page::<[u64; 3]>(call, &input.page_token, filter, consistency);
+    let filter = pagination::filter_fingerprint(&query);
+    let page =
+        gateway.page_view_and_start::<[u64; 3]>(call, &input.page_token, filter, consistency);
     let (view, from) = page.await?;
     let facility = names::facility(&view, "parent", &input.parent)?;
     gateway.check_ownership(call, &view, &Resource::Facility(facility))?;
     let services = view.facility(facility).into_iter().flat_map(|record| record.services.iter());
     let services: BTreeSet<_> = services.map(|(_, service)| *service).collect();
     let open = services.into_iter().flat_map(|service| {
-        let offered = view.offered_to(service);
+        let offered = view.referrals_offered_to(service);
         offered.flat_map(move |(id, record)| {
             let here = unanswered_offers(record, service);
             here.map(move |offer| {
@@ -158,7 +165,7 @@ pub(crate) async fn offers(
         }
         offers.push(message);
     }
-    let next_page_token = next_page(&view, next, filter);
+    let next_page_token = encode_page_token(&view, next, filter);
     Ok(v1::ListOffersResponse { offers, next_page_token, revision: view.revision().0 })
 }
 
@@ -170,7 +177,7 @@ pub(crate) fn is_visible(
     record: &Referral,
 ) -> bool {
     let care = || CareParties::referral(view, record).with_readers(view, Some(record));
-    !call.caller.own_only
+    !call.caller.own_resources_only
         || gateway.check_ownership(call, view, &Resource::CareParties(care())).is_ok()
 }
 
@@ -201,7 +208,7 @@ fn unanswered_offers(record: &Referral, service: ServiceId) -> impl Iterator<Ite
 fn referrals_involving(view: &View, facility: FacilityId) -> BTreeSet<ReferralId> {
     let services = view.facility(facility).into_iter().flat_map(|record| record.services.iter());
     let offered_ids = services.flat_map(|(_, service)| {
-        let offered = view.offered_to(*service);
+        let offered = view.referrals_offered_to(*service);
         offered
             .filter(|(_, record)| unanswered_offers(record, *service).next().is_some())
             .map(|(id, _)| id)

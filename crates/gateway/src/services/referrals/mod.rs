@@ -64,7 +64,7 @@ impl ReferralService for Referrals {
             let initial_offering = advice.clone();
             Ok(Operation::TriageReferral(TriageReferral {
                 initial_offering,
-                ..referral::triage(input)?
+                ..referral::parse_triage_request(input)?
             }))
         };
         let changed = self.0.change(&call, &input, operation).await;
@@ -98,7 +98,8 @@ impl ReferralService for Referrals {
         let record = async {
             let id = names::referral("name", &input.name)?;
             let view = self.0.read(&call, input.consistency.as_ref()).await?;
-            let record = view.referral(id).ok_or_else(|| missing(&view, id, &input.name))?;
+            let record =
+                view.referral(id).ok_or_else(|| referral_not_found(&view, id, &input.name))?;
             let care = CareParties::referral(&view, record).with_readers(&view, Some(record));
             self.0.check_ownership(&call, &view, &Resource::CareParties(care))?;
             self.0.record_disclosure_async(&call, record.person, None, Purpose::Booking);
@@ -106,7 +107,7 @@ impl ReferralService for Referrals {
             if let (Some(decision), Some(decision_message)) =
                 (&record.decision, &mut referral.decision)
             {
-                explain::check(&view, decision, decision_message);
+                explain::add_recomputed_costs(&view, decision, decision_message);
             }
             let referral = Some(referral);
             Ok(v1::GetReferralResponse { referral, revision: view.revision().0 })
@@ -118,7 +119,8 @@ impl ReferralService for Referrals {
         &self,
         request: Request<v1::AnswerOfferRequest>,
     ) -> Result<Response<v1::ReferralChangeResponse>, Status> {
-        let operation = |_: &View, input: &_| Ok(Operation::AnswerOffer(referral::answer(input)?));
+        let operation =
+            |_: &View, input: &_| Ok(Operation::AnswerOffer(referral::parse_answer(input)?));
         self.change(request, operation).await
     }
 
@@ -127,7 +129,7 @@ impl ReferralService for Referrals {
         request: Request<v1::AdvanceReferralRequest>,
     ) -> Result<Response<v1::ReferralChangeResponse>, Status> {
         let operation =
-            |_: &View, input: &_| Ok(Operation::AdvanceReferral(referral::advance(input)?));
+            |_: &View, input: &_| Ok(Operation::AdvanceReferral(referral::parse_advance(input)?));
         self.change(request, operation).await
     }
 
@@ -135,7 +137,8 @@ impl ReferralService for Referrals {
         &self,
         request: Request<v1::CloseReferralRequest>,
     ) -> Result<Response<v1::ReferralChangeResponse>, Status> {
-        let operation = |_: &View, input: &_| Ok(Operation::CloseReferral(referral::close(input)?));
+        let operation =
+            |_: &View, input: &_| Ok(Operation::CloseReferral(referral::parse_close(input)?));
         self.change(request, operation).await
     }
 
@@ -154,8 +157,9 @@ impl ReferralService for Referrals {
         request: Request<v1::SetIntakeRequest>,
     ) -> Result<Response<v1::ChangeResponse>, Status> {
         let (call, input) = self.0.begin(request)?;
-        let operation =
-            |view: &View, input: &_| referral::set_intake(view, input).map(Operation::SetIntake);
+        let operation = |view: &View, input: &_| {
+            referral::parse_set_intake(view, input).map(Operation::SetIntake)
+        };
         call.respond(self.0.change_without_result(&call, &input, operation).await)
     }
 }
@@ -169,13 +173,13 @@ impl Referrals {
         call: &CallContext,
         input: &v1::CreateReferralRequest,
     ) -> InitialOffering {
-        let author = call.caller.author(input.author.as_ref()).ok().flatten();
+        let author = call.caller.parse_author_header(input.author.as_ref()).ok().flatten();
         let Some(author) = author.filter(|_| input.triage != 0) else {
             return InitialOffering::default();
         };
         let mut view = self.0.replica.view();
         let mut built = referral_request(&view, input);
-        if let Err(InputError::Unknown { .. }) = built
+        if let Err(InputError::UnknownResource { .. }) = built
             && let Ok(newest) = self.0.replica.read(Consistency::Linearizable, call.deadline).await
         {
             view = newest;
@@ -193,8 +197,8 @@ impl Referrals {
         call: &CallContext,
         input: &v1::TriageReferralRequest,
     ) -> InitialOffering {
-        let author = call.caller.author(input.author.as_ref()).ok().flatten();
-        let (Some(author), Ok(triage)) = (author, referral::triage(input)) else {
+        let author = call.caller.parse_author_header(input.author.as_ref()).ok().flatten();
+        let (Some(author), Ok(triage)) = (author, referral::parse_triage_request(input)) else {
             return InitialOffering::default();
         };
         let view = self.0.replica.view();
@@ -221,7 +225,7 @@ fn referral_request(
     input: &v1::CreateReferralRequest,
 ) -> Result<RequestReferral, InputError> {
     let made = request::creation_time(request::uuid("request_id", &input.request_id)?);
-    referral::request(view, input, made)
+    referral::parse_request(view, input, made)
 }
 
 /// Returns the triage level suggested by the clinical findings. Errors are ignored here, because
@@ -272,6 +276,6 @@ impl Referrals {
 }
 
 /// Returns the error for a referral that was not found.
-pub(super) fn missing(view: &View, id: ReferralId, name: &str) -> InputError {
-    InputError::unknown("name", name, view.missing_referral(id))
+pub(super) fn referral_not_found(view: &View, id: ReferralId, name: &str) -> InputError {
+    InputError::unknown("name", name, view.missing_referral_error(id))
 }

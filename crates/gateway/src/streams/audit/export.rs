@@ -5,10 +5,10 @@ use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::{EXPORT_CHUNK_BYTES, JOURNAL_BATCHES_PER_STEP};
 use crate::state::GatewayState;
-use crate::streams::{ResponseStream, destination, until_closing};
-use crate::tree_head::{TreeResult, ahead, head_at};
+use crate::streams::{ResponseStream, parse_export_destination, until_closing};
+use crate::tree_head::{TreeResult, head_at, revision_not_reached};
 use audit::SignedHead;
-use audit::export::{self, Base, Header};
+use audit::export::{self, BaseState, Header};
 use audit::limits::BATCHES_PER_HEAD;
 use futures::{StreamExt, stream};
 use ledger::model::{ExportKind, Revision, Text};
@@ -29,8 +29,8 @@ pub(crate) async fn open(
     input: v1::ExportRequest,
 ) -> Result<Export, ApiError> {
     let permit = gateway.admission.stream_permit()?;
-    let to = destination(gateway, &input.jurisdiction)?;
-    let (base, end) = gateway.read_tree(move |tree| range(tree, &input)).await??;
+    let to = parse_export_destination(gateway, &input.jurisdiction)?;
+    let (base, end) = gateway.read_tree(move |tree| export_bounds(tree, &input)).await??;
     let (first, last) = (Revision(base.revision + 1), end.revision);
     let country = Text::new(to.as_str()).unwrap_or_default();
     let export = RecordExport { kind: ExportKind::Journal, first, last, to: country };
@@ -42,15 +42,21 @@ pub(crate) async fn open(
         node: identity.node,
         from: identity.jurisdiction,
         to,
-        last: end.revision.0,
-        key: identity.signer.key(),
+        last_revision: end.revision.0,
+        public_key: identity.signer.public_key(),
         base,
     };
     let language = call.language;
-    let leaves = gateway.replica.leaves(Revision(header.base.revision + 1));
-    let (out, batches) = (export::begin(&header), 0);
-    let exporter =
-        Exporter { gateway: Arc::clone(gateway), header, leaves, out, batches, ended: false };
+    let leaves = gateway.replica.journal_leaves(Revision(header.base.revision + 1));
+    let (unsent_bytes, batches) = (export::opening_bytes(&header), 0);
+    let exporter = Exporter {
+        gateway: Arc::clone(gateway),
+        header,
+        leaves,
+        unsent_bytes,
+        batches,
+        ended: false,
+    };
     let chunks = stream::unfold(Some(exporter), |exporter| async move {
         match exporter?.next().await {
             Ok(next) => next.map(|(chunk, exporter)| (Ok(chunk), Some(exporter))),
@@ -66,26 +72,26 @@ pub(crate) async fn open(
 }
 
 /// Returns the tree state before the export's first batch and after its last.
-fn range(
+fn export_bounds(
     tree: &Tree<'_>,
     input: &v1::ExportRequest,
-) -> Result<TreeResult<(Base, TreeHead)>, HistoryError> {
+) -> Result<TreeResult<(BaseState, TreeHead)>, HistoryError> {
     let end = match head_at(tree, Some(input.last).filter(|last| *last > 0))? {
         Ok(end) => end,
         Err(error) => return Ok(Err(error)),
     };
-    let first = if input.first == 0 { tree.first() } else { Revision(input.first) };
+    let first = if input.first == 0 { tree.first_retained() } else { Revision(input.first) };
     let before = match tree.leaf_of(first)? {
         Some(leaf) if leaf.number < end.batches => leaf.number,
-        _ => return ahead(tree).map(Err),
+        _ => return revision_not_reached(tree).map(Err),
     };
     let (Some(tree_head), Some(frontier)) = (tree.head_at(before)?, tree.frontier(before)?) else {
-        return ahead(tree).map(Err);
+        return revision_not_reached(tree).map(Err);
     };
-    let base = Base {
+    let base = BaseState {
         revision: tree_head.revision.0,
-        chain: tree_head.chain,
-        events: tree_head.events,
+        chain_head: tree_head.chain_head,
+        event_count: tree_head.events,
         moment: tree_head.moment.micros(),
         tree: frontier,
     };
@@ -97,49 +103,59 @@ struct Exporter {
     header: Header,
     leaves: Leaves,
     /// Encoded bytes not yet sent.
-    out: Vec<u8>,
+    unsent_bytes: Vec<u8>,
     batches: u64,
     ended: bool,
 }
 
 impl Exporter {
     async fn next(mut self) -> Result<Option<(Vec<u8>, Self)>, ApiError> {
-        while !self.ended && self.out.len() < EXPORT_CHUNK_BYTES {
-            let step = tokio::task::spawn_blocking(move || self.step().map(|()| self));
+        while !self.ended && self.unsent_bytes.len() < EXPORT_CHUNK_BYTES {
+            let step =
+                tokio::task::spawn_blocking(move || self.encode_next_batches().map(|()| self));
             self = step.await.map_err(|_| ErrorReason::Stopping)??;
         }
-        if self.out.is_empty() {
+        if self.unsent_bytes.is_empty() {
             return Ok(None);
         }
-        let rest = self.out.split_off(EXPORT_CHUNK_BYTES.min(self.out.len()));
-        let chunk = std::mem::replace(&mut self.out, rest);
+        let rest = self.unsent_bytes.split_off(EXPORT_CHUNK_BYTES.min(self.unsent_bytes.len()));
+        let chunk = std::mem::replace(&mut self.unsent_bytes, rest);
         Ok(Some((chunk, self)))
     }
 
     /// Encodes up to `JOURNAL_BATCHES_PER_STEP` batches, and the export's trailer after its last
     /// batch.
-    fn step(&mut self) -> Result<(), ApiError> {
+    fn encode_next_batches(&mut self) -> Result<(), ApiError> {
         for _ in 0..JOURNAL_BATCHES_PER_STEP {
             let Some(batch) = self.leaves.next() else {
                 let problem = "the journal ends before the index does".to_owned();
-                return Err(ApiError::failed(ErrorReason::HistoryUnavailable, problem));
+                return Err(ApiError::lower_layer_failure(
+                    ErrorReason::HistoryUnavailable,
+                    problem,
+                ));
             };
             let batch = batch?;
             let (first, last) = (batch.first().0, batch.last().0);
-            export::batch(&mut self.out, first, last, batch.head(), batch.payload());
+            export::append_batch(
+                &mut self.unsent_bytes,
+                first,
+                last,
+                batch.head(),
+                batch.payload(),
+            );
             self.batches += 1;
-            let is_last = last >= self.header.last;
+            let is_last = last >= self.header.last_revision;
             if is_last || self.batches.is_multiple_of(BATCHES_PER_HEAD) {
                 let head = self.sign(last)?;
-                export::head(&mut self.out, &head);
+                export::append_head(&mut self.unsent_bytes, &head);
             }
             if is_last {
                 let signer = &self.gateway.attestation()?.signer;
-                export::end(&mut self.out, &self.header, self.batches, signer);
+                export::append_trailer(&mut self.unsent_bytes, &self.header, self.batches, signer);
                 self.ended = true;
                 return Ok(());
             }
-            if self.out.len() >= EXPORT_CHUNK_BYTES {
+            if self.unsent_bytes.len() >= EXPORT_CHUNK_BYTES {
                 return Ok(());
             }
         }
@@ -147,7 +163,8 @@ impl Exporter {
     }
 
     fn sign(&self, revision: u64) -> Result<SignedHead, ApiError> {
-        let tree_head = self.gateway.replica.tree(|tree| head_at(tree, Some(revision)))??;
+        let tree_head =
+            self.gateway.replica.with_merkle_tree(|tree| head_at(tree, Some(revision)))??;
         self.gateway.sign(tree_head)
     }
 }

@@ -27,7 +27,7 @@ use wire::{names, v1};
 pub(crate) type Events = ResponseStream<v1::TailEventsResponse>;
 
 /// Opens an event stream.
-pub(crate) async fn events(
+pub(crate) async fn open_event_stream(
     gateway: &Arc<GatewayState>,
     call: &CallContext,
     input: &v1::TailEventsRequest,
@@ -43,7 +43,7 @@ pub(crate) async fn events(
         gateway.check_ownership(call, &view, &Resource::Facility(facility))?;
         gateway.record_list_read(call, facility);
     }
-    if let Some(person) = request::person("person", &input.person)? {
+    if let Some(person) = request::parse_person_id("person", &input.person)? {
         let (author, institution_code) = (input.asked_by.as_ref(), &input.institution_code);
         gateway.record_history_read(call, person, Reader { author, institution_code }).await?;
         let numbers = gateway.replica.view().ids_of(person).into_iter();
@@ -57,7 +57,7 @@ pub(crate) async fn events(
     let first_retained = gateway.replica.first_retained();
     let last_sent = match Revision(input.first) {
         Revision::ZERO => Revision(first_retained.0.saturating_sub(1)),
-        first if first < first_retained => return Err(ApiError::compacted(first_retained)),
+        first if first < first_retained => return Err(ApiError::events_compacted(first_retained)),
         Revision(first) => Revision(first - 1),
     };
     let until = (!input.follow).then(|| view.revision());
@@ -131,7 +131,7 @@ impl EventReader {
     async fn next(mut self) -> Result<Option<(v1::TailEventsResponse, Self)>, ApiError> {
         loop {
             let before = self.last_sent;
-            let step = tokio::task::spawn_blocking(move || self.step());
+            let step = tokio::task::spawn_blocking(move || self.read_next_batches());
             let (result, reader) = step.await.map_err(|_| ErrorReason::Stopping)?;
             self = reader;
             let events = result?;
@@ -151,9 +151,10 @@ impl EventReader {
 
     /// Reads up to `JOURNAL_BATCHES_PER_STEP` journal batches, and returns their events that match
     /// the filter.
-    fn step(mut self) -> (Result<Vec<v1::Event>, ApiError>, Self) {
+    fn read_next_batches(mut self) -> (Result<Vec<v1::Event>, ApiError>, Self) {
         let from = self.last_sent.next();
-        let mut leaves = self.leaves.take().unwrap_or_else(|| self.gateway.replica.leaves(from));
+        let mut leaves =
+            self.leaves.take().unwrap_or_else(|| self.gateway.replica.journal_leaves(from));
         let view = self.gateway.replica.view();
         let mut matching = Vec::new();
         for _ in 0..JOURNAL_BATCHES_PER_STEP {
@@ -171,7 +172,7 @@ impl EventReader {
             // A gap before this batch means that the journal entries due next were pruned after the
             // stream was opened.
             if first > self.last_sent.next() {
-                return (Err(ApiError::compacted(first)), self);
+                return (Err(ApiError::events_compacted(first)), self);
             }
             let EventFilter { facility, .. } = self.filter;
             let selected = events.iter().filter(|event| {

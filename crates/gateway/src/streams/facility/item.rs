@@ -37,7 +37,7 @@ impl StreamSender {
             | Item::NoShow(_)
             | Item::Dispute(_) => RequestId::Natural,
             Item::Publication(_) | Item::Block(_) | Item::WithdrawnAgenda(_) => {
-                RequestId::Stream { stream: self.stream, sequence: item.sequence }
+                RequestId::Stream { stream: self.stream_id, sequence: item.sequence }
             }
         };
         // Record the stream's facility as the caller's facility, if the cluster's feature level
@@ -51,13 +51,13 @@ impl StreamSender {
     fn build_operation(&self, view: &View, content: &Item) -> Result<Operation, InputError> {
         Ok(match content {
             Item::Report(report) => {
-                let report = capacity::report(view, report)?;
+                let report = capacity::parse_report(view, report)?;
                 self.check_service(view, "report.service", report.service)?;
                 Operation::Report(report)
             }
             Item::Heartbeat(heartbeat) => Operation::Heartbeat(self.heartbeat(view, heartbeat)?),
             Item::Acknowledgement(content) => {
-                let acknowledge = capacity::acknowledge(view, content)?;
+                let acknowledge = capacity::parse_acknowledgement(view, content)?;
                 self.check_service(view, "acknowledgement.service", acknowledge.service)?;
                 Operation::Acknowledge(acknowledge)
             }
@@ -85,12 +85,12 @@ impl StreamSender {
                 let field = "publication.service";
                 let service = names::service(view, field, &publication.service)?;
                 self.check_service(view, field, service)?;
-                let shape = agenda::shape("publication.shape", publication.shape.as_ref())?;
+                let shape = agenda::parse_shape("publication.shape", publication.shape.as_ref())?;
                 Operation::PublishAgenda(PublishAgenda { service, shape })
             }
             Item::Block(block) => {
                 self.checked_agenda(view, "block.agenda", block.agenda)?;
-                Operation::BlockSlots(agenda::block("block", Some(block))?)
+                Operation::BlockSlots(agenda::parse_slot_block("block", Some(block))?)
             }
             Item::WithdrawnAgenda(agenda) => {
                 let agenda = self.checked_agenda(view, "withdrawn_agenda", *agenda)?;

@@ -62,7 +62,7 @@ pub(crate) fn open(
 #[derive(Clone, Copy)]
 struct StreamSender {
     facility: Option<FacilityId>,
-    stream: u128,
+    stream_id: u128,
     author: Option<Author>,
     policy: Option<PolicyVersion>,
     rate_limit_key: RateLimitKey,
@@ -75,7 +75,7 @@ struct StreamStart {
     sender: StreamSender,
     /// The initial messages: `StreamOpened`, followed by the live commitments unless the stream is
     /// resuming.
-    head: Vec<Down>,
+    initial_messages: Vec<Down>,
     /// The watch for new events and the revision after which it starts; `None` if the stream is not
     /// for a single facility.
     changes: Option<(Watch, Revision)>,
@@ -88,20 +88,26 @@ impl StreamStart {
         rate_limit_key: RateLimitKey,
         first: &v1::StreamCapacityRequest,
     ) -> Result<Self, ApiError> {
-        let stream = request::uuid("stream_id", &first.stream_id)?;
-        let author = call.caller.author(first.author.as_ref())?;
-        let policy = request::policy(first.policy_version);
-        let (view, facility) = find(gateway, call, &first.facility).await?;
+        let stream_id = request::uuid("stream_id", &first.stream_id)?;
+        let author = call.caller.parse_author_header(first.author.as_ref())?;
+        let policy = request::expected_policy_version(first.policy_version);
+        let (view, facility) = resolve_facility(gateway, call, &first.facility).await?;
         if let Some(facility) = facility {
             gateway.check_ownership(call, &view, &Resource::Facility(facility))?;
             gateway.record_list_read(call, facility);
         }
-        let sender =
-            StreamSender { facility, stream, author, policy, rate_limit_key, caller: call.caller };
+        let sender = StreamSender {
+            facility,
+            stream_id,
+            author,
+            policy,
+            rate_limit_key,
+            caller: call.caller,
+        };
         let gateway = Arc::clone(gateway);
-        let mut head = vec![Down::Opened(opened_message(&gateway, &view, facility))];
+        let mut initial_messages = vec![Down::Opened(opened_message(&gateway, &view, facility))];
         let Some(facility) = facility else {
-            return Ok(Self { gateway, sender, head, changes: None });
+            return Ok(Self { gateway, sender, initial_messages, changes: None });
         };
         let resumed = match first.resume_after_revision.map(Revision) {
             Some(revision) => match gateway.watch_after(revision, call.deadline).await {
@@ -121,11 +127,12 @@ impl StreamStart {
                     facility,
                     people.filter_map(|id| view.commitment(id)?.person),
                 );
-                head.extend(live_commitment_messages(&view, facility).into_iter().map(Down::Live));
+                initial_messages
+                    .extend(live_commitment_messages(&view, facility).into_iter().map(Down::Live));
                 (gateway.replica.watch(view.revision())?, view.revision())
             }
         };
-        Ok(Self { gateway, sender, head, changes: Some(changes) })
+        Ok(Self { gateway, sender, initial_messages, changes: Some(changes) })
     }
 
     /// Returns the response stream, which ends after the facility's last message is answered.
@@ -135,11 +142,12 @@ impl StreamStart {
         messages: Streaming<v1::StreamCapacityRequest>,
         language: Language,
     ) -> impl Stream<Item = Result<Down, Status>> + Send {
-        let Self { gateway, sender, head, changes } = self;
-        let filter = EventFilter { facility: sender.facility, message: events::any_event };
+        let Self { gateway, sender, initial_messages, changes } = self;
+        let filter =
+            EventFilter { facility: sender.facility, to_message: events::any_event_message };
         let changes = match changes {
             Some((watch, from)) => {
-                events::updates(Arc::clone(&gateway), watch, from, filter).left_stream()
+                events::watch_updates(Arc::clone(&gateway), watch, from, filter).left_stream()
             }
             None => stream::pending().right_stream(),
         };
@@ -148,7 +156,7 @@ impl StreamStart {
             Ok(WatchUpdate::Bookmark(bookmark)) => Ok(Down::Bookmark(bookmark)),
             Err(error) => Err(error.status(language)),
         });
-        let parser = InboundParser { gateway: Arc::clone(&gateway), sender, last: 0 };
+        let parser = InboundParser { gateway: Arc::clone(&gateway), sender, last_sequence: 0 };
         let messages = stream::once(ready(Ok(first))).chain(messages);
         // Parse sequentially, so that updates to one resource stay in order.
         let read =
@@ -171,7 +179,7 @@ impl StreamStart {
         let outcome_messages = outcome_messages.map(Some).chain(stream::once(ready(None)));
         let body = stream::select(outcome_messages, changes.map(Some));
         let body = body.take_while(|item| ready(item.is_some())).filter_map(ready);
-        stream::iter(head.into_iter().map(Ok)).chain(body)
+        stream::iter(initial_messages.into_iter().map(Ok)).chain(body)
     }
 }
 
@@ -180,7 +188,7 @@ fn is_empty(response: &Down) -> bool {
 }
 
 /// Resolves a stream's facility, retrying in a linearizable view if it is not found.
-async fn find(
+async fn resolve_facility(
     gateway: &GatewayState,
     call: &CallContext,
     name: &str,
@@ -190,7 +198,7 @@ async fn find(
         return Ok((view, None));
     }
     match names::facility(&view, "facility", name) {
-        Err(InputError::Unknown { .. }) => {
+        Err(InputError::UnknownResource { .. }) => {
             let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
             let facility = names::facility(&view, "facility", name)?;
             Ok((view, Some(facility)))
@@ -243,11 +251,11 @@ struct InboundParser {
     gateway: Arc<GatewayState>,
     sender: StreamSender,
     /// The last item's sequence number.
-    last: u64,
+    last_sequence: u64,
 }
 
 /// One message, ready to be proposed.
-struct Message {
+struct ParsedMessage {
     sequences: Vec<u64>,
     batch: Batch,
     deadline: Instant,
@@ -257,7 +265,10 @@ struct Message {
 impl InboundParser {
     /// Parses a message. An invalid item gets an error outcome; an invalid message ends the stream.
     /// Unknown references are resolved again in a linearizable view.
-    async fn read(&mut self, message: &v1::StreamCapacityRequest) -> Result<Message, ApiError> {
+    async fn read(
+        &mut self,
+        message: &v1::StreamCapacityRequest,
+    ) -> Result<ParsedMessage, ApiError> {
         let count = message.items.len();
         if count > BATCH_MAX {
             return Err(ApiError::batch_too_large(count, BATCH_MAX));
@@ -274,14 +285,16 @@ impl InboundParser {
             Moment::from_micros(self.gateway.clock.now().micros().saturating_add(micros));
         let deadline = Instant::now() + BULK_TIMEOUT_DEFAULT;
         let mut commands = self.commands(&self.gateway.replica.view(), &message.items, not_after);
-        if commands.iter().any(|command| matches!(command, Err(InputError::Unknown { .. }))) {
+        if commands.iter().any(|command| matches!(command, Err(InputError::UnknownResource { .. })))
+        {
             let view = self.gateway.replica.read(Consistency::Linearizable, deadline).await?;
             commands = self.commands(&view, &message.items, not_after);
         }
-        self.last = message.items.iter().fold(self.last, |last, item| last.max(item.sequence));
+        self.last_sequence =
+            message.items.iter().fold(self.last_sequence, |last, item| last.max(item.sequence));
         let mut batch = Batch::with_capacity(self.sender.caller, count);
         commands.into_iter().for_each(|command| batch.push(command));
-        Ok(Message {
+        Ok(ParsedMessage {
             sequences: message.items.iter().map(|item| item.sequence).collect(),
             rejection,
             batch,
@@ -296,7 +309,7 @@ impl InboundParser {
         items: &[v1::CapacityItem],
         not_after: Moment,
     ) -> Vec<Result<Command, InputError>> {
-        let mut previous = self.last;
+        let mut previous = self.last_sequence;
         let command = |item: &v1::CapacityItem| {
             if item.sequence <= previous {
                 return Err(FieldError::new("sequence", Problem::NotIncreasing { previous }).into());
@@ -308,7 +321,7 @@ impl InboundParser {
     }
 }
 
-impl Message {
+impl ParsedMessage {
     async fn propose(self, gateway: &GatewayState) -> v1::Outcomes {
         let mut result = self.batch.propose(gateway, self.deadline, self.rejection).await;
         for (outcome, sequence) in result.outcomes.iter_mut().zip(self.sequences) {

@@ -117,7 +117,7 @@ async fn citizen_manages_only_their_own_appointments() {
     let room = || format!("facilities/{HOSPITAL}/services/room");
     // This node uses the system clock, because tokens need it. Which of today's slots remain
     // depends on the hour, so the shift starts in two days.
-    let today = Zone::CAPITAL.local(served.world.nodes[0].replica.view().moment()).date;
+    let today = Zone::MEXICO_CITY.to_local(served.world.nodes[0].replica.view().moment()).date;
     let shift = v1::Shift {
         weekdays: (1..=7).collect(),
         slot_minutes: 720,

@@ -102,8 +102,8 @@ async fn readable(scenario: &Scenario, caller: &Connection) -> Vec<&'static str>
 /// Checks that each of Ana's commitments at the outsider's hospital has a recorded legal basis that
 /// an outsider may use. Returns whether she has arrived at that hospital.
 fn check_bases(view: &View, ana: PersonId, justified: bool) -> bool {
-    let hospital = view.resolve(&ledger::model::Clues::parse(HOSPITAL).expect("a CLUES"));
-    let places = view.owned_by(ana).filter_map(|id| view.commitment(id));
+    let hospital = view.resolve_clues(&ledger::model::Clues::parse(HOSPITAL).expect("a CLUES"));
+    let places = view.live_commitments_of_person(ana).filter_map(|id| view.commitment(id));
     let at_hospital = places
         .filter(|record| view.service_of(record.place).map(|(_, at)| at.facility) == hospital);
     let mut has_arrived = false;
@@ -116,7 +116,7 @@ fn check_bases(view: &View, ana: PersonId, justified: bool) -> bool {
             }
             BasisKind::Consent => view
                 .consent(ConsentId(basis.reference))
-                .is_some_and(|record| record.is_lone_statement()),
+                .is_some_and(|record| record.is_lone_staff_statement()),
             BasisKind::ConsentRequest | BasisKind::Kept => true,
             BasisKind::JudicialOrder => false,
         };
@@ -132,8 +132,10 @@ async fn run(seed: u64, role: Role) -> BTreeSet<String> {
         (Scenario::new().await, methods(), StdRng::seed_from_u64(seed));
     let (outsider, replica) =
         (scenario.staff(17, role, HOSPITAL), &scenario.node.world.nodes[0].replica);
-    let ana =
-        wire::convert::request::person("", &scenario.number()).ok().flatten().expect("a number");
+    let ana = wire::convert::request::parse_person_id("", &scenario.number())
+        .ok()
+        .flatten()
+        .expect("a number");
     let view = async || {
         let deadline = replica::Instant::now() + std::time::Duration::from_secs(30);
         replica

@@ -65,8 +65,10 @@ pub fn verifier() -> Arc<Verifier> {
 /// Returns the text that scanning a credential yields, signed by `signer(signer_seed)`. Only seed 1
 /// is trusted.
 pub fn credential_code(signer_seed: u8, holder: uuid::Uuid, generation: u16) -> String {
-    let person =
-        wire::convert::request::person("", holder.as_bytes()).ok().flatten().expect("a number");
+    let person = wire::convert::request::parse_person_id("", holder.as_bytes())
+        .ok()
+        .flatten()
+        .expect("a number");
     let card = Credential { person, generation, issued: day(-1), expires: day(1) };
     signer(signer_seed).issue(card).expect("the dates are in order").to_text()
 }

@@ -29,7 +29,7 @@ pub async fn clinic(zone: &str, horizon_days: u32) -> (World, v1::PublishSchedul
     let world = World::with_settings(1, Settings::default()).await;
     world.newest_level().await;
     put_in(&world, zone).await;
-    let today = Zone::CAPITAL.local(world.nodes[0].replica.view().moment()).date;
+    let today = Zone::MEXICO_CITY.to_local(world.nodes[0].replica.view().moment()).date;
     let shift = v1::Shift {
         weekdays: (1..=7).collect(),
         from_minute: 480,
@@ -42,7 +42,7 @@ pub async fn clinic(zone: &str, horizon_days: u32) -> (World, v1::PublishSchedul
         on_holidays: true,
         ..Default::default()
     };
-    let now = Zone::parse(zone).expect("a zone").local(world.nodes[0].replica.view().moment());
+    let now = Zone::parse(zone).expect("a zone").to_local(world.nodes[0].replica.view().moment());
     let request = v1::PublishScheduleRequest {
         service: ROOM.to_owned(),
         shifts: vec![shift],
@@ -65,7 +65,7 @@ pub async fn slots(world: &World) -> Vec<v1::Slot> {
 pub fn hour(zone: &str, time: Option<prost_types::Timestamp>) -> u32 {
     let moment =
         wire::time::moment("", &time.expect("the time is set")).expect("a valid timestamp");
-    Zone::parse(zone).expect("a zone").local(moment).time.second_of_day() / 3_600
+    Zone::parse(zone).expect("a zone").to_local(moment).time.second_of_day() / 3_600
 }
 
 /// Polls until a worker has produced a result.
@@ -204,10 +204,10 @@ async fn leader_opens_days_that_are_due() {
         view.service(service).and_then(|item| item.timetable.0.as_deref()).expect("hours");
     let mut late = timetable_before.clone();
     late.schedule.shifts[0].last.0 += 20;
-    let (calendar, last) = (Zone::CAPITAL.into(), timetable_before.horizon.until);
+    let (calendar, last) = (Zone::MEXICO_CITY.into(), timetable_before.horizon.until);
     let (_, shapes) =
         lay_out(&late.schedule, calendar, view.moment(), last).expect("lay out the schedule");
-    let open: usize = shapes.iter().map(|shape| shape.slots() as usize).sum();
+    let open: usize = shapes.iter().map(|shape| shape.slot_count() as usize).sum();
     late.schedule.horizon_days += 20;
     late.horizon.next = Moment::ZERO;
     let (timetable, sessions) = (Arc::new(late), Default::default());
@@ -221,7 +221,7 @@ async fn leader_opens_days_that_are_due() {
     };
     let deadline = tokio::time::Instant::now() + Duration::from_secs(60);
     replica
-        .propose(vec![Command::unkeyed(Operation::PutSchedule(operation))], deadline)
+        .propose(vec![Command::without_request_id(Operation::PutSchedule(operation))], deadline)
         .await
         .expect("propose the schedule");
     let after =
@@ -239,7 +239,7 @@ async fn holiday_and_practitioner_absence_remove_slots() {
     let day = |nth: usize| {
         let start =
             wire::time::moment("", &open[nth].start_time.expect("the slot has a start time"));
-        Zone::CAPITAL.local(start.expect("a valid timestamp")).date.to_string()
+        Zone::MEXICO_CITY.to_local(start.expect("a valid timestamp")).date.to_string()
     };
     for (practitioner, removed) in [(8, Err("INVALID_ARGUMENT".to_owned())), (7, Ok(2))] {
         let exception =

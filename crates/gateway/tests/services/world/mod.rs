@@ -49,7 +49,7 @@ impl Network for Mesh {
         let peer = peer.ok_or_else(|| not_sent("the peer is down".to_owned()))?;
         match tokio::time::timeout_at(deadline, peer.handle_peer_call(call, body)).await {
             Ok(response) => response.map_err(|error| not_sent(error.to_string())),
-            Err(_) => Err(Unreachable::Unknown { reason: "timed out".to_owned() }),
+            Err(_) => Err(Unreachable::OutcomeUnknown { reason: "timed out".to_owned() }),
         }
     }
 }
@@ -71,7 +71,7 @@ pub struct World {
 impl World {
     /// Starts a cluster of `nodes` nodes with one institution.
     pub async fn new(nodes: u64) -> Self {
-        Self::with_settings(nodes, Settings { dispatch: false, ..Settings::default() }).await
+        Self::with_settings(nodes, Settings { runs_dispatcher: false, ..Settings::default() }).await
     }
 
     /// Like `new`, with the given gateway settings.
@@ -82,7 +82,7 @@ impl World {
         world.put_institution("IMB").await;
         // Wait until every node is ready. That requires a quorum to confirm the leader, which takes
         // a few heartbeats.
-        while world.nodes.iter().any(|node| node.replica.status().age.is_none()) {
+        while world.nodes.iter().any(|node| node.replica.status().staleness.is_none()) {
             tokio::time::sleep(Duration::from_millis(5)).await;
         }
         world

@@ -4,7 +4,7 @@ mod rice;
 
 use crate::credential::{ContentKind, Issuer, PublishedKeys, SignedMessage, claims, integer};
 use crate::day::{DAY_SECONDS, Day};
-use crate::error::ListError;
+use crate::error::RevocationListError;
 use crate::limits::{REVOCATION_LIST_BYTES_MAX, REVOCATIONS_MAX};
 use coset::CborSerializable;
 use coset::cbor::value::Value;
@@ -14,10 +14,10 @@ use sha2::{Digest, Sha256};
 use std::fmt;
 
 /// Claim label for the number of entries, from the private-use range (RFC 8392, 9.1).
-const COUNT: i64 = -70_001;
+const COUNT_CLAIM: i64 = -70_001;
 
 /// Claim label for the entries.
-const ENTRIES: i64 = -70_002;
+const ENTRIES_CLAIM: i64 = -70_002;
 
 /// The credentials revoked as of a given time. Each entry is the first eight bytes of the SHA-256
 /// of the person id and generation, so the list reveals nothing to someone who does not have the
@@ -40,7 +40,7 @@ impl RevocationList {
         issued_at_seconds: u64,
         next_update_seconds: u64,
         revoked: impl IntoIterator<Item = (PersonId, u16)>,
-    ) -> Result<Self, ListError> {
+    ) -> Result<Self, RevocationListError> {
         Self::with_limit(issued_at_seconds, next_update_seconds, revoked, REVOCATIONS_MAX)
     }
 
@@ -50,8 +50,8 @@ impl RevocationList {
         let claims = [
             (CwtClaimName::Exp.to_i64(), Value::from(self.next_update_seconds)),
             (CwtClaimName::Iat.to_i64(), Value::from(self.issued_at_seconds)),
-            (COUNT, Value::from(self.entries.len() as u64)),
-            (ENTRIES, Value::Bytes(rice::encode(&self.entries))),
+            (COUNT_CLAIM, Value::from(self.entries.len() as u64)),
+            (ENTRIES_CLAIM, Value::Bytes(rice::encode(&self.entries))),
         ];
         let claims = claims.into_iter().map(|(label, value)| (Value::from(label), value));
         let payload = Value::Map(claims.collect()).to_vec();
@@ -63,22 +63,22 @@ impl RevocationList {
     ///
     /// # Errors
     /// Fails if the input exceeds 24 MiB, is malformed, or has no such signature.
-    pub fn read(bytes: &[u8], keys: &PublishedKeys) -> Result<Self, ListError> {
-        let malformed = ListError::Malformed { bytes: bytes.len() };
+    pub fn read(bytes: &[u8], keys: &PublishedKeys) -> Result<Self, RevocationListError> {
+        let malformed = RevocationListError::Malformed { bytes: bytes.len() };
         if bytes.len() > REVOCATION_LIST_BYTES_MAX {
             return Err(malformed);
         }
         let message =
             SignedMessage::read(ContentKind::Revocations, bytes).map_err(|_| malformed.clone())?;
         let id = message.key();
-        let published = keys.key(id).ok_or(ListError::UnknownKey { id })?;
+        let published = keys.key(id).ok_or(RevocationListError::UnknownKey { id })?;
         if !message.is_signed_by(published.key()) {
-            return Err(ListError::Signature { id });
+            return Err(RevocationListError::InvalidSignature { id });
         }
         let list = Self::from_claims(message.payload()).ok_or(malformed)?;
         let day = i32::try_from(list.issued_at_seconds / DAY_SECONDS).map_or(i32::MAX, |day| day);
-        if !(published.from()..=published.until()).contains(&Day(day)) {
-            return Err(ListError::KeyNotInUse { id, issued: Day(day) });
+        if !(published.signs_from()..=published.signs_until()).contains(&Day(day)) {
+            return Err(RevocationListError::KeyNotInUse { id, issued: Day(day) });
         }
         Ok(list)
     }
@@ -86,7 +86,7 @@ impl RevocationList {
     /// Returns whether this generation of a person's credential is revoked.
     #[must_use]
     pub fn contains(&self, person: PersonId, generation: u16) -> bool {
-        self.entries.binary_search(&entry(person, generation)).is_ok()
+        self.entries.binary_search(&revocation_hash(person, generation)).is_ok()
     }
 
     /// Returns the number of revoked credentials.
@@ -112,17 +112,20 @@ impl RevocationList {
         next_update_seconds: u64,
         revoked: impl IntoIterator<Item = (PersonId, u16)>,
         count_max: usize,
-    ) -> Result<Self, ListError> {
+    ) -> Result<Self, RevocationListError> {
         if next_update_seconds <= issued_at_seconds || i64::try_from(next_update_seconds).is_err() {
-            return Err(ListError::TimesOutOfOrder { issued_at_seconds, next_update_seconds });
+            return Err(RevocationListError::TimesOutOfOrder {
+                issued_at_seconds,
+                next_update_seconds,
+            });
         }
         // Read at most one entry more than the limit: that is enough to detect a list that is too
         // long.
         let revoked = revoked.into_iter().take(count_max + 1);
         let mut entries: Vec<u64> =
-            revoked.map(|(person, generation)| entry(person, generation)).collect();
+            revoked.map(|(person, generation)| revocation_hash(person, generation)).collect();
         if entries.len() > count_max {
-            return Err(ListError::Count { at_least: entries.len() });
+            return Err(RevocationListError::TooManyEntries { at_least: entries.len() });
         }
         entries.sort_unstable();
         entries.dedup();
@@ -132,7 +135,9 @@ impl RevocationList {
     fn from_claims(payload: &[u8]) -> Option<Self> {
         let [next, issued, count, entries] = claims(payload)?.try_into().ok()?;
         let labels = [next.0, issued.0, count.0, entries.0];
-        if labels != [CwtClaimName::Exp.to_i64(), CwtClaimName::Iat.to_i64(), COUNT, ENTRIES] {
+        if labels
+            != [CwtClaimName::Exp.to_i64(), CwtClaimName::Iat.to_i64(), COUNT_CLAIM, ENTRIES_CLAIM]
+        {
             return None;
         }
         let timestamp = |value: &Value| u64::try_from(integer(value)?).ok();
@@ -157,7 +162,7 @@ impl fmt::Debug for RevocationList {
     }
 }
 
-fn entry(person: PersonId, generation: u16) -> u64 {
+fn revocation_hash(person: PersonId, generation: u16) -> u64 {
     let mut hash = Sha256::new();
     hash.update(b"cupo revoked credential\0");
     hash.update(person.0.get().to_be_bytes());

@@ -7,8 +7,8 @@
 
 /// Encodes strictly ascending numbers.
 pub(super) fn encode(numbers: &[u64]) -> Vec<u8> {
-    let Some(width) = width(numbers.len()) else { return Vec::new() };
-    let mut bits = Writer::default();
+    let Some(width) = remainder_bits(numbers.len()) else { return Vec::new() };
+    let mut bits = BitWriter::default();
     let mut lower_bound = 0;
     for number in numbers {
         let difference = number - lower_bound;
@@ -24,12 +24,12 @@ pub(super) fn encode(numbers: &[u64]) -> Vec<u8> {
 
 /// Decodes exactly `count` numbers. Returns `None` if the bytes are not a valid encoding.
 pub(super) fn decode(count: usize, bytes: &[u8]) -> Option<Vec<u64>> {
-    let Some(width) = width(count) else { return bytes.is_empty().then(Vec::new) };
+    let Some(width) = remainder_bits(count) else { return bytes.is_empty().then(Vec::new) };
     let bits_min = (width as usize + 1).checked_mul(count)?;
     if bits_min > bytes.len().checked_mul(8)? {
         return None;
     }
-    let mut bits = Reader { bytes, position: 0 };
+    let mut bits = BitReader { bytes, position: 0 };
     let mut numbers = Vec::with_capacity(count);
     // Lower bound of the next number; `None` after `u64::MAX`.
     let mut lower_bound = Some(0_u64);
@@ -48,7 +48,7 @@ pub(super) fn decode(count: usize, bytes: &[u8]) -> Option<Vec<u64>> {
 
 /// Returns how many low bits of each delta are written in binary: the bit length of the average
 /// delta, minus one. Returns `None` if `count` is zero.
-fn width(count: usize) -> Option<u32> {
+fn remainder_bits(count: usize) -> Option<u32> {
     Some(63 - count.checked_ilog2()?)
 }
 
@@ -57,14 +57,14 @@ fn low_bits(width: u32) -> u64 {
 }
 
 #[derive(Default)]
-struct Writer {
+struct BitWriter {
     bytes: Vec<u8>,
     /// Pending bits that do not yet fill a byte; the latest is the least significant.
     pending: u128,
     pending_bits: u32,
 }
 
-impl Writer {
+impl BitWriter {
     /// Appends the lowest bits of a number, at most 64.
     fn push(&mut self, number: u64, bits: u32) {
         self.pending = self.pending << bits | u128::from(number);
@@ -84,13 +84,13 @@ impl Writer {
     }
 }
 
-struct Reader<'a> {
+struct BitReader<'a> {
     bytes: &'a [u8],
     /// Index of the next bit.
     position: usize,
 }
 
-impl Reader<'_> {
+impl BitReader<'_> {
     /// Reads up to 64 bits as a number.
     fn take(&mut self, bits: u32) -> Option<u64> {
         let mut number = 0_u64;

@@ -81,7 +81,8 @@ fn list_size_is_near_the_theoretical_minimum() {
 fn new_rejects_bad_times_and_too_many_entries() {
     let check_times = |issued_at_seconds, next_update_seconds| {
         let actual = RevocationList::new(issued_at_seconds, next_update_seconds, []);
-        let expected = ListError::TimesOutOfOrder { issued_at_seconds, next_update_seconds };
+        let expected =
+            RevocationListError::TimesOutOfOrder { issued_at_seconds, next_update_seconds };
         assert_eq!(actual, Err(expected));
     };
     check_times(ISSUED, ISSUED);
@@ -91,29 +92,29 @@ fn new_rejects_bad_times_and_too_many_entries() {
         let thousand = (1..=1_000).map(|number| (person(number), 1));
         RevocationList::with_limit(ISSUED, NEXT, thousand, limit)
     };
-    assert_eq!(bounded(999), Err(ListError::Count { at_least: 1_000 }));
+    assert_eq!(bounded(999), Err(RevocationListError::TooManyEntries { at_least: 1_000 }));
     assert_eq!(bounded(1_000), Ok(list(1_000)));
 }
 
 #[test]
 fn invalid_lists_fail_with_specific_errors() {
     #[track_caller]
-    fn check(bytes: &[u8], expected: ListError) {
+    fn check(bytes: &[u8], expected: RevocationListError) {
         assert_eq!(RevocationList::read(bytes, &keys()), Err(expected));
     }
-    check(&[], ListError::Malformed { bytes: 0 });
-    check(&list(3).sign(&issuer(2)), ListError::UnknownKey { id: issuer(2).key_id() });
+    check(&[], RevocationListError::Malformed { bytes: 0 });
+    check(&list(3).sign(&issuer(2)), RevocationListError::UnknownKey { id: issuer(2).key_id() });
     let mut forged = list(3).sign(&issuer(1));
     let id = issuer(1).key_id();
     *forged.last_mut().expect("the list is not empty") ^= 1;
-    check(&forged, ListError::Signature { id });
+    check(&forged, RevocationListError::InvalidSignature { id });
     let early = RevocationList::new(0, 1, []).expect("times are in order").sign(&issuer(1));
-    check(&early, ListError::KeyNotInUse { id, issued: Day(0) });
+    check(&early, RevocationListError::KeyNotInUse { id, issued: Day(0) });
     let payload = Value::Map(Vec::new()).to_vec().expect("a map serializes");
     let malformed = issuer(1).sign(ContentKind::Revocations, payload);
-    check(&malformed, ListError::Malformed { bytes: malformed.len() });
+    check(&malformed, RevocationListError::Malformed { bytes: malformed.len() });
     let long = vec![0; REVOCATION_LIST_BYTES_MAX + 1];
-    check(&long, ListError::Malformed { bytes: long.len() });
+    check(&long, RevocationListError::Malformed { bytes: long.len() });
 }
 
 #[test]
@@ -124,9 +125,10 @@ fn an_older_list_does_not_replace_a_newer() {
     verifier.set_revocation_list(&newer.sign(&issuer(1))).expect("signed by a published key");
     let older = list(0).sign(&issuer(1));
     let (issued_at_seconds, current_issued_seconds) = (ISSUED, ISSUED + 1);
-    let expected = ListError::OlderThanCurrent { issued_at_seconds, current_issued_seconds };
+    let expected =
+        RevocationListError::OlderThanCurrent { issued_at_seconds, current_issued_seconds };
     assert_eq!(verifier.set_revocation_list(&older).map(drop), Err(expected));
-    assert_eq!(verifier.list(), Some(&newer));
+    assert_eq!(verifier.revocation_list(), Some(&newer));
 }
 
 #[track_caller]

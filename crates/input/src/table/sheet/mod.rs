@@ -38,7 +38,7 @@ pub(super) struct Workbook<'a> {
 impl<'a> Workbook<'a> {
     pub fn open(bytes: &'a [u8]) -> Result<Self, TableError> {
         if bytes.starts_with(MAGIC_BYTES[0]) {
-            let layout = archive::inspect(bytes)?;
+            let layout = archive::inspect_workbook(bytes)?;
             let book =
                 open_workbook_auto_from_rs(Cursor::new(bytes)).map_err(|_| open_error(bytes))?;
             return Ok(Self { book, layout });
@@ -71,12 +71,12 @@ impl<'a> Workbook<'a> {
         name: &str,
         on_line: impl FnMut(&Line<'_>) -> ControlFlow<()>,
     ) -> Result<(), TableError> {
-        let mut rows = RowAssembler::new(self.merges(name), on_line);
+        let mut rows = RowAssembler::new(self.merged_ranges(name), on_line);
         match &mut self.book {
             Sheets::Xlsx(book) => {
                 // A sheet that holds only a chart has no cells, so treat it as empty.
                 let Ok(mut cells) = book.worksheet_cells_reader(name) else { return Ok(()) };
-                while let Some(cell) = cells.next_cell().map_err(TableError::workbook)? {
+                while let Some(cell) = cells.next_cell().map_err(TableError::unreadable_workbook)? {
                     if rows.add(cell.get_position(), cell.get_value())?.is_break() {
                         return Ok(());
                     }
@@ -84,14 +84,14 @@ impl<'a> Workbook<'a> {
             }
             Sheets::Xlsb(book) => {
                 let Ok(mut cells) = book.worksheet_cells_reader(name) else { return Ok(()) };
-                while let Some(cell) = cells.next_cell().map_err(TableError::workbook)? {
+                while let Some(cell) = cells.next_cell().map_err(TableError::unreadable_workbook)? {
                     if rows.add(cell.get_position(), cell.get_value())?.is_break() {
                         return Ok(());
                     }
                 }
             }
             book => {
-                let range = book.worksheet_range(name).map_err(TableError::workbook)?;
+                let range = book.worksheet_range(name).map_err(TableError::unreadable_workbook)?;
                 let (top, left) = range.start().unwrap_or_default();
                 for (down, right, value) in range.used_cells() {
                     let [down, right] =
@@ -108,7 +108,7 @@ impl<'a> Workbook<'a> {
 
     /// Returns the ranges of merged cells in a sheet. Errors are ignored here: a chart sheet has no
     /// such ranges, and a corrupt sheet fails later when its cells are read.
-    fn merges(&mut self, name: &str) -> Vec<Dimensions> {
+    fn merged_ranges(&mut self, name: &str) -> Vec<Dimensions> {
         let index = self.book.sheets_metadata().iter().position(|sheet| sheet.name == name);
         let merges = match &mut self.book {
             Sheets::Xlsx(_) if !self.layout.has_merged_cells => None,
@@ -126,9 +126,9 @@ fn open_error(bytes: &[u8]) -> TableError {
     let names = &bytes[bytes.len().saturating_sub(ZIP_DIRECTORY_BYTES)..];
     let has = |name: &[u8]| names.windows(name.len()).any(|part| part == name);
     if bytes.starts_with(MAGIC_BYTES[0]) && !has(b"[Content_Types].xml") && !has(b"content.xml") {
-        return TableError::Compressed { command: "unzip -p" };
+        return TableError::NeedsDecompression { command: "unzip -p" };
     }
-    TableError::workbook("it is corrupt or password-protected")
+    TableError::unreadable_workbook("it is corrupt or password-protected")
 }
 
 /// Assembles a stream of cells into rows. The value of a merged cell is repeated in every row that
@@ -136,13 +136,13 @@ fn open_error(bytes: &[u8]) -> TableError {
 struct RowAssembler<F> {
     cells: Vec<String>,
     /// The length of the text in `cells`.
-    bytes: usize,
+    row_bytes: usize,
     /// The 0-based index of the current row.
     row: u32,
     /// Maps the first row and column of each vertically merged cell to its last row.
     merges: BTreeMap<(u32, u32), u32>,
     /// For each column inside a vertically merged cell, that cell's last row and value.
-    continued: BTreeMap<usize, (u32, String)>,
+    open_merges: BTreeMap<usize, (u32, String)>,
     on_line: F,
 }
 
@@ -150,7 +150,14 @@ impl<F: FnMut(&Line<'_>) -> ControlFlow<()>> RowAssembler<F> {
     fn new(merges: Vec<Dimensions>, on_line: F) -> Self {
         let vertical = merges.into_iter().filter(|merge| merge.end.0 > merge.start.0);
         let merges = vertical.map(|merge| (merge.start, merge.end.0)).collect();
-        Self { cells: Vec::new(), bytes: 0, row: 0, merges, continued: BTreeMap::new(), on_line }
+        Self {
+            cells: Vec::new(),
+            row_bytes: 0,
+            row: 0,
+            merges,
+            open_merges: BTreeMap::new(),
+            on_line,
+        }
     }
 
     fn add(
@@ -167,7 +174,7 @@ impl<F: FnMut(&Line<'_>) -> ControlFlow<()>> RowAssembler<F> {
         if column < COLUMNS_MAX && !value.is_empty() {
             let text = to_text(value);
             if let Some(last) = self.merges.get(&(row, column)) {
-                self.continued.insert(column as usize, (*last, text.clone()));
+                self.open_merges.insert(column as usize, (*last, text.clone()));
             }
             self.set(column as usize, text)?;
         }
@@ -175,8 +182,8 @@ impl<F: FnMut(&Line<'_>) -> ControlFlow<()>> RowAssembler<F> {
     }
 
     fn set(&mut self, column: usize, text: String) -> Result<(), TableError> {
-        self.bytes += text.len();
-        if self.bytes > LINE_BYTES_MAX {
+        self.row_bytes += text.len();
+        if self.row_bytes > LINE_BYTES_MAX {
             let line = self.row as usize + 1;
             return Err(TableError::LineTooLong { line, bytes_max: LINE_BYTES_MAX });
         }
@@ -192,8 +199,8 @@ impl<F: FnMut(&Line<'_>) -> ControlFlow<()>> RowAssembler<F> {
             return Ok(ControlFlow::Continue(()));
         }
         let (row, mut merged) = (self.row, Vec::new());
-        self.continued.retain(|_, (last, _)| *last >= row);
-        for (column, (_, text)) in self.continued.clone() {
+        self.open_merges.retain(|_, (last, _)| *last >= row);
+        for (column, (_, text)) in self.open_merges.clone() {
             let begins_here =
                 u32::try_from(column).is_ok_and(|at| self.merges.contains_key(&(row, at)));
             if !begins_here {
@@ -202,14 +209,14 @@ impl<F: FnMut(&Line<'_>) -> ControlFlow<()>> RowAssembler<F> {
             }
         }
         let cells = self.cells.drain(..).collect();
-        self.bytes = 0;
+        self.row_bytes = 0;
         let number = u64::from(row) + 1;
         Ok((self.on_line)(&Line {
             number,
             cells: &cells,
             raw: "",
             separator: b'\t',
-            merged: &merged,
+            merged_indexes: &merged,
         }))
     }
 }

@@ -21,7 +21,7 @@ pub enum AvailabilitySummary {
 
 /// `Available` is encoded as this base plus its occupancy in twelfths, so it uses the remaining
 /// four-bit codes, 4 to 15.
-const AVAILABLE_BASE: u64 = 4;
+const AVAILABLE_ENCODING_BASE: u64 = 4;
 
 impl AvailabilitySummary {
     /// Whether a place may be available.
@@ -46,7 +46,7 @@ impl AvailabilitySummary {
             Self::Unavailable => 0,
             Self::Unreported => 1,
             Self::Full => 2,
-            Self::Available { load_twelfths } => AVAILABLE_BASE + load_twelfths as u64,
+            Self::Available { load_twelfths } => AVAILABLE_ENCODING_BASE + load_twelfths as u64,
         }
     }
 
@@ -56,8 +56,8 @@ impl AvailabilitySummary {
         match bits & 15 {
             1 => Self::Unreported,
             2 => Self::Full,
-            code @ AVAILABLE_BASE..=15 => {
-                Self::Available { load_twelfths: (code - AVAILABLE_BASE) as u8 }
+            code @ AVAILABLE_ENCODING_BASE..=15 => {
+                Self::Available { load_twelfths: (code - AVAILABLE_ENCODING_BASE) as u8 }
             }
             _ => Self::Unavailable,
         }

@@ -101,7 +101,7 @@ impl WardReport {
 
     /// Returns the lowest `accounted_through` that the next report may have.
     #[must_use]
-    pub fn watermark(&self) -> u64 {
+    pub fn min_accounted_through(&self) -> u64 {
         self.reported_through.0.unwrap_or(self.accounted_through)
     }
 
@@ -218,7 +218,7 @@ impl Ward {
     }
 
     /// Sets the number of beds confirmed by an operator.
-    pub(crate) fn confirm(&mut self, beds: u32) {
+    pub(crate) fn confirm_capacity(&mut self, beds: u32) {
         self.registered = Registered::Confirmed(beds);
         self.claim = self.claim.filter(|claim| claim.beds > beds);
     }

@@ -40,7 +40,7 @@ impl FacilityProfile {
     /// Returns the profile after applying an import. Optional fields that the import omits keep
     /// their values.
     #[must_use]
-    pub fn updated(&self, update: &Self) -> Self {
+    pub fn with_update(&self, update: &Self) -> Self {
         Self {
             telephone: update.telephone.clone().or(&self.telephone),
             address: update.address.clone().or(&self.address),

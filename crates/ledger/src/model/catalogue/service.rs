@@ -106,7 +106,7 @@ impl ServiceProfile {
     /// Returns the profile after applying an import. The kind and any omitted fields keep their
     /// values.
     #[must_use]
-    pub fn updated(&self, _update: &Self) -> Self {
+    pub fn with_update(&self, _update: &Self) -> Self {
         Self { kind: self.kind }
     }
 }

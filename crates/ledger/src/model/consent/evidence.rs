@@ -40,7 +40,7 @@ impl Attestation {
     /// Whether one staff member's statement is the only evidence. Such a consent permits one
     /// booking at a time, and none after that booking has taken place.
     #[must_use]
-    pub fn is_lone_statement(&self) -> bool {
+    pub fn is_lone_staff_statement(&self) -> bool {
         self.evidence == Evidence::StaffStatement && self.countersigned_by.is_none()
     }
 }

@@ -2,7 +2,7 @@
 
 use super::basis::{Purpose, Purposes};
 use super::evidence::{Attestation, ConsentDispute};
-use crate::limits::REFERENCE_BYTES_MAX;
+use crate::limits::COURT_REFERENCE_BYTES_MAX;
 use crate::model::added_field::AddedField;
 use crate::model::catalogue::institution::InstitutionCode;
 use crate::model::cluster::author::Author;
@@ -94,15 +94,16 @@ pub struct Consent {
 impl Consent {
     /// Whether [one staff member's statement](Attestation::is_lone_statement) is its only evidence.
     #[must_use]
-    pub fn is_lone_statement(&self) -> bool {
-        self.attestation.0.is_some_and(|attestation| attestation.is_lone_statement())
+    pub fn is_lone_staff_statement(&self) -> bool {
+        self.attestation.0.is_some_and(|attestation| attestation.is_lone_staff_statement())
     }
 
     /// Whether the consent rests only on one staff member's statement, and the single booking that
     /// this permits has taken place.
     #[must_use]
     pub fn is_used_up(&self) -> bool {
-        self.is_lone_statement() && self.attestation.0.is_some_and(|attestation| attestation.used)
+        self.is_lone_staff_statement()
+            && self.attestation.0.is_some_and(|attestation| attestation.used)
     }
 
     /// Whether the person has disputed this consent and no auditor has closed the dispute yet.
@@ -127,9 +128,9 @@ pub struct Order {
     /// The purposes, institutions and period that it covers.
     pub scope: Scope,
     /// The issuing court.
-    pub issuer: Text<REFERENCE_BYTES_MAX>,
+    pub issuer: Text<COURT_REFERENCE_BYTES_MAX>,
     /// The court's case number. It must not contain a name.
-    pub case: Text<REFERENCE_BYTES_MAX>,
+    pub case: Text<COURT_REFERENCE_BYTES_MAX>,
     /// The officer who entered the order.
     pub entered_by: Author,
     /// The second officer, who countersigned it.

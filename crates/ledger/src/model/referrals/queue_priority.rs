@@ -2,12 +2,12 @@
 
 use crate::model::consent::basis::Triage;
 use crate::model::moment::Moment;
-use crate::model::referrals::times::QUEUE_HEAD_START;
+use crate::model::referrals::times::QUEUE_DELAY_SECONDS;
 
 /// A priority in the queue; lower values go first. Red always precedes orange, and orange precedes
 /// all other levels, regardless of waiting time. Among the other levels, more urgent ones only get
 /// a head start. A non-emergency request is therefore never overtaken by another one made more than
-/// the largest [`QUEUE_HEAD_START`] later.
+/// the largest [`QUEUE_DELAY_SECONDS`] later.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 pub struct QueuePriority {
     /// The priority class. Red and orange each form their own class; yellow, green and blue all
@@ -27,7 +27,7 @@ impl QueuePriority {
     /// Returns the priority of a request with this triage level and request time.
     #[must_use]
     pub fn of(triage: Triage, requested: Moment) -> Self {
-        let at = requested.plus_seconds(QUEUE_HEAD_START.of(triage));
+        let at = requested.plus_seconds(QUEUE_DELAY_SECONDS.seconds_for(triage));
         Self { class: triage.min(Triage::Yellow), at }
     }
 }

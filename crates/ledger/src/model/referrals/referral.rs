@@ -176,13 +176,13 @@ impl Referral {
 
     /// Returns the open offer that is backed by this hold.
     #[must_use]
-    pub fn offer_of(&self, hold: CommitmentId) -> Option<&Offer> {
+    pub fn offer_for_hold(&self, hold: CommitmentId) -> Option<&Offer> {
         self.open_offers().find(|offer| offer.kind == OfferKind::Held(hold))
     }
 
     /// Whether its place was booked in an emergency, so that the facility was only notified.
     #[must_use]
-    pub fn was_notified(&self) -> bool {
+    pub fn was_booked_in_emergency(&self) -> bool {
         let is_notified = |offer: &Offer| matches!(offer.kind, OfferKind::Notified(_));
         self.offers.iter().any(|offer| offer.answer == OfferAnswer::Accepted && is_notified(offer))
     }
@@ -211,12 +211,12 @@ impl Referral {
         match self.stage {
             Stage::Requested => {
                 let suggested =
-                    self.suggested.map(|suggestion| timeouts.within.of(suggestion.triage));
+                    self.suggested.map(|suggestion| timeouts.within.seconds_for(suggestion.triage));
                 let seconds = timeouts.triage_seconds.min(suggested.unwrap_or(u64::MAX));
                 self.since.plus_seconds(seconds)
             }
             Stage::Searching | Stage::Offered => {
-                let within = self.urgency().map_or(0, |triage| timeouts.within.of(triage));
+                let within = self.urgency().map_or(0, |triage| timeouts.within.seconds_for(triage));
                 self.since.plus_seconds(within.max(SEARCH_SECONDS_MIN))
             }
             Stage::Accepted | Stage::TransportArranged | Stage::Departed | Stage::Returned => {

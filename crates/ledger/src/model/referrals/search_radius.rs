@@ -22,20 +22,20 @@ impl SearchRadius {
     /// Returns the radius in travel seconds after searching for `seconds`; 0 for the whole country.
     #[must_use]
     pub fn radius_after(&self, triage: Triage, seconds: u64) -> u32 {
-        let widenings = seconds.checked_div(self.widen_after.of(triage)).unwrap_or(0);
+        let widenings = seconds.checked_div(self.widen_after.seconds_for(triage)).unwrap_or(0);
         let mut radius = self.radius.0[triage as usize - 1];
         for _ in 0..widenings {
             if radius == 0 {
                 break;
             }
-            radius = self.widened(radius);
+            radius = self.next_radius(radius);
         }
         radius
     }
 
     /// Returns the next larger radius in travel seconds; 0 for the whole country.
     #[must_use]
-    pub fn widened(&self, radius: u32) -> u32 {
+    pub fn next_radius(&self, radius: u32) -> u32 {
         let widened = radius.saturating_mul(self.growth.into());
         if widened > RADIUS_SECONDS_MAX { 0 } else { widened }
     }

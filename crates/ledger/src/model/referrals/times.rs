@@ -18,7 +18,7 @@ pub struct ByTriage(pub [u32; 5]);
 impl ByTriage {
     /// Returns the seconds for a triage level.
     #[must_use]
-    pub const fn of(&self, triage: Triage) -> u64 {
+    pub const fn seconds_for(&self, triage: Triage) -> u64 {
         self.0[triage as usize - 1] as u64
     }
 }
@@ -129,4 +129,4 @@ impl ReferralTimes {
 /// for yellow, a week for green and two weeks for blue. Red and orange always go first. The largest
 /// delay bounds starvation: a non-emergency request is never overtaken by another one made more
 /// than two weeks later.
-pub const QUEUE_HEAD_START: ByTriage = ByTriage([0, 0, 86_400, 7 * 86_400, 14 * 86_400]);
+pub const QUEUE_DELAY_SECONDS: ByTriage = ByTriage([0, 0, 86_400, 7 * 86_400, 14 * 86_400]);

@@ -36,7 +36,7 @@ pub struct AgendaShape {
 impl AgendaShape {
     /// Returns the total number of slots.
     #[must_use]
-    pub const fn slots(&self) -> u32 {
+    pub const fn slot_count(&self) -> u32 {
         self.columns as u32 * self.rows as u32
     }
 
@@ -58,7 +58,7 @@ impl AgendaShape {
     /// Returns the end time of the last slot.
     #[must_use]
     pub fn end(&self) -> Moment {
-        let last = self.slots().saturating_sub(1);
+        let last = self.slot_count().saturating_sub(1);
         self.slot_end(u16::try_from(last).unwrap_or(u16::MAX))
     }
 
@@ -88,7 +88,7 @@ impl AgendaShape {
         let before = next.checked_sub(1).and_then(|index| u16::try_from(index).ok());
         let previous_overlaps = before.is_some_and(|index| self.slot_end(index) > from);
         let begins_within = u16::try_from(next)
-            .is_ok_and(|index| next < self.slots() && self.slot_start(index) < to);
+            .is_ok_and(|index| next < self.slot_count() && self.slot_start(index) < to);
         previous_overlaps || begins_within
     }
 
@@ -98,7 +98,7 @@ impl AgendaShape {
         self.first_slot_from(before).saturating_sub(self.first_slot_from(from))
     }
 
-    /// Returns the index of the first slot that starts at or after `moment`, or `slots()` if there
+    /// Returns the index of the first slot that starts at or after `moment`, or `slot_count()` if there
     /// is none.
     #[must_use]
     pub fn first_slot_from(&self, moment: Moment) -> u32 {
@@ -115,11 +115,11 @@ impl AgendaShape {
             _ => (0, elapsed_micros),
         };
         if row >= u64::from(self.rows) {
-            return self.slots();
+            return self.slot_count();
         }
         let column = within.div_ceil(step_micros.max(1)).min(u64::from(self.columns));
         let index = row * u64::from(self.columns) + column;
-        u32::try_from(index).unwrap_or(u32::MAX).min(self.slots())
+        u32::try_from(index).unwrap_or(u32::MAX).min(self.slot_count())
     }
 }
 
@@ -190,7 +190,7 @@ impl Agenda {
     /// Returns the index range of the slots that the agenda still holds, which excludes past weeks
     /// that were evicted.
     #[must_use]
-    pub fn slots(&self) -> Range<u16> {
+    pub fn slot_range(&self) -> Range<u16> {
         let rows = |count: u16| count.saturating_mul(self.shape.columns);
         rows(self.evicted_weeks.0.unwrap_or(0))..rows(self.shape.rows)
     }
@@ -199,14 +199,14 @@ impl Agenda {
     #[must_use]
     pub fn slots_between(&self, from: Moment, before: Moment) -> Range<u16> {
         let index = |moment| u16::try_from(self.shape.first_slot_from(moment)).unwrap_or(u16::MAX);
-        index(from).max(self.slots().start)..index(before)
+        index(from).max(self.slot_range().start)..index(before)
     }
 
     /// Returns the slots that will next be removed from memory, and when. A weekly agenda removes
     /// its oldest week; any other agenda removes all its slots at once.
     #[must_use]
     pub fn next_eviction(&self) -> (Range<u16>, Moment) {
-        let Range { start, end } = self.slots();
+        let Range { start, end } = self.slot_range();
         let end = if self.is_weekly() { start.saturating_add(self.shape.columns) } else { end };
         let last_end = self.shape.slot_end(end.saturating_sub(1));
         (start..end, last_end.plus_seconds(UNREPORTED_AFTER_SECONDS))
@@ -222,13 +222,13 @@ impl Agenda {
     /// Returns the free places in a slot, regardless of its start time. Returns zero if the slot is
     /// blocked or unknown, or its practitioner is busy.
     #[must_use]
-    pub fn available(&self, index: u16) -> u8 {
-        if self.is_busy(index) { 0 } else { self.unreserved(index) }
+    pub fn free_places(&self, index: u16) -> u8 {
+        if self.is_practitioner_busy(index) { 0 } else { self.free_places_ignoring_busy(index) }
     }
 
     /// Like `available`, but ignores whether the practitioner is busy.
-    pub(crate) fn unreserved(&self, index: u16) -> u8 {
-        if self.blocked.contains(&index) || !self.slots().contains(&index) {
+    pub(crate) fn free_places_ignoring_busy(&self, index: u16) -> u8 {
+        if self.blocked.contains(&index) || !self.slot_range().contains(&index) {
             return 0;
         }
         self.capacity(index).saturating_sub(self.taken.count_at(index))
@@ -249,7 +249,7 @@ impl Agenda {
         slots.filter_map(move |index| {
             let taken = counts.next_if(|(slot, _)| *slot == index).map_or(0, |(_, count)| *count);
             let left = self.capacity(index).saturating_sub(taken);
-            (left > 0 && !self.blocked.contains(&index) && !self.is_busy(index))
+            (left > 0 && !self.blocked.contains(&index) && !self.is_practitioner_busy(index))
                 .then(|| (index, self.shape.slot_start(index), left))
         })
     }
@@ -257,12 +257,12 @@ impl Agenda {
     /// Whether the slot exists and has not been evicted.
     #[must_use]
     pub fn has_slot(&self, slot: SlotId) -> bool {
-        self.slots().contains(&slot.index)
+        self.slot_range().contains(&slot.index)
     }
 
     /// Removes the per-slot data of slots that the agenda no longer contains.
-    pub(crate) fn trim(&mut self) {
-        let slots = self.slots();
+    pub(crate) fn trim_slot_data(&mut self) {
+        let slots = self.slot_range();
         self.blocked.retain(|slot| slots.contains(slot));
         self.dropped.0.take_if(|dropped| {
             Arc::make_mut(dropped).slots.retain(|slot| slots.contains(slot));

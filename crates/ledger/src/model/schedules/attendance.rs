@@ -17,22 +17,22 @@ impl Attendance {
     /// maximum. Overbooking by the full no-show rate would bring more patients than places to about
     /// half of the sessions.
     #[must_use]
-    pub fn overbooking(self, declared: u8) -> u8 {
-        let half = 50 * u32::from(self.no_shows) / self.visits().max(ATTENDANCE_VISITS_MIN);
+    pub fn overbooking_percent(self, declared: u8) -> u8 {
+        let half = 50 * u32::from(self.no_shows) / self.total_visits().max(ATTENDANCE_VISITS_MIN);
         declared.min(OVERBOOKING_PERCENT_MAX).min(half as u8)
     }
 
     /// Adds `delta` to the no-show count if `ending` is `NoShow`, and otherwise to the count of
     /// completed visits. A negative value undoes an earlier call.
-    pub(crate) fn count(&mut self, ending: Ending, delta: i16) {
+    pub(crate) fn record_ending(&mut self, ending: Ending, delta: i16) {
         let count = if ending == Ending::NoShow { &mut self.no_shows } else { &mut self.fulfilled };
         *count = count.saturating_add_signed(delta);
-        if self.visits() >= ATTENDANCE_VISITS_MAX {
+        if self.total_visits() >= ATTENDANCE_VISITS_MAX {
             *self = Self { fulfilled: self.fulfilled / 2, no_shows: self.no_shows / 2 };
         }
     }
 
-    fn visits(self) -> u32 {
+    fn total_visits(self) -> u32 {
         u32::from(self.fulfilled) + u32::from(self.no_shows)
     }
 }

@@ -19,15 +19,16 @@ pub struct PlannedSlot {
 impl AgendaShape {
     /// Returns the slot with this index.
     #[must_use]
-    pub fn opening(&self, index: u16) -> PlannedSlot {
+    pub fn planned_slot(&self, index: u16) -> PlannedSlot {
         let start = self.slot_start(index);
         let end = start.plus_seconds(self.length_seconds.into());
         PlannedSlot { start, end, capacity: self.capacity }
     }
 
     /// Returns all slots, in time order.
-    pub fn openings(self) -> impl Iterator<Item = PlannedSlot> {
-        (0..u16::try_from(self.slots()).unwrap_or(u16::MAX)).map(move |index| self.opening(index))
+    pub fn planned_slots(self) -> impl Iterator<Item = PlannedSlot> {
+        (0..u16::try_from(self.slot_count()).unwrap_or(u16::MAX))
+            .map(move |index| self.planned_slot(index))
     }
 
     /// Returns a range of slots within one row as a single-row grid, or `None` if the range is
@@ -46,14 +47,14 @@ impl AgendaShape {
 
     /// Returns the part of a single-row grid whose slots start in `from..before`.
     #[must_use]
-    pub fn within(&self, from: Moment, before: Moment) -> Option<Self> {
+    pub fn slice_between(&self, from: Moment, before: Moment) -> Option<Self> {
         let index = |moment| u16::try_from(self.first_slot_from(moment)).unwrap_or(u16::MAX);
         self.row_slice(index(from)..index(before))
     }
 
     /// Groups consecutive slots into single-row grids, one for each run of identical, evenly spaced
     /// slots.
-    pub fn from_openings(openings: impl IntoIterator<Item = PlannedSlot>) -> Vec<Self> {
+    pub fn from_planned_slots(openings: impl IntoIterator<Item = PlannedSlot>) -> Vec<Self> {
         let seconds = |to: Moment, from| u32::try_from(to.seconds_since(from)).unwrap_or(u32::MAX);
         let mut shapes: Vec<Self> = Vec::new();
         for PlannedSlot { start, end, capacity } in openings {
@@ -64,7 +65,7 @@ impl AgendaShape {
                 let longer = Self { step_seconds, columns: last.columns + 1, ..*last };
                 if (last.length_seconds, last.capacity) == (length_seconds, capacity)
                     && longer.slot_start(last.columns) == start
-                    && longer.slots() <= SLOTS_PER_AGENDA_MAX
+                    && longer.slot_count() <= SLOTS_PER_AGENDA_MAX
                 {
                     *last = longer;
                     continue;

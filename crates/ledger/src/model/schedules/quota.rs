@@ -1,7 +1,7 @@
 //! Slot quotas: which slots of a session are reserved for which kind of booking.
 
 use crate::limits::{
-    COUNTER_LATE_SECONDS_MAX, COUNTER_OPENS_SECONDS, SESSION_PAUSE_SECONDS, WEEK_SECONDS,
+    COUNTER_LATE_SECONDS_MAX, COUNTER_LEAD_SECONDS, SESSION_PAUSE_SECONDS, WEEK_SECONDS,
 };
 use crate::model::{AddedField, Agenda, FacilityId, Moment};
 use alloc::vec::Vec;
@@ -39,7 +39,7 @@ pub struct Quotas {
 }
 
 impl Quotas {
-    fn at(self, position: u64) -> Option<Quota> {
+    fn quota_at(self, position: u64) -> Option<Quota> {
         let quotas = [
             (Quota::WalkIn, self.walk_in),
             (Quota::Desk, self.desk),
@@ -152,7 +152,7 @@ impl Agenda {
     #[must_use]
     pub fn quota(&self, index: u16) -> Option<Quota> {
         let (session, seconds) = self.session(index)?;
-        session.quotas.at(seconds.checked_div(session.step_seconds.into())?)
+        session.quotas.quota_at(seconds.checked_div(session.step_seconds.into())?)
     }
 
     /// Returns the start of the first available slot in `from..before`. Slots reserved for walk-in
@@ -185,7 +185,7 @@ impl Agenda {
     }
 
     /// Whether the slot's quota admits this booker. Staff at the facility's own counter may book
-    /// any slot of a session, whatever its quota, from `COUNTER_OPENS_SECONDS` before the session
+    /// any slot of a session, whatever its quota, from `COUNTER_LEAD_SECONDS` before the session
     /// starts.
     #[must_use]
     pub fn quota_admits(&self, index: u16, booker: Booker, now: Moment) -> bool {
@@ -198,7 +198,7 @@ impl Agenda {
             Quota::FirstVisit => !booker.is_follow_up,
             Quota::FollowUp => booker.is_follow_up || at_own_counter,
         };
-        let soon = now.plus_seconds(COUNTER_OPENS_SECONDS);
+        let soon = now.plus_seconds(COUNTER_LEAD_SECONDS);
         admits
             || (at_own_counter
                 && self.session(index).is_some_and(|(session, _)| session.from <= soon))
@@ -225,21 +225,25 @@ impl Agenda {
     /// Returns the places left in a slot at `now`. Once the slot has started, completed visits
     /// still count as used.
     #[must_use]
-    pub fn remaining(&self, index: u16, now: Moment) -> u8 {
-        if self.is_busy(index) { 0 } else { self.remaining_ignoring_practitioner(index, now) }
+    pub fn places_left(&self, index: u16, now: Moment) -> u8 {
+        if self.is_practitioner_busy(index) {
+            0
+        } else {
+            self.places_left_ignoring_busy(index, now)
+        }
     }
 
     /// Like `remaining`, but ignores whether the practitioner is busy.
-    pub(crate) fn remaining_ignoring_practitioner(&self, index: u16, now: Moment) -> u8 {
+    pub(crate) fn places_left_ignoring_busy(&self, index: u16, now: Moment) -> u8 {
         let served = self.served.0.as_ref().filter(|_| self.shape.slot_start(index) <= now);
         let used =
             served.map_or(0, |served| served.slots.iter().filter(|slot| **slot == index).count());
-        self.unreserved(index).saturating_sub(u8::try_from(used).unwrap_or(u8::MAX))
+        self.free_places_ignoring_busy(index).saturating_sub(u8::try_from(used).unwrap_or(u8::MAX))
     }
 
     /// Returns the places left in a slot, or zero if its quota excludes this booker.
     #[must_use]
-    pub fn remaining_for(&self, index: u16, booker: Booker, now: Moment) -> u8 {
-        if self.quota_admits(index, booker, now) { self.remaining(index, now) } else { 0 }
+    pub fn places_left_for(&self, index: u16, booker: Booker, now: Moment) -> u8 {
+        if self.quota_admits(index, booker, now) { self.places_left(index, now) } else { 0 }
     }
 }

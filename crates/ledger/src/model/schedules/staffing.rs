@@ -43,7 +43,7 @@ impl Agenda {
     /// Whether a slot's practitioner has a patient in another service at that time.
     #[must_use]
     #[inline]
-    pub fn is_busy(&self, index: u16) -> bool {
+    pub fn is_practitioner_busy(&self, index: u16) -> bool {
         self.staffing.0.as_ref().is_some_and(|staffing| staffing.busy.contains(&index))
     }
 
@@ -54,7 +54,7 @@ impl Agenda {
     }
 
     /// This practitioner's slots that overlap the given time.
-    pub(crate) fn slots_of(
+    pub(crate) fn practitioner_slots(
         &self,
         practitioner: u32,
         time: PlannedSlot,

@@ -22,7 +22,7 @@ impl ConfirmCapacity {
     /// Rejections, in order: [`Rejection::UnknownService`], [`Rejection::FacilityClosed`],
     /// [`Rejection::ServiceClosed`], [`Rejection::WrongKind`], [`Rejection::OutOfBounds`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let service = context.state.open_service(self.service)?;
+        let service = context.state.require_open_service(self.service)?;
         let facility = service.facility;
         if service.ward.is_none() {
             return Err(Rejection::WrongKind);
@@ -35,7 +35,7 @@ impl ConfirmCapacity {
             let Some(ward) = &mut service.ward else {
                 unreachable!("the service was checked to have a ward")
             };
-            ward.confirm(self.beds);
+            ward.confirm_capacity(self.beds);
         });
         context.state.refresh_availability(self.service);
         let (service, beds) = (self.service, self.beds);

@@ -1,7 +1,7 @@
 //! Record a manual bed count.
 
 use super::report::{Report, check_count_time};
-use crate::limits::EXCEPTIONS_MAX;
+use crate::limits::REPORT_EXCEPTIONS_MAX;
 use crate::model::{AddedField, BedCount, Moment, ServiceId, Ward, WardReport};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
@@ -29,14 +29,14 @@ impl CountBeds {
     /// [`Rejection::ServiceClosed`], [`Rejection::WrongKind`], [`Rejection::CountedOutside`], then
     /// [`Rejection::NeverReported`] for an unchanged count, or [`Rejection::Inconsistent`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let service = context.state.open_service(self.service)?;
+        let service = context.state.require_open_service(self.service)?;
         let ward = service.ward.as_ref().ok_or(Rejection::WrongKind)?;
         let counted = self.counted.unwrap_or(context.moment);
         check_count_time(ward, counted, context.moment)?;
         let counted = counted.min(context.moment);
         let Some(beds) = self.beds else {
             ward.current_report().ok_or(Rejection::NeverReported)?;
-            self.write(context, |ward| {
+            self.update_ward(context, |ward| {
                 ward.last_heard = ward.last_heard.max(counted);
                 ward.counted = AddedField(Some(counted));
             });
@@ -56,10 +56,10 @@ impl CountBeds {
             exceptions,
             counted: AddedField(Some(counted)),
         };
-        let watermark = last_report.map_or(0, WardReport::watermark);
+        let watermark = last_report.map_or(0, WardReport::min_accounted_through);
         let beds = report.validate_counts()?;
         let done = report.store(context, beds);
-        self.write(context, |ward| {
+        self.update_ward(context, |ward| {
             if let Some(last_report) = &mut ward.report {
                 last_report.reported_through = AddedField(Some(watermark));
             }
@@ -67,7 +67,7 @@ impl CountBeds {
         Ok(done)
     }
 
-    fn write(&self, context: &mut ApplyContext<'_>, change: impl FnOnce(&mut Ward)) {
+    fn update_ward(&self, context: &mut ApplyContext<'_>, change: impl FnOnce(&mut Ward)) {
         context.state.services.update(u64::from(self.service.0), |service| {
             service.ward.as_mut().map(change);
         });
@@ -83,7 +83,7 @@ fn included_commitments(state: &State, ward: &Ward, counted: Moment) -> (u64, Ve
         if state.commitments.get(id.0).is_some_and(|commitment| commitment.had_arrived_by(counted))
         {
             (through, within) = (*number, others.len());
-        } else if others.len() < EXCEPTIONS_MAX {
+        } else if others.len() < REPORT_EXCEPTIONS_MAX {
             others.push(*number);
         } else {
             break;

@@ -20,7 +20,7 @@ impl Heartbeat {
     /// Rejections, in order: [`Rejection::UnknownFacility`], [`Rejection::FacilityClosed`],
     /// [`Rejection::OtherIncarnation`], [`Rejection::NeverReported`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let facility = context.state.open_facility(self.facility)?;
+        let facility = context.state.require_open_facility(self.facility)?;
         if self.incarnation != context.state.incarnation {
             return Err(Rejection::OtherIncarnation { incarnation: context.state.incarnation });
         }

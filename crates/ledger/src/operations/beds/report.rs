@@ -3,7 +3,7 @@
 use crate::events::EventKind;
 use crate::limit_kind::Limit;
 use crate::limits::{
-    BEDS_PER_SERVICE_MAX, COUNTED_SKEW_SECONDS, EXCEPTIONS_MAX, REPORT_SEQUENCE_MAX,
+    BED_COUNT_SKEW_SECONDS, BEDS_PER_SERVICE_MAX, REPORT_EXCEPTIONS_MAX, REPORT_SEQUENCE_MAX,
 };
 use crate::model::{
     AddedField, BedCount, ExcessClaim, FacilityId, Feature, Moment, Registered, ServiceId, Ward,
@@ -44,7 +44,7 @@ impl Report {
     /// [`Rejection::Inconsistent`], [`Rejection::WatermarkWentBack`],
     /// [`Rejection::WatermarkAhead`], [`Rejection::CountedOutside`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let service = context.state.open_service(self.service)?;
+        let service = context.state.require_open_service(self.service)?;
         let ward = service.ward.as_ref().ok_or(Rejection::WrongKind)?;
         if self.incarnation != context.state.incarnation {
             return Err(Rejection::OtherIncarnation { incarnation: context.state.incarnation });
@@ -72,14 +72,14 @@ impl Report {
         };
         match ward.registered {
             Registered::Confirmed(registered) if beds > registered => {
-                self.write_claim(context, facility, beds, registered);
-                self.write(context, facility, true);
+                self.record_excess_claim(context, facility, beds, registered);
+                self.replace_ward_report(context, facility, true);
                 Done::ClaimHeld { registered }
             }
-            Registered::Confirmed(_) => self.write(context, facility, false),
+            Registered::Confirmed(_) => self.replace_ward_report(context, facility, false),
             Registered::Unknown | Registered::Proposed(_) => {
-                self.propose(context, facility, beds);
-                self.write(context, facility, false);
+                self.propose_capacity(context, facility, beds);
+                self.replace_ward_report(context, facility, false);
                 Done::Proposed { beds }
             }
         }
@@ -90,7 +90,7 @@ impl Report {
         let total = self.beds.physical_total();
         let bound = if let Some(bound) = self.beds.failed_check(self.available) {
             bound
-        } else if self.exceptions.len() > EXCEPTIONS_MAX
+        } else if self.exceptions.len() > REPORT_EXCEPTIONS_MAX
             || self.exceptions.iter().any(|n| *n == 0 || *n > self.accounted_through)
         {
             Limit::Exceptions
@@ -101,7 +101,7 @@ impl Report {
     }
 
     fn check_watermark(&self, ward: &Ward) -> Result<(), Rejection> {
-        let before = ward.report.as_ref().map_or(0, WardReport::watermark);
+        let before = ward.report.as_ref().map_or(0, WardReport::min_accounted_through);
         if self.accounted_through < before {
             return Err(Rejection::WatermarkWentBack { accounted_through: before });
         }
@@ -113,7 +113,7 @@ impl Report {
 
     /// Replaces the ward's previous report with this one, and resets the beds that were
     /// acknowledged as free since the previous report.
-    fn write(
+    fn replace_ward_report(
         &self,
         context: &mut ApplyContext<'_>,
         facility: FacilityId,
@@ -171,7 +171,7 @@ impl Report {
     }
 
     /// Records a report of more beds than are registered, for operators to review.
-    fn write_claim(
+    fn record_excess_claim(
         &self,
         context: &mut ApplyContext<'_>,
         facility: FacilityId,
@@ -190,7 +190,7 @@ impl Report {
         }
     }
 
-    fn propose(&self, context: &mut ApplyContext<'_>, facility: FacilityId, beds: u32) {
+    fn propose_capacity(&self, context: &mut ApplyContext<'_>, facility: FacilityId, beds: u32) {
         let service = self.service;
         let new = context.state.services.update(u64::from(service.0), |service| {
             let ward = service.ward.as_mut()?;
@@ -226,8 +226,8 @@ impl BedCount {
 /// clock skew.
 pub(crate) fn check_count_time(ward: &Ward, counted: Moment, now: Moment) -> Result<(), Rejection> {
     let last = ward.last_counted();
-    let is_ahead = counted > now.plus_seconds(COUNTED_SKEW_SECONDS);
-    if is_ahead || counted == Moment::ZERO || counted.plus_seconds(COUNTED_SKEW_SECONDS) < last {
+    let is_ahead = counted > now.plus_seconds(BED_COUNT_SKEW_SECONDS);
+    if is_ahead || counted == Moment::ZERO || counted.plus_seconds(BED_COUNT_SKEW_SECONDS) < last {
         return Err(Rejection::CountedOutside { from: last, until: now });
     }
     Ok(())

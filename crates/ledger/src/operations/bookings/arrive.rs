@@ -39,7 +39,7 @@ impl Arrive {
                 booking.extras_mut().arrived = AddedField(Some(moment));
             }
         });
-        let facility = context.locate(booking.place).1;
+        let facility = context.locate_place(booking.place).1;
         let (commitment, crossing) = (self.commitment, context.crossing(self.commitment));
         context.emit(Some(facility), EventKind::Arrived { commitment, crossing });
         context.on_arrival(commitment);

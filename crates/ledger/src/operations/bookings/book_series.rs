@@ -51,7 +51,8 @@ impl BookSeries {
             let granted = if candidates.is_empty() || starts <= context.moment {
                 Err(Rejection::Taken)
             } else {
-                Hold::plain(candidates, Terms::Book, self.person).grant_as(booker, context, None)
+                Hold::with_defaults(candidates, Terms::Book, self.person)
+                    .grant_as(booker, context, None)
             };
             match granted {
                 Ok(_) => booked |= 1 << index,
@@ -106,8 +107,9 @@ pub(crate) fn free_slots_at(
     let after = Moment::from_micros(start.micros().saturating_add(1));
     let free = service.agendas.iter().filter_map(|&agenda| {
         let record = state.agendas.get(u64::from(agenda.0))?;
-        let index =
-            record.slots_between(start, after).find(|index| record.unreserved(*index) > 0)?;
+        let index = record
+            .slots_between(start, after)
+            .find(|index| record.free_places_ignoring_busy(*index) > 0)?;
         Some(Place::Slot(SlotId { agenda, index }))
     });
     let mut free: Vec<_> = free.collect();

@@ -30,7 +30,7 @@ impl Cancel {
             if let Ok(&Commitment { place, status, .. }) = context.state.find_commitment(member)
                 && status.is_live()
             {
-                context.end(member, Ending::Cancelled);
+                context.end_commitment(member, Ending::Cancelled);
                 context.offer_to_waiting_list(place);
             }
         }

@@ -19,7 +19,7 @@ impl CancelSeries {
         let places = visits.iter().map(|id| Ok(context.state.find_commitment(*id)?.place));
         let places = places.collect::<Result<Vec<_>, Rejection>>()?;
 
-        visits.into_iter().for_each(|id| context.end(id, Ending::Cancelled));
+        visits.into_iter().for_each(|id| context.end_commitment(id, Ending::Cancelled));
         places.into_iter().for_each(|place| context.offer_to_waiting_list(place));
         Ok(Done::Plain)
     }

@@ -1,7 +1,7 @@
 //! Turn a hold into a booking.
 
 use crate::events::EventKind;
-use crate::limits::ITEMS_MAX;
+use crate::limits::HOLD_ITEMS_MAX;
 use crate::model::{Action, CommitmentId, Revision, Status};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
@@ -22,7 +22,7 @@ impl Confirm {
     /// booking, and [`Rejection::OutOfBounds`] if too many commitments depend on the new basis.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let hold = context.active_hold(self.commitment, self.fencing)?;
-        let mut bases = [None; ITEMS_MAX];
+        let mut bases = [None; HOLD_ITEMS_MAX];
         for (basis, member) in bases.iter_mut().zip(hold.group_ids(self.commitment)) {
             *basis = context.basis_for(member, Action::Book)?;
         }
@@ -49,7 +49,7 @@ impl ApplyContext<'_> {
         self.state.set_deadline(id, deadline);
         self.state.commitments.update(id.0, |held| held.status = Status::Booked);
         self.state.index_by_person(id);
-        let facility = self.locate(place).1;
+        let facility = self.locate_place(place).1;
         let crossing = self.crossing(id);
         self.emit(Some(facility), EventKind::Booked { commitment: id, deadline, crossing });
     }

@@ -50,7 +50,7 @@ impl Correct {
             })
         };
         let group: Vec<_> = booking.group_ids(self.commitment).filter(cancelled_with_it).collect();
-        let mut following = context.state.this_and_following(self.commitment);
+        let mut following = context.state.this_and_later_visits(self.commitment);
         following.retain(cancelled_with_it);
         let correction_for = |commitment| Self { commitment, ..self.clone() };
         context.atomically(|context| {
@@ -83,7 +83,7 @@ impl Correct {
         if booking.status == CANCELLED {
             check_can_uncancel(context, &booking)?;
         }
-        let number = context.restored_number(self.commitment, &booking, before)?;
+        let number = context.restored_ward_number(self.commitment, &booking, before)?;
         context.restored_stage(self.commitment, &booking, before)?;
         let basis = match before {
             Status::Booked => context.basis_for(self.commitment, Action::Book)?,
@@ -96,7 +96,7 @@ impl Correct {
 
         let deadline = context.restored_deadline(&booking, before);
         context.undo_status(self.commitment, self.ended, number, deadline);
-        let facility = context.locate(booking.place).1;
+        let facility = context.locate_place(booking.place).1;
         let (commitment, ended, reason) = (self.commitment, self.ended, self.reason.clone());
         let corrected = EventKind::Corrected { commitment, ended, number, deadline, reason };
         context.emit(Some(facility), corrected);
@@ -109,7 +109,7 @@ impl Correct {
 fn check_can_uncancel(context: &ApplyContext<'_>, booking: &Commitment) -> Result<(), Rejection> {
     context.state.check_alive(booking.person)?;
     let mut booked =
-        booking.person.map_or_else(Vec::new, |person| context.state.booked_for(person));
+        booking.person.map_or_else(Vec::new, |person| context.state.booked_places_of(person));
     booked.retain(|(_, id)| {
         let other = id.and_then(|id| context.state.commitments.get(id.0));
         // Consider only bookings made since the cancellation. The `deadline` of an ended booking

@@ -1,6 +1,6 @@
 //! Exchange the beds or appointments of two patients.
 
-use crate::limits::ITEMS_MAX;
+use crate::limits::HOLD_ITEMS_MAX;
 use crate::model::{
     Action, Basis, Commitment, CommitmentExtras, CommitmentId, Ending, Feature, Place, ServiceId,
     Status,
@@ -63,7 +63,7 @@ impl Exchange {
         let (one, other) =
             (context.movable_appointment(self.one)?, context.movable_appointment(self.other)?);
         let [(here, _, start), (there, _, other_start)] =
-            [one.place, other.place].map(|place| context.locate(place));
+            [one.place, other.place].map(|place| context.locate_place(place));
         if here != there || start == other_start {
             return Err(Rejection::NotExchangeable);
         }
@@ -80,7 +80,7 @@ impl Exchange {
             )?;
             let overcapacity = to.extras.as_ref().and_then(|extras| extras.overcapacity.clone());
             let extras = CommitmentExtras { basis, overcapacity, ..CommitmentExtras::default() };
-            let mut new = context.successor((id, booking), to.place, 0, extras);
+            let mut new = context.build_replacement((id, booking), to.place, 0, extras);
             let patient = context.state.patient(booking.person, context.moment)?;
             new.person = patient.map(|patient| patient.id).or(booking.person);
             Ok::<_, Rejection>((id, booking.referral(), new))
@@ -91,7 +91,7 @@ impl Exchange {
         // more patients than before.
         for id in [self.one, self.other] {
             context.link_referral(id, None);
-            context.end(id, Ending::Transferred);
+            context.end_commitment(id, Ending::Transferred);
         }
         let first = CommitmentId(context.state.next_commitment);
         for (id, referral, new) in moves {
@@ -104,7 +104,7 @@ impl Exchange {
             first,
             fencing: context.revision,
             items: 2,
-            choices: [0; ITEMS_MAX],
+            choices: [0; HOLD_ITEMS_MAX],
         }))
     }
 }
@@ -139,7 +139,7 @@ impl ApplyContext<'_> {
         self.state.check_alive(booking.person)?;
         let Some(patient) = patient else { return Ok(None) };
         let request = self.state.access_request(place, Action::Book, self.moment, 0)?;
-        let basis = patient.permit(&AccessRequest { current, ..request })?;
+        let basis = patient.authorise(&AccessRequest { current, ..request })?;
         if basis.is_some() && self.author.is_none() {
             return Err(Rejection::RoleMissing);
         }

@@ -2,7 +2,7 @@
 
 use crate::events::EventKind;
 use crate::limit_kind::Limit;
-use crate::limits::{HOLD_SECONDS_MAX, HOLD_SECONDS_MIN, ITEMS_MAX};
+use crate::limits::{HOLD_ITEMS_MAX, HOLD_SECONDS_MAX, HOLD_SECONDS_MIN};
 use crate::model::{Action, CommitmentId, Revision};
 use crate::outcome::{Done, Granted};
 use crate::rejection::Rejection;
@@ -32,7 +32,7 @@ impl Extend {
         if deadline > hold.granted.plus_seconds(u64::from(HOLD_SECONDS_MAX)) {
             return Err(Rejection::OutOfBounds { bound: Limit::HoldSeconds });
         }
-        let mut bases = [None; ITEMS_MAX];
+        let mut bases = [None; HOLD_ITEMS_MAX];
         for (basis, member) in bases.iter_mut().zip(hold.group_ids(self.commitment)) {
             *basis = context.basis_for(member, Action::Hold)?;
         }
@@ -47,10 +47,10 @@ impl Extend {
             let Ok(held) = context.state.find_commitment(member) else {
                 unreachable!("all members of a group must exist")
             };
-            let facility = context.locate(held.place).1;
+            let facility = context.locate_place(held.place).1;
             context.emit(Some(facility), EventKind::Extended { commitment: member, deadline });
         }
         let (first, items) = (first.unwrap_or(self.commitment), hold.group.count);
-        Ok(Done::Granted(Granted { first, fencing, items, choices: [0; ITEMS_MAX] }))
+        Ok(Done::Granted(Granted { first, fencing, items, choices: [0; HOLD_ITEMS_MAX] }))
     }
 }

@@ -39,7 +39,7 @@ impl ApplyContext<'_> {
             return Err(Rejection::NotArrived);
         }
 
-        self.end(id, Ending::Fulfilled);
+        self.end_commitment(id, Ending::Fulfilled);
         Ok(Done::Plain)
     }
 }

@@ -3,8 +3,8 @@
 use crate::limit_kind::Limit;
 use crate::limits::REASON_BYTES_MAX;
 use crate::limits::{
-    ARRIVAL_SECONDS_MAX, CANDIDATES_MAX, COMMITMENTS_MAX, HOLD_SECONDS_DEFAULT, HOLD_SECONDS_MAX,
-    HOLD_SECONDS_MIN, ITEMS_MAX,
+    ARRIVAL_SECONDS_MAX, CANDIDATES_MAX, COMMITMENTS_MAX, HOLD_ITEMS_MAX, HOLD_SECONDS_DEFAULT,
+    HOLD_SECONDS_MAX, HOLD_SECONDS_MIN,
 };
 use crate::model::{
     Action, AddedField, Author, Basis, BasisKind, Booker, Commitment, CommitmentExtras,
@@ -77,7 +77,7 @@ pub enum Terms {
 
 /// Returns the deadline of a hold granted now. It is never after `consent_deadline`, the deadline
 /// of a pending consent request.
-fn held_until(now: Moment, seconds: u32, consent_deadline: Option<Moment>) -> Moment {
+fn hold_deadline(now: Moment, seconds: u32, consent_deadline: Option<Moment>) -> Moment {
     let seconds = match (seconds, consent_deadline) {
         (0, Some(_)) => HOLD_SECONDS_MAX,
         (0, None) => HOLD_SECONDS_DEFAULT,
@@ -89,7 +89,7 @@ fn held_until(now: Moment, seconds: u32, consent_deadline: Option<Moment>) -> Mo
 impl Hold {
     /// Creates a request for the first available candidate, with all options at their defaults.
     #[must_use]
-    pub fn plain(candidates: Vec<Place>, terms: Terms, person: Option<PersonId>) -> Self {
+    pub fn with_defaults(candidates: Vec<Place>, terms: Terms, person: Option<PersonId>) -> Self {
         Self {
             items: alloc::vec![HoldItem { candidates }],
             terms,
@@ -153,12 +153,13 @@ impl Hold {
         if context.state.commitments.len().saturating_add(items) > COMMITMENTS_MAX {
             return Err(Rejection::TooManyCommitments);
         }
-        let Selection { person, choices, mut bases } = self.choose(booker, context, referral)?;
+        let Selection { person, choices, mut bases } =
+            self.choose_places(booker, context, referral)?;
 
         let first = CommitmentId(context.state.next_commitment);
         let consent_deadline = match person {
             Some(person) => {
-                let declared = referral.and_then(|id| context.state.referrals.open(id).ok());
+                let declared = referral.and_then(|id| context.state.referrals.find_open(id).ok());
                 let declarer = declared.map(Referral::triaged_by).or(context.author);
                 self.record_crossing(context, first, person, declarer, &choices, &mut bases)?
             }
@@ -167,9 +168,9 @@ impl Hold {
         for (index, choice) in choices.iter().take(self.items.len()).enumerate() {
             let place = self.items[index].candidates[usize::from(*choice)];
             let mut commitment =
-                self.commitment(context, person, place, index, bases[index], referral);
+                self.build_commitment(context, person, place, index, bases[index], referral);
             if let Terms::Hold { seconds } = self.terms {
-                commitment.deadline = held_until(context.moment, seconds, consent_deadline);
+                commitment.deadline = hold_deadline(context.moment, seconds, consent_deadline);
             }
             context.grant(commitment, self.overcapacity.is_some());
         }
@@ -183,7 +184,7 @@ impl Hold {
             Terms::Hold { seconds } => seconds,
         };
         let candidates = |item: &HoldItem| (1..=CANDIDATES_MAX).contains(&item.candidates.len());
-        let bound = if !(1..=ITEMS_MAX).contains(&self.items.len()) {
+        let bound = if !(1..=HOLD_ITEMS_MAX).contains(&self.items.len()) {
             Limit::Legs
         } else if !self.items.iter().all(candidates) {
             Limit::Candidates
@@ -199,20 +200,20 @@ impl Hold {
 
     /// For each item, chooses the first candidate that has a legal basis and still has capacity
     /// once the places chosen for earlier items are counted.
-    fn choose(
+    fn choose_places(
         &self,
         booker: Booker,
         context: &ApplyContext<'_>,
         referral: Option<ReferralId>,
     ) -> Result<Selection, Rejection> {
-        let (mut choices, mut bases) = ([0; ITEMS_MAX], [None; ITEMS_MAX]);
+        let (mut choices, mut bases) = ([0; HOLD_ITEMS_MAX], [None; HOLD_ITEMS_MAX]);
         let patient = context.state.patient(self.person, context.moment)?;
         context.state.check_alive(self.person)?;
         let action = self.requested_action();
         // Only an identified caller can declare an emergency.
         let triage = self.triage.filter(|_| context.author.is_some());
         let priority = QueuePriority::of(triage.unwrap_or(Triage::Blue), context.moment);
-        let requester = context.requester(referral, self.person, priority);
+        let requester = context.queued_requester(referral, self.person, priority);
         // The rule of one hold per service class does not apply to referrals: they have their own
         // rule against duplicate places, and a desk's hold must not block them.
         let is_plain_hold = referral.is_none() && matches!(self.terms, Terms::Hold { .. });
@@ -224,7 +225,8 @@ impl Hold {
         let conflict_allowed =
             self.allow_conflict.0 == Some(true) || self.triage == Some(Triage::Red);
         let checked_person = self.person.filter(|_| referral.is_none() && !conflict_allowed);
-        let mut booked = checked_person.map_or_else(Vec::new, |id| context.state.booked_for(id));
+        let mut booked =
+            checked_person.map_or_else(Vec::new, |id| context.state.booked_places_of(id));
         let checks_conflicts =
             checked_person.is_some() && context.state.level.supports(Feature::PatientConflicts);
         for (index, item) in self.items.iter().enumerate() {
@@ -286,8 +288,8 @@ impl Hold {
         first: CommitmentId,
         person: PersonId,
         declarer: Option<Author>,
-        choices: &[u8; ITEMS_MAX],
-        bases: &mut [Option<Basis>; ITEMS_MAX],
+        choices: &[u8; HOLD_ITEMS_MAX],
+        bases: &mut [Option<Basis>; HOLD_ITEMS_MAX],
     ) -> Result<Option<Moment>, Rejection> {
         // Cross-institution care needs an identified caller, so that the patient can see who
         // requested it.
@@ -297,7 +299,7 @@ impl Hold {
         for basis in bases.iter().flatten() {
             context.state.check_dependent_limit(basis, self.items.len())?;
         }
-        let has_kind = |bases: &[Option<Basis>; ITEMS_MAX], kind: BasisKind| {
+        let has_kind = |bases: &[Option<Basis>; HOLD_ITEMS_MAX], kind: BasisKind| {
             bases.iter().flatten().any(|basis| basis.kind == kind)
         };
         let pending = if has_kind(bases, BasisKind::ConsentRequest) {
@@ -307,7 +309,7 @@ impl Hold {
             None
         };
         if let Some((request, _)) = pending {
-            set_reference(bases, BasisKind::ConsentRequest, request.0);
+            set_basis_reference(bases, BasisKind::ConsentRequest, request.0);
         }
         if has_kind(bases, BasisKind::Emergency) {
             let justification = context.require_justification(
@@ -315,7 +317,7 @@ impl Hold {
                 first,
                 declarer.ok_or(Rejection::RoleMissing)?,
             );
-            set_reference(bases, BasisKind::Emergency, justification.0);
+            set_basis_reference(bases, BasisKind::Emergency, justification.0);
         }
         Ok(pending.map(|(_, deadline)| deadline))
     }
@@ -324,8 +326,8 @@ impl Hold {
     fn actions_needing_consent(
         &self,
         context: &ApplyContext<'_>,
-        choices: &[u8; ITEMS_MAX],
-        bases: &[Option<Basis>; ITEMS_MAX],
+        choices: &[u8; HOLD_ITEMS_MAX],
+        bases: &[Option<Basis>; HOLD_ITEMS_MAX],
     ) -> Vec<AccessRequest> {
         let items = self.items.iter().zip(choices).zip(bases);
         let needing_consent = items.filter(|(_, basis)| {
@@ -340,7 +342,7 @@ impl Hold {
         places.filter_map(access).collect()
     }
 
-    fn commitment(
+    fn build_commitment(
         &self,
         context: &ApplyContext<'_>,
         person: Option<PersonId>,
@@ -350,7 +352,7 @@ impl Hold {
         referral: Option<ReferralId>,
     ) -> Commitment {
         let (status, deadline) = match self.terms {
-            Terms::Hold { seconds } => (Status::Held, held_until(context.moment, seconds, None)),
+            Terms::Hold { seconds } => (Status::Held, hold_deadline(context.moment, seconds, None)),
             Terms::Book => {
                 let deadline =
                     context.state.booking_deadline(place, context.moment, self.arrival_seconds);
@@ -382,13 +384,17 @@ impl Hold {
 /// basis.
 struct Selection {
     person: Option<PersonId>,
-    choices: [u8; ITEMS_MAX],
-    bases: [Option<Basis>; ITEMS_MAX],
+    choices: [u8; HOLD_ITEMS_MAX],
+    bases: [Option<Basis>; HOLD_ITEMS_MAX],
 }
 
 /// Fills in `reference` for all legal bases of this kind, once the consent request or justification
 /// that they refer to has an ID.
-fn set_reference(bases: &mut [Option<Basis>; ITEMS_MAX], kind: BasisKind, reference: u64) {
+fn set_basis_reference(
+    bases: &mut [Option<Basis>; HOLD_ITEMS_MAX],
+    kind: BasisKind,
+    reference: u64,
+) {
     for basis in bases.iter_mut().flatten().filter(|basis| basis.kind == kind) {
         basis.reference = reference;
     }
@@ -439,7 +445,7 @@ impl<W: Fn(Place) -> Result<AccessRequest, Rejection>, T: Fn(&Place) -> usize> S
     }
 
     fn check_candidate(&self, place: Place) -> Result<Option<Basis>, Rejection> {
-        let basis = self.permit(place)?;
+        let basis = self.require_legal_basis(place)?;
         // Check conflicts last, so that an unauthorised caller learns nothing about the patient's
         // holds.
         self.state.check_no_second_hold(place, self.held)?;
@@ -454,7 +460,7 @@ impl<W: Fn(Place) -> Result<AccessRequest, Rejection>, T: Fn(&Place) -> usize> S
         Ok(basis)
     }
 
-    fn permit(&self, place: Place) -> Result<Option<Basis>, Rejection> {
+    fn require_legal_basis(&self, place: Place) -> Result<Option<Basis>, Rejection> {
         let taken = (self.taken)(&place);
         match (
             self.state.check_capacity_for(self.booker, place, self.now, taken, self.overcapacity),
@@ -471,7 +477,7 @@ impl<W: Fn(Place) -> Result<AccessRequest, Rejection>, T: Fn(&Place) -> usize> S
         }
         let Some(patient) = &self.patient else { return Ok(None) };
         let access = (self.access)(place)?;
-        let basis = patient.permit(&access)?;
+        let basis = patient.authorise(&access)?;
         if basis.is_some_and(|basis| basis.kind != BasisKind::JudicialOrder)
             && !patient.is_emergency(&access)
         {

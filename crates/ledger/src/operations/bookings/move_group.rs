@@ -1,6 +1,6 @@
 //! Move slots that were booked together: a long visit, or a teleconsultation with its room.
 
-use crate::limits::ITEMS_MAX;
+use crate::limits::HOLD_ITEMS_MAX;
 use crate::model::{
     Commitment, CommitmentExtras, CommitmentId, Ending, Feature, Place, QueuePriority, Triage,
 };
@@ -22,14 +22,15 @@ impl ApplyContext<'_> {
         id: CommitmentId,
         candidates: &[Place],
     ) -> Result<Done, Rejection> {
-        let mut tried = (0..).zip(candidates).map(|(at, to)| Ok((at, self.successors(id, *to)?)));
+        let mut tried =
+            (0..).zip(candidates).map(|(at, to)| Ok((at, self.plan_replacements(id, *to)?)));
         let best = tried.next().unwrap_or(Err(Rejection::Taken));
         let (choice, participants) =
             best.or_else(|rejection: Rejection| tried.flatten().next().ok_or(rejection))?;
 
         // End all old bookings before granting the new ones, because a new booking may need a slot
         // that an old one still occupies.
-        participants.iter().for_each(|(id, ..)| self.end(*id, Ending::Transferred));
+        participants.iter().for_each(|(id, ..)| self.end_commitment(*id, Ending::Transferred));
         let (first, items) = (CommitmentId(self.state.next_commitment), participants.len() as u8);
         for (id, _, new) in &participants {
             let new = self.grant(new.clone(), true);
@@ -37,14 +38,14 @@ impl ApplyContext<'_> {
             self.record_replacement(*id, new);
         }
         participants.iter().for_each(|(_, vacated, _)| self.offer_to_waiting_list(*vacated));
-        let mut choices = [0; ITEMS_MAX];
+        let mut choices = [0; HOLD_ITEMS_MAX];
         choices[..participants.len()].fill(choice);
         Ok(Done::Granted(Granted { first, fencing: self.revision, items, choices }))
     }
 
     /// Plans moving the booking `id` to `to`. For each booking of its group, returns its ID, its
     /// current place, and the new booking that would replace it.
-    fn successors(
+    fn plan_replacements(
         &self,
         id: CommitmentId,
         to: Place,
@@ -72,7 +73,7 @@ impl ApplyContext<'_> {
             let mut overcapacity =
                 holder.and_then(|member| member.extras.as_ref()?.overcapacity.clone());
             if holder.is_none() {
-                if let Some(requester) = self.requester(
+                if let Some(requester) = self.queued_requester(
                     None,
                     person,
                     QueuePriority::of(Triage::Blue, participant.granted),
@@ -83,7 +84,7 @@ impl ApplyContext<'_> {
                 overcapacity = self.state.overbooking_reason(place);
             }
             let extras = CommitmentExtras { basis, overcapacity, ..CommitmentExtras::default() };
-            let new = self.successor((id, participant), place, 0, extras);
+            let new = self.build_replacement((id, participant), place, 0, extras);
             participants.push((
                 id,
                 participant.place,

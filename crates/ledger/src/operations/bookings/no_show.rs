@@ -27,7 +27,7 @@ impl NoShow {
             return Err(Rejection::SlotNotBegun);
         }
 
-        context.end(self.commitment, Ending::NoShow);
+        context.end_commitment(self.commitment, Ending::NoShow);
         Ok(Done::Plain)
     }
 }

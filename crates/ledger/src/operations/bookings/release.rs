@@ -20,7 +20,8 @@ impl Release {
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let hold = context.active_hold(self.commitment, self.fencing)?;
 
-        hold.group_ids(self.commitment).for_each(|member| context.end(member, Ending::Released));
+        hold.group_ids(self.commitment)
+            .for_each(|member| context.end_commitment(member, Ending::Released));
         context.offer_to_waiting_list(hold.place);
         Ok(Done::Plain)
     }

@@ -20,7 +20,8 @@ impl SetModality {
     /// consent to a teleconsultation does not cover an in-person visit.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         context.active_booking(self.commitment)?;
-        let commitment = context.state.specialist(self.commitment).ok_or(Rejection::NotRemote)?;
+        let commitment =
+            context.state.specialist_commitment(self.commitment).ok_or(Rejection::NotRemote)?;
         let mut changed = context.state.find_commitment(commitment)?.clone();
         if !changed.status.is_live() {
             return Err(Rejection::AlreadyEnded);
@@ -45,13 +46,13 @@ impl ApplyContext<'_> {
     /// When a teleconsultation moves within its service, copies its modality (video, telephone or
     /// in person) to the new booking. `InPerson` is copied only if both bookings have the same
     /// legal basis, since a different basis may not cover an in-person visit.
-    pub(crate) fn keep_modality(&mut self, from: CommitmentId, to: CommitmentId) {
+    pub(crate) fn copy_modality(&mut self, from: CommitmentId, to: CommitmentId) {
         let (Ok(old), Ok(new)) = (self.state.find_commitment(from), self.state.find_commitment(to))
         else {
             return;
         };
         let Some(modality) = old.modality() else { return };
-        let stays = self.state.service_at(old.place) == self.state.service_at(new.place);
+        let stays = self.state.service_id_of(old.place) == self.state.service_id_of(new.place);
         if stays && (modality != Modality::InPerson || old.basis() == new.basis()) {
             self.apply_schedule_event(ScheduleEvent::ModalitySet { commitment: to, modality });
         }

@@ -2,7 +2,7 @@
 
 use super::hold::Search;
 use crate::limit_kind::Limit;
-use crate::limits::{ARRIVAL_SECONDS_MAX, CANDIDATES_MAX, ITEMS_MAX};
+use crate::limits::{ARRIVAL_SECONDS_MAX, CANDIDATES_MAX, HOLD_ITEMS_MAX};
 use crate::model::{
     Action, Basis, BasisKind, Booker, Commitment, CommitmentExtras, CommitmentId, Ending,
     GroupPosition, Place, QueuePriority, Status, Triage,
@@ -73,7 +73,8 @@ impl Transfer {
         let person = patient.map_or(booking.person, |patient| Some(patient.id));
         let is_emergency = current.is_some_and(|basis| basis.kind == BasisKind::Emergency);
         let triage = if is_emergency { Triage::Red } else { Triage::Blue };
-        let requester = context.requester(None, person, QueuePriority::of(triage, booking.granted));
+        let requester =
+            context.queued_requester(None, person, QueuePriority::of(triage, booking.granted));
         let search = Search {
             state: context.state,
             now: context.moment,
@@ -117,16 +118,20 @@ impl Transfer {
         };
         // The new place is taken before the old one is released, so a transfer within a full ward
         // is rejected.
-        let new =
-            context.successor((self.commitment, &booking), place, self.arrival_seconds, extras);
+        let new = context.build_replacement(
+            (self.commitment, &booking),
+            place,
+            self.arrival_seconds,
+            extras,
+        );
         let first = context.grant(new, false);
         context.on_moved(self.commitment, first);
-        context.end(self.commitment, Ending::Transferred);
+        context.end_commitment(self.commitment, Ending::Transferred);
         context.record_replacement(self.commitment, first);
         if booking.status == Status::Arrived {
             context.on_bed_occupied(first);
         }
-        let mut choices = [0; ITEMS_MAX];
+        let mut choices = [0; HOLD_ITEMS_MAX];
         choices[0] = choice;
         Ok(Granted { first, fencing: context.revision, items: 1, choices })
     }
@@ -134,7 +139,7 @@ impl Transfer {
 
 impl ApplyContext<'_> {
     /// Builds the booking that replaces another at this place.
-    pub(crate) fn successor(
+    pub(crate) fn build_replacement(
         &self,
         (id, booking): (CommitmentId, &Commitment),
         place: Place,

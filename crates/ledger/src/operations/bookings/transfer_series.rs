@@ -25,13 +25,13 @@ impl TransferSeries {
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let visits = context.rest_of_series(self.commitment)?;
         let to = self.place;
-        let service = context.state.service_at(to)?;
+        let service = context.state.service_id_of(to)?;
         let clinic = context.state.require_open_clinic(service)?;
         let horizon = clinic.timetable.0.as_ref().map(|timetable| timetable.horizon.clone());
         let clock = LocalTime(horizon.unwrap_or_default());
         let places = visits.iter().map(|id| Ok(context.state.find_commitment(*id)?.place));
         let places = places.collect::<Result<Vec<_>, Rejection>>()?;
-        let local = |state: &State, place| clock.local(state.start_of(place));
+        let local = |state: &State, place| clock.to_local_micros(state.start_of(place));
         let shift = local(context.state, to) - local(context.state, places[0]);
         let mut order: Vec<usize> = (0..visits.len()).collect();
         // When moving to later times, move the last visit first, because a visit's new slot may be
@@ -43,7 +43,7 @@ impl TransferSeries {
         let first = CommitmentId(context.state.next_commitment);
         context.atomically(|context| {
             for index in order {
-                let starts = clock.moment(local(context.state, places[index]) + shift);
+                let starts = clock.to_moment(local(context.state, places[index]) + shift);
                 let mut candidates = vec![to];
                 if index > 0 {
                     let (clinic, wanted) = (
@@ -83,11 +83,11 @@ impl LocalTime {
     }
 
     /// Converts a timestamp to local time, in microseconds.
-    fn local(&self, at: Moment) -> i64 {
+    fn to_local_micros(&self, at: Moment) -> i64 {
         at.micros().cast_signed() + self.offset(at)
     }
 
-    fn moment(&self, local: i64) -> Moment {
+    fn to_moment(&self, local: i64) -> Moment {
         let utc = |offset: i64| Moment::from_micros((local - offset).max(0).cast_unsigned());
         let estimate = utc(self.offset(utc(0)));
         utc(self.offset(estimate))

@@ -19,7 +19,7 @@ impl CloseFacility {
     /// Rejections, in order: [`Rejection::UnknownFacility`], [`Rejection::FacilityClosed`],
     /// [`Rejection::HasCommitments`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let facility = context.state.open_facility(self.facility)?;
+        let facility = context.state.require_open_facility(self.facility)?;
         let clues = facility.clues;
         let services: Vec<_> = facility.services.iter().map(|(_, id)| *id).collect();
         context.state.check_no_commitments(services.iter().copied())?;

@@ -17,7 +17,7 @@ impl CloseService {
     /// Rejections, in order: [`Rejection::UnknownService`], [`Rejection::FacilityClosed`],
     /// [`Rejection::ServiceClosed`], [`Rejection::HasCommitments`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let facility = context.state.open_service(self.service)?.facility;
+        let facility = context.state.require_open_service(self.service)?.facility;
         context.state.check_no_commitments([self.service].into_iter())?;
 
         context.close_service(self.service);

@@ -24,8 +24,8 @@ impl MergeFacility {
     /// Rejections, in order: [`Rejection::UnknownFacility`], [`Rejection::FacilityClosed`],
     /// [`Rejection::SameFacility`], [`Rejection::CatalogueFull`], [`Rejection::HasCommitments`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let duplicate = context.state.open_facility(self.duplicate)?;
-        let survivor = context.state.open_facility(self.into)?;
+        let duplicate = context.state.require_open_facility(self.duplicate)?;
+        let survivor = context.state.require_open_facility(self.into)?;
         if self.duplicate == self.into {
             return Err(Rejection::SameFacility);
         }

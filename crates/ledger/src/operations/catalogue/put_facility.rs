@@ -83,22 +83,22 @@ impl PutFacility {
         if !context.state.institutions.contains_key(&self.profile.institution) {
             return Err(Rejection::UnknownInstitution);
         }
-        let existing = self.find(context.state)?;
+        let existing = self.find_existing(context.state)?;
         let facility = match existing {
             Some(id) => {
-                let facility = context.state.open_facility(id)?;
+                let facility = context.state.require_open_facility(id)?;
                 if self.is_retired_code(facility) {
                     return Ok(Done::Facility(id));
                 }
                 facility.clone()
             }
-            None => self.blank(),
+            None => self.initial_record(),
         };
         self.check_services(context.state, &facility)?;
         if existing.is_none() && context.state.facilities.len() >= FACILITIES_MAX {
             return Err(Rejection::CatalogueFull { bound: Limit::Facilities });
         }
-        let renamed = self.renamed(&facility, context.moment);
+        let renamed = self.updated_record(&facility, context.moment);
         if renamed.aliases.len() > ALIASES_PER_FACILITY_MAX {
             return Err(Rejection::CatalogueFull { bound: Limit::Aliases });
         }
@@ -126,7 +126,7 @@ impl PutFacility {
     }
 
     /// Returns the single facility that the codes resolve to, if any.
-    fn find(&self, state: &State) -> Result<Option<FacilityId>, Rejection> {
+    fn find_existing(&self, state: &State) -> Result<Option<FacilityId>, Rejection> {
         let mut found: Option<(Clues, FacilityId)> = None;
         let codes = [self.clues].into_iter().chain(self.aliases.iter().map(|a| a.clues));
         for clues in codes {
@@ -148,7 +148,7 @@ impl PutFacility {
             && self.aliases.iter().all(|alias| alias.clues != facility.clues)
     }
 
-    fn blank(&self) -> Facility {
+    fn initial_record(&self) -> Facility {
         Facility {
             clues: self.clues,
             profile: self.profile.clone(),
@@ -179,9 +179,9 @@ impl PutFacility {
     }
 
     /// Returns the updated record. If the code changes, the old one becomes an alias.
-    fn renamed(&self, facility: &Facility, now: Moment) -> Facility {
+    fn updated_record(&self, facility: &Facility, now: Moment) -> Facility {
         let mut renamed = facility.clone();
-        renamed.profile = facility.profile.updated(&self.profile);
+        renamed.profile = facility.profile.with_update(&self.profile);
         if renamed.clues != self.clues {
             renamed.aliases.retain(|alias| alias.clues != self.clues);
             renamed.aliases.push(Alias { clues: facility.clues, since: now });
@@ -247,13 +247,13 @@ impl PutService {
         let id = existing.unwrap_or_else(|| self.insert(context.state, facility));
         let confirmed = self.confirmed;
         let proposed = context.state.services.update(u64::from(id.0), |service| {
-            service.profile = service.profile.updated(&self.profile);
+            service.profile = service.profile.with_update(&self.profile);
             let (ward, beds) = (service.ward.as_mut()?, self.beds?);
             // An import never overrides a number that an operator confirmed.
             match (ward.registered, confirmed) {
                 (Registered::Confirmed(_), _) => None,
                 (_, true) => {
-                    ward.confirm(beds);
+                    ward.confirm_capacity(beds);
                     Some(beds)
                 }
                 (previous, false) => {

@@ -20,7 +20,7 @@ impl ReopenService {
         let service = context.state.services.get(u64::from(self.service.0));
         let service = service.ok_or(Rejection::UnknownService)?;
         let (facility, status) = (service.facility, service.status);
-        context.state.open_facility(facility)?;
+        context.state.require_open_facility(facility)?;
 
         if status == ServiceStatus::Closed {
             context.reopen_service(self.service);

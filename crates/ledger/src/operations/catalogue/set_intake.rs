@@ -23,7 +23,7 @@ impl SetIntake {
     /// [`Rejection::FacilityClosed`], [`Rejection::ServiceClosed`], [`Rejection::WrongKind`] for
     /// reserving beds in a service without any, [`Rejection::OutOfBounds`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let service = context.state.open_service(self.service)?;
+        let service = context.state.require_open_service(self.service)?;
         let (facility, before) = (service.facility, service.intake);
         if self.intake.reserved > 0 && service.ward.is_none() {
             return Err(Rejection::WrongKind);

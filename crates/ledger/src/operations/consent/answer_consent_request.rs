@@ -52,7 +52,7 @@ impl AnswerConsentRequest {
         let request = request.filter(|request| context.moment < request.deadline);
         let request = request.ok_or(Rejection::UnknownConsentRequest)?.clone();
         let dependents = &context.state.legal_bases.dependents;
-        let dependents = dependents.of(BasisKind::ConsentRequest, self.request.0);
+        let dependents = dependents.commitments_of(BasisKind::ConsentRequest, self.request.0);
         let dependents: Vec<CommitmentId> = dependents.collect();
         context.check_may_answer_for(Some(request.person), dependents.iter().copied())?;
         let ConsentAnswer::Yes { until } = self.answer else {
@@ -80,7 +80,7 @@ impl AnswerConsentRequest {
             witness: self.witness,
             granted: context.moment,
             revoked: Moment::ZERO,
-            attestation: context.attest(self.evidence),
+            attestation: context.build_attestation(self.evidence),
             dispute: AddedField(None),
         })?;
 

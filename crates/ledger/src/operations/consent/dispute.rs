@@ -28,7 +28,7 @@ impl Dispute {
         context.state.commitments.update(self.commitment.0, |booking| {
             booking.extras_mut().dispute = Some(self.reason.clone());
         });
-        let facility = context.locate(booking.place).1;
+        let facility = context.locate_place(booking.place).1;
         let (commitment, reason) = (self.commitment, Some(self.reason.clone()));
         context.emit(Some(facility), EventKind::Disputed { commitment, reason });
         Ok(Done::Plain)

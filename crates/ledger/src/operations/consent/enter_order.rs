@@ -3,7 +3,7 @@
 use crate::events::EventKind;
 use crate::limit_kind::Limit;
 use crate::limits::{
-    ORDERS_MAX, ORDERS_PER_PERSON_MAX, ORDERS_RETAINED_PER_PERSON_MAX, REFERENCE_BYTES_MAX,
+    COURT_REFERENCE_BYTES_MAX, ORDERS_MAX, ORDERS_PER_PERSON_MAX, ORDERS_RETAINED_PER_PERSON_MAX,
 };
 use crate::model::{Author, Moment, Order, OrderId, PersonId, Scope, Text};
 use crate::outcome::Done;
@@ -19,9 +19,9 @@ pub struct EnterOrder {
     /// The purposes, institutions and period that it covers.
     pub scope: Scope,
     /// The issuing court.
-    pub issuer: Text<REFERENCE_BYTES_MAX>,
+    pub issuer: Text<COURT_REFERENCE_BYTES_MAX>,
     /// The court's case number.
-    pub case: Text<REFERENCE_BYTES_MAX>,
+    pub case: Text<COURT_REFERENCE_BYTES_MAX>,
 }
 
 impl EnterOrder {

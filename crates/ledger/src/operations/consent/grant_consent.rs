@@ -43,7 +43,7 @@ impl GrantConsent {
                 witness: self.witness,
                 granted: context.moment,
                 revoked: Moment::ZERO,
-                attestation: context.attest(self.evidence),
+                attestation: context.build_attestation(self.evidence),
                 dispute: AddedField(None),
             })
             .map(Done::Consent)
@@ -70,7 +70,10 @@ impl ApplyContext<'_> {
 
     /// Builds a consent's attestation from its evidence, the caller and the caller's facility. It
     /// is unset if there is no evidence or the caller is anonymous.
-    pub(crate) fn attest(&self, evidence: AddedField<Evidence>) -> AddedField<Attestation> {
+    pub(crate) fn build_attestation(
+        &self,
+        evidence: AddedField<Evidence>,
+    ) -> AddedField<Attestation> {
         AddedField(evidence.0.zip(self.author).map(|(evidence, recorded_by)| Attestation {
             evidence,
             recorded_by,
@@ -138,7 +141,11 @@ impl ApplyContext<'_> {
             let candidate = consents.find(|(id, consent)| {
                 matches(consent)
                     && !consent.has_open_dispute()
-                    && permissions.dependents.of(BasisKind::Consent, id.0).next().is_none()
+                    && permissions
+                        .dependents
+                        .commitments_of(BasisKind::Consent, id.0)
+                        .next()
+                        .is_none()
             });
             candidate.map(|(id, _)| id)
         };
@@ -147,7 +154,7 @@ impl ApplyContext<'_> {
                 || consent.scope.until <= self.moment
                 || consent.is_used_up()
         };
-        oldest(&has_ended).or_else(|| oldest(&Consent::is_lone_statement))
+        oldest(&has_ended).or_else(|| oldest(&Consent::is_lone_staff_statement))
     }
 
     /// Marks a consent as revoked.

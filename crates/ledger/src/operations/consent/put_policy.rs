@@ -3,7 +3,7 @@
 use crate::events::EventKind;
 use crate::limit_kind::Limit;
 use crate::limits::{
-    COHORTS_MAX, FEEDERS_MAX, JOURNAL_DAYS_MIN, POLICIES_MAX, POLICY_SECONDS_MAX,
+    COHORTS_MAX, FEED_SENDERS_MAX, JOURNAL_DAYS_MIN, POLICIES_MAX, POLICY_SECONDS_MAX,
     POLICY_SECONDS_MIN, RULES_MAX,
 };
 use crate::model::{Action, Actions, BasisKind, Policy, PolicyVersion};
@@ -32,7 +32,7 @@ impl PutPolicy {
         if !named.all(|code| context.state.institutions.contains_key(&code)) {
             return Err(Rejection::UnknownInstitution);
         }
-        let current = context.state.legal_bases.version();
+        let current = context.state.legal_bases.policy_version();
         if current != self.replaces {
             let current = current.unwrap_or(PolicyVersion(0));
             return Err(Rejection::PolicyMoved { current });
@@ -66,7 +66,7 @@ fn validate(policy: &Policy) -> Result<(), Rejection> {
     let mut seconds = seconds.into_iter().chain(policy.overdue_seconds.0);
     let bound = if policy.rules.len() > RULES_MAX
         || !policy.rules.iter().all(is_valid_rule)
-        || policy.feeders().len() > FEEDERS_MAX
+        || policy.feeders().len() > FEED_SENDERS_MAX
     {
         Limit::Rules
     } else if policy.cohorts.len() > COHORTS_MAX

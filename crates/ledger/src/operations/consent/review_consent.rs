@@ -24,13 +24,13 @@ impl CountersignConsent {
         if consent.revoked > Moment::ZERO || consent.scope.until <= context.moment {
             return Err(Rejection::ConsentOver);
         }
-        let statement = consent.attestation.0.filter(|_| consent.is_lone_statement());
+        let statement = consent.attestation.0.filter(|_| consent.is_lone_staff_statement());
         let Some(statement) = statement else { return Ok(Done::Plain) };
         if statement.recorded_by.principal == signer.principal {
             return Err(Rejection::SameOfficer);
         }
 
-        context.review_consent(self.consent, ConsentReview::Countersigned);
+        context.record_consent_review(self.consent, ConsentReview::Countersigned);
         Ok(Done::Plain)
     }
 }
@@ -57,7 +57,7 @@ impl DisputeConsent {
         let (is_new, is_revoked) = (consent.dispute.0.is_none(), consent.revoked > Moment::ZERO);
 
         if is_new {
-            context.review_consent(self.consent, ConsentReview::Disputed);
+            context.record_consent_review(self.consent, ConsentReview::Disputed);
         }
         if is_revoked {
             return Ok(Done::Withdrawn { kept: 0, released: 0, undecided: 0 });
@@ -81,7 +81,7 @@ impl CloseConsentDispute {
         let consent = context.state.legal_bases.consents.get(self.consent.0);
         let dispute = consent.and_then(|consent| consent.dispute.0);
         if dispute.ok_or(Rejection::UnknownConsent)?.closed.is_none() {
-            context.review_consent(self.consent, ConsentReview::DisputeClosed);
+            context.record_consent_review(self.consent, ConsentReview::DisputeClosed);
         }
         Ok(Done::Plain)
     }
@@ -89,7 +89,7 @@ impl CloseConsentDispute {
 
 impl ApplyContext<'_> {
     /// Records a review step on a consent, and emits its event. Returns whether the consent exists.
-    pub(crate) fn review_consent(&mut self, id: ConsentId, review: ConsentReview) -> bool {
+    pub(crate) fn record_consent_review(&mut self, id: ConsentId, review: ConsentReview) -> bool {
         let (author, now) = (self.author, self.moment);
         let permissions = &mut self.state.legal_bases;
         let updated = permissions.consents.update(id.0, |consent| {

@@ -28,7 +28,8 @@ impl RevokeConsent {
         context.check_channel(self.channel, self.witness)?;
         let consent = context.state.legal_bases.consents.get(self.consent.0);
         let consent = consent.ok_or(Rejection::UnknownConsent)?;
-        let resting = context.state.legal_bases.dependents.of(BasisKind::Consent, self.consent.0);
+        let resting =
+            context.state.legal_bases.dependents.commitments_of(BasisKind::Consent, self.consent.0);
         context.check_may_answer_for(Some(consent.person), resting)?;
         if consent.revoked > Moment::ZERO {
             return Err(Rejection::ConsentOver);

@@ -47,7 +47,7 @@ impl ChangeCredential {
             return Err(Rejection::PersonTemporary);
         }
         let (current, today) = (person.credential, Day::of(context.moment));
-        let next = self.next(context, current, today)?;
+        let next = self.changed_credential(context, current, today)?;
 
         context.state.people.evict_expired_revocations(today);
         if let Some(current) = current.filter(|current| today < current.until) {
@@ -64,7 +64,7 @@ impl ChangeCredential {
     }
 
     /// Returns the credential after the change.
-    fn next(
+    fn changed_credential(
         &self,
         context: &ApplyContext<'_>,
         current: Option<Credential>,
@@ -78,7 +78,7 @@ impl ChangeCredential {
         match (self.change, status) {
             (CredentialChange::Issue { born }, None | Some(Revoked)) => {
                 let policy = context.state.legal_bases.policy().map(|(_, policy)| policy);
-                check_cohort(policy, born, context.moment)?;
+                check_enrolment_open(policy, born, context.moment)?;
                 issue_next(context, current, today)
             }
             // A lost card is suspended first, and can be replaced without being reinstated.
@@ -112,7 +112,7 @@ fn issue_next(
 }
 
 /// Checks that enrolment is open for this year of birth.
-fn check_cohort(policy: Option<&Policy>, born: u16, now: Moment) -> Result<(), Rejection> {
+fn check_enrolment_open(policy: Option<&Policy>, born: u16, now: Moment) -> Result<(), Rejection> {
     let cohorts = policy.map_or(&[][..], |policy| &policy.cohorts);
     let matching = cohorts.iter().filter(|c| (c.born_from..=c.born_through).contains(&born));
     let opens = matching.map(|cohort| cohort.opens).min().unwrap_or(Moment::MAX);

@@ -37,7 +37,7 @@ impl ErasePerson {
         if context.state.level.supports(Feature::OwnershipChecks) {
             context.check_may_answer_for(Some(id), core::iter::empty())?;
         }
-        let dependents = dependents(context, id);
+        let dependents = dependent_commitments(context, id);
         if !dependents.is_empty() {
             let count = u32::try_from(dependents.len()).unwrap_or(u32::MAX);
             let named = dependents.into_iter().take(LISTED_CONFLICTS_MAX).collect();
@@ -66,7 +66,8 @@ impl ErasePerson {
         for request in pending_requests {
             context.expire_request(request);
         }
-        let referrals: Vec<_> = context.state.referrals.of(id).map(|(id, _)| id).collect();
+        let referrals: Vec<_> =
+            context.state.referrals.open_referrals_of(id).map(|(id, _)| id).collect();
         for referral in referrals {
             context.close_referral(referral, CloseReason::Withdrawn);
         }
@@ -83,12 +84,13 @@ impl ErasePerson {
 }
 
 /// Returns the live commitments that depend on this person's consents, consent requests or orders.
-fn dependents(context: &ApplyContext<'_>, id: PersonId) -> Vec<CommitmentId> {
+fn dependent_commitments(context: &ApplyContext<'_>, id: PersonId) -> Vec<CommitmentId> {
     let permissions = &context.state.legal_bases;
     let consents = permissions.consents_of(id).map(|(id, _)| (BasisKind::Consent, id.0));
     let orders = permissions.orders_of(id).map(|(id, _)| (BasisKind::JudicialOrder, id.0));
     let requests = permissions.requests_of(id).map(|(id, _)| (BasisKind::ConsentRequest, id.0));
     let bases = consents.chain(orders).chain(requests);
-    let dependents = bases.flat_map(|(kind, number)| permissions.dependents.of(kind, number));
+    let dependents =
+        bases.flat_map(|(kind, number)| permissions.dependents.commitments_of(kind, number));
     dependents.collect()
 }

@@ -90,7 +90,7 @@ impl FeedAffiliations {
             (Some(linked), _) => linked,
             (None, None) => line.person,
             (None, Some(_)) => {
-                context.register(line.person, PersonStatus::Registered, line.link)?;
+                context.register_person(line.person, PersonStatus::Registered, line.link)?;
                 line.person
             }
         };

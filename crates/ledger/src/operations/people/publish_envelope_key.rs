@@ -25,7 +25,7 @@ impl PublishEnvelopeKey {
     /// Rejections, in order: [`Rejection::RoleMissing`], [`Rejection::UnknownFacility`],
     /// [`Rejection::FacilityClosed`]. Republishing the current key changes nothing.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let facility = context.state.open_facility(self.facility)?;
+        let facility = context.state.require_open_facility(self.facility)?;
         let newest = facility.envelope_keys().last();
         if newest.is_some_and(|newest| newest.fingerprint == self.fingerprint) {
             return Ok(Done::Plain);

@@ -30,7 +30,7 @@ impl RegisterPerson {
             context.record_id_disclosure(existing);
             return Ok(Done::Person(existing));
         }
-        context.register(self.person, self.status, self.link)?;
+        context.register_person(self.person, self.status, self.link)?;
         Ok(Done::Person(self.person))
     }
 
@@ -51,7 +51,7 @@ impl RegisterPerson {
 
 impl ApplyContext<'_> {
     /// Inserts a new person. The identifier token must not be linked yet.
-    pub(crate) fn register(
+    pub(crate) fn register_person(
         &mut self,
         id: PersonId,
         status: PersonStatus,

@@ -1,6 +1,6 @@
 //! Add and end representatives, and authorise their requests.
 
-use crate::limits::{REPRESENTATION_DAYS_MAX, REPRESENTATIVES_MAX, REPRESENTED_MAX};
+use crate::limits::{REPRESENTATION_DAYS_MAX, REPRESENTATIVES_MAX, REPRESENTED_PEOPLE_MAX};
 use crate::model::{Day, Moment, PersonId, Representation, RepresentationKind, Role};
 use crate::operations::{AnswerConsentRequest, ConsentAnswer};
 use crate::state::ApplyContext;
@@ -24,7 +24,8 @@ impl Representation {
         let is_other =
             |one: &Representation| (one.person, one.representative) != (person, representative);
         if people.representatives(person, today).filter(is_other).count() >= REPRESENTATIVES_MAX
-            || people.represented(representative, today).filter(is_other).count() >= REPRESENTED_MAX
+            || people.people_represented_by(representative, today).filter(is_other).count()
+                >= REPRESENTED_PEOPLE_MAX
         {
             return Err(Rejection::OutOfBounds { bound: Limit::Representatives });
         }

@@ -45,7 +45,7 @@ impl AdvanceReferral {
     /// the appointment.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let author = context.author.ok_or(Rejection::RoleMissing)?;
-        let referral = context.state.referrals.open(self.referral)?;
+        let referral = context.state.referrals.find_open(self.referral)?;
         if !context.may_manage_referral(referral, author) {
             return Err(Rejection::NotYours);
         }
@@ -122,7 +122,7 @@ impl ApplyContext<'_> {
         let deadline = if overdue { announced } else { announced.max(minimum) };
         self.state.set_deadline(booking, deadline);
         self.state.commitments.update(booking.0, |booking| booking.overdue = false);
-        let facility = self.locate(place).1;
+        let facility = self.locate_place(place).1;
         self.emit(Some(facility), EventKind::Extended { commitment: booking, deadline });
         Some(deadline)
     }

@@ -1,6 +1,6 @@
 //! Answer an offer.
 
-use super::referral_holds::hold_for;
+use super::referral_holds::build_hold_request;
 use crate::limits::{HOLD_SECONDS_MAX, HOLD_SECONDS_MIN, REASON_BYTES_MAX};
 use crate::model::{
     Action, CommitmentId, DeclineReason, Offer, OfferAnswer, OfferKind, Referral, ReferralId, Text,
@@ -42,8 +42,8 @@ impl AnswerOffer {
     /// of a [`Hold`](super::Hold). An acceptance rejected in these ways is still recorded: the
     /// offer stays open, and its timeout does not count as unanswered.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let referral = context.state.referrals.open(self.referral)?;
-        let offer = *open_offer(context, referral, self.offer)?;
+        let referral = context.state.referrals.find_open(self.referral)?;
+        let offer = *find_open_offer(context, referral, self.offer)?;
         let overcapacity_reason = match &self.answer {
             OfferReply::Accept => None,
             OfferReply::Overcapacity(cause) => Some(cause),
@@ -52,7 +52,8 @@ impl AnswerOffer {
                 return context.referral_result(self.referral);
             }
         };
-        if let Err(rejection) = context.accept(self.referral, self.offer, overcapacity_reason) {
+        if let Err(rejection) = context.accept_offer(self.referral, self.offer, overcapacity_reason)
+        {
             if rejection != Rejection::ReasonMissing {
                 context.record_agreement(self.referral, self.offer);
             }
@@ -62,7 +63,7 @@ impl AnswerOffer {
     }
 }
 
-fn open_offer<'a>(
+fn find_open_offer<'a>(
     context: &ApplyContext<'_>,
     referral: &'a Referral,
     number: u32,
@@ -82,13 +83,13 @@ impl ApplyContext<'_> {
     /// Accepts an open offer. Its place is booked, or held while the patient's consent is
     /// requested. `overcapacity_reason` is the reason for accepting over capacity. A rejection
     /// changes nothing.
-    pub(crate) fn accept(
+    pub(crate) fn accept_offer(
         &mut self,
         id: ReferralId,
         number: u32,
         overcapacity_reason: Option<&Text<REASON_BYTES_MAX>>,
     ) -> Result<(), Rejection> {
-        let referral = self.state.referrals.open(id)?.clone();
+        let referral = self.state.referrals.find_open(id)?.clone();
         let offer = *referral.offer(number).ok_or(Rejection::UnknownOffer)?;
         match offer.kind {
             OfferKind::Held(hold) | OfferKind::Notified(hold) => {
@@ -124,7 +125,7 @@ impl ApplyContext<'_> {
         self.check_no_other_place(id, referral)?;
         let hold = |terms| Hold {
             overcapacity: overcapacity_reason.cloned(),
-            ..hold_for(referral, vec![offer.place], terms, offer.arrival_seconds)
+            ..build_hold_request(referral, vec![offer.place], terms, offer.arrival_seconds)
         };
         let cause = match self.grant_for_referral(id, referral, &hold(Terms::Book)) {
             Ok(granted) => {
@@ -148,12 +149,12 @@ impl ApplyContext<'_> {
         let record = self.state.commitments.get(hold.0);
         let Some(id) = record.and_then(crate::model::Commitment::referral) else { return };
         let referral = self.state.referrals.records.get(id.0);
-        let agreed = referral.and_then(|referral| referral.offer_of(hold)).copied();
+        let agreed = referral.and_then(|referral| referral.offer_for_hold(hold)).copied();
         let agreed = agreed.filter(|offer| offer.answer == OfferAnswer::Agreed);
         if let Some(offer) = agreed {
             // Ignore a rejection: the policy may not accept this consent for booking, and the place
             // then simply stays held.
-            let _ = self.accept(id, offer.number, None);
+            let _ = self.accept_offer(id, offer.number, None);
         }
     }
 }

@@ -56,7 +56,7 @@ impl CloseReferral {
         if clinical && author.role == Role::Citizen {
             return Err(Rejection::RoleMissing);
         }
-        let referral = context.state.referrals.open(self.referral)?;
+        let referral = context.state.referrals.find_open(self.referral)?;
         if !context.may_manage_referral(referral, author) {
             return Err(Rejection::NotYours);
         }

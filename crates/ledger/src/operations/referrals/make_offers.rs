@@ -25,7 +25,7 @@ impl MakeOffers {
     /// [`Rejection::ReferralMoved`]; then those of [`Offering::make_offers`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         self.offering.check_limits(context)?;
-        let round = context.state.referrals.open(self.referral)?.round;
+        let round = context.state.referrals.find_open(self.referral)?.round;
         if round != self.round {
             return Err(Rejection::ReferralMoved { round });
         }

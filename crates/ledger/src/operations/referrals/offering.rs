@@ -1,6 +1,6 @@
 //! Search results for a referral, and how they become offers.
 
-use super::referral_holds::hold_for;
+use super::referral_holds::build_hold_request;
 use crate::digest::{Digester, Digestible};
 use crate::events::referral::ReferralEvent;
 use crate::limit_kind::Limit;
@@ -77,7 +77,7 @@ impl Offering {
         id: ReferralId,
         round: u32,
     ) -> Result<(), Rejection> {
-        let referral = context.state.referrals.open(id)?.clone();
+        let referral = context.state.referrals.find_open(id)?.clone();
         // An emergency notification may replace offers that are still open, because an emergency
         // cannot wait for their answers.
         let supersedes_offers =
@@ -89,7 +89,7 @@ impl Offering {
         if self.mode == OfferMode::Notified && !context.state.is_emergency(triage) {
             return Err(Rejection::NotAnEmergency);
         }
-        let services = self.services(context, &referral)?;
+        let services = self.candidate_services(context, &referral)?;
         if self.mode != OfferMode::Invited && !self.candidates.is_empty() {
             context.check_no_other_place(id, &referral)?;
         }
@@ -102,7 +102,7 @@ impl Offering {
         };
 
         let offers = made.len() as u8;
-        let numbers = self.write(context, id, made);
+        let numbers = self.store_offers(context, id, made);
         let (widened, decision) = (self.widened, self.decision.clone());
         context.emit_referral_event(
             id,
@@ -136,13 +136,13 @@ impl Offering {
 
     /// Returns the service of each candidate place. Unless the search was widened, rejects a
     /// service that the referral skips because it declined or did not answer.
-    fn services(
+    fn candidate_services(
         &self,
         context: &ApplyContext<'_>,
         referral: &Referral,
     ) -> Result<Vec<ServiceId>, Rejection> {
         let services = self.candidates.iter().map(|place| {
-            let service = context.state.service_at(*place)?;
+            let service = context.state.service_id_of(*place)?;
             if !self.widened && referral.skipped_services.contains(&service) {
                 return Err(Rejection::PassedOver { service });
             }
@@ -208,7 +208,7 @@ impl Offering {
         let mut choices: Vec<usize> = (0..self.candidates.len()).collect();
         let hold = |choices: &[usize]| {
             let candidates = choices.iter().map(|choice| self.candidates[*choice]).collect();
-            hold_for(referral, candidates, terms, self.arrival_seconds)
+            build_hold_request(referral, candidates, terms, self.arrival_seconds)
         };
         let granted = match context.grant_for_referral(id, referral, &hold(&choices)) {
             Err(Rejection::Taken) if self.mode == OfferMode::Notified => {
@@ -241,7 +241,12 @@ impl Offering {
     }
 
     /// Stores the offers and returns their numbers.
-    fn write(&self, context: &mut ApplyContext<'_>, id: ReferralId, made: Vec<Offer>) -> Vec<u32> {
+    fn store_offers(
+        &self,
+        context: &mut ApplyContext<'_>,
+        id: ReferralId,
+        made: Vec<Offer>,
+    ) -> Vec<u32> {
         context.state.update_referral(id, |referral| {
             referral.round += 1;
             referral.decision = Some(self.decision.clone());
@@ -289,7 +294,7 @@ impl ApplyContext<'_> {
     /// accepted now is ended.
     fn auto_accept(&mut self, id: ReferralId, numbers: &[u32]) {
         for number in numbers {
-            let Ok(referral) = self.state.referrals.open(id) else { return };
+            let Ok(referral) = self.state.referrals.find_open(id) else { return };
             let Some(offer) =
                 referral.offer(*number).filter(|candidate| candidate.answer.is_open())
             else {
@@ -298,7 +303,7 @@ impl ApplyContext<'_> {
             let (service, kind) = (offer.service, offer.kind);
             let service = self.state.services.get(u64::from(service.0));
             let is_automatic = service.is_some_and(|s| s.intake.accepts == Acceptance::Automatic);
-            if !is_automatic || self.accept(id, *number, None).is_ok() {
+            if !is_automatic || self.accept_offer(id, *number, None).is_ok() {
                 continue;
             }
             if kind == OfferKind::Invited {

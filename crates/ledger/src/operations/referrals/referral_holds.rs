@@ -14,7 +14,7 @@ use alloc::vec;
 use alloc::vec::Vec;
 
 /// Builds the hold request for a referral.
-pub(crate) fn hold_for(
+pub(crate) fn build_hold_request(
     referral: &Referral,
     candidates: Vec<Place>,
     terms: Terms,
@@ -61,7 +61,7 @@ impl ApplyContext<'_> {
         };
         let permit = |action, request_consent| {
             let request = self.state.access_request(place, action, self.moment, arrival_seconds)?;
-            patient.permit(&AccessRequest {
+            patient.authorise(&AccessRequest {
                 triage: referral.urgency(),
                 request_consent,
                 ..request

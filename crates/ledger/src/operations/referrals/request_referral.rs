@@ -50,7 +50,7 @@ impl RequestReferral {
             return Err(Rejection::OutOfBounds { bound: Limit::Need });
         }
         if let Some(origin) = self.origin {
-            context.state.open_facility(origin)?;
+            context.state.require_open_facility(origin)?;
         }
         // The facility where the patient is already known (`known_at`) must exist, but may be
         // closed.
@@ -64,12 +64,14 @@ impl RequestReferral {
         context.state.check_alive(self.person)?;
         let now = |id| context.state.people.person(id).map_or(id, |(now, _)| now);
         let person = self.person.map(now);
-        let mut referral = self.referral(author, context.moment);
+        let mut referral = self.build_referral(author, context.moment);
         // A person may have more open referrals when the new one is an emergency, so that old
         // referrals that were never closed do not block it.
         let urgent = referral.urgency().is_some_and(|triage| context.state.is_emergency(triage));
         let limit = if urgent { URGENT_REFERRALS_PER_PERSON_MAX } else { REFERRALS_PER_PERSON_MAX };
-        if person.is_some_and(|person| context.state.referrals.of(person).count() >= limit) {
+        if person.is_some_and(|person| {
+            context.state.referrals.open_referrals_of(person).count() >= limit
+        }) {
             return Err(Rejection::OutOfBounds { bound: Limit::Referrals });
         }
         if context.state.referrals.records.len() >= REFERRALS_MAX {
@@ -93,7 +95,7 @@ impl RequestReferral {
 
     /// Builds the referral that this request creates at `moment`, without its deadline.
     #[must_use]
-    pub const fn referral(&self, author: Author, moment: Moment) -> Referral {
+    pub const fn build_referral(&self, author: Author, moment: Moment) -> Referral {
         Referral {
             origin: self.origin,
             person: self.person,
@@ -128,7 +130,8 @@ impl ApplyContext<'_> {
         id: ReferralId,
         initial_offering: &InitialOffering,
     ) {
-        let (Some(offering), Ok(referral)) = (&initial_offering.0, self.state.referrals.open(id))
+        let (Some(offering), Ok(referral)) =
+            (&initial_offering.0, self.state.referrals.find_open(id))
         else {
             return;
         };

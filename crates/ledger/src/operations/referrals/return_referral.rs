@@ -1,6 +1,6 @@
 //! Refer a patient back to the referring facility, or waive that return.
 
-use super::referral_holds::hold_for;
+use super::referral_holds::build_hold_request;
 use crate::events::referral::ReferralEvent;
 use crate::limit_kind::Limit;
 use crate::limits::OFFER_CANDIDATES_MAX;
@@ -46,12 +46,14 @@ impl ReturnReferral {
         {
             return Err(Rejection::OutOfBounds { bound: Limit::Candidates });
         }
-        let referral = context.state.referrals.open(self.referral)?.clone();
+        let referral = context.state.referrals.find_open(self.referral)?.clone();
         let (Stage::ReturnOwed, Some(origin)) = (referral.stage, referral.origin) else {
             return Err(Rejection::WrongStage { stage: referral.stage });
         };
         match &self.method {
-            Return::Visit { candidates } => self.visit(context, &referral, origin, candidates)?,
+            Return::Visit { candidates } => {
+                self.book_return_visit(context, &referral, origin, candidates)?
+            }
             Return::Waived(reason) => {
                 let (commitment, basis, reason) = (None, None, *reason);
                 let returned = ReferralEvent::Returned { commitment, reason: Some(reason), basis };
@@ -67,7 +69,7 @@ impl ReturnReferral {
         context.referral_result(self.referral)
     }
 
-    fn visit(
+    fn book_return_visit(
         &self,
         context: &mut ApplyContext<'_>,
         referral: &Referral,
@@ -83,7 +85,10 @@ impl ReturnReferral {
             }
         }
         // The patient is discharged, so the emergency is no longer a legal basis.
-        let hold = Hold { triage: None, ..hold_for(referral, candidates.to_vec(), Terms::Book, 0) };
+        let hold = Hold {
+            triage: None,
+            ..build_hold_request(referral, candidates.to_vec(), Terms::Book, 0)
+        };
         let granted = context.grant_for_referral(self.referral, referral, &hold)?;
 
         let booking = granted.first;

@@ -37,7 +37,7 @@ impl TriageReferral {
     /// [`Rejection::WrongStage`] once the patient has arrived.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let author = context.author.ok_or(Rejection::RoleMissing)?;
-        let current = context.state.referrals.open(self.referral)?;
+        let current = context.state.referrals.find_open(self.referral)?;
         let stage = current.stage;
         if stage >= Stage::Arrived {
             return Err(Rejection::WrongStage { stage });
@@ -120,7 +120,7 @@ impl Referral {
 impl ApplyContext<'_> {
     /// Shortens the deadlines of open offers to the answer time of the new level.
     fn shorten_offer_deadlines(&mut self, id: ReferralId, triage: Triage) {
-        let seconds = self.state.referral_times().answer.of(triage);
+        let seconds = self.state.referral_times().answer.seconds_for(triage);
         let deadline = self.moment.plus_seconds(seconds);
         let shortened = self.state.update_referral(id, |referral| {
             let open = referral
@@ -148,7 +148,7 @@ impl ApplyContext<'_> {
     /// gets the place from `initial_offering` if that can be booked, and otherwise the place
     /// already held. The other offers end.
     fn place_emergency(&mut self, id: ReferralId, initial_offering: &InitialOffering) {
-        let Ok(referral) = self.state.referrals.open(id) else { return };
+        let Ok(referral) = self.state.referrals.find_open(id) else { return };
         let held = referral.open_offers().find_map(|offer| match offer.kind {
             OfferKind::Held(hold) => Some((offer.number, hold)),
             OfferKind::Invited | OfferKind::Notified(_) => None,
@@ -156,9 +156,9 @@ impl ApplyContext<'_> {
         self.end_other_offers(id, held.map(|(number, _)| number), OfferAnswer::Ended);
         self.apply_initial_offering(id, initial_offering);
         let still_offered =
-            self.state.referrals.open(id).is_ok_and(|now| now.stage == Stage::Offered);
+            self.state.referrals.find_open(id).is_ok_and(|now| now.stage == Stage::Offered);
         let Some((number, hold)) = held.filter(|_| still_offered) else { return };
-        match self.book_held(id, number, hold) {
+        match self.book_held_place(id, number, hold) {
             // If the emergency is not a sufficient legal basis, keep the hold, because the patient
             // may still answer the consent request.
             Ok(()) | Err(Rejection::AwaitingAnswer { .. }) => {}
@@ -167,13 +167,13 @@ impl ApplyContext<'_> {
     }
 
     /// Books a held place for an emergency patient and notifies its facility.
-    fn book_held(
+    fn book_held_place(
         &mut self,
         id: ReferralId,
         number: u32,
         hold: CommitmentId,
     ) -> Result<(), Rejection> {
-        let referral = self.state.referrals.open(id)?;
+        let referral = self.state.referrals.find_open(id)?;
         self.check_no_other_place(id, referral)?;
         let triage = referral.urgency();
         if self.state.find_commitment(hold)?.deadline <= self.moment {

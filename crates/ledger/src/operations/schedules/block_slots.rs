@@ -30,10 +30,10 @@ impl BlockSlots {
         let agenda = u64::from(self.agenda.0);
         let record = context.state.agendas.get(agenda).ok_or(Rejection::UnknownAgenda)?;
         let end = u32::from(self.first) + u32::from(self.count);
-        if self.count == 0 || end > record.shape.slots() {
+        if self.count == 0 || end > record.shape.slot_count() {
             return Err(Rejection::UnknownSlot);
         }
-        let requested = self.first.max(record.slots().start)..self.first + self.count;
+        let requested = self.first.max(record.slot_range().start)..self.first + self.count;
         let (opened, still_closed): (Vec<u16>, _) =
             record.closed().iter().partition(|slot| !self.blocked && requested.contains(slot));
         let slots: Vec<u16> = requested.filter(|slot| !record.is_dropped(*slot)).collect();
@@ -50,19 +50,19 @@ impl BlockSlots {
                 slots: still_closed,
             });
         }
-        context.block(self.agenda, &slots, self.blocked);
+        context.set_slots_blocked(self.agenda, &slots, self.blocked);
         Ok(Done::Plain)
     }
 }
 
 /// Groups ascending indexes into consecutive runs, as (first, length).
-pub(crate) fn runs(slots: &[u16]) -> impl Iterator<Item = (u16, u16)> {
+pub(crate) fn consecutive_runs(slots: &[u16]) -> impl Iterator<Item = (u16, u16)> {
     slots.chunk_by(|previous, next| previous + 1 == *next).map(|run| (run[0], run.len() as u16))
 }
 
 impl ApplyContext<'_> {
     /// Blocks or unblocks these slots of an agenda.
-    pub(crate) fn block(&mut self, agenda: AgendaId, slots: &[u16], blocked: bool) {
+    pub(crate) fn set_slots_blocked(&mut self, agenda: AgendaId, slots: &[u16], blocked: bool) {
         if slots.is_empty() {
             return;
         }
@@ -82,7 +82,7 @@ impl ApplyContext<'_> {
         self.state.recompute_opening(service, self.moment);
         let facility =
             self.state.services.get(u64::from(service.0)).map(|service| service.facility);
-        for (first, count) in runs(slots) {
+        for (first, count) in consecutive_runs(slots) {
             self.emit(facility, EventKind::SlotsBlocked { agenda, first, count, blocked });
         }
     }

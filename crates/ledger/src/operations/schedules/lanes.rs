@@ -1,14 +1,14 @@
 //! The slots that a schedule requires, split into *lanes*: one list of slots per practitioner. The
 //! slots of one lane never overlap; those of different lanes may.
 
-use crate::limits::{OFFSETS_MAX, SLOTS_PER_SCHEDULE_MAX};
+use crate::limits::{SLOTS_PER_SCHEDULE_MAX, UTC_OFFSETS_MAX};
 use crate::model::{AgendaShape, Horizon, Moment, PlannedSlot, Practitioners, ServiceId, Sessions};
 use crate::operations::PublishAgenda;
 use crate::{Limit, Rejection};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
-const INVALID: Rejection = Rejection::OutOfBounds { bound: Limit::Schedule };
+const INVALID_SCHEDULE: Rejection = Rejection::OutOfBounds { bound: Limit::Schedule };
 
 /// The slots in a schedule command.
 #[derive(Clone, Copy)]
@@ -41,33 +41,33 @@ pub(crate) struct DesiredSlot {
 
 impl Layout<'_> {
     /// Whether it assigns slots or sessions to practitioners.
-    pub fn is_staffed(self) -> bool {
+    pub fn has_practitioners(self) -> bool {
         let mut sessions = self.sessions.iter().flat_map(|all| &all.list);
         self.practitioners.is_some() || sessions.any(|session| session.practitioner.0.is_some())
     }
 
     /// Validates the layout and splits its slots into one lane per practitioner. `is_near` says
     /// whether a row of slots may overlap existing slots and so must be compared with them.
-    pub fn lanes(
+    pub fn split_into_lanes(
         self,
         service: ServiceId,
         now: Moment,
         is_near: impl Fn(&AgendaShape) -> bool,
     ) -> Result<Vec<Lane>, Rejection> {
         self.validate_sessions()?;
-        let count: u64 = self.shapes.iter().map(|shape| u64::from(shape.slots())).sum();
+        let count: u64 = self.shapes.iter().map(|shape| u64::from(shape.slot_count())).sum();
         if count > SLOTS_PER_SCHEDULE_MAX
-            || self.horizon.offsets.len() > OFFSETS_MAX
+            || self.horizon.offsets.len() > UTC_OFFSETS_MAX
             || self.practitioners.is_some_and(|all| all.numbers.len() != self.shapes.len())
         {
-            return Err(INVALID);
+            return Err(INVALID_SCHEDULE);
         }
         let next = Moment::from_micros(now.micros().saturating_add(1));
         let mut all = BTreeMap::<_, Vec<AgendaShape>>::new();
         for (at, &shape) in self.shapes.iter().enumerate() {
             PublishAgenda { service, shape }.validate_shape(now)?;
             let practitioner = self.practitioners.map(|all| all.numbers[at]).filter(|n| *n > 0);
-            let rows = shape.each_row().filter_map(|row| row.within(next, Moment::MAX));
+            let rows = shape.each_row().filter_map(|row| row.slice_between(next, Moment::MAX));
             all.entry(practitioner).or_default().extend(rows);
         }
         let lane = |(practitioner, rows): (_, Vec<AgendaShape>)| {
@@ -75,10 +75,10 @@ impl Layout<'_> {
             if last >= Some(self.horizon.until)
                 || !rows.is_sorted_by(|item, next| item.end() <= next.start)
             {
-                return Err(INVALID);
+                return Err(INVALID_SCHEDULE);
             }
             let near = rows.partition_point(&is_near);
-            let slots = rows[..near].iter().flat_map(|row| row.openings());
+            let slots = rows[..near].iter().flat_map(|row| row.planned_slots());
             let desired = slots.map(|slot| DesiredSlot { slot, closed: false }).collect();
             Ok(Lane { practitioner, rows, near, desired })
         };
@@ -92,7 +92,7 @@ impl Layout<'_> {
             .flat_map(|item| [item.from, item.until].map(|at| (item.practitioner.0, at)));
         let single = list.iter().all(|item| item.weekly.0.is_none());
         if !times.is_sorted() || !single || list.len() as u64 > SLOTS_PER_SCHEDULE_MAX {
-            return Err(INVALID);
+            return Err(INVALID_SCHEDULE);
         }
         Ok(())
     }
@@ -107,13 +107,16 @@ impl Lane {
     }
 
     /// Returns the slots in `desired` that overlap `slot`.
-    pub fn overlapping(&mut self, slot: PlannedSlot) -> impl Iterator<Item = &mut DesiredSlot> {
+    pub fn overlapping_slots(
+        &mut self,
+        slot: PlannedSlot,
+    ) -> impl Iterator<Item = &mut DesiredSlot> {
         let first = self.desired.partition_point(|wanted| wanted.slot.end <= slot.start);
         self.desired[first..].iter_mut().take_while(move |item| item.slot.start < slot.end)
     }
 
     /// Returns the slots of this lane that no existing agenda provides, as single-row grids.
-    pub fn missing(&self) -> Vec<AgendaShape> {
+    pub fn missing_slots(&self) -> Vec<AgendaShape> {
         let (mut parts, mut rest) = (Vec::new(), &self.desired[..]);
         for row in &self.rows[..self.near] {
             let (own, later) = rest.split_at(row.columns.into());

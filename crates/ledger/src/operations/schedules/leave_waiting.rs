@@ -30,7 +30,7 @@ impl LeaveWaiting {
         let (person, hold) = (entry.person, context.state.offered_hold(entry, context.moment));
 
         if let Some(hold) = hold {
-            context.end(hold, Ending::Released);
+            context.end_commitment(hold, Ending::Released);
         }
         context.apply_schedule_event(ScheduleEvent::Left { service, person });
         Ok(Done::Plain)

@@ -31,8 +31,11 @@ impl OfferPlace {
             .waiting_entry(record, person)
             .filter(|candidate| context.entry_accepts_place(candidate, place));
         let mut entry = entry.ok_or(Rejection::NotWaiting)?.clone();
-        let hold =
-            Hold::plain(vec![place], Terms::Hold { seconds: WAITING_HOLD_SECONDS }, Some(person));
+        let hold = Hold::with_defaults(
+            vec![place],
+            Terms::Hold { seconds: WAITING_HOLD_SECONDS },
+            Some(person),
+        );
         let caller = context.author.replace(entry.author);
         let granted = hold.grant(context, None);
         context.author = caller;
@@ -53,7 +56,7 @@ impl ApplyContext<'_> {
             && !entry.offered.contains(&place)
             && !entry.is_exhausted(self.moment)
             && self.state.offered_hold(entry, self.moment).is_none()
-            && self.state.service_at(place).is_ok_and(is_sooner)
+            && self.state.service_id_of(place).is_ok_and(is_sooner)
     }
 
     /// Offers a slot that was just freed to the first suitable waiting patient, before another

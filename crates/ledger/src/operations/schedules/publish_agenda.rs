@@ -23,7 +23,7 @@ impl PublishAgenda {
     /// [`Rejection::ServiceClosed`], [`Rejection::WrongKind`], [`Rejection::OutOfBounds`],
     /// [`Rejection::CatalogueFull`], [`Rejection::AgendaOverlaps`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let service = context.state.open_service(self.service)?;
+        let service = context.state.require_open_service(self.service)?;
         let facility = service.facility;
         if service.profile.kind.is_bed() {
             return Err(Rejection::WrongKind);
@@ -34,14 +34,14 @@ impl PublishAgenda {
         }
         self.check_overlaps(context.state, service.agendas.iter().copied())?;
 
-        Ok(Done::Agenda(context.publish((self.service, facility), self.shape, false)))
+        Ok(Done::Agenda(context.publish_agenda((self.service, facility), self.shape, false)))
     }
 
     pub(crate) fn validate_shape(&self, now: Moment) -> Result<(), Rejection> {
         let shape = &self.shape;
         let row = u64::from(shape.columns) * u64::from(shape.step_seconds);
         let latest = now.plus_seconds(AGENDA_AHEAD_SECONDS_MAX);
-        let bound = if shape.slots() == 0 || shape.slots() > SLOTS_PER_AGENDA_MAX {
+        let bound = if shape.slot_count() == 0 || shape.slot_count() > SLOTS_PER_AGENDA_MAX {
             Limit::Slots
         } else if shape.length_seconds == 0 || shape.length_seconds > shape.step_seconds {
             Limit::SlotLength
@@ -68,13 +68,13 @@ impl PublishAgenda {
             let agenda = state.agendas.get(u64::from(id.0));
             agenda.is_some_and(|agenda| {
                 let overlaps_slot = |index| {
-                    let slot = agenda.shape.opening(index);
+                    let slot = agenda.shape.planned_slot(index);
                     !agenda.is_dropped(index) && self.shape.overlaps_interval(slot.start, slot.end)
                 };
                 // A weekly agenda's grid still contains the slots that were removed from the
                 // schedule, so check its slots one by one and ignore those.
                 self.shape.overlaps(&agenda.shape)
-                    && (!agenda.is_weekly() || agenda.slots().any(overlaps_slot))
+                    && (!agenda.is_weekly() || agenda.slot_range().any(overlaps_slot))
             })
         });
         overlap.map_or(Ok(()), |agenda| Err(Rejection::AgendaOverlaps { agenda }))

@@ -65,11 +65,11 @@ impl PutSchedule {
             return Err(Rejection::OutOfBounds { bound: Limit::Schedule });
         }
         let plan = ReconcilePlan::plan(context, service, self.layout(), requested.horizon.until)?;
-        self.check_stranded(plan.stranded(context))?;
+        self.check_stranded(plan.stranded_commitments(context))?;
 
         let timetable = Arc::new(Timetable { version: context.revision, ..requested.clone() });
         context.apply_schedule_event(ScheduleEvent::Put { service, timetable });
-        plan.write(context);
+        plan.apply_changes(context);
         context.set_sessions(service, None, self.sessions.0.as_ref());
         Ok(Done::Plain)
     }

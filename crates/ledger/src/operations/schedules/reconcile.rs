@@ -9,9 +9,9 @@
 //! to another practitioner who works at that time, so no patient loses their appointment when a
 //! practitioner is replaced.
 
-use super::block_slots::runs;
+use super::block_slots::consecutive_runs;
 use super::lanes::{Lane, Layout};
-use super::weekly::{AgendaExtension, pack};
+use super::weekly::{AgendaExtension, pack_into_weekly_agendas};
 use crate::limits::AGENDAS_PER_SERVICE_MAX;
 use crate::model::{
     Agenda, AgendaId, AgendaShape, Assignment, CommitmentId, FacilityId, Feature, Moment,
@@ -55,10 +55,10 @@ struct Change {
 impl Change {
     /// Determines how far the agenda can shrink. A weekly agenda can lose its last weeks if they
     /// are unused, and any agenda can be withdrawn if all of it is unused.
-    fn shorten(&mut self, agenda: &Agenda, is_correctable: impl Fn(u16) -> bool) {
+    fn plan_shrinking(&mut self, agenda: &Agenda, is_correctable: impl Fn(u16) -> bool) {
         let has = |slots: &[u16], index| slots.binary_search(&index).is_ok();
         let still_closed = self.kept_closed.as_deref().unwrap_or(agenda.closed());
-        let last = agenda.slots().rfind(|&index| {
+        let last = agenda.slot_range().rfind(|&index| {
             let was_dropped = agenda.is_dropped(index) && !has(&self.restored, index);
             !(was_dropped || has(&self.dropped, index))
                 || agenda.taken.count_at(index) > 0
@@ -88,8 +88,8 @@ impl ReconcilePlan {
         // Rows of new slots that start after the last existing slot cannot overlap any, so they
         // need no comparison.
         let end = agendas.iter().map(|(_, agenda)| agenda.shape.end()).max();
-        let lanes =
-            layout.lanes(service, context.moment, |row| !is_weekly || Some(row.start) < end)?;
+        let lanes = layout
+            .split_into_lanes(service, context.moment, |row| !is_weekly || Some(row.start) < end)?;
         // Reject a command that shortens the period open for booking. The days that it cuts off
         // would later be opened a second time, which would duplicate any of their slots that had
         // been removed from the schedule.
@@ -101,10 +101,10 @@ impl ReconcilePlan {
         let (facility, changes, new) = (record.facility, BTreeMap::new(), Vec::new());
         let mut plan = Self { service, facility, is_weekly, lanes, changes, new };
         if is_near || replaced > context.moment {
-            plan.review(context, &agendas, replaced);
-            plan.shorten(context.state, &agendas);
+            plan.review_existing_slots(context, &agendas, replaced);
+            plan.plan_shrinking(context.state, &agendas);
         }
-        if plan.grow(&agendas) > AGENDAS_PER_SERVICE_MAX {
+        if plan.plan_new_slots(&agendas) > AGENDAS_PER_SERVICE_MAX {
             return Err(Rejection::CatalogueFull { bound: Limit::Agendas });
         }
         Ok(plan)
@@ -112,7 +112,7 @@ impl ReconcilePlan {
 
     /// Plans new or extended agendas for the slots that the schedule requires and no existing
     /// agenda provides. Returns how many agendas the service will have.
-    fn grow(&mut self, agendas: &[(AgendaId, &Agenda)]) -> usize {
+    fn plan_new_slots(&mut self, agendas: &[(AgendaId, &Agenda)]) -> usize {
         let left = agendas.iter().filter_map(|(id, agenda)| {
             let change = self.changes.get(id);
             let rows = change.and_then(|change| change.rows).unwrap_or(agenda.shape.rows);
@@ -124,12 +124,15 @@ impl ReconcilePlan {
         for (at, lane) in self.lanes.iter().enumerate() {
             let growths = if self.is_weekly {
                 let own = left.clone().filter(|item| item.2 && item.3 == lane.practitioner);
-                pack(own.map(|(id, shape, ..)| (id, shape)), lane.missing().into_iter())
+                pack_into_weekly_agendas(
+                    own.map(|(id, shape, ..)| (id, shape)),
+                    lane.missing_slots().into_iter(),
+                )
             } else {
                 let slots =
                     lane.desired.iter().map(|item| item.slot).filter(|slot| slot.capacity > 0);
                 let new = |shape| AgendaExtension { agenda: None, previous_slots: 0, shape };
-                AgendaShape::from_openings(slots).into_iter().map(new).collect()
+                AgendaShape::from_planned_slots(slots).into_iter().map(new).collect()
             };
             self.new.extend(growths.into_iter().map(|growth| (at, growth)));
         }
@@ -138,7 +141,7 @@ impl ReconcilePlan {
 
     /// Decides what happens to each existing slot, and which of the slots that the schedule
     /// requires are still missing.
-    fn review(
+    fn review_existing_slots(
         &mut self,
         context: &ApplyContext<'_>,
         agendas: &[(AgendaId, &Agenda)],
@@ -146,10 +149,10 @@ impl ReconcilePlan {
     ) {
         let mut replaceable = Vec::new();
         for (id, agenda) in agendas {
-            let attended = attended(context.state, agenda);
+            let attended = attended_slots(context.state, agenda);
             let mut still_closed = Vec::new();
-            for index in agenda.slots() {
-                let slot = agenda.shape.opening(index);
+            for index in agenda.slot_range() {
+                let slot = agenda.shape.planned_slot(index);
                 let stays = slot.start <= context.moment
                     || slot.start >= replaced
                     || attended.contains(&index);
@@ -171,7 +174,7 @@ impl ReconcilePlan {
         replaceable.sort_by_cached_key(|(_, agenda, index, _)| {
             (agenda.taken.count_at(*index) == 0, agenda.is_dropped(*index))
         });
-        replaceable.retain(|&(id, agenda, index, _)| !self.keep(id, agenda, index));
+        replaceable.retain(|&(id, agenda, index, _)| !self.keep_if_unchanged(id, agenda, index));
         for (id, agenda, index, _) in replaceable {
             self.reassign_or_drop(context.state, id, agenda, index);
         }
@@ -185,11 +188,13 @@ impl ReconcilePlan {
     /// Determines how far each agenda can shrink. An ended booking that can still be corrected
     /// needs its slot, so such slots are kept. Those bookings are looked up only if an agenda would
     /// shrink.
-    fn shorten(&mut self, state: &State, agendas: &[(AgendaId, &Agenda)]) {
+    fn plan_shrinking(&mut self, state: &State, agendas: &[(AgendaId, &Agenda)]) {
         let mut shorten = |correctable: &BTreeSet<SlotId>| {
             let shortened = agendas.iter().filter_map(|&(id, agenda)| {
                 let change = self.changes.get_mut(&id)?;
-                change.shorten(agenda, |index| correctable.contains(&SlotId { agenda: id, index }));
+                change.plan_shrinking(agenda, |index| {
+                    correctable.contains(&SlotId { agenda: id, index })
+                });
                 change.rows.map(|_| id)
             });
             shortened.collect::<BTreeSet<_>>()
@@ -214,7 +219,7 @@ impl ReconcilePlan {
         let mut is_wanted = false;
         for lane in &mut self.lanes {
             let is_parallel = practitioner.zip(lane.practitioner).is_some_and(|(a, b)| a != b);
-            for wanted in lane.overlapping(slot) {
+            for wanted in lane.overlapping_slots(slot) {
                 is_wanted = true;
                 wanted.closed |= closed;
                 if stays && !is_parallel {
@@ -227,10 +232,10 @@ impl ReconcilePlan {
 
     /// Keeps an existing slot if the schedule still gives the same time to the same practitioner.
     /// Returns whether the slot was kept.
-    fn keep(&mut self, id: AgendaId, agenda: &Agenda, index: u16) -> bool {
+    fn keep_if_unchanged(&mut self, id: AgendaId, agenda: &Agenda, index: u16) -> bool {
         let own = agenda.practitioner(index);
         let lane = self.lanes.iter().position(|lane| lane.practitioner == own);
-        lane.is_some_and(|lane| self.claim(lane, id, agenda, index, 0))
+        lane.is_some_and(|lane| self.match_desired_slot(lane, id, agenda, index, 0))
     }
 
     fn reassign_or_drop(&mut self, state: &State, id: AgendaId, agenda: &Agenda, index: u16) {
@@ -239,7 +244,7 @@ impl ReconcilePlan {
             let other = self.lanes[lane].practitioner;
             if other != own
                 && !(booked && state.has_patient_elsewhere((agenda, index), other, &[]))
-                && self.claim(lane, id, agenda, index, 1)
+                && self.match_desired_slot(lane, id, agenda, index, 1)
             {
                 self.changes.entry(id).or_default().reassigned.insert(index, other);
                 return;
@@ -251,7 +256,7 @@ impl ReconcilePlan {
 
     /// Matches an existing slot to the slot that `lane` requires at the same time, if the required
     /// slot has at least `capacity_min` places not yet matched. Returns whether it matched.
-    fn claim(
+    fn match_desired_slot(
         &mut self,
         lane: usize,
         id: AgendaId,
@@ -259,7 +264,7 @@ impl ReconcilePlan {
         index: u16,
         capacity_min: u8,
     ) -> bool {
-        let (slot, lane) = (agenda.shape.opening(index), &mut self.lanes[lane]);
+        let (slot, lane) = (agenda.shape.planned_slot(index), &mut self.lanes[lane]);
         let Some(wanted) = lane.find(slot).map(|at| &mut lane.desired[at]) else { return false };
         let (booked, was_dropped) = (agenda.taken.count_at(index) > 0, agenda.is_dropped(index));
         if wanted.slot.capacity < capacity_min || !(booked || wanted.slot.capacity == slot.capacity)
@@ -275,7 +280,7 @@ impl ReconcilePlan {
 
     /// Returns the holds and bookings that would lose their slot. Waiting-list offers are excluded,
     /// because they are withdrawn.
-    pub fn stranded(&self, context: &ApplyContext<'_>) -> Vec<CommitmentId> {
+    pub fn stranded_commitments(&self, context: &ApplyContext<'_>) -> Vec<CommitmentId> {
         let (state, mut stranded_ids) = (&*context.state, Vec::new());
         for (id, change) in &self.changes {
             let Some(agenda) = state.agendas.get(u64::from(id.0)) else { continue };
@@ -296,14 +301,14 @@ impl ReconcilePlan {
         stranded_ids
     }
 
-    pub fn write(&self, context: &mut ApplyContext<'_>) {
+    pub fn apply_changes(&self, context: &mut ApplyContext<'_>) {
         context.withdraw_offers(self.service, |slot| {
             let change = self.changes.get(&slot.agenda);
             change.is_some_and(|change| change.dropped.binary_search(&slot.index).is_ok())
         });
         for (&agenda, change) in &self.changes {
             if change.rows == Some(0) {
-                context.state.withdraw(agenda);
+                context.state.withdraw_agenda(agenda);
                 context.emit(Some(self.facility), EventKind::AgendaWithdrawn { agenda });
                 continue;
             }
@@ -311,7 +316,7 @@ impl ReconcilePlan {
                 context.apply_schedule_event(ScheduleEvent::KeptClosed { agenda, slots });
             }
             for (slots, dropped) in [(&change.dropped, true), (&change.restored, false)] {
-                for (first, count) in runs(slots) {
+                for (first, count) in consecutive_runs(slots) {
                     let record = context.apply_schedule_event(ScheduleEvent::SlotsDropped {
                         agenda,
                         first,
@@ -321,26 +326,30 @@ impl ReconcilePlan {
                     assert!(record, "the planned agenda must still exist");
                 }
             }
-            context.block(agenda, &change.closed, true);
-            let shortened = change.rows.is_none_or(|rows| context.set_rows(agenda, rows));
+            context.set_slots_blocked(agenda, &change.closed, true);
+            let shortened = change.rows.is_none_or(|rows| context.set_agenda_weeks(agenda, rows));
             assert!(shortened, "a row planned for removal is still in use");
             if !change.reassigned.is_empty() {
-                context.assign(agenda, |index| change.reassigned.get(&index).copied());
+                context
+                    .assign_practitioners(agenda, |index| change.reassigned.get(&index).copied());
             }
         }
         let any_closed = self.lanes.iter().flat_map(|lane| &lane.desired).any(|item| item.closed);
         for &(lane, AgendaExtension { agenda, previous_slots, shape }) in &self.new {
             let lane = &self.lanes[lane];
-            let grown = agenda.is_none_or(|id| context.set_rows(id, shape.rows));
+            let grown = agenda.is_none_or(|id| context.set_agenda_weeks(id, shape.rows));
             assert!(grown, "the planned agenda must still exist");
             let owner = (self.service, self.facility);
-            let agenda = agenda.unwrap_or_else(|| context.publish(owner, shape, self.is_weekly));
-            context.assign(agenda, |index| (index >= previous_slots).then_some(lane.practitioner));
+            let agenda =
+                agenda.unwrap_or_else(|| context.publish_agenda(owner, shape, self.is_weekly));
+            context.assign_practitioners(agenda, |index| {
+                (index >= previous_slots).then_some(lane.practitioner)
+            });
             if any_closed {
                 let is_closed = |slot| lane.find(slot).is_some_and(|at| lane.desired[at].closed);
-                let new = (0..).zip(shape.openings()).skip(previous_slots.into());
+                let new = (0..).zip(shape.planned_slots()).skip(previous_slots.into());
                 let closed = new.filter_map(|(index, slot)| is_closed(slot).then_some(index));
-                context.block(agenda, &closed.collect::<Vec<_>>(), true);
+                context.set_slots_blocked(agenda, &closed.collect::<Vec<_>>(), true);
             }
         }
     }
@@ -348,7 +357,7 @@ impl ReconcilePlan {
 
 /// Returns the slots whose patient has arrived. A schedule change treats them as already started
 /// and leaves them alone.
-fn attended(state: &State, agenda: &Agenda) -> BTreeSet<u16> {
+fn attended_slots(state: &State, agenda: &Agenda) -> BTreeSet<u16> {
     let arrived = agenda.taken.live().iter().filter(|(id, _)| {
         state.commitments.get(id.0).is_some_and(|item| item.status == Status::Arrived)
     });
@@ -357,14 +366,14 @@ fn attended(state: &State, agenda: &Agenda) -> BTreeSet<u16> {
 
 impl ApplyContext<'_> {
     /// Gives each slot of an agenda the practitioner that `new` returns for it, if it returns any.
-    fn assign(&mut self, id: AgendaId, new: impl Fn(u16) -> Option<Option<u32>>) {
+    fn assign_practitioners(&mut self, id: AgendaId, new: impl Fn(u16) -> Option<Option<u32>>) {
         let Some(agenda) = self.state.agendas.get(u64::from(id.0)) else { return };
         let practitioner = |index| new(index).unwrap_or_else(|| agenda.practitioner(index));
-        if agenda.slots().all(|index| practitioner(index) == agenda.practitioner(index)) {
+        if agenda.slot_range().all(|index| practitioner(index) == agenda.practitioner(index)) {
             return;
         }
         let mut runs: Vec<Assignment> = Vec::new();
-        for first in agenda.slots() {
+        for first in agenda.slot_range() {
             let practitioner = practitioner(first);
             if runs.last().and_then(|run| run.practitioner) != practitioner {
                 runs.push(Assignment { first, practitioner });

@@ -61,7 +61,7 @@ impl RollSchedule {
         context
             .apply_schedule_event(ScheduleEvent::Rolled { service, horizon: self.horizon.clone() });
         let first = AgendaId(context.state.next_agenda);
-        plan.write(context);
+        plan.apply_changes(context);
         context.set_sessions(service, Some(first), self.sessions.0.as_ref());
         Ok(Done::Plain)
     }

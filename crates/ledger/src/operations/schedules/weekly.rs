@@ -24,7 +24,7 @@ type RowKey = (Moment, u32, u32, u16, u8);
 /// Appends each row of slots, in time order, to the agenda that has the same row a week earlier, or
 /// else starts a new agenda. If several agendas match, the last is used. Returns the agendas that
 /// are new or have grown.
-pub(crate) fn pack(
+pub(crate) fn pack_into_weekly_agendas(
     existing: impl Iterator<Item = (AgendaId, AgendaShape)>,
     rows: impl Iterator<Item = AgendaShape>,
 ) -> Vec<AgendaExtension> {
@@ -38,32 +38,32 @@ pub(crate) fn pack(
     let mut awaited: BTreeMap<RowKey, usize> = all
         .iter()
         .enumerate()
-        .filter_map(|(at, growth)| Some((next(&growth.shape)?, at)))
+        .filter_map(|(at, growth)| Some((next_week_key(&growth.shape)?, at)))
         .collect();
     for row in rows {
-        let at = awaited.remove(&key(row.start, &row)).unwrap_or_else(|| {
+        let at = awaited.remove(&row_key(row.start, &row)).unwrap_or_else(|| {
             let shape = AgendaShape { row_seconds: WEEK_SECONDS, rows: 0, ..row };
             all.push(AgendaExtension { agenda: None, previous_slots: 0, shape });
             all.len() - 1
         });
         all[at].shape.rows += 1;
-        if let Some(next) = next(&all[at].shape) {
+        if let Some(next) = next_week_key(&all[at].shape) {
             awaited.entry(next).and_modify(|other| *other = at.max(*other)).or_insert(at);
         }
     }
-    all.retain(|growth| growth.shape.slots() > growth.previous_slots.into());
+    all.retain(|growth| growth.shape.slot_count() > growth.previous_slots.into());
     all
 }
 
-const fn key(start: Moment, shape: &AgendaShape) -> RowKey {
+const fn row_key(start: Moment, shape: &AgendaShape) -> RowKey {
     (start, shape.step_seconds, shape.length_seconds, shape.columns, shape.capacity)
 }
 
 /// Returns the key that a row of slots must have to become this agenda's next week, or `None` if
 /// the agenda cannot grow.
-fn next(shape: &AgendaShape) -> Option<RowKey> {
+fn next_week_key(shape: &AgendaShape) -> Option<RowKey> {
     let week = u64::from(WEEK_SECONDS);
     let fits = u64::from(shape.columns) * u64::from(shape.step_seconds) <= week
-        && shape.slots() + u32::from(shape.columns) <= SLOTS_PER_AGENDA_MAX;
-    fits.then(|| key(shape.start.plus_seconds(u64::from(shape.rows) * week), shape))
+        && shape.slot_count() + u32::from(shape.columns) <= SLOTS_PER_AGENDA_MAX;
+    fits.then(|| row_key(shape.start.plus_seconds(u64::from(shape.rows) * week), shape))
 }

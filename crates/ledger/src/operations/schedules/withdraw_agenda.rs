@@ -26,7 +26,7 @@ impl WithdrawAgenda {
         }
         let service = u64::from(agenda.service.0);
 
-        context.state.withdraw(self.agenda);
+        context.state.withdraw_agenda(self.agenda);
         let facility = context.state.services.get(service).map(|service| service.facility);
         context.emit(facility, EventKind::AgendaWithdrawn { agenda: self.agenda });
         Ok(Done::Plain)

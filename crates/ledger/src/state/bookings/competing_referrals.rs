@@ -26,7 +26,7 @@ impl State {
             !urgent
                 || other.escalated.is_none()
                     && self.is_emergency_referral(other)
-                    && other.was_notified()
+                    && other.was_booked_in_emergency()
         };
         self.other_placed_referrals(id, referral).find(|(_, other)| blocks(other)).map(|(id, _)| id)
     }
@@ -40,7 +40,7 @@ impl State {
     ) -> impl Iterator<Item = (ReferralId, &'a Referral)> + use<'a> {
         let class = referral.need.kind.class();
         let patient_referrals =
-            referral.person.into_iter().flat_map(|person| self.referrals.of(person));
+            referral.person.into_iter().flat_map(|person| self.referrals.open_referrals_of(person));
         patient_referrals.filter(move |(other, record)| {
             let blocks = record.stage == Stage::Offered || record.stage.is_on_the_way();
             *other != id
@@ -85,8 +85,8 @@ impl ApplyContext<'_> {
         for (other, stage, close_reason, commitment) in others {
             match (close_reason, stage) {
                 (Some(reason), _) => self.close_referral(other, reason),
-                (None, Stage::Offered) => self.end(commitment, Ending::Released),
-                (None, _) => self.end(commitment, Ending::Transferred),
+                (None, Stage::Offered) => self.end_commitment(commitment, Ending::Released),
+                (None, _) => self.end_commitment(commitment, Ending::Transferred),
             }
         }
     }

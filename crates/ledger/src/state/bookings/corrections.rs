@@ -34,7 +34,7 @@ impl ApplyContext<'_> {
     /// If the ward has reported since the booking ended, that report already counts a patient who
     /// is in a bed, so the booking keeps its number. But if the patient has yet to arrive, the
     /// report may count their bed as free, so the booking takes a new bed and a new number.
-    pub fn restored_number(
+    pub fn restored_ward_number(
         &self,
         id: CommitmentId,
         booking: &Commitment,
@@ -46,7 +46,7 @@ impl ApplyContext<'_> {
         }
         match place {
             Place::Bed(id) => {
-                let Some(ward) = &self.state.open_service(id)?.ward else {
+                let Some(ward) = &self.state.require_open_service(id)?.ward else {
                     return Err(Rejection::WrongKind);
                 };
                 let counted = ward.accounts_for(booking.number);
@@ -133,7 +133,7 @@ impl ApplyContext<'_> {
         let (Some(booking), Ok(previous_status)) = (record, status_before(ended)) else { return };
         let referral = self.restored_stage(id, &booking, previous_status).unwrap_or(None);
         if !booking.status.is_live() {
-            self.reoccupy(id, &booking, number);
+            self.reoccupy_place(id, &booking, number);
         }
         let closed_at = self.state.commitments.update(id.0, |booking| {
             (booking.status, booking.number, booking.overdue) = (previous_status, number, false);
@@ -155,7 +155,7 @@ impl ApplyContext<'_> {
     }
 
     /// Makes an ended booking occupy its place again.
-    fn reoccupy(&mut self, id: CommitmentId, booking: &Commitment, number: u64) {
+    fn reoccupy_place(&mut self, id: CommitmentId, booking: &Commitment, number: u64) {
         let position = self.state.ended.iter_from(0).find(|(_, ended)| **ended == id);
         if let Some(position) = position.map(|(position, _)| position) {
             self.state.ended.remove(position);
@@ -194,7 +194,7 @@ impl ApplyContext<'_> {
         let (now, place) = (self.moment, record.place);
         let expected =
             if stage == Stage::Arrived { Moment::ZERO } else { self.expected_arrival(record) };
-        let (service, facility, _) = self.locate(place);
+        let (service, facility, _) = self.locate_place(place);
         self.link_referral(booking, Some(id));
         let accepted = self.state.update_referral(id, |referral| {
             if referral.accepted_offer().is_none()

@@ -65,7 +65,7 @@ impl ApplyContext<'_> {
             self.emit(None, EventKind::PersonDied { person, mistake: None });
         }
         // Leave out visits that have already started, because they may have taken place.
-        let upcoming = self.state.owned_by(person).filter_map(|id| {
+        let upcoming = self.state.live_commitments_of_person(person).filter_map(|id| {
             let record = self.state.commitments.get(id.0)?;
             let start = self.slot_start(record.place);
             start.is_none_or(|start| start > self.moment).then_some((start, id, record.place))
@@ -80,7 +80,7 @@ impl ApplyContext<'_> {
         upcoming.sort_unstable();
         for (_, id, _) in &upcoming {
             if self.state.find_commitment(*id).is_ok_and(|record| record.status == Status::Booked) {
-                self.end(*id, Ending::Cancelled);
+                self.end_commitment(*id, Ending::Cancelled);
             }
         }
         upcoming.iter().for_each(|(.., place)| self.offer_to_waiting_list(*place));
@@ -100,8 +100,10 @@ impl ApplyContext<'_> {
         }
         let person = self.state.people.person(person).map_or(person, |(now, _)| now);
         let state = &*self.state;
-        let open =
-            state.referrals.of(person).filter(|(id, record)| should_close(state, *id, record));
+        let open = state
+            .referrals
+            .open_referrals_of(person)
+            .filter(|(id, record)| should_close(state, *id, record));
         let open: Vec<ReferralId> = open.map(|(id, _)| id).collect();
         open.into_iter().for_each(|id| self.close_referral(id, reason));
         holds.sort_unstable();
@@ -115,7 +117,7 @@ impl ApplyContext<'_> {
                     .find_commitment(member)
                     .is_ok_and(|record| record.status == Status::Held)
                 {
-                    self.end(member, Ending::Released);
+                    self.end_commitment(member, Ending::Released);
                 }
             }
         }

@@ -54,7 +54,7 @@ impl ApplyContext<'_> {
         else {
             return;
         };
-        let (service, ..) = self.locate(place);
+        let (service, ..) = self.locate_place(place);
         let basis = AddedField(self.crossing(id).map(|crossing| crossing.basis));
         self.state.update_referral(referral, |referral| {
             if let Some(offer) = referral.accepted_offer() {

@@ -39,7 +39,7 @@ impl State {
         for &(other, slot) in group.iter().filter(|(other, _)| *other != id) {
             let place = Place::Slot(slot);
             let start = (self.start_of(place).micros() + until).saturating_sub(from);
-            let same_service = self.service_at(place) == self.service_at(commitment.place);
+            let same_service = self.service_id_of(place) == self.service_id_of(commitment.place);
             let same_practitioner =
                 same_service && self.practitioner(place) == self.practitioner(commitment.place);
             let fits = |new: &Place| {

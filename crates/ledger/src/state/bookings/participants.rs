@@ -25,7 +25,7 @@ impl State {
 
     /// Returns the specialist's commitment: the first of the visit's participants whose service is
     /// a teleconsultation service.
-    pub fn specialist(&self, id: CommitmentId) -> Option<CommitmentId> {
+    pub fn specialist_commitment(&self, id: CommitmentId) -> Option<CommitmentId> {
         self.participants(id)
             .find_map(|(id, member)| (self.is_remote(member.place) == Ok(true)).then_some(id))
     }
@@ -33,7 +33,7 @@ impl State {
     /// Whether a slot that the visit needs is blocked and has not ended yet. A teleconsultation
     /// held by telephone or in person needs only the specialist's slot.
     pub fn is_stranded(&self, id: CommitmentId) -> bool {
-        let specialist = self.specialist(id);
+        let specialist = self.specialist_commitment(id);
         let modality = specialist.and_then(|member| self.commitments.get(member.0)?.modality());
         let needs_all = modality.is_none_or(|modality| modality == Modality::Video);
         let is_pending =
@@ -72,7 +72,7 @@ impl State {
         let booked = self.participants(id).filter(|(_, member)| member.status == Status::Booked);
         if !self.level.supports(Feature::TeleconsultationMoves)
             || booked.count() != usize::from(commitment.group.count)
-            || self.specialist(id).is_none()
+            || self.specialist_commitment(id).is_none()
         {
             if self.level.supports(Feature::GroupMoves) {
                 return self.plan_group_move(booker, id, to, now);
@@ -113,7 +113,9 @@ impl State {
     /// `inner`.
     fn slots_spanning(&self, place: Place, inner: Place) -> impl Iterator<Item = Place> {
         let inner = match inner {
-            Place::Slot(slot) => self.agenda_of(slot).ok().map(|of| of.shape.opening(slot.index)),
+            Place::Slot(slot) => {
+                self.agenda_of(slot).ok().map(|of| of.shape.planned_slot(slot.index))
+            }
             Place::Bed(_) => None,
         };
         let agendas =

@@ -27,7 +27,7 @@ impl State {
     /// of merged duplicates. Holds of referrals are excluded, as are holds past their deadline even
     /// if their timer has not fired.
     pub fn held_classes(&self, person: PersonId, now: Moment) -> Vec<HeldClass> {
-        let held = self.owned_by(person).filter_map(|id| {
+        let held = self.live_commitments_of_person(person).filter_map(|id| {
             let hold = self.commitments.get(id.0).filter(|item| item.status == Status::Held)?;
             if hold.deadline <= now || hold.referral().is_some() {
                 return None;
@@ -39,11 +39,11 @@ impl State {
     }
 
     /// Returns a person's bookings under all of their IDs, for conflict checks.
-    pub fn booked_for(&self, person: PersonId) -> Vec<BookedPlace> {
+    pub fn booked_places_of(&self, person: PersonId) -> Vec<BookedPlace> {
         if !self.level.supports(Feature::PatientConflicts) {
             return Vec::new();
         }
-        let booked = self.owned_by(person).filter_map(|id| {
+        let booked = self.live_commitments_of_person(person).filter_map(|id| {
             let record = self.commitments.get(id.0)?;
             (record.status != Status::Held).then_some((record.place, Some(id)))
         });
@@ -76,9 +76,9 @@ impl State {
         {
             return Ok(());
         }
-        let (service, start) = (self.service_at(place), self.start_of(place).seconds());
+        let (service, start) = (self.service_id_of(place), self.start_of(place).seconds());
         let same_day = booked.iter().filter(|(other, _)| {
-            self.service_at(*other) == service
+            self.service_id_of(*other) == service
                 && self.start_of(*other).seconds().abs_diff(start) < SAME_DAY_SECONDS
         });
         let first_of_group = |id: CommitmentId| self.commitments.get(id.0)?.group_ids(id).next();
@@ -116,7 +116,7 @@ impl State {
         let Some((taken, person)) = record.and_then(|record| Some((record, record.person?))) else {
             return Vec::new();
         };
-        let others = self.owned_by(person).filter(|other| {
+        let others = self.live_commitments_of_person(person).filter(|other| {
             let record = self.commitments.get(other.0);
             let is_expired =
                 |item: &Commitment| item.status == Status::Held && item.deadline <= self.moment;
@@ -144,7 +144,10 @@ impl State {
     }
 
     /// Returns a person's live holds and bookings, under all of their IDs.
-    pub fn owned_by(&self, person: PersonId) -> impl Iterator<Item = CommitmentId> + use<'_> {
+    pub fn live_commitments_of_person(
+        &self,
+        person: PersonId,
+    ) -> impl Iterator<Item = CommitmentId> + use<'_> {
         self.ids_of(person).flat_map(|number| {
             let from = self.commitments_by_person.range((number, CommitmentId(0))..);
             from.take_while(move |(other, _)| *other == number).map(|(_, id)| *id)
@@ -176,7 +179,7 @@ impl State {
             record.is_some_and(|item| item.status != Status::Held || item.deadline > now)
         };
         let booking = if agenda.shape.capacity > 1 {
-            self.owned_by(person).find(is_in_slot)
+            self.live_commitments_of_person(person).find(is_in_slot)
         } else if agenda.taken.count_at(slot.index) > 0 {
             // The slot takes one patient and is already occupied, so this is an overcapacity
             // booking. Check whether an occupant is the same person.

@@ -17,7 +17,7 @@ impl State {
 
     /// Returns a visit and the later visits of its series that have the same status, in time order.
     /// Empty if the visit is not part of a series.
-    pub fn this_and_following(&self, id: CommitmentId) -> Vec<CommitmentId> {
+    pub fn this_and_later_visits(&self, id: CommitmentId) -> Vec<CommitmentId> {
         let Some(anchor) = self.commitments.get(id.0) else { return Vec::new() };
         let visits = anchor.series().into_iter().flat_map(|series| self.visits_of(series));
         let same_status = visits.filter(|(_, visit)| visit.status == anchor.status);
@@ -74,7 +74,7 @@ impl ApplyContext<'_> {
         if booking.status == Status::Arrived {
             return Err(Rejection::AlreadyArrived);
         }
-        let visits = self.state.this_and_following(id);
+        let visits = self.state.this_and_later_visits(id);
         visits.iter().try_for_each(|visit| self.accessible_commitment(*visit).map(drop))?;
         Ok(visits)
     }

@@ -27,11 +27,11 @@ impl BasisIndex {
     /// Returns a person's consents, orders and consent requests, each kind oldest first. The index
     /// stores only the first half of a person ID, so the result may include another person's
     /// records; callers must check each record's person.
-    pub fn of(&self, person: PersonId) -> impl Iterator<Item = BasisRecord> + use<'_> {
+    pub fn records_of(&self, person: PersonId) -> impl Iterator<Item = BasisRecord> + use<'_> {
         let first = person.key() >> RECORD_BITS << RECORD_BITS;
         let same = move |key: &u128| key >> RECORD_BITS == first >> RECORD_BITS;
         let keys = self.0.iter_from(first).map(|(key, ())| key).take_while(same);
-        keys.map(|key| record(key as u64))
+        keys.map(|key| decode_record(key as u64))
     }
 
     pub fn contains(&self, person: PersonId, record: BasisRecord) -> bool {
@@ -63,7 +63,7 @@ const fn key(person: PersonId, record: BasisRecord) -> u128 {
     person.key() >> RECORD_BITS << RECORD_BITS | (kind << ID_BITS | number) as u128
 }
 
-const fn record(low: u64) -> BasisRecord {
+const fn decode_record(low: u64) -> BasisRecord {
     let number = low & ((1 << ID_BITS) - 1);
     match low >> ID_BITS {
         0 => BasisRecord::Consent(ConsentId(number)),

@@ -7,7 +7,7 @@ use crate::model::{Basis, BasisKind, CommitmentId};
 /// The low bits of a key, which hold the commitment ID.
 const COMMITMENT_BITS: u32 = 64;
 /// An upper bound on the number of basis kinds.
-const KINDS: u64 = 8;
+const BASIS_KINDS_MAX: u64 = 8;
 
 /// The live commitments that depend on each legal basis, oldest first. Each key encodes both the
 /// basis and the commitment, and there are no values, so the map's leaves are plain bytes and cheap
@@ -17,7 +17,7 @@ pub(crate) struct Dependents(PersistentMap<()>);
 
 impl Dependents {
     /// Returns the live commitments that depend on a basis, oldest first.
-    pub fn of(
+    pub fn commitments_of(
         &self,
         kind: BasisKind,
         reference: u64,
@@ -51,7 +51,7 @@ impl Dependents {
 /// Returns the key for a basis and a commitment. The basis ID is scrambled so that consecutive IDs
 /// differ in the first digit, because the map is balanced only for random-looking keys.
 const fn key(kind: BasisKind, reference: u64, id: CommitmentId) -> u128 {
-    let basis_id = reference.wrapping_mul(KINDS).wrapping_add(kind as u64);
+    let basis_id = reference.wrapping_mul(BASIS_KINDS_MAX).wrapping_add(kind as u64);
     let spread = basis_id.wrapping_mul(0x9e37_79b9_7f4a_7c15).reverse_bits();
     (spread as u128) << COMMITMENT_BITS | id.0 as u128
 }

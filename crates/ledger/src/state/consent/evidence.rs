@@ -16,7 +16,7 @@ impl State {
         if !rules.accepts(attestation, request.purpose) {
             return false;
         }
-        if !attestation.is_lone_statement() || request.continues_under_consent(id) {
+        if !attestation.is_lone_staff_statement() || request.continues_under_consent(id) {
             return true;
         }
         let reserves_place = matches!(request.action, Action::Hold | Action::Book);
@@ -27,7 +27,7 @@ impl State {
     /// of the current command are ignored, so that places granted together, such as a series, count
     /// as one booking.
     fn is_in_use(&self, id: ConsentId) -> bool {
-        let dependents = self.legal_bases.dependents.of(BasisKind::Consent, id.0);
+        let dependents = self.legal_bases.dependents.commitments_of(BasisKind::Consent, id.0);
         let mut dependents = dependents.filter_map(|id| self.commitments.get(id.0));
         dependents.any(|commitment| commitment.fencing <= self.revision)
     }
@@ -39,7 +39,7 @@ impl State {
         let consents = &mut self.legal_bases.consents;
         if basis.kind == BasisKind::Consent
             && matches!(ending, Ending::Fulfilled | Ending::NoShow | Ending::Unreported)
-            && consents.get(basis.reference).is_some_and(Consent::is_lone_statement)
+            && consents.get(basis.reference).is_some_and(Consent::is_lone_staff_statement)
         {
             consents.update(basis.reference, |consent| {
                 consent.attestation.0.iter_mut().for_each(|statement| statement.used = true);

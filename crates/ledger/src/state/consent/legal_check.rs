@@ -112,7 +112,7 @@ impl State {
             let rejection = Rejection::NeedsPermission { institution, purpose };
             return if is_covered { Ok(None) } else { Err(rejection) };
         };
-        patient.permit(&AccessRequest {
+        patient.authorise(&AccessRequest {
             institution,
             purpose,
             action,
@@ -131,7 +131,7 @@ impl State {
         if !matches!(basis.kind, BasisKind::Consent | BasisKind::JudicialOrder) {
             return Ok(());
         }
-        let dependents = self.legal_bases.dependents.of(basis.kind, basis.reference);
+        let dependents = self.legal_bases.dependents.commitments_of(basis.kind, basis.reference);
         if dependents.take(COMMITMENTS_PER_BASIS_MAX).count() + more > COMMITMENTS_PER_BASIS_MAX {
             return Err(Rejection::OutOfBounds { bound: Limit::PerBasis });
         }
@@ -161,7 +161,7 @@ impl State {
         let begins = self.start_of(commitment.place);
         let Ok(Some(patient)) = self.patient(commitment.person, begins) else { return Ok(None) };
         let basis =
-            patient.permit(&self.access_request_of(commitment, Action::Receive, begins)?)?;
+            patient.authorise(&self.access_request_of(commitment, Action::Receive, begins)?)?;
         basis.iter().try_for_each(|basis| self.check_dependent_limit(basis, 1))?;
         Ok(basis)
     }
@@ -288,7 +288,7 @@ impl ApplyContext<'_> {
             return Ok(commitment.basis().copied());
         };
         let request = self.state.access_request_of(commitment, action, self.moment)?;
-        let resolved = patient.permit(&AccessRequest { current, triage, ..request });
+        let resolved = patient.authorise(&AccessRequest { current, triage, ..request });
         let resolved = resolved.map_err(|rejection| self.explain_if_undecided(id, rejection))?;
         let same = |basis: &Basis| (basis.kind, basis.reference);
         let other = resolved.filter(|resolved| current.as_ref().map(same) != Some(same(resolved)));
@@ -321,7 +321,9 @@ impl ApplyContext<'_> {
 
 impl<'a> Patient<'a> {
     /// Returns the institutions that cover the patient today.
-    pub fn institutions(self) -> impl Iterator<Item = (InstitutionCode, Option<&'a Affiliation>)> {
+    pub fn covering_institutions(
+        self,
+    ) -> impl Iterator<Item = (InstitutionCode, Option<&'a Affiliation>)> {
         let today = Day::of(self.now);
         let own = self.person.affiliations().filter(move |a| a.is_active_on(today));
         let is_unaffiliated = !self.person.affiliations().any(|a| a.is_active_on(today));
@@ -331,9 +333,9 @@ impl<'a> Patient<'a> {
     }
 
     /// Returns the legal basis for an action, or `None` if it needs none.
-    pub fn permit(&self, request: &AccessRequest) -> Result<Option<Basis>, Rejection> {
+    pub fn authorise(&self, request: &AccessRequest) -> Result<Option<Basis>, Rejection> {
         let Some((version, policy)) = self.policy else { return Ok(None) };
-        if self.institutions().any(|(code, _)| code == request.institution) {
+        if self.covering_institutions().any(|(code, _)| code == request.institution) {
             return Ok(None);
         }
         if let Some(kept) = request.current.filter(|basis| basis.kind == BasisKind::Kept) {
@@ -376,8 +378,8 @@ impl<'a> Patient<'a> {
     fn find_basis(&self, kind: BasisKind, request: &AccessRequest, policy: &Policy) -> BasisLookup {
         let current = request.current.filter(|basis| basis.kind == kind);
         match (kind, current) {
-            (BasisKind::Consent, _) => self.consent(request, policy),
-            (BasisKind::JudicialOrder, _) => self.order(request),
+            (BasisKind::Consent, _) => self.find_consent(request, policy),
+            (BasisKind::JudicialOrder, _) => self.find_order(request),
             (BasisKind::Emergency, _)
                 if request.starts_at > self.now.plus_seconds(EMERGENCY_SECONDS_MAX) =>
             {
@@ -397,31 +399,36 @@ impl<'a> Patient<'a> {
     /// Finds the newest consent that covers the action and has enough evidence. Consents that rest
     /// only on one staff member's statement are the last resort; among those, the one that the
     /// commitment already uses is preferred.
-    fn consent(&self, request: &AccessRequest, policy: &Policy) -> BasisLookup {
+    fn find_consent(&self, request: &AccessRequest, policy: &Policy) -> BasisLookup {
         let newest = |matches: &dyn Fn(ConsentId, &Consent) -> bool| {
             let usable = self.state.legal_bases.consents_of(self.id).filter(|&(id, consent)| {
                 consent.revoked == Moment::ZERO
                     && matches(id, consent)
                     && self.state.has_evidence_for((id, consent), request, policy.evidence_rules())
             });
-            best_scope(usable.map(|(id, consent)| (id.0, &consent.scope)), request, self.now)
+            find_covering_scope(
+                usable.map(|(id, consent)| (id.0, &consent.scope)),
+                request,
+                self.now,
+            )
         };
-        newest(&|_, consent| !consent.is_lone_statement())
+        newest(&|_, consent| !consent.is_lone_staff_statement())
             .or_else(|| newest(&|id, _| request.continues_under_consent(id)))
             .or_else(|| newest(&|_, _| true))
     }
 
-    fn order(&self, request: &AccessRequest) -> BasisLookup {
+    fn find_order(&self, request: &AccessRequest) -> BasisLookup {
         let active = || {
             let orders = self.state.legal_bases.orders_of(self.id);
             orders.filter(|(_, order)| order.ended == Moment::ZERO)
         };
         let signed = active().filter(|(_, order)| order.countersigned_by.is_some());
-        match best_scope(signed.map(|(id, order)| (id.0, &order.scope)), request, self.now) {
+        match find_covering_scope(signed.map(|(id, order)| (id.0, &order.scope)), request, self.now)
+        {
             BasisLookup::Missing(None) => {
                 let unsigned = active().filter(|(_, order)| order.countersigned_by.is_none());
                 let scopes = unsigned.map(|(id, order)| (id.0, &order.scope));
-                match best_scope(scopes, request, self.now) {
+                match find_covering_scope(scopes, request, self.now) {
                     BasisLookup::Found(id) => {
                         BasisLookup::Missing(Some(Rejection::NotCountersigned {
                             order: OrderId(id),
@@ -437,7 +444,7 @@ impl<'a> Patient<'a> {
 
 /// Returns the ID of the newest consent or order whose scope covers the action for long enough. If
 /// the matching scopes all end too early, reports the latest of their end times.
-fn best_scope<'a>(
+fn find_covering_scope<'a>(
     scopes: impl Iterator<Item = (u64, &'a Scope)>,
     request: &AccessRequest,
     now: Moment,

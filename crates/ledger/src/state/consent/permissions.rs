@@ -47,18 +47,18 @@ pub(crate) struct LegalBases {
 impl LegalBases {
     /// The policy in force.
     pub fn policy(&self) -> Option<(PolicyVersion, &Policy)> {
-        let version = self.version()?;
+        let version = self.policy_version()?;
         Some((version, self.policies.get(u64::from(version.0))?))
     }
 
     /// The version of the policy in force.
-    pub fn version(&self) -> Option<PolicyVersion> {
+    pub fn policy_version(&self) -> Option<PolicyVersion> {
         u32::try_from(self.policies.len()).ok().filter(|len| *len > 0).map(PolicyVersion)
     }
 
     /// A person's consents, oldest first.
     pub fn consents_of(&self, person: PersonId) -> impl Iterator<Item = (ConsentId, &Consent)> {
-        let all = self.by_person.of(person).filter_map(|record| match record {
+        let all = self.by_person.records_of(person).filter_map(|record| match record {
             BasisRecord::Consent(id) => Some((id, self.consents.get(id.0)?)),
             BasisRecord::Order(_) | BasisRecord::Request(_) => None,
         });
@@ -67,7 +67,7 @@ impl LegalBases {
 
     /// The orders about a person, oldest first.
     pub fn orders_of(&self, person: PersonId) -> impl Iterator<Item = (OrderId, &Order)> {
-        let all = self.by_person.of(person).filter_map(|record| match record {
+        let all = self.by_person.records_of(person).filter_map(|record| match record {
             BasisRecord::Order(id) => Some((id, self.orders.get(id.0)?)),
             BasisRecord::Consent(_) | BasisRecord::Request(_) => None,
         });
@@ -79,7 +79,7 @@ impl LegalBases {
         &self,
         person: PersonId,
     ) -> impl Iterator<Item = (ConsentRequestId, &ConsentRequest)> {
-        let all = self.by_person.of(person).filter_map(|record| match record {
+        let all = self.by_person.records_of(person).filter_map(|record| match record {
             BasisRecord::Request(id) => Some((id, self.requests.get(id.0)?)),
             BasisRecord::Consent(_) | BasisRecord::Order(_) => None,
         });
@@ -136,9 +136,12 @@ impl LegalBases {
 
 impl State {
     /// Returns the live bookings that await this person's decision.
-    pub fn undecided_of(&self, person: PersonId) -> impl Iterator<Item = CommitmentId> + use<'_> {
+    pub fn undecided_bookings_of(
+        &self,
+        person: PersonId,
+    ) -> impl Iterator<Item = CommitmentId> + use<'_> {
         let numbers = self.people.ids_of(person);
-        numbers.flat_map(|number| commitments_under(&self.legal_bases.undecided, number))
+        numbers.flat_map(|number| indexed_commitments_of(&self.legal_bases.undecided, number))
     }
 }
 
@@ -217,7 +220,7 @@ impl ApplyContext<'_> {
         for member in group.into_iter().flatten() {
             let status = self.state.commitments.get(member.0).map(|commitment| commitment.status);
             if matches!(status, Some(Status::Held | Status::Booked)) {
-                self.end(member, Ending::Withdrawn);
+                self.end_commitment(member, Ending::Withdrawn);
                 ended += 1;
             }
         }
@@ -234,7 +237,7 @@ impl ApplyContext<'_> {
         disposition: Option<Disposition>,
     ) -> Done {
         let dependents: Vec<CommitmentId> =
-            self.state.legal_bases.dependents.of(kind, reference).collect();
+            self.state.legal_bases.dependents.commitments_of(kind, reference).collect();
         let mut released = 0;
         for id in &dependents {
             let id = *id;
@@ -297,8 +300,8 @@ impl ApplyContext<'_> {
     /// Destroys all of a person's envelopes, including those under the IDs of merged duplicates.
     pub fn destroy_envelopes_of(&mut self, person: PersonId) {
         let numbers = self.state.people.ids_of(person);
-        let entries =
-            numbers.flat_map(|number| commitments_under(&self.state.envelopes_by_person, number));
+        let entries = numbers
+            .flat_map(|number| indexed_commitments_of(&self.state.envelopes_by_person, number));
         let entries: Vec<CommitmentId> = entries.collect();
         for id in entries {
             self.destroy_envelope(id);
@@ -322,7 +325,7 @@ impl ApplyContext<'_> {
     /// `None` if the booking relied on coverage by the patient's own institution.
     pub fn kept_basis(&self, lost: Option<&Basis>) -> Basis {
         let (policy, reference) =
-            (self.state.legal_bases.version(), lost.map_or(0, |lost| lost.reference));
+            (self.state.legal_bases.policy_version(), lost.map_or(0, |lost| lost.reference));
         Basis { kind: BasisKind::Kept, reference, policy }
     }
 
@@ -382,7 +385,7 @@ impl ApplyContext<'_> {
                 .ok_or(Rejection::OutOfBounds { bound: Limit::ConsentRequests });
         }
         let idle = |id: &ConsentRequestId| {
-            permissions.dependents.of(BasisKind::ConsentRequest, id.0).next().is_none()
+            permissions.dependents.commitments_of(BasisKind::ConsentRequest, id.0).next().is_none()
         };
         let oldest = permissions.requests_of(person).map(|(id, _)| id).find(idle);
         let oldest = oldest.ok_or(Rejection::OutOfBounds { bound: Limit::ConsentRequests })?;
@@ -442,7 +445,7 @@ impl ApplyContext<'_> {
 }
 
 /// Returns the commitments indexed under one person ID, oldest first.
-fn commitments_under(
+fn indexed_commitments_of(
     index: &OrdSet<(PersonId, CommitmentId)>,
     number: PersonId,
 ) -> impl Iterator<Item = CommitmentId> + use<'_> {

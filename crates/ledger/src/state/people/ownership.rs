@@ -28,7 +28,9 @@ impl ApplyContext<'_> {
         let covers = || {
             let caller_facility = self.state.facilities.get(self.caller.facility.0?.0.into())?;
             let patient = self.state.patient(person, self.moment).ok()??;
-            patient.institutions().find(|(code, _)| *code == caller_facility.profile.institution)
+            patient
+                .covering_institutions()
+                .find(|(code, _)| *code == caller_facility.profile.institution)
         };
         self.state.level.supports(Feature::Representatives)
             && self.author.is_some_and(|author| author.role == Role::Desk)

@@ -14,7 +14,11 @@ impl People {
     }
 
     /// Returns the people that a person represents on `day`.
-    pub fn represented(&self, id: PersonId, day: Day) -> impl Iterator<Item = Representation> {
+    pub fn people_represented_by(
+        &self,
+        id: PersonId,
+        day: Day,
+    ) -> impl Iterator<Item = Representation> {
         self.stored_for_representative(id)
             .filter_map(move |entry| self.active_representation(entry, day))
     }

@@ -36,9 +36,9 @@ impl State {
                 let ward = service.and_then(|service| service.ward.as_ref());
                 ward.map_or(0, |ward| ward.available() as usize)
             }
-            Place::Slot(slot) => {
-                self.agenda_of(slot).map_or(0, |agenda| agenda.unreserved(slot.index).into())
-            }
+            Place::Slot(slot) => self
+                .agenda_of(slot)
+                .map_or(0, |agenda| agenda.free_places_ignoring_busy(slot.index).into()),
         };
         if invited == 0 || free() > taken + invited { Ok(()) } else { Err(Rejection::Taken) }
     }
@@ -52,7 +52,7 @@ impl State {
         {
             return 0;
         }
-        let Ok(service) = self.service_at(place) else { return 0 };
+        let Ok(service) = self.service_id_of(place) else { return 0 };
         let from = self.referrals.by_offered_service.range((service, ReferralId(0))..);
         let offered = from.take_while(|(other, _)| *other == service);
         let offered = offered.filter_map(|(_, id)| Some((*id, self.referrals.records.get(id.0)?)));
@@ -76,7 +76,7 @@ impl ApplyContext<'_> {
     /// else `default_priority`. Returns `None` for a facility or operator acting without a
     /// referral. These callers are exempt from that check, since a facility knows which invitations
     /// it has received.
-    pub fn requester(
+    pub fn queued_requester(
         &self,
         referral: Option<ReferralId>,
         person: Option<PersonId>,

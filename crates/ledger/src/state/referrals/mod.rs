@@ -52,7 +52,7 @@ impl Referrals {
     }
 
     /// Returns an open referral.
-    pub fn open(&self, id: ReferralId) -> Result<&Referral, Rejection> {
+    pub fn find_open(&self, id: ReferralId) -> Result<&Referral, Rejection> {
         let referral = self.find(id)?;
         match referral.stage {
             Stage::Closed(reason) => Err(Rejection::ReferralClosed { reason }),
@@ -61,7 +61,10 @@ impl Referrals {
     }
 
     /// The open referrals of a person, oldest first.
-    pub fn of(&self, person: PersonId) -> impl Iterator<Item = (ReferralId, &Referral)> {
+    pub fn open_referrals_of(
+        &self,
+        person: PersonId,
+    ) -> impl Iterator<Item = (ReferralId, &Referral)> {
         let from = self.by_person.range((person, ReferralId(0))..);
         let same = from.take_while(move |(other, _)| *other == person);
         same.filter_map(|(_, id)| Some((*id, self.records.get(id.0)?)))
@@ -86,25 +89,29 @@ impl Referrals {
             return;
         }
         if referral.stage == Stage::Searching {
-            set_member(
+            set_index_membership(
                 &mut self.queue,
                 (referral.need.kind.class(), referral.queue_priority(), id),
                 indexed,
             );
         }
         if let Some(person) = referral.person {
-            set_member(&mut self.by_person, (person, id), indexed);
+            set_index_membership(&mut self.by_person, (person, id), indexed);
         }
-        set_member(&mut self.by_stage, (referral.stage.number(), referral.since, id), indexed);
+        set_index_membership(
+            &mut self.by_stage,
+            (referral.stage.number(), referral.since, id),
+            indexed,
+        );
         if let Some(escalated) = referral.escalated {
-            set_member(
+            set_index_membership(
                 &mut self.worklist,
                 (referral.escalation_priority(), escalated, id),
                 indexed,
             );
         }
         for offer in referral.open_offers() {
-            set_member(&mut self.by_offered_service, (offer.service, id), indexed);
+            set_index_membership(&mut self.by_offered_service, (offer.service, id), indexed);
         }
     }
 
@@ -122,7 +129,7 @@ impl Referrals {
     }
 }
 
-fn set_member<K: Ord + Clone>(index: &mut OrdSet<K>, key: K, indexed: bool) {
+fn set_index_membership<K: Ord + Clone>(index: &mut OrdSet<K>, key: K, indexed: bool) {
     if indexed {
         index.insert(key);
     } else {
@@ -183,7 +190,7 @@ impl State {
 
     /// Reassigns one person's open referrals to another.
     pub fn reassign_referrals(&mut self, from: PersonId, into: PersonId) {
-        let open: Vec<_> = self.referrals.of(from).map(|(id, _)| id).collect();
+        let open: Vec<_> = self.referrals.open_referrals_of(from).map(|(id, _)| id).collect();
         for id in open {
             self.update_referral(id, |referral| referral.person = Some(into));
         }

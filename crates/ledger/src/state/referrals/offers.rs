@@ -38,7 +38,7 @@ impl ApplyContext<'_> {
     /// Handles an offer's timeout. A held place is released with it.
     pub fn on_offer_timer(&mut self, id: ReferralId, offer: &Offer) {
         match offer.kind {
-            OfferKind::Held(hold) => self.end(hold, Ending::Expired),
+            OfferKind::Held(hold) => self.end_commitment(hold, Ending::Expired),
             // The service accepted, but no booking followed. Do not add it to the skipped services,
             // so that it can be invited again immediately.
             _ if offer.answer == OfferAnswer::Agreed => {
@@ -48,7 +48,7 @@ impl ApplyContext<'_> {
                 // The place was not held, so check whether it is free now. The missing answer
                 // raises the service's unreliability count only if the place is free.
                 let free = self.state.check_capacity(offer.place, self.moment, 0, false).is_ok();
-                self.end_unanswered(id, offer, free);
+                self.end_unanswered_offer(id, offer, free);
             }
         }
     }
@@ -78,7 +78,12 @@ impl ApplyContext<'_> {
         }
     }
 
-    pub fn end_unanswered(&mut self, id: ReferralId, offer: &Offer, contradicts_report: bool) {
+    pub fn end_unanswered_offer(
+        &mut self,
+        id: ReferralId,
+        offer: &Offer,
+        contradicts_report: bool,
+    ) {
         self.end_offer(id, offer, OfferAnswer::Unanswered, contradicts_report);
         self.state.update_referral(id, |referral| referral.skip_service(offer.service));
     }
@@ -126,7 +131,7 @@ impl ApplyContext<'_> {
             ReferralEvent::Refused { offer: number, service, reason, contradicts_report },
         );
         if let OfferKind::Held(hold) = offer.kind {
-            self.end(hold, Ending::Released);
+            self.end_commitment(hold, Ending::Released);
         }
     }
 
@@ -146,7 +151,7 @@ impl ApplyContext<'_> {
         for offer in others {
             self.end_offer(id, &offer, answer, false);
             if let OfferKind::Held(hold) = offer.kind {
-                self.end(hold, Ending::Released);
+                self.end_commitment(hold, Ending::Released);
             }
         }
     }

@@ -68,7 +68,7 @@ impl ApplyContext<'_> {
         }
     }
 
-    /// Updates a referral whose commitment ended. [`ApplyContext::end`] calls this for every
+    /// Updates a referral whose commitment ended. [`ApplyContext::end_commitment`] calls this for every
     /// commitment that has a referral. `previous` is the commitment before it ended.
     pub fn on_commitment_ended(&mut self, commitment: CommitmentId, previous: &Commitment) {
         let Some(id) = previous.referral() else { return };
@@ -82,7 +82,7 @@ impl ApplyContext<'_> {
         else {
             unreachable!("the commitment must have ended")
         };
-        let held = referral.offer_of(commitment).copied();
+        let held = referral.offer_for_hold(commitment).copied();
         // For a bed, the patient counts as absent only if the booking was overdue. A no-show
         // reported before the arrival deadline is treated as the ward taking the bed back.
         let absent = ending == Ending::NoShow
@@ -99,8 +99,8 @@ impl ApplyContext<'_> {
             // After a no-show the search does not resume. If the patient still needs a place, a new
             // referral must be requested.
             _ if absent => self.close_referral(id, CloseReason::NoShow),
-            (_, Ending::Unreported) => self.on_unreported(id, commitment),
-            _ => self.reopen(id, commitment, previous, ending),
+            (_, Ending::Unreported) => self.on_visit_unreported(id, commitment),
+            _ => self.resume_referral_search(id, commitment, previous, ending),
         }
     }
 
@@ -117,7 +117,7 @@ impl ApplyContext<'_> {
             OfferAnswer::Ended
                 if ending == Ending::Expired && offer.answer == OfferAnswer::Open =>
             {
-                self.end_unanswered(id, offer, true);
+                self.end_unanswered_offer(id, offer, true);
             }
             answer => self.end_offer(id, offer, answer, false),
         }
@@ -129,7 +129,7 @@ impl ApplyContext<'_> {
     /// booking was cancelled or marked as a no-show, or if the patient withdrew a booking that
     /// needed no legal basis. If the facility itself cancelled a booking that was within its
     /// capacity, the service's unreliability count rises.
-    fn reopen(
+    fn resume_referral_search(
         &mut self,
         id: ReferralId,
         commitment: CommitmentId,
@@ -138,7 +138,7 @@ impl ApplyContext<'_> {
     ) {
         let (now, cancelled) = (self.moment, matches!(ending, Ending::Cancelled | Ending::NoShow));
         let skip_service = cancelled || ending == Ending::Withdrawn && previous.basis().is_none();
-        let (service, ..) = self.locate(previous.place);
+        let (service, ..) = self.locate_place(previous.place);
         self.state.update_referral(id, |referral| {
             if let Some(offer) = referral.accepted_offer() {
                 offer.answer = outcome_of_lost_place(previous, ending);
@@ -168,7 +168,7 @@ impl ApplyContext<'_> {
     /// have taken place, since most patients attend. So if the patient came from another facility,
     /// the referral now requires their return and is escalated to the worklist; otherwise it is
     /// closed as expired. The search does not resume.
-    fn on_unreported(&mut self, id: ReferralId, booking: CommitmentId) {
+    fn on_visit_unreported(&mut self, id: ReferralId, booking: CommitmentId) {
         if self.has_other_origin(id, booking) {
             self.require_return(id);
             self.escalate(id);
@@ -220,9 +220,9 @@ impl ApplyContext<'_> {
         }
         let in_time = !matches!(reason, CloseReason::Expired | CloseReason::Unreturned);
         match self.state.commitments.get(commitment.0).map(|record| record.status) {
-            Some(Status::Held) => self.end(commitment, Ending::Released),
-            Some(Status::Booked) if in_time => self.end(commitment, Ending::Cancelled),
-            Some(Status::Booked) => self.end(commitment, Ending::NoShow),
+            Some(Status::Held) => self.end_commitment(commitment, Ending::Released),
+            Some(Status::Booked) if in_time => self.end_commitment(commitment, Ending::Cancelled),
+            Some(Status::Booked) => self.end_commitment(commitment, Ending::NoShow),
             Some(Status::Arrived | Status::Ended(_)) | None => {}
         }
     }
@@ -259,7 +259,7 @@ impl ApplyContext<'_> {
     /// Moves a referral to the booking that replaces its current one. The patient counts as
     /// travelling again.
     pub fn on_moved(&mut self, from: CommitmentId, to: CommitmentId) {
-        self.keep_modality(from, to);
+        self.copy_modality(from, to);
         let record = self.state.commitments.get(from.0);
         let Some(id) = record.and_then(Commitment::referral) else { return };
         self.link_referral(from, None);
@@ -267,7 +267,7 @@ impl ApplyContext<'_> {
         let Some(booking) = self.state.commitments.get(to.0) else { return };
         let (now, expected, place) = (self.moment, self.expected_arrival(booking), booking.place);
         let basis = AddedField(booking.basis().copied());
-        let (service, ..) = self.locate(place);
+        let (service, ..) = self.locate_place(place);
         let stage = self.state.update_referral(id, |referral| {
             if referral.stage != Stage::Returned {
                 referral.stage = Stage::Accepted;

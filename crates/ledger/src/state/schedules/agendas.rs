@@ -9,7 +9,7 @@ use alloc::sync::Arc;
 
 impl State {
     /// Removes an agenda, which must have no live commitments.
-    pub fn withdraw(&mut self, id: AgendaId) {
+    pub fn withdraw_agenda(&mut self, id: AgendaId) {
         let Some(agenda) = self.agendas.remove(u64::from(id.0)) else { return };
         assert!(agenda.taken.live().is_empty(), "a withdrawn agenda must have no live commitments");
         self.deadlines.remove(&(agenda.next_eviction().1, Timer::Agenda(id)));
@@ -23,7 +23,7 @@ impl State {
 
 impl ApplyContext<'_> {
     /// Creates an agenda from a validated shape and returns its ID.
-    pub fn publish(
+    pub fn publish_agenda(
         &mut self,
         (service, facility): (ServiceId, FacilityId),
         shape: AgendaShape,
@@ -61,14 +61,14 @@ impl ApplyContext<'_> {
 
     /// Changes the number of weeks (`rows`) of a weekly agenda. Returns `false` if no week would
     /// remain or a removed week has commitments.
-    pub fn set_rows(&mut self, id: AgendaId, rows: u16) -> bool {
+    pub fn set_agenda_weeks(&mut self, id: AgendaId, rows: u16) -> bool {
         let changed = self.state.agendas.update(u64::from(id.0), |agenda| {
-            let (before, end) = (agenda.slots().end, rows.checked_mul(agenda.shape.columns)?);
+            let (before, end) = (agenda.slot_range().end, rows.checked_mul(agenda.shape.columns)?);
             if rows <= agenda.evicted_weeks.0? || !agenda.taken.counts_from(end).is_empty() {
                 return None;
             }
             agenda.shape.rows = rows;
-            agenda.trim();
+            agenda.trim_slot_data();
             Some((agenda.service, agenda.facility, agenda.shape, before))
         });
         let Some((service, facility, shape, before)) = changed.flatten() else { return false };
@@ -93,15 +93,15 @@ impl ApplyContext<'_> {
         if let Some((live, _)) =
             agenda.taken.live().iter().rfind(|(_, slot)| evicted.contains(slot))
         {
-            return self.end(*live, Ending::Unreported);
+            return self.end_commitment(*live, Ending::Unreported);
         }
-        if evicted == agenda.slots() {
-            return self.state.withdraw(id);
+        if evicted == agenda.slot_range() {
+            return self.state.withdraw_agenda(id);
         }
         self.state.deadlines.remove(&(due_at, Timer::Agenda(id)));
         let next = self.state.agendas.update(u64::from(id.0), |agenda| {
             *agenda.evicted_weeks.0.get_or_insert(0) += 1;
-            agenda.trim();
+            agenda.trim_slot_data();
             (agenda.next_eviction().1, Timer::Agenda(id))
         });
         self.state.deadlines.extend(next);

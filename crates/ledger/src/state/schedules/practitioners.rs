@@ -34,9 +34,9 @@ impl State {
         ignored: &[CommitmentId],
     ) -> bool {
         let Some(practitioner) = practitioner else { return false };
-        let time = agenda.shape.opening(index);
+        let time = agenda.shape.planned_slot(index);
         self.other_agendas(agenda, practitioner).any(|(_, other)| {
-            other.slots_of(practitioner, time).any(|slot| {
+            other.practitioner_slots(practitioner, time).any(|slot| {
                 let is_ignored =
                     |id: &&CommitmentId| other.taken.live().binary_search(&(**id, slot)).is_ok();
                 usize::from(other.taken.count_at(slot)) > ignored.iter().filter(is_ignored).count()
@@ -49,7 +49,7 @@ impl State {
     pub fn is_busy_without(&self, slot: SlotId, ignored: &[CommitmentId]) -> bool {
         self.agenda_of(slot).is_ok_and(|agenda| {
             let practitioner = agenda.practitioner(slot.index);
-            agenda.is_busy(slot.index)
+            agenda.is_practitioner_busy(slot.index)
                 && self.has_patient_elsewhere((agenda, slot.index), practitioner, ignored)
         })
     }
@@ -62,7 +62,9 @@ impl State {
             for (_, other) in self.other_agendas(agenda, practitioner) {
                 for &(slot, _) in other.taken.counts_from(0) {
                     if other.practitioner(slot) == Some(practitioner) {
-                        busy.extend(agenda.slots_of(practitioner, other.shape.opening(slot)));
+                        busy.extend(
+                            agenda.practitioner_slots(practitioner, other.shape.planned_slot(slot)),
+                        );
                     }
                 }
             }
@@ -95,7 +97,7 @@ impl State {
             self.refresh_busy_in_other_services(
                 slot.agenda,
                 practitioner,
-                agenda.shape.opening(slot.index),
+                agenda.shape.planned_slot(slot.index),
                 now,
             );
         }
@@ -113,9 +115,9 @@ impl State {
         let Some(own) = self.agendas.get(u64::from(id.0)) else { return };
         let mut changed = Vec::new();
         for (id, other) in self.other_agendas(own, practitioner) {
-            for index in other.slots_of(practitioner, time) {
+            for index in other.practitioner_slots(practitioner, time) {
                 let busy = self.has_patient_elsewhere((other, index), Some(practitioner), &[]);
-                if busy != other.is_busy(index) {
+                if busy != other.is_practitioner_busy(index) {
                     changed.push((id, index, busy, other.service, other.shape.slot_start(index)));
                 }
             }
@@ -150,7 +152,7 @@ impl State {
                 self.refresh_busy_in_other_services(
                     id,
                     practitioner,
-                    after.shape.opening(index),
+                    after.shape.planned_slot(index),
                     now,
                 );
             }

@@ -11,7 +11,7 @@ impl State {
     /// Returns an open appointment service. Rejections, in order: [`Rejection::UnknownService`],
     /// [`Rejection::FacilityClosed`], [`Rejection::ServiceClosed`], [`Rejection::WrongKind`].
     pub fn require_open_clinic(&self, id: ServiceId) -> Result<&Service, Rejection> {
-        let service = self.open_service(id)?;
+        let service = self.require_open_service(id)?;
         if service.profile.kind.is_bed() { Err(Rejection::WrongKind) } else { Ok(service) }
     }
 }

@@ -37,9 +37,9 @@ impl State {
         {
             return;
         }
-        let Ok(service) = self.service_at(Place::Slot(slot)) else { return };
+        let Ok(service) = self.service_id_of(Place::Slot(slot)) else { return };
         self.services.update(u64::from(service.0), |service| {
-            service.attendance.0.get_or_insert_default().count(ending, delta);
+            service.attendance.0.get_or_insert_default().record_ending(ending, delta);
         });
         if ending == Ending::Fulfilled {
             self.agendas.update(u64::from(slot.agenda.0), |agenda| {
@@ -76,7 +76,7 @@ impl ApplyContext<'_> {
         let Ok(service) = self.state.require_open_clinic(id) else { return };
         let (all, declared) =
             specified.map_or((&[][..], 0), |specified| (&specified.list, specified.overbooking));
-        let overbooking = service.attendance.0.unwrap_or_default().overbooking(declared);
+        let overbooking = service.attendance.0.unwrap_or_default().overbooking_percent(declared);
         let by_practitioner: Vec<_> =
             all.chunk_by(|item, next| item.practitioner == next.practitioner).collect();
         for &agenda in Arc::clone(&service.agendas).iter() {

@@ -39,7 +39,7 @@ impl State {
     }
 
     /// Checks that the person could book at this service, which is required to wait for it.
-    pub fn check_may_wait(
+    pub fn check_may_join_waiting(
         &self,
         id: ServiceId,
         person: PersonId,
@@ -49,7 +49,7 @@ impl State {
         self.check_alive(Some(person))?;
         let Some(patient) = patient else { return Ok(()) };
         // No slot is known yet, so `Place::Bed` is used only to identify the service.
-        patient.permit(&self.access_request(Place::Bed(id), Action::Book, now, 0)?).map(drop)
+        patient.authorise(&self.access_request(Place::Bed(id), Action::Book, now, 0)?).map(drop)
     }
 
     /// Whether a waiting-list entry has no current hold and cannot get any further offer.
@@ -62,7 +62,7 @@ impl State {
         let closed = service.is_none_or(|service| service.status != ServiceStatus::Open);
         let unlawful = self.level.supports(Feature::Quotas)
             && self
-                .check_may_wait(id, entry.person, now)
+                .check_may_join_waiting(id, entry.person, now)
                 .is_err_and(|rejection| rejection.denial().is_some());
         let is_exhausted = entry.is_exhausted(now)
             || self.latest_useful_start(id, entry) <= entry.earliest_offer(now);

@@ -23,7 +23,8 @@ impl State {
         entry: &WaitingEntry,
     ) -> impl Iterator<Item = (Moment, CommitmentId, bool)> {
         let is_enabled = self.level.supports(Feature::LinkedWaitingLists);
-        let owned = is_enabled.then(|| self.owned_by(entry.person)).into_iter().flatten();
+        let owned =
+            is_enabled.then(|| self.live_commitments_of_person(entry.person)).into_iter().flatten();
         owned.filter_map(move |id| {
             let visit = self.commitments.get(id.0).filter(|item| item.status != Status::Held)?;
             let Place::Slot(slot) = visit.place else { return None };
@@ -109,7 +110,7 @@ impl ApplyContext<'_> {
             self.apply_schedule_event(ScheduleEvent::Left { service, person: entry.person });
         }
         if let Some((hold, place)) = useless {
-            self.end(hold, Ending::Released);
+            self.end_commitment(hold, Ending::Released);
             self.offer_to_waiting_list(place);
         }
     }
@@ -130,7 +131,7 @@ impl ApplyContext<'_> {
             return;
         };
         self.on_moved(old, offer);
-        self.end(old, Ending::Transferred);
+        self.end_commitment(old, Ending::Transferred);
         self.record_replacement(old, offer);
         self.offer_to_waiting_list(freed);
     }
@@ -141,7 +142,7 @@ impl ApplyContext<'_> {
         let offers = self.state.open_offers(service, self.moment).filter(|offer| closes(offer.2));
         let offers: Vec<_> = offers.map(|(entry, id, slot)| (entry.clone(), id, slot)).collect();
         for (mut entry, hold, slot) in offers {
-            self.end(hold, Ending::Released);
+            self.end_commitment(hold, Ending::Released);
             entry.hold = None;
             entry.offered.retain(|place| *place != Place::Slot(slot));
             self.apply_schedule_event(ScheduleEvent::Waiting { service, entry });

@@ -110,7 +110,7 @@ impl Scenario {
 
     fn apply(&mut self, operation: Operation) -> Outcome {
         let mut events = Vec::new();
-        let command = Command::unkeyed(operation);
+        let command = Command::without_request_id(operation);
         let outcome = self.ledger.apply(self.now, &[command], &mut events).remove(0).outcome;
         for event in &events {
             match event.kind {
@@ -120,7 +120,7 @@ impl Scenario {
             }
         }
         self.events.extend(events);
-        assert_eq!(self.ledger.violation(), None);
+        assert_eq!(self.ledger.find_violation(), None);
         outcome
     }
 

@@ -60,8 +60,11 @@ fn rejection_names_the_oldest_hold() {
         overcapacity: None,
     };
     let now = script.ledger.moment();
-    let applied =
-        script.ledger.apply(now, &[Command::unkeyed(Operation::Hold(hold))], &mut Vec::new());
+    let applied = script.ledger.apply(
+        now,
+        &[Command::without_request_id(Operation::Hold(hold))],
+        &mut Vec::new(),
+    );
     let rejection = Rejection::HoldsAnother { hold: Some(CommitmentId(1)) };
     assert_eq!(applied[0].outcome, Outcome::Rejected(rejection));
     check_restored(&script.ledger);

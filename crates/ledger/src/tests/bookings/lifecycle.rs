@@ -334,7 +334,8 @@ fn mass_expiry_is_spread_over_several_entries() {
         capacity: 1,
     };
     let service = script.service("OCIMB000023/tele");
-    let publish = Command::unkeyed(Operation::PublishAgenda(PublishAgenda { service, shape }));
+    let publish =
+        Command::without_request_id(Operation::PublishAgenda(PublishAgenda { service, shape }));
     let at = |seconds| Moment::from_seconds(crate::tests::script::START_SECONDS + seconds);
     let (ledger, events) = (&mut script.ledger, &mut script.events);
     assert_eq!(format_outcome(&ledger.apply(at(1), &[publish], events)[0].outcome), "agenda 1");
@@ -342,7 +343,7 @@ fn mass_expiry_is_spread_over_several_entries() {
         let slot = Place::Slot(SlotId { agenda: AgendaId(1), index });
         let items = [HoldItem { candidates: [slot].into() }].into();
         let terms = Terms::Hold { seconds: 60 };
-        Command::unkeyed(Operation::Hold(Hold {
+        Command::without_request_id(Operation::Hold(Hold {
             items,
             terms,
             arrival_seconds: 0,
@@ -358,9 +359,9 @@ fn mass_expiry_is_spread_over_several_entries() {
     let mut entries = 0;
     while ledger.next_due().is_some_and(|due| due <= at(62)) {
         events.clear();
-        ledger.apply(at(62), &[Command::unkeyed(Operation::Tick)], events);
+        ledger.apply(at(62), &[Command::without_request_id(Operation::Tick)], events);
         assert!(events.len() <= limits::EXPIRIES_PER_ENTRY_MAX);
         entries += 1;
     }
-    assert_eq!((entries, ledger.live_count(), ledger.violation()), (4, 0, None));
+    assert_eq!((entries, ledger.live_count(), ledger.find_violation()), (4, 0, None));
 }

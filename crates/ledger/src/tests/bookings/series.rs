@@ -35,7 +35,7 @@ fn series_moves_into_its_own_slots_or_not_at_all() {
         ",
     );
     assert_eq!(free(&script), [(34, 1), (58, 1)]);
-    let rest = script.ledger.this_and_following(CommitmentId(6));
+    let rest = script.ledger.this_and_later_visits(CommitmentId(6));
     assert_eq!(rest, [6, 10, 9].map(CommitmentId));
 }
 

@@ -93,7 +93,7 @@ fn series_is_restored_as_far_as_its_places_are_free() {
         6 d1 correct 0 cancel => ok
         ",
     );
-    assert_eq!(script.ledger.this_and_following(CommitmentId(0)), [0, 3].map(CommitmentId));
+    assert_eq!(script.ledger.this_and_later_visits(CommitmentId(0)), [0, 3].map(CommitmentId));
 }
 
 #[test]

@@ -131,9 +131,9 @@ fn undecided_booking_is_listed_after_a_merge() {
     ";
     let mut script = check(&[SETUP, table].concat());
     let person = PersonId(NonZeroU128::new(2).expect("the ID is not zero"));
-    assert_eq!(script.ledger.undecided_of(person).collect::<Vec<_>>(), [CommitmentId(0)]);
+    assert_eq!(script.ledger.undecided_bookings_of(person).collect::<Vec<_>>(), [CommitmentId(0)]);
     assert_eq!(script.line("3 c1 decide 0 release"), "kept 0 released 1 undecided 0");
-    assert_eq!(script.ledger.undecided_of(person).count(), 0);
+    assert_eq!(script.ledger.undecided_bookings_of(person).count(), 0);
 }
 
 #[test]

@@ -97,7 +97,7 @@ fn appointment_after_coverage_ends_awaits_decision() {
     for (action, then) in cases {
         let script = check(&format!("{booked}{action}\n601 - tick => ok\n{then}"));
         let person = script.ledger.commitment(CommitmentId(1)).and_then(|booking| booking.person);
-        let waiting = person.map(|person| script.ledger.undecided_of(person).count());
+        let waiting = person.map(|person| script.ledger.undecided_bookings_of(person).count());
         assert_eq!(waiting, Some(0), "{action}");
     }
 }

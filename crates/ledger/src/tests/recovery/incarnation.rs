@@ -19,7 +19,7 @@ fn restored() -> Script {
     );
     let now = Moment::from_seconds(START_SECONDS + 100);
     script.ledger.begin_incarnation(INCARNATION + 1, FIRST, now);
-    assert_eq!(script.ledger.violation(), None);
+    assert_eq!(script.ledger.find_violation(), None);
     assert_eq!(script.ledger.level(), Feature::Restore.level());
     assert_eq!(script.ledger.digest(), script.ledger.recomputed_digest());
     script

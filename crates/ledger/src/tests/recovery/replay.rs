@@ -13,7 +13,7 @@ use alloc::vec::Vec;
 pub fn check_replay(copy: &Ledger, events: &[Event], original: &Ledger) {
     let mut replayed = copy.clone();
     let skipped = replayed.replay(events, original.revision());
-    assert_eq!(replayed.violation(), None);
+    assert_eq!(replayed.find_violation(), None);
     assert_eq!(replayed.digest(), replayed.recomputed_digest());
     assert_eq!(replayed.revision(), original.revision());
     let lost = skipped.iter().filter(|event| matches!(event.kind, EventKind::Granted { .. }));
@@ -37,9 +37,9 @@ pub fn check_replay(copy: &Ledger, events: &[Event], original: &Ledger) {
     assert_eq!(live(&replayed), live(original));
     for _ in 0..3 {
         let Some(due) = replayed.next_due() else { break };
-        let tick = [crate::Command::unkeyed(crate::Operation::Tick)];
+        let tick = [crate::Command::without_request_id(crate::Operation::Tick)];
         replayed.apply(due.max(replayed.moment()), &tick, &mut Vec::new());
-        assert_eq!(replayed.violation(), None);
+        assert_eq!(replayed.find_violation(), None);
     }
 }
 

@@ -134,7 +134,10 @@ fn total_number_of_referrals_is_limited() {
             initial_offering: InitialOffering::default(),
         };
         let author = Some(Author { principal: 1, role: Role::Desk });
-        let command = Command { author, ..Command::unkeyed(Operation::RequestReferral(operation)) };
+        let command = Command {
+            author,
+            ..Command::without_request_id(Operation::RequestReferral(operation))
+        };
         let applied = ledger.apply(Moment::from_seconds(1), &[command], &mut Vec::new());
         assert_eq!(&applied[0].outcome, expected, "with {count} existing referrals");
     }
@@ -609,7 +612,8 @@ fn referrals_at_a_stage_are_listed_by_age() {
         5 f1 discharge 1 => ok
         ",
     );
-    let at = |stage| script.ledger.referrals_at(stage).map(|(id, _)| id.0).collect::<Vec<_>>();
+    let at =
+        |stage| script.ledger.referrals_at_stage(stage).map(|(id, _)| id.0).collect::<Vec<_>>();
     assert_eq!(at(Stage::ReturnOwed), [1, 0]);
     assert_eq!(at(Stage::Searching), [2]);
     assert!(at(Stage::Accepted).is_empty());
@@ -627,7 +631,7 @@ fn origin_institution_sets_the_time_limits() {
         25 - tick => ok
         ",
     );
-    let late: Vec<_> = script.ledger.escalated().map(|(id, _)| id.0).collect();
+    let late: Vec<_> = script.ledger.escalated_referrals().map(|(id, _)| id.0).collect();
     assert_eq!(late, [2, 0]);
 }
 

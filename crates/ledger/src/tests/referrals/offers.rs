@@ -196,7 +196,7 @@ fn first_accepted_invitation_ends_the_others() {
     let arrival_seconds =
         script.ledger.commitment(CommitmentId(1)).map(|booking| booking.arrival_seconds);
     assert_eq!(arrival_seconds, Some(9));
-    let asked = |name| script.ledger.offered_to(script.service(name)).count();
+    let asked = |name| script.ledger.referrals_offered_to(script.service(name)).count();
     assert_eq!(asked("OCIMS000015/icu"), 0);
 }
 

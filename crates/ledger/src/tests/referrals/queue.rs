@@ -1,7 +1,7 @@
 //! The order of the referral queue, and the guarantee that no referral is overtaken forever.
 
 use super::lifecycle::check_with_referrals;
-use crate::model::referrals::times::QUEUE_HEAD_START;
+use crate::model::referrals::times::QUEUE_DELAY_SECONDS;
 use crate::model::{Referral, ReferralId, Stage, Triage};
 use crate::tests::script::Script;
 use alloc::format;
@@ -81,7 +81,7 @@ proptest! {
         }
         let script = check_with_referrals(&lines);
         let queue = queue(&script, "OCIMB000011/icu");
-        let bound = QUEUE_HEAD_START.of(Triage::Blue);
+        let bound = QUEUE_DELAY_SECONDS.seconds_for(Triage::Blue);
         for (at, id) in queue.iter().enumerate() {
             let referral_at = script.ledger.referral(ReferralId(*id)).expect("the queued referral exists");
             prop_assert_eq!(referral_at.stage, Stage::Searching);

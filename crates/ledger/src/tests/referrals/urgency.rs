@@ -208,7 +208,7 @@ fn worklist_is_ordered_by_urgency() {
         ",
     );
     let late: Vec<_> =
-        script.ledger.escalated().map(|(id, record)| (id.0, record.escalated)).collect();
+        script.ledger.escalated_referrals().map(|(id, record)| (id.0, record.escalated)).collect();
     assert_eq!(late.iter().map(|(id, _)| *id).collect::<Vec<_>>(), [1, 2, 0]);
     // Higher urgency restarts the timer, so the referral escalates again.
     assert!(late[0].1 > late[2].1);

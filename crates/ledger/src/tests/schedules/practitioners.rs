@@ -1,5 +1,5 @@
 //! A practitioner cannot be booked in two services at the same time. In these test tables, `CARD`
-//! and `TELE` are two services of one facility.
+//! and `TELECONSULTATION` are two services of one facility.
 
 use super::publishing::free;
 use crate::model::{AgendaId, Quota};

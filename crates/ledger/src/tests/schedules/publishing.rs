@@ -21,7 +21,11 @@ pub fn check(table: &str) -> Script {
     copy.replay(&script.events[events.len()..], script.ledger.revision());
     // Removing past agendas emits no event, so replay does not do it. Apply a tick so that the copy
     // removes them too.
-    copy.apply(script.ledger.moment(), &[Command::unkeyed(Operation::Tick)], &mut Vec::new());
+    copy.apply(
+        script.ledger.moment(),
+        &[Command::without_request_id(Operation::Tick)],
+        &mut Vec::new(),
+    );
     let clinic = script.service("OCIMB000023/card");
     assert_eq!(copy.service(clinic), script.ledger.service(clinic));
     assert!(copy.agendas_from(AgendaId(0)).eq(script.ledger.agendas_from(AgendaId(0))));

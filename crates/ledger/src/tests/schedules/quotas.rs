@@ -89,9 +89,9 @@ fn no_shows_allow_overbooking_up_to_declared_limit() {
 #[test]
 fn overbooking_rate_follows_recent_visits() {
     let mut attendance = Attendance { fulfilled: 0, no_shows: 900 };
-    assert_eq!(attendance.overbooking(u8::MAX), 20);
-    (0..3_000).for_each(|_| attendance.count(Ending::Fulfilled, 1));
-    assert_eq!(attendance.overbooking(20), 0);
+    assert_eq!(attendance.overbooking_percent(u8::MAX), 20);
+    (0..3_000).for_each(|_| attendance.record_ending(Ending::Fulfilled, 1));
+    assert_eq!(attendance.overbooking_percent(20), 0);
 }
 
 #[test]

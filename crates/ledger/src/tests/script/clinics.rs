@@ -71,7 +71,8 @@ fn service_operation(
         // Group the slots by day, so that each day gets its own agenda shapes.
         let slots: Vec<_> = slots.collect();
         let days = slots.chunk_by(|item, next| next.start < item.start.plus_seconds(86_400));
-        days.flat_map(|day| AgendaShape::from_openings(day.iter().copied())).collect::<Vec<_>>()
+        days.flat_map(|day| AgendaShape::from_planned_slots(day.iter().copied()))
+            .collect::<Vec<_>>()
     };
     let existing =
         script.ledger.service(service).and_then(|existing| existing.timetable.0.as_ref());

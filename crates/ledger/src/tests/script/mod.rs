@@ -104,7 +104,11 @@ impl Script {
     fn apply(&mut self, moment: Moment, command: Command) -> String {
         // Fire the due timers with a separate tick first, so that their effects are not mistaken
         // for changes made by a rejected command.
-        self.ledger.apply(moment, &[Command::unkeyed(Operation::Tick)], &mut self.events);
+        self.ledger.apply(
+            moment,
+            &[Command::without_request_id(Operation::Tick)],
+            &mut self.events,
+        );
         let (before, events) = (self.ledger.clone(), self.events.len());
         // A facility's acceptance of an offer is recorded even if the command is rejected, so the
         // referrals are left out of the comparison below.
@@ -123,7 +127,7 @@ impl Script {
                 [&before, &self.ledger].map(|ledger| table_digests(ledger, !answers_offer));
             assert_eq!(before, after, "a rejected command changed a record");
         }
-        assert_eq!(self.ledger.violation(), None);
+        assert_eq!(self.ledger.find_violation(), None);
         assert_eq!(self.ledger.digest(), self.ledger.recomputed_digest());
         format_outcome(&applied[0].outcome)
     }
@@ -304,7 +308,7 @@ impl Script {
     }
 
     pub fn facility(&self, text: &str) -> FacilityId {
-        self.ledger.resolve(&Clues::parse(text).unwrap()).unwrap_or(FacilityId(999))
+        self.ledger.resolve_clues(&Clues::parse(text).unwrap()).unwrap_or(FacilityId(999))
     }
 
     /// Resolves `CLUES/code` to a service.

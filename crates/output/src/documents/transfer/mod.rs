@@ -27,7 +27,7 @@ pub struct Party {
 #[derive(Debug, Default)]
 pub struct TransferForm {
     /// The referral.
-    pub referral: v1::Referral,
+    pub add_referral_section: v1::Referral,
     /// The sending facility; `None` if the patient referred themselves.
     pub sender: Option<Party>,
     /// The receiving facility; `None` until a place is booked.
@@ -42,23 +42,33 @@ pub struct TransferForm {
 
 /// Renders a transfer form.
 #[must_use]
-pub fn pages(form: &TransferForm) -> Vec<Drawing> {
-    let number = form.referral.id;
+pub fn render_pages(form: &TransferForm) -> Vec<Drawing> {
+    let number = form.add_referral_section.id;
     let mut document = Document::new(format!("Referencia {number}: hoja de referencia y traslado"));
-    document.title(
+    document.add_title(
         "Hoja de referencia y traslado",
         "Nota de referencia/traslado, NOM-004-SSA3-2012, 6.3 y 7.3",
     );
-    referral(&mut document, form);
+    add_referral_section(&mut document, form);
     let placeholder = "solicitada por la propia persona";
-    party(&mut document, "Establecimiento que envía (6.3.1)", form.sender.as_ref(), placeholder);
-    party(&mut document, "Establecimiento receptor (6.3.2)", form.receiver.as_ref(), "");
-    place(&mut document, form);
-    patient(&mut document, form);
-    clinical(&mut document, form);
-    physician(&mut document, form);
-    counter_referral(&mut document);
-    let printed_at = local(form.printed_at.as_ref(), zone(form.sender.as_ref()));
+    add_party_section(
+        &mut document,
+        "Establecimiento que envía (6.3.1)",
+        form.sender.as_ref(),
+        placeholder,
+    );
+    add_party_section(
+        &mut document,
+        "Establecimiento receptor (6.3.2)",
+        form.receiver.as_ref(),
+        "",
+    );
+    add_place_section(&mut document, form);
+    add_patient_section(&mut document, form);
+    add_clinical_section(&mut document, form);
+    add_physician_section(&mut document, form);
+    add_counter_referral(&mut document);
+    let printed_at = format_local_time(form.printed_at.as_ref(), zone(form.sender.as_ref()));
     document.finish(&format!("Referencia {number} · impresa {printed_at}"))
 }
 
@@ -72,7 +82,7 @@ pub(super) fn cell_text(cell: &Cell) -> String {
 }
 
 /// Formats a local time with its zone.
-fn local(time: Option<&Timestamp>, zone: &str) -> String {
+fn format_local_time(time: Option<&Timestamp>, zone: &str) -> String {
     cell_text(&tables::time(time, zone))
 }
 
@@ -80,52 +90,59 @@ fn zone(party: Option<&Party>) -> &str {
     party.map_or("", |party| &party.facility.time_zone)
 }
 
-fn colour(level: i32) -> String {
+fn triage_colour(level: i32) -> String {
     if level == 0 { String::new() } else { cell_text(&tables::triage(level)) }
 }
 
-fn referral(document: &mut Document, form: &TransferForm) {
-    let referral = &form.referral;
+fn add_referral_section(document: &mut Document, form: &TransferForm) {
+    let referral = &form.add_referral_section;
     let sender_zone = zone(form.sender.as_ref());
     let number = referral.id.to_string();
     let suggested = referral.suggestion.as_ref().map_or(0, |suggestion| suggestion.triage);
-    let [urgency, assigned, by_rules] = [referral.urgency, referral.triage, suggested].map(colour);
+    let [urgency, assigned, by_rules] =
+        [referral.urgency, referral.triage, suggested].map(triage_colour);
     let stage = cell_text(&tables::referral_stage(referral.stage));
-    let requested_at = local(referral.request_time.as_ref(), sender_zone);
-    document.row(&[
+    let requested_at = format_local_time(referral.request_time.as_ref(), sender_zone);
+    document.add_row(&[
         field("Número de referencia", &number, 2),
         field("Triage vigente", &urgency, 2),
         field("Triage asignado", &assigned, 2),
         field("Sugerido por reglas", &by_rules, 2),
         field("Etapa al imprimir", &stage, 4),
     ]);
-    let expected = local(referral.expected_time.as_ref(), zone(form.receiver.as_ref()));
-    document.row(&[
+    let expected = format_local_time(referral.expected_time.as_ref(), zone(form.receiver.as_ref()));
+    document.add_row(&[
         field("Solicitada (hora local de origen)", &requested_at, 6),
         field("Llegada del paciente a más tardar (hora local de destino)", &expected, 6),
     ]);
 }
 
-fn party(document: &mut Document, title: &str, party: Option<&Party>, placeholder: &str) {
-    document.section(title);
+fn add_party_section(
+    document: &mut Document,
+    title: &str,
+    party: Option<&Party>,
+    placeholder: &str,
+) {
+    document.add_section(title);
     let Some(Party { facility, institution }) = party else {
-        document.row(&[field("Nombre", placeholder, 9), field("CLUES", "", 3)]);
-        document.row(&[field("Institución", "", 9), field("Nivel de atención", "", 3)]);
+        document.add_row(&[field("Nombre", placeholder, 9), field("CLUES", "", 3)]);
+        document.add_row(&[field("Institución", "", 9), field("Nivel de atención", "", 3)]);
         return;
     };
-    let clues = wire::names::code(&facility.name);
+    let clues = wire::names::last_segment(&facility.name);
     let level =
         if facility.level == 0 { String::new() } else { cell_text(&tables::level(facility.level)) };
-    document.row(&[field("Nombre", &facility.display_name, 9), field("CLUES", clues, 3)]);
-    document.row(&[field("Institución", institution, 9), field("Nivel de atención", &level, 3)]);
+    document.add_row(&[field("Nombre", &facility.display_name, 9), field("CLUES", clues, 3)]);
+    document
+        .add_row(&[field("Institución", institution, 9), field("Nivel de atención", &level, 3)]);
     if !facility.address.is_empty() {
-        document.text("Domicilio", &facility.address, 0);
+        document.add_text_box("Domicilio", &facility.address, 0);
     }
 }
 
-fn place(document: &mut Document, form: &TransferForm) {
+fn add_place_section(document: &mut Document, form: &TransferForm) {
     let booking = form.booking.clone().unwrap_or_default();
-    let code = wire::names::code(&booking.service);
+    let code = wire::names::last_segment(&booking.service);
     let offered = form.receiver.iter().flat_map(|party| &party.facility.services);
     let kind = offered.into_iter().find(|service| service.name == booking.service);
     let kind = kind.map_or(Cell::Empty, |service| tables::kind(service.kind.as_ref()));
@@ -133,19 +150,22 @@ fn place(document: &mut Document, form: &TransferForm) {
         kind if kind.is_empty() => code.to_owned(),
         kind => format!("{code}: {kind}"),
     };
-    let starts = local(booking.slot_start_time.as_ref(), &booking.time_zone);
-    document.row(&[
+    let starts = format_local_time(booking.slot_start_time.as_ref(), &booking.time_zone);
+    document.add_row(&[
         field("Lugar reservado: servicio", &service, 5),
         field("Reserva", &booking.name, 3),
         field("Cita (hora local de destino)", &starts, 4),
     ]);
     let basis = basis_text(booking.basis.as_ref(), form.booking.is_some());
-    let announced = local(form.referral.announced_time.as_ref(), zone(form.receiver.as_ref()));
-    document.row(&[
+    let announced = format_local_time(
+        form.add_referral_section.announced_time.as_ref(),
+        zone(form.receiver.as_ref()),
+    );
+    document.add_row(&[
         field("Fundamento para atender en otra institución", &basis, 7),
         field("Llegada anunciada por el traslado", &announced, 5),
     ]);
-    document.row(&[field(label("transport"), note_value(form, "transport"), 12)]);
+    document.add_row(&[field(label("transport"), note_value(form, "transport"), 12)]);
 }
 
 /// Describes the legal basis of a booking at another institution.
@@ -175,23 +195,23 @@ fn label(key: &str) -> &'static str {
     FORM.iter().find(|part| part.key == key).map_or("", |part| part.label)
 }
 
-fn row_of(document: &mut Document, form: &TransferForm, fields: &[(&str, u32)]) {
+fn add_note_row(document: &mut Document, form: &TransferForm, fields: &[(&str, u32)]) {
     let fields: Vec<_> = fields
         .iter()
         .map(|(key, columns)| field(label(key), note_value(form, key), *columns))
         .collect();
-    document.row(&fields);
+    document.add_row(&fields);
 }
 
-fn patient(document: &mut Document, form: &TransferForm) {
-    document.section("Paciente");
-    row_of(document, form, &[("patient_name", 7), ("patient_age", 2), ("patient_sex", 3)]);
-    row_of(document, form, &[("patient_record", 3), ("patient_address", 9)]);
-    row_of(document, form, &[("companion", 12)]);
+fn add_patient_section(document: &mut Document, form: &TransferForm) {
+    document.add_section("Paciente");
+    add_note_row(document, form, &[("patient_name", 7), ("patient_age", 2), ("patient_sex", 3)]);
+    add_note_row(document, form, &[("patient_record", 3), ("patient_address", 9)]);
+    add_note_row(document, form, &[("companion", 12)]);
 }
 
-fn clinical(document: &mut Document, form: &TransferForm) {
-    document.section("Resumen clínico (6.3.3)");
+fn add_clinical_section(document: &mut Document, form: &TransferForm) {
+    document.add_section("Resumen clínico (6.3.3)");
     for key in [
         "reason",
         "diagnosis",
@@ -202,14 +222,14 @@ fn clinical(document: &mut Document, form: &TransferForm) {
         "studies",
         "prognosis",
     ] {
-        document.text(label(key), note_value(form, key), HANDWRITING_LINES);
+        document.add_text_box(label(key), note_value(form, key), HANDWRITING_LINES);
     }
 }
 
-fn physician(document: &mut Document, form: &TransferForm) {
+fn add_physician_section(document: &mut Document, form: &TransferForm) {
     let fields = [("physician_name", 6), ("physician_licence", 2), ("date", 2), ("time", 2)];
-    row_of(document, form, &fields);
-    document.signatures(&[
+    add_note_row(document, form, &fields);
+    document.add_signatures(&[
         [note_value(form, "physician_name"), "Médico que envía: firma (5.10)"],
         ["", "Responsable del traslado: nombre y firma"],
         ["", "Médico que recibe: nombre, firma, fecha y hora"],
@@ -218,9 +238,9 @@ fn physician(document: &mut Document, form: &TransferForm) {
 
 /// Adds the counter-referral section, which the receiving facility fills in at discharge
 /// (*contrarreferencia* in NOM-046-SSA2-2005).
-fn counter_referral(document: &mut Document) {
-    document.section("Contrarreferencia: la llena la unidad receptora al egreso");
-    document.row(&[
+fn add_counter_referral(document: &mut Document) {
+    document.add_section("Contrarreferencia: la llena la unidad receptora al egreso");
+    document.add_row(&[
         field("Fecha y hora de ingreso", "", 3),
         field("Fecha y hora de egreso", "", 3),
         field("Motivo del egreso", "", 6),
@@ -230,9 +250,9 @@ fn counter_referral(document: &mut Document) {
         "Tratamiento, evolución y estudios",
         "Indicaciones para la unidad de origen y próxima cita",
     ] {
-        document.text(label, "", HANDWRITING_LINES);
+        document.add_text_box(label, "", HANDWRITING_LINES);
     }
-    document.signatures(&[
+    document.add_signatures(&[
         ["", "Médico que contrarrefiere: nombre, cédula y firma"],
         ["", "Unidad de origen que recibe: nombre, firma, fecha y hora"],
     ]);

@@ -1,6 +1,6 @@
 //! Tests of the transfer form's layout.
 
-use super::{Party, TransferForm, pages};
+use super::{Party, TransferForm, render_pages};
 use crate::documents::note::{self, Note};
 use crate::drawing::{Drawing, Shape, text_width_um};
 use prost_types::Timestamp;
@@ -25,7 +25,7 @@ fn full(words: usize) -> TransferForm {
     }
     table.insert("physician_name".into(), "Guadalupe Ñ. ".repeat(words.min(9)).into());
     let time = Some(Timestamp { seconds: 1_795_358_400, nanos: 0 });
-    let referral = v1::Referral {
+    let add_referral_section = v1::Referral {
         id: 7,
         urgency: v1::Triage::Orange.into(),
         triage: v1::Triage::Yellow.into(),
@@ -45,7 +45,7 @@ fn full(words: usize) -> TransferForm {
         ..Default::default()
     };
     TransferForm {
-        referral,
+        add_referral_section,
         sender: Some(party("OCIMB000010", "Hospital Básico Comunitario", "America/Mexico_City")),
         receiver: Some(party("BCIMB000022", "Hospital General de Ensenada", "America/Tijuana")),
         booking: Some(booking),
@@ -79,7 +79,7 @@ fn rectangle(shape: &Shape) -> [u32; 4] {
 fn nothing_overlaps_or_leaves_the_page() {
     let empty = TransferForm::default();
     for form in [empty, full(1), full(20), full(110)] {
-        for page in pages(&form) {
+        for page in render_pages(&form) {
             let texts: Vec<_> =
                 page.shapes().iter().filter(|s| matches!(s, Shape::Text { .. })).collect();
             let boxes: Vec<_> =
@@ -107,7 +107,7 @@ fn nothing_overlaps_or_leaves_the_page() {
 #[test]
 fn form_contains_all_given_data() {
     let form = full(110);
-    let rendered = pages(&form);
+    let rendered = render_pages(&form);
     assert!(rendered.len() >= 3, "a long note takes more pages: {}", rendered.len());
     let content = texts(&rendered);
     for text in [
@@ -136,7 +136,7 @@ fn form_contains_all_given_data() {
 #[test]
 fn missing_note_leaves_space_for_handwriting() {
     let form = TransferForm { note: None, ..full(1) };
-    let rendered = pages(&form);
+    let rendered = render_pages(&form);
     let content = texts(&rendered);
     assert!(content.contains("Motivo de envío (6.3.3.1)") && !content.contains("Negados."));
     let boxes = rendered.iter().flat_map(Drawing::shapes).filter_map(|shape| match shape {

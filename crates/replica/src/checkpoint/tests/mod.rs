@@ -4,7 +4,7 @@
 pub(crate) mod people;
 pub(crate) mod referrals;
 
-use super::{CHUNK_BYTES_TARGET, Restoration, RestorationError, meta, write};
+use super::{CHUNK_BYTES_TARGET, Restoration, RestorationError, read_checkpoint_meta, write};
 use crate::fixture::SyntheticCountry;
 use ledger::Ledger;
 use std::collections::BTreeSet;
@@ -50,16 +50,16 @@ fn restored_ledger_is_equal_and_behaves_identically() {
     let written_once = written(&country.ledger);
     let mut restored_ledger = restored(&written_once).expect("the checkpoint restores");
 
-    assert_eq!(meta(&written_once.meta), Ok(country.ledger.meta()));
+    assert_eq!(read_checkpoint_meta(&written_once.meta), Ok(country.ledger.meta()));
     assert_eq!(restored_ledger.meta(), country.ledger.meta());
     assert_eq!(restored_ledger.recomputed_digest(), country.ledger.digest());
-    assert_eq!(restored_ledger.violation(), None);
+    assert_eq!(restored_ledger.find_violation(), None);
     assert_eq!(restored_ledger.next_due(), country.ledger.next_due());
     let written_again = written(&restored_ledger);
     assert_eq!(written_again.meta, written_once.meta);
     assert_eq!(written_again.chunks, written_once.chunks);
 
-    let commands: Vec<_> = (0..500).map(|_| country.booking()).collect();
+    let commands: Vec<_> = (0..500).map(|_| country.booking_command()).collect();
     let moment = ledger::model::Moment::from_seconds(country.seconds);
     let (mut events, mut restored_events) = (Vec::new(), Vec::new());
     let applied = country.ledger.apply(moment, &commands, &mut events);

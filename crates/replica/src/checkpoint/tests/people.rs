@@ -111,7 +111,7 @@ fn country() -> SyntheticCountry {
         ),
     ];
     for (author, operation) in operations {
-        let command = Command { author, ..Command::unkeyed(operation) };
+        let command = Command { author, ..Command::without_request_id(operation) };
         let applied = country.apply(std::slice::from_ref(&command));
         assert!(matches!(applied[0].outcome, Outcome::Done(_)), "{command:?}: {applied:?}");
     }
@@ -121,7 +121,7 @@ fn country() -> SyntheticCountry {
 #[test]
 fn people_and_legal_bases_are_restored() {
     let mut country = country();
-    assert_eq!(country.ledger.violation(), None);
+    assert_eq!(country.ledger.find_violation(), None);
     let first = written(&country.ledger);
     let tables = ["people", "feeds", "voided", "policies", "consents", "orders", "requests"];
     for table in tables.into_iter().chain(["justifications", "envelopes"]) {
@@ -129,7 +129,7 @@ fn people_and_legal_bases_are_restored() {
         assert!(has_chunk, "no chunk of {table} was written");
     }
     let mut restored_ledger = restored(&first).expect("the checkpoint restores");
-    assert_eq!(restored_ledger.violation(), None);
+    assert_eq!(restored_ledger.find_violation(), None);
     assert_eq!(restored_ledger.meta(), country.ledger.meta());
     assert_eq!(restored_ledger.next_due(), country.ledger.next_due());
     assert_eq!(
@@ -137,7 +137,7 @@ fn people_and_legal_bases_are_restored() {
         Some(person(5)),
         "a merged person is found"
     );
-    assert_eq!(restored_ledger.undecided_of(person(2)).count(), 1);
+    assert_eq!(restored_ledger.undecided_bookings_of(person(2)).count(), 1);
     assert_eq!(written(&restored_ledger).chunks, first.chunks);
 
     // Timers fire identically in both ledgers: for the consent request, the patient's decision and
@@ -145,14 +145,14 @@ fn people_and_legal_bases_are_restored() {
     let (mut events, mut restored_events) = (Vec::new(), Vec::new());
     for step in 1..=400 {
         let moment = Moment::from_seconds(country.seconds + step * 900);
-        let tick = [Command::unkeyed(Operation::Tick)];
+        let tick = [Command::without_request_id(Operation::Tick)];
         country.ledger.apply(moment, &tick, &mut events);
         restored_ledger.apply(moment, &tick, &mut restored_events);
     }
     assert!(events.len() > 5, "{events:?}");
     assert_eq!(restored_events, events);
     assert_eq!(restored_ledger.digest(), country.ledger.digest());
-    assert_eq!(restored_ledger.violation(), None);
+    assert_eq!(restored_ledger.find_violation(), None);
 }
 
 fn register(number: u64, status: PersonStatus) -> Operation {

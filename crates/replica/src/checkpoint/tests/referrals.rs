@@ -65,7 +65,7 @@ fn request(number: u64) -> RequestReferral {
 #[track_caller]
 fn apply_ok(country: &mut SyntheticCountry, operation: Operation) {
     let author = Some(Author { principal: 1, role: Role::Operator });
-    let command = Command { author, ..Command::unkeyed(operation) };
+    let command = Command { author, ..Command::without_request_id(operation) };
     let applied = country.apply(std::slice::from_ref(&command));
     assert!(matches!(applied[0].outcome, Outcome::Done(_)), "{command:?}: {applied:?}");
 }
@@ -176,18 +176,18 @@ fn referrals_of_every_stage_are_restored() {
     for (number, stage) in (0..).zip(STAGES) {
         assert_eq!(referral(&country, number).stage, stage, "referral {number}");
     }
-    assert_eq!(country.ledger.violation(), None);
+    assert_eq!(country.ledger.find_violation(), None);
     let first = written(&country.ledger);
     let chunks = first.chunks.iter().filter(|(name, _)| name.starts_with("referrals-"));
     assert_eq!(chunks.count(), 2);
     let mut restored_ledger = restored(&first).expect("the checkpoint restores");
-    assert_eq!(restored_ledger.violation(), None);
+    assert_eq!(restored_ledger.find_violation(), None);
     assert_eq!(restored_ledger.meta(), country.ledger.meta());
     assert_eq!(restored_ledger.recomputed_digest(), country.ledger.digest());
     assert_eq!(restored_ledger.next_due(), country.ledger.next_due());
     let indexes_of = |ledger: &ledger::Ledger| {
         let queue: Vec<_> = ledger.queue_for(ServiceId(0), usize::MAX).map(|(id, _)| id).collect();
-        let offered: Vec<_> = ledger.offered_to(ServiceId(4)).map(|(id, _)| id).collect();
+        let offered: Vec<_> = ledger.referrals_offered_to(ServiceId(4)).map(|(id, _)| id).collect();
         let own: Vec<_> = ledger.referrals_of(person(7)).map(|(id, _)| id).collect();
         (queue, offered, own)
     };
@@ -200,12 +200,12 @@ fn referrals_of_every_stage_are_restored() {
     let (mut events, mut restored_events) = (Vec::new(), Vec::new());
     for step in 1..=400 {
         let moment = Moment::from_seconds(country.seconds + step * 10_800);
-        let tick = [Command::unkeyed(Operation::Tick)];
+        let tick = [Command::without_request_id(Operation::Tick)];
         country.ledger.apply(moment, &tick, &mut events);
         restored_ledger.apply(moment, &tick, &mut restored_events);
     }
     assert!(events.len() > 600, "{}", events.len());
     assert_eq!(restored_events, events);
     assert_eq!(restored_ledger.digest(), country.ledger.digest());
-    assert_eq!(restored_ledger.violation(), None);
+    assert_eq!(restored_ledger.find_violation(), None);
 }

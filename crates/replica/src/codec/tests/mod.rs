@@ -372,7 +372,7 @@ proptest! {
 fn format_version_is_the_first_field() {
     assert_eq!(FORMAT, 1);
     for bytes in [
-        encode_entry(Moment::ZERO, &[Command::unkeyed(Operation::Tick)]).to_vec(),
+        encode_entry(Moment::ZERO, &[Command::without_request_id(Operation::Tick)]).to_vec(),
         encode_applied(&[]).to_vec(),
         encode_events(&[]).to_vec(),
         encode_meta(&Meta::draw(&mut Generator::new(vec![]))),

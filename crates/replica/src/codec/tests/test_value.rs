@@ -8,7 +8,7 @@ use crate::codec::command::StreamPosition;
 use crate::codec::record::{FacilityService, Record};
 use crate::codec::referral::Levels;
 use crate::codec::value::Format;
-use ledger::limits::ITEMS_MAX;
+use ledger::limits::HOLD_ITEMS_MAX;
 use ledger::model::{
     ByTriage, CallerContext, FeatureLevel, GroupPosition, Place, RequestId, ServiceCode, ServiceId,
     SlotId,
@@ -77,7 +77,7 @@ known! {
         0 => Self::Bed(TestValue::draw(draw)),
         _ => Self::Slot(SlotId { agenda: TestValue::draw(draw), index: TestValue::draw(draw) }),
     };
-    [u8; ITEMS_MAX]: |_| "bytes".to_owned(), Generator::bytes;
+    [u8; HOLD_ITEMS_MAX]: |_| "bytes".to_owned(), Generator::bytes;
     Terms: |_| "optional uint32".to_owned(), |draw| {
         maybe::draw(draw).map_or(Self::Book, |seconds| Self::Hold { seconds })
     };

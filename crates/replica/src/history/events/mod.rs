@@ -17,7 +17,7 @@ pub struct EventPage {
     /// The revision up to which the page is complete.
     pub revision: Revision,
     /// The first retained revision. Earlier events are not returned.
-    pub first: Revision,
+    pub first_retained: Revision,
 }
 
 impl History {
@@ -34,8 +34,9 @@ impl History {
         after: Option<&HistoryToken>,
         limit: usize,
     ) -> Result<EventPage, HistoryError> {
-        let merged_ids: Vec<_> = merged_ids.iter().map(|id| key::person_events(*id)).collect();
-        self.events(key::person_events(person), None, &merged_ids, after, limit)
+        let merged_ids: Vec<_> =
+            merged_ids.iter().map(|id| key::person_events_prefix(*id)).collect();
+        self.read_event_page(key::person_events_prefix(person), None, &merged_ids, after, limit)
     }
 
     /// Returns a referral's events, oldest first. This includes referrals that were closed long ago
@@ -43,16 +44,16 @@ impl History {
     ///
     /// # Errors
     /// Same as [`History::query`].
-    pub fn referral(
+    pub fn referral_events(
         &self,
         referral: ReferralId,
         after: Option<&HistoryToken>,
         limit: usize,
     ) -> Result<EventPage, HistoryError> {
-        self.events(key::referral_prefix(referral), None, &[], after, limit)
+        self.read_event_page(key::referral_prefix(referral), None, &[], after, limit)
     }
 
-    pub(super) fn events(
+    pub(super) fn read_event_page(
         &self,
         prefix: Vec<u8>,
         from: Option<Vec<u8>>,
@@ -65,10 +66,11 @@ impl History {
         let range = PageRange::starting_after(index, prefix, from, after, limit)?;
         let page = (|| {
             let pairs = range.read(index, merged_ids)?;
-            let next = range.next(pairs.len(), pairs.last().map(|(key, _)| key.as_slice()));
+            let next =
+                range.next_page_token(pairs.len(), pairs.last().map(|(key, _)| key.as_slice()));
             let events = read_events(pairs, range.revision)?;
-            let first = PrunedPrefix::read(index)?.first();
-            Ok(EventPage { events, next, revision: range.revision, first })
+            let first_retained = PrunedPrefix::read(index)?.first_retained();
+            Ok(EventPage { events, next, revision: range.revision, first_retained })
         })();
         self.flag_if_unusable(page)
     }

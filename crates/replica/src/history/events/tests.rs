@@ -1,7 +1,7 @@
 //! Tests event queries by person, by referral, and for audit trails.
 
 use crate::history::tests::{World, catch_up, open};
-use crate::history::{HistoryError, HistoryToken, MemoryStorage, Trail, key};
+use crate::history::{AuditTrailKey, HistoryError, HistoryToken, MemoryStorage, key};
 use ledger::model::{Author, PersonId, Revision, Role};
 use ledger::{Event, EventKind};
 use std::collections::BTreeMap;
@@ -84,7 +84,8 @@ fn referral_events_are_its_own_and_oldest_first() {
         assert_eq!(expected.len(), count);
         let (mut collected, mut after) = (Vec::new(), None);
         loop {
-            let page = history.referral(id, after.as_ref(), 1).expect("the index is readable");
+            let page =
+                history.referral_events(id, after.as_ref(), 1).expect("the index is readable");
             collected.extend(page.events);
             let Some(next) = page.next else { break };
             after = HistoryToken::from_bytes(&next.to_bytes());
@@ -102,7 +103,7 @@ fn trails_are_newest_first_and_backfilled_if_missing() {
     let read = |trail, last| {
         let (mut collected, mut after) = (Vec::new(), None);
         loop {
-            let page = history.trail(trail, last, after.as_ref(), 3)?;
+            let page = history.audit_trail_events(trail, last, after.as_ref(), 3)?;
             collected.extend(page.events);
             after = page.next;
             if after.is_none() {
@@ -113,9 +114,11 @@ fn trails_are_newest_first_and_backfilled_if_missing() {
     let (desk, all) = (Author { principal: 5, role: Role::Desk }, Revision(u64::MAX));
     let by_desk = world.events.iter().rev().filter(|event| event.author == Some(desk));
     let by_desk: Vec<Event> = by_desk.cloned().collect();
-    assert_eq!(read(Trail::Author(desk), all).unwrap(), by_desk);
-    assert_eq!(read(Trail::Author(desk), by_desk[1].revision).unwrap(), by_desk[1..]);
-    let at = Trail::Facility(world.events.iter().rev().find_map(|event| event.facility).unwrap());
+    assert_eq!(read(AuditTrailKey::Author(desk), all).unwrap(), by_desk);
+    assert_eq!(read(AuditTrailKey::Author(desk), by_desk[1].revision).unwrap(), by_desk[1..]);
+    let at = AuditTrailKey::Facility(
+        world.events.iter().rev().find_map(|event| event.facility).unwrap(),
+    );
     let at_facility = read(at, all).unwrap();
     assert!(at_facility.len() > 3);
 
@@ -125,13 +128,13 @@ fn trails_are_newest_first_and_backfilled_if_missing() {
         let keys =
             index.range(&key::trail_prefix(at), None, 500).unwrap().into_iter().map(|pair| pair.0);
         let removals: Vec<_> =
-            keys.chain([key::trails_complete()]).map(|key| Change::Remove { key }).collect();
+            keys.chain([key::trails_complete_key()]).map(|key| Change::Remove { key }).collect();
         index.apply_batch(&removals, index.mark().unwrap()).unwrap();
     }
     world.merge();
     follower.step(&world.reader()).unwrap();
     assert!(
-        matches!(read(at, all), Err(HistoryError::Behind { .. })),
+        matches!(read(at, all), Err(HistoryError::IndexBehind { .. })),
         "a partial trail is not returned as complete"
     );
     catch_up(&mut follower, &world.reader());

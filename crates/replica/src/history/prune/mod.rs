@@ -5,7 +5,7 @@
 
 use super::JournalFollower;
 use super::error::HistoryError;
-use super::follower::{keys, with_ordinals};
+use super::follower::{index_keys, with_ordinals};
 use super::pruned_prefix::PrunedPrefix;
 use super::tree::Tree;
 use crate::codec::decode_events;
@@ -55,7 +55,7 @@ impl JournalFollower {
         let index = self.history.index();
         let index = index.as_deref().ok_or(HistoryError::NotReady)?;
         let mark = index.mark()?;
-        let Some(segment) = journal.sealed().into_iter().next() else {
+        let Some(segment) = journal.sealed_segments().into_iter().next() else {
             return Ok(PruneResult::Nothing);
         };
         if segment.last > retention.after_revision.0 || segment.last > mark.revision {
@@ -97,16 +97,16 @@ impl PrunedPrefix {
     fn absorb(&mut self, batch: &Batch, changes: &mut Vec<Change>) -> Result<usize, HistoryError> {
         let (first, revision) = (batch.first, self.mark.revision);
         if first != revision + 1 {
-            return Err(HistoryError::JournalBegins { first, revision });
+            return Err(HistoryError::JournalStartsTooLate { first, revision });
         }
         let events = decode_events(&batch.payload)
             .map_err(|source| HistoryError::Unreadable { revision: first, source })?;
         for (event, ordinal) in with_ordinals(&events) {
-            changes.extend(keys(event, ordinal).map(|(key, _)| Change::Remove { key }));
+            changes.extend(index_keys(event, ordinal).map(|(key, _)| Change::Remove { key }));
         }
-        let leaf = super::key::leaf(self.frontier.size());
+        let leaf = super::key::leaf_key(self.frontier.size());
         changes.push(Change::Remove { key: leaf });
-        self.frontier.push(audit::leaf(batch.first, batch.last, &batch.head), |_| {});
+        self.frontier.push(audit::leaf_hash(batch.first, batch.last, &batch.head), |_| {});
         self.mark.revision = batch.last;
         self.mark.head = batch.head;
         self.events += events.len() as u64;

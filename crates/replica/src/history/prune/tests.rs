@@ -8,7 +8,7 @@ use crate::history::{
 };
 use ledger::model::{Moment, Revision};
 use std::sync::Arc;
-use store::index::{Change, Index, IndexError, Mark, MemoryIndex, Pair};
+use store::index::{Change, Index, IndexError, IndexedPosition, KeyValue, MemoryIndex};
 
 /// Storage whose index the test can inspect.
 #[derive(Clone, Default)]
@@ -25,7 +25,7 @@ impl IndexStorage for InspectableIndex {
 }
 
 impl Index for InspectableIndex {
-    fn apply_batch(&self, changes: &[Change], mark: Mark) -> Result<(), IndexError> {
+    fn apply_batch(&self, changes: &[Change], mark: IndexedPosition) -> Result<(), IndexError> {
         self.0.apply_batch(changes, mark)
     }
 
@@ -33,11 +33,16 @@ impl Index for InspectableIndex {
         self.0.get(key)
     }
 
-    fn range(&self, prefix: &[u8], after: Option<&[u8]>, n: u64) -> Result<Vec<Pair>, IndexError> {
+    fn range(
+        &self,
+        prefix: &[u8],
+        after: Option<&[u8]>,
+        n: u64,
+    ) -> Result<Vec<KeyValue>, IndexError> {
         self.0.range(prefix, after, n)
     }
 
-    fn mark(&self) -> Result<Mark, IndexError> {
+    fn mark(&self) -> Result<IndexedPosition, IndexError> {
         self.0.mark()
     }
 
@@ -48,8 +53,8 @@ impl Index for InspectableIndex {
 
 impl InspectableIndex {
     /// Returns every row.
-    fn rows(&self) -> Vec<Pair> {
-        let mut rows: Vec<Pair> = Vec::new();
+    fn rows(&self) -> Vec<KeyValue> {
+        let mut rows: Vec<KeyValue> = Vec::new();
         loop {
             let after = rows.last().map(|(key, _)| key.clone());
             let page =
@@ -92,7 +97,7 @@ fn pruned_index_equals_one_rebuilt_from_pruned_journal() {
     let all = expected(&world);
     let newest = *all.last().expect("there are batches");
     for _ in 0..2 {
-        let last = world.reader().sealed()[0].last;
+        let last = world.reader().sealed_segments()[0].last;
         let (through, note) = prune_oldest(&mut follower, &world, &EVERYTHING_OLD)
             .expect("the oldest segment has expired");
         assert_eq!(through, last);
@@ -115,20 +120,20 @@ fn pruned_index_equals_one_rebuilt_from_pruned_journal() {
 
         let removed = |result: Result<_, HistoryError>| {
             let first = through + 1;
-            matches!(result, Err(HistoryError::Removed { first: reported }) if reported == first)
+            matches!(result, Err(HistoryError::Pruned { first: reported }) if reported == first)
         };
-        let proven = history.tree(|tree| {
-            assert_eq!(tree.first().0, through + 1);
+        let proven = history.with_merkle_tree(|tree| {
+            assert_eq!(tree.first_retained().0, through + 1);
             assert_eq!(tree.head_at(0)?.map(|at| at.batches), Some(0));
             for at in &all {
                 if at.revision.0 < through {
                     assert!(removed(tree.head_at(at.batches).map(drop)));
                     assert!(removed(tree.leaf_of(at.revision).map(drop)));
-                    assert!(removed(tree.consistency(at.batches, newest.batches).map(drop)));
+                    assert!(removed(tree.consistency_proof(at.batches, newest.batches).map(drop)));
                     continue;
                 }
                 assert_eq!(tree.head_at(at.batches)?.as_ref(), Some(at));
-                let proof = tree.consistency(at.batches, newest.batches)?;
+                let proof = tree.consistency_proof(at.batches, newest.batches)?;
                 assert!(
                     proof.expect("the earlier tree is a prefix").verify(&at.root, &newest.root)
                 );
@@ -136,8 +141,8 @@ fn pruned_index_equals_one_rebuilt_from_pruned_journal() {
                     continue;
                 }
                 let leaf = tree.leaf_of(at.revision)?.expect("the tree covers the revision");
-                let own = audit::leaf(leaf.first.0, leaf.last.0, &leaf.head);
-                let proof = tree.inclusion(leaf.number, newest.batches)?;
+                let own = audit::leaf_hash(leaf.first.0, leaf.last.0, &leaf.head);
+                let proof = tree.inclusion_proof(leaf.number, newest.batches)?;
                 assert_eq!(proof.expect("the leaf is in the tree").root(&own), Some(newest.root));
             }
             Ok(())
@@ -152,7 +157,7 @@ fn segments_are_not_pruned_before_they_expire() {
     for _ in 0..20 {
         world.book(60);
     }
-    let first = world.reader().sealed()[0].clone();
+    let first = world.reader().sealed_segments()[0].clone();
     let in_first = world.events.iter().filter(|event| event.revision.0 <= first.last);
     let newest = in_first.map(|event| event.moment).max().expect("there are events");
     let later = Moment::from_micros(newest.micros() + 1);
@@ -192,7 +197,7 @@ fn stale_or_empty_index_restarts_at_the_journal_start() {
     catch_up(&mut follower, &world.reader());
     catch_up(&mut stale_follower, &world.reader());
     let newest = |history: &crate::history::History| {
-        history.tree(|tree| tree.head_at(tree.size())).expect("the index is readable")
+        history.with_merkle_tree(|tree| tree.head_at(tree.size())).expect("the index is readable")
     };
     let before = newest(&history);
     let (through, note) = prune_oldest(&mut follower, &world, &EVERYTHING_OLD)
@@ -201,7 +206,9 @@ fn stale_or_empty_index_restarts_at_the_journal_start() {
     for (history, follower) in [(&history, &mut follower), (&stale_history, &mut stale_follower)] {
         catch_up(follower, &world.reader());
         assert_eq!(newest(history), before);
-        let first = history.tree(|tree| Ok(tree.first().0)).expect("the index is readable");
+        let first = history
+            .with_merkle_tree(|tree| Ok(tree.first_retained().0))
+            .expect("the index is readable");
         assert_eq!(first, through + 1);
     }
     let (through, _) = prune_oldest(&mut follower, &world, &EVERYTHING_OLD)
@@ -211,5 +218,5 @@ fn stale_or_empty_index_restarts_at_the_journal_start() {
     assert_eq!(newest(&history), before);
     follower.rebuild(&world.reader()).expect("the in-memory index cannot fail");
     let result = follower.step(&world.reader());
-    assert!(matches!(result, Err(HistoryError::JournalBegins { .. })), "{result:?}");
+    assert!(matches!(result, Err(HistoryError::JournalStartsTooLate { .. })), "{result:?}");
 }

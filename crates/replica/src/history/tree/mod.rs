@@ -6,9 +6,9 @@
 use super::error::HistoryError;
 use super::pruned_prefix::PrunedPrefix;
 use super::{History, key};
-use audit::{Consistency, Frontier, Hash, Inclusion, Nodes};
+use audit::{ConsistencyProof, Frontier, Hash, InclusionProof, SubtreeRoots};
 use ledger::model::{Moment, Revision};
-use store::index::{Change, Index, IndexError, Mark};
+use store::index::{Change, Index, IndexError, IndexedPosition};
 use store::journal::Batch;
 
 /// A journal batch as a leaf of the tree.
@@ -27,7 +27,7 @@ pub struct Leaf {
     /// The timestamp of the last event up to and including this batch.
     pub moment: Moment,
     /// The roots of the subtrees that this leaf completes, starting with its own hash.
-    completed: Vec<Hash>,
+    completed_subtree_roots: Vec<Hash>,
 }
 
 /// The journal's state after a batch, which is what a node signs.
@@ -42,7 +42,7 @@ pub struct TreeHead {
     /// The timestamp of the last event.
     pub moment: Moment,
     /// The head of the chain.
-    pub chain: Hash,
+    pub chain_head: Hash,
     /// The tree's root.
     pub root: Hash,
 }
@@ -51,12 +51,13 @@ impl Leaf {
     const FIXED_BYTES: usize = 64;
 
     fn encode(&self) -> Vec<u8> {
-        let mut value = Vec::with_capacity(Self::FIXED_BYTES + 32 * self.completed.len());
+        let mut value =
+            Vec::with_capacity(Self::FIXED_BYTES + 32 * self.completed_subtree_roots.len());
         for number in [self.first.0, self.last.0, self.events, self.moment.micros()] {
             value.extend(number.to_be_bytes());
         }
         value.extend(self.head);
-        self.completed.iter().for_each(|hash| value.extend(hash));
+        self.completed_subtree_roots.iter().for_each(|hash| value.extend(hash));
         value
     }
 
@@ -66,8 +67,8 @@ impl Leaf {
         let at = |position: usize| {
             Some(u64::from_be_bytes(*numbers.get(8 * position..)?.first_chunk()?))
         };
-        let completed = hashes(completed)?;
-        (completed.len() == number.trailing_ones() as usize + 1).then_some(())?;
+        let completed_subtree_roots = decode_hashes(completed)?;
+        (completed_subtree_roots.len() == number.trailing_ones() as usize + 1).then_some(())?;
         Some(Self {
             number,
             first: Revision(at(0)?),
@@ -75,12 +76,12 @@ impl Leaf {
             head: head.try_into().ok()?,
             events: at(2)?,
             moment: Moment::from_micros(at(3)?),
-            completed,
+            completed_subtree_roots,
         })
     }
 }
 
-fn hashes(bytes: &[u8]) -> Option<Vec<Hash>> {
+fn decode_hashes(bytes: &[u8]) -> Option<Vec<Hash>> {
     let (hashes, rest) = bytes.as_chunks();
     rest.is_empty().then(|| hashes.to_vec())
 }
@@ -96,19 +97,19 @@ pub(super) struct TreeState {
 impl TreeState {
     /// Reads the Merkle tree's state from an index. Returns `None` if the index has no stored
     /// state, as when an earlier version of cupo wrote it.
-    pub fn read(index: &dyn Index, mark: Mark) -> Result<Option<Self>, IndexError> {
-        if mark == Mark::GENESIS {
+    pub fn read(index: &dyn Index, mark: IndexedPosition) -> Result<Option<Self>, IndexError> {
+        if mark == IndexedPosition::GENESIS {
             let (frontier, events, moment) = (Frontier::default(), 0, Moment::ZERO);
             return Ok(Some(Self { frontier, events, moment }));
         }
-        Ok(index.get(&key::tree())?.and_then(|value| Self::decode(&value)))
+        Ok(index.get(&key::tree_state_key())?.and_then(|value| Self::decode(&value)))
     }
 
     fn decode(value: &[u8]) -> Option<Self> {
         let (numbers, peaks) = value.split_first_chunk::<24>()?;
         let at =
             |position: usize| Some(u64::from_be_bytes(*numbers[8 * position..].first_chunk()?));
-        let frontier = Frontier::new(at(0)?, hashes(peaks)?)?;
+        let frontier = Frontier::new(at(0)?, decode_hashes(peaks)?)?;
         Some(Self { frontier, events: at(1)?, moment: Moment::from_micros(at(2)?) })
     }
 
@@ -123,7 +124,7 @@ impl TreeState {
         let numbers = [self.frontier.size(), self.events, self.moment.micros()];
         let mut value: Vec<u8> = numbers.iter().flat_map(|number| number.to_be_bytes()).collect();
         self.frontier.peaks().iter().for_each(|peak| value.extend(peak));
-        Change::Put { key: key::tree(), value }
+        Change::Put { key: key::tree_state_key(), value }
     }
 
     /// Adds a batch, and returns the index change that stores its leaf.
@@ -131,9 +132,9 @@ impl TreeState {
         self.events += events;
         self.moment = moment.unwrap_or(self.moment);
         let number = self.frontier.size();
-        let mut completed = Vec::with_capacity(2);
-        let leaf = audit::leaf(batch.first, batch.last, &batch.head);
-        self.frontier.push(leaf, |hash| completed.push(*hash));
+        let mut completed_subtree_roots = Vec::with_capacity(2);
+        let leaf = audit::leaf_hash(batch.first, batch.last, &batch.head);
+        self.frontier.push(leaf, |hash| completed_subtree_roots.push(*hash));
         let leaf = Leaf {
             number,
             first: Revision(batch.first),
@@ -141,9 +142,9 @@ impl TreeState {
             head: batch.head,
             events: self.events,
             moment: self.moment,
-            completed,
+            completed_subtree_roots,
         };
-        Change::Put { key: key::leaf(number), value: leaf.encode() }
+        Change::Put { key: key::leaf_key(number), value: leaf.encode() }
     }
 }
 
@@ -160,7 +161,7 @@ impl History {
     /// # Errors
     /// Fails if the index is not open or cannot be read. In the latter case, the next indexing step
     /// rebuilds the index.
-    pub fn tree<T>(
+    pub fn with_merkle_tree<T>(
         &self,
         read: impl FnOnce(&Tree<'_>) -> Result<T, HistoryError>,
     ) -> Result<T, HistoryError> {
@@ -181,12 +182,12 @@ impl<'a> Tree<'a> {
 
     /// Returns the first retained revision. Earlier ones were pruned from the journal.
     #[must_use]
-    pub const fn first(&self) -> Revision {
-        self.pruned.first()
+    pub const fn first_retained(&self) -> Revision {
+        self.pruned.first_retained()
     }
 
-    fn removed(&self) -> HistoryError {
-        HistoryError::Removed { first: self.first().0 }
+    fn pruned_error(&self) -> HistoryError {
+        HistoryError::Pruned { first: self.first_retained().0 }
     }
 
     /// Returns the number of leaves, including pruned ones.
@@ -204,12 +205,12 @@ impl<'a> Tree<'a> {
             return Ok(None);
         }
         if number < self.pruned.frontier.size() {
-            return Err(self.removed());
+            return Err(self.pruned_error());
         }
-        let value = self.index.get(&key::leaf(number))?;
+        let value = self.index.get(&key::leaf_key(number))?;
         if value.is_none() && number < PrunedPrefix::read(self.index)?.frontier.size() {
             // The leaf was pruned after this read started.
-            return Err(self.removed());
+            return Err(self.pruned_error());
         }
         let leaf = value.and_then(|value| Leaf::decode(number, &value));
         let unusable = || IndexError::Unusable { reason: format!("leaf {number} is missing") };
@@ -221,8 +222,8 @@ impl<'a> Tree<'a> {
     /// # Errors
     /// Fails if it was pruned, or the index cannot be read.
     pub fn leaf_of(&self, revision: Revision) -> Result<Option<Leaf>, HistoryError> {
-        if revision > Revision::ZERO && revision < self.first() {
-            return Err(self.removed());
+        if revision > Revision::ZERO && revision < self.first_retained() {
+            return Err(self.pruned_error());
         }
         let (mut low, mut high) = (self.pruned.frontier.size(), self.size);
         while low < high {
@@ -251,7 +252,7 @@ impl<'a> Tree<'a> {
                 batches,
                 events: base.events,
                 moment: base.moment,
-                chain: base.mark.head,
+                chain_head: base.mark.head,
                 root,
             }));
         }
@@ -260,7 +261,7 @@ impl<'a> Tree<'a> {
             batches,
             events: leaf.events,
             moment: leaf.moment,
-            chain: leaf.head,
+            chain_head: leaf.head,
             root,
         }))
     }
@@ -275,7 +276,7 @@ impl<'a> Tree<'a> {
             return Ok(None);
         }
         if batches > 0 && batches < self.pruned.frontier.size() {
-            return Err(self.removed());
+            return Err(self.pruned_error());
         }
         let (mut peaks, mut begin) = (Vec::new(), 0);
         for level in (0..u64::BITS).rev().filter(|level| batches >> level & 1 == 1) {
@@ -290,8 +291,12 @@ impl<'a> Tree<'a> {
     ///
     /// # Errors
     /// Fails if a hash needed for the proof was pruned, or the index cannot be read.
-    pub fn inclusion(&self, leaf: u64, batches: u64) -> Result<Option<Inclusion>, HistoryError> {
-        if batches > self.size { Ok(None) } else { Inclusion::prove(self, leaf, batches) }
+    pub fn inclusion_proof(
+        &self,
+        leaf: u64,
+        batches: u64,
+    ) -> Result<Option<InclusionProof>, HistoryError> {
+        if batches > self.size { Ok(None) } else { InclusionProof::prove(self, leaf, batches) }
     }
 
     /// Proves that the tree of `from` batches is a prefix of the tree of `to` batches. Returns
@@ -299,28 +304,32 @@ impl<'a> Tree<'a> {
     ///
     /// # Errors
     /// Fails if the earlier tree was pruned, or the index cannot be read.
-    pub fn consistency(&self, from: u64, to: u64) -> Result<Option<Consistency>, HistoryError> {
+    pub fn consistency_proof(
+        &self,
+        from: u64,
+        to: u64,
+    ) -> Result<Option<ConsistencyProof>, HistoryError> {
         // Reject every `from` that lies among the pruned leaves. For a few such values, the stored
         // subtree roots would still suffice for a proof, but rejecting all of them is more
         // predictable.
         if from > 0 && from < self.pruned.frontier.size() {
-            return Err(self.removed());
+            return Err(self.pruned_error());
         }
-        if to > self.size { Ok(None) } else { Consistency::prove(self, from, to) }
+        if to > self.size { Ok(None) } else { ConsistencyProof::prove(self, from, to) }
     }
 }
 
-impl Nodes for Tree<'_> {
+impl SubtreeRoots for Tree<'_> {
     type Error = HistoryError;
 
     /// A subtree's root is stored with the leaf that completed it.
     fn node(&self, level: u32, index: u64) -> Result<Hash, HistoryError> {
         let number = ((index + 1) << level) - 1;
         if number < self.pruned.frontier.size() {
-            return self.pruned.node(level, index).ok_or_else(|| self.removed());
+            return self.pruned.subtree_root(level, index).ok_or_else(|| self.pruned_error());
         }
         let leaf = self.leaf(number)?;
-        let hash = leaf.and_then(|leaf| leaf.completed.get(level as usize).copied());
+        let hash = leaf.and_then(|leaf| leaf.completed_subtree_roots.get(level as usize).copied());
         hash.ok_or(HistoryError::NotReady)
     }
 }

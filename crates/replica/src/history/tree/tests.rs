@@ -14,13 +14,13 @@ pub(crate) fn expected(world: &World) -> Vec<TreeHead> {
         while let Some(event) = events.next_if(|event| event.revision.0 <= batch.last) {
             (count, moment) = (count + 1, event.moment);
         }
-        tree.push(audit::leaf(batch.first, batch.last, &batch.head), |_| {});
+        tree.push(audit::leaf_hash(batch.first, batch.last, &batch.head), |_| {});
         TreeHead {
             revision: Revision(batch.last),
             batches: tree.size(),
             events: count,
             moment,
-            chain: batch.head,
+            chain_head: batch.head,
             root: tree.root(),
         }
     };
@@ -39,7 +39,7 @@ fn every_batch_has_a_leaf_with_valid_proofs() {
     }
     let expected = expected(&world);
     let size = expected.len() as u64;
-    let proven = history.tree(|tree| {
+    let proven = history.with_merkle_tree(|tree| {
         assert_eq!(tree.size(), size);
         assert_eq!(tree.head_at(0)?.map(|at| at.batches), Some(0));
         assert_eq!(tree.head_at(size + 1)?, None);
@@ -48,11 +48,12 @@ fn every_batch_has_a_leaf_with_valid_proofs() {
             let leaf = tree.leaf_of(at.revision)?.expect("the tree covers the revision");
             assert_eq!((leaf.number, leaf.last), (at.batches - 1, at.revision));
             assert_eq!(tree.leaf_of(leaf.first)?.as_ref(), Some(&leaf));
-            let own = audit::leaf(leaf.first.0, leaf.last.0, &leaf.head);
+            let own = audit::leaf_hash(leaf.first.0, leaf.last.0, &leaf.head);
             let last = expected.last().expect("there are batches");
-            let proof = tree.inclusion(leaf.number, size)?.expect("the leaf is in the tree");
+            let proof = tree.inclusion_proof(leaf.number, size)?.expect("the leaf is in the tree");
             assert_eq!(proof.root(&own), Some(last.root));
-            let proof = tree.consistency(at.batches, size)?.expect("the earlier tree is a prefix");
+            let proof =
+                tree.consistency_proof(at.batches, size)?.expect("the earlier tree is a prefix");
             assert!(proof.verify(&at.root, &last.root));
         }
         assert_eq!(tree.leaf_of(world.country.ledger.revision().next())?, None);
@@ -67,7 +68,7 @@ fn rebuilt_index_has_the_same_tree() {
     let (history, mut follower) = open(MemoryStorage);
     catch_up(&mut follower, &world.reader());
     let newest = |history: &crate::history::History| {
-        history.tree(|tree| tree.head_at(tree.size())).expect("the index is readable")
+        history.with_merkle_tree(|tree| tree.head_at(tree.size())).expect("the index is readable")
     };
     let before = newest(&history);
     follower.rebuild(&world.reader()).expect("the in-memory index cannot fail");

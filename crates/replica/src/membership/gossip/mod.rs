@@ -95,10 +95,10 @@ pub(crate) struct PeerStatus {
     /// The member's progress through the log, in its current and earlier process runs.
     run: ProcessRun,
     /// Whether the member should not lead, because its disk is nearly full or its clock is skewed.
-    unfit: bool,
+    unfit_to_lead: bool,
     /// The version of an identity key that differs from this node's, if any.
     mismatched_key: Option<u32>,
-    at: Instant,
+    received_at: Instant,
 }
 
 /// The number of gossip intervals without a status after which a member counts as silent, and is no
@@ -148,20 +148,20 @@ impl Gossip {
 
     /// Returns whether this status was received recently.
     pub fn is_recent(&self, status: &PeerStatus) -> bool {
-        status.at.elapsed() < self.interval * SILENT_INTERVALS
+        status.received_at.elapsed() < self.interval * SILENT_INTERVALS
     }
 
     /// Returns this node's status.
     pub fn local_status(&self) -> GossipMessage {
         let digests = self.digests.newest().into_iter();
         GossipMessage {
-            clock: self.core.clocks.local().micros(),
+            clock: self.core.clocks.local_time().micros(),
             revision: self.core.published.position().revision.0,
             digests: digests
                 .map(|(revision, digest)| DigestMessage { revision: revision.0, digest: digest.0 })
                 .collect(),
-            unfit: self.core.gate.is_full() || self.core.gate.is_clock_skewed(),
-            level: self.core.level.0.into(),
+            unfit: self.core.gate.is_disk_full() || self.core.gate.is_clock_skewed(),
+            level: self.core.supported_level.0.into(),
             run: Some(self.run.to_message(
                 self.core.published.position().index,
                 self.core.metrics.borrow().current_term,
@@ -193,7 +193,7 @@ impl Gossip {
     /// Handles a peer's gossip and returns this node's status.
     ///
     /// # Errors
-    /// [`PeerError::TooOld`] if the peer does not support the cluster's feature level.
+    /// [`PeerError::VersionTooOld`] if the peer does not support the cluster's feature level.
     pub fn handle(
         &self,
         from: NodeId,
@@ -209,7 +209,7 @@ impl Gossip {
         let (supported, current_level) =
             (reported_level(message.level), self.core.published.position().level);
         if supported < current_level {
-            return Err(PeerError::TooOld { known: supported, in_force: current_level });
+            return Err(PeerError::VersionTooOld { known: supported, in_force: current_level });
         }
         Ok(GossipMessage { held_before, ..self.local_status() })
     }
@@ -219,12 +219,12 @@ impl Gossip {
     fn record_status(&self, from: NodeId, message: &GossipMessage) -> u64 {
         self.core.clocks.samples(from, Moment::from_micros(message.clock));
         self.core.tasks.failures().set_remote(from, &message.failures);
-        let (revision, unfit) = (Revision(message.revision), message.unfit);
+        let (revision, unfit_to_lead) = (Revision(message.revision), message.unfit);
         let level = reported_level(message.level);
         // Count the peer's acknowledgements only while it is still starting up. Entries that it
         // acknowledges after its startup check say nothing about what it held before the restart.
         let starting = message.run.as_ref().filter(|run| !run.startup_checked);
-        let acknowledged = starting.map_or(0, |run| self.acknowledged(from, run.term));
+        let acknowledged = starting.map_or(0, |run| self.acknowledged_index(from, run.term));
         let mut all = self.peers.lock().unwrap_or_else(PoisonError::into_inner);
         let previous = all.get(&from).copied();
         let run = previous.map_or_else(ProcessRun::default, |previous| previous.run);
@@ -233,7 +233,14 @@ impl Gossip {
             handshake::mismatched_key_version(&self.core.identity_keys, &message.identity_keys);
         all.insert(
             from,
-            PeerStatus { revision, unfit, level, run, mismatched_key, at: Instant::now() },
+            PeerStatus {
+                revision,
+                unfit_to_lead,
+                level,
+                run,
+                mismatched_key,
+                received_at: Instant::now(),
+            },
         );
         drop(all);
         let current_level = self.core.published.position().level;
@@ -266,7 +273,7 @@ impl Gossip {
                 tracing::error!(
                     %from, %revision, "gossip: this node's state has diverged from the majority"
                 );
-                (self.core.fatal)(Fatal::Diverged { revision: revision.0 });
+                (self.core.on_fatal)(Fatal::Diverged { revision: revision.0 });
             }
         }
         run.previous_last_entry
@@ -282,7 +289,7 @@ impl Gossip {
         drop(peers);
         let Some(&(other, Some(version))) = others.first() else { return false };
         if others.len() > voters.len() / 2 {
-            (self.core.fatal)(Fatal::OtherIdentityKeys { version, other });
+            (self.core.on_fatal)(Fatal::OtherIdentityKeys { version, other });
         }
         let in_doubt =
             same.len() + usize::from(voters.contains(&self.core.node)) <= voters.len() / 2;
@@ -300,7 +307,7 @@ impl Gossip {
     /// `term` is that node's current term. Returns 0 if this node does not lead, or if this node's
     /// term is older than `term`, because a later leader may then have truncated the other node's
     /// log.
-    fn acknowledged(&self, id: NodeId, term: u64) -> u64 {
+    fn acknowledged_index(&self, id: NodeId, term: u64) -> u64 {
         let metrics = self.core.metrics.borrow();
         if metrics.current_term < term {
             return 0;
@@ -337,7 +344,7 @@ impl Gossip {
         let (node, actual_last_entry) = (self.core.node, self.run.last_entry);
         let may_continue = held_before <= actual_last_entry;
         if !may_continue {
-            (self.core.fatal)(Fatal::DiskRolledBack {
+            (self.core.on_fatal)(Fatal::DiskRolledBack {
                 node,
                 expected_last_entry: held_before,
                 actual_last_entry,
@@ -351,7 +358,7 @@ impl Gossip {
     /// there are any.
     fn check_fitness(&self) {
         let voters = members::voters(&self.core.metrics.borrow());
-        let (skewed, full) = (self.core.clocks.is_skewed(&voters), self.core.gate.is_full());
+        let (skewed, full) = (self.core.clocks.is_skewed(&voters), self.core.gate.is_disk_full());
         let defers = skewed
             || self.core.gate.is_stopping()
             || (full && self.leadership_transfer.has_recent_leader());
@@ -370,7 +377,9 @@ impl Gossip {
     /// Returns the nodes that recently reported being fit to lead.
     fn fit_to_lead(&self, mut nodes: Vec<NodeId>) -> Vec<NodeId> {
         let peers = self.peers.lock().unwrap_or_else(PoisonError::into_inner);
-        nodes.retain(|id| peers.get(id).is_some_and(|entry| !entry.unfit && self.is_recent(entry)));
+        nodes.retain(|id| {
+            peers.get(id).is_some_and(|entry| !entry.unfit_to_lead && self.is_recent(entry))
+        });
         nodes
     }
 }

@@ -44,7 +44,7 @@ pub(crate) struct AppendStream {
     sent_at: [Option<Instant>; 2],
     /// The number of appends sent so far. A delayed commit notification is dropped if this count
     /// changes while it waits, because the newer append carries the commit index.
-    count: Arc<AtomicU64>,
+    appends_sent: Arc<AtomicU64>,
 }
 
 /// A request that the peer has not responded to yet.
@@ -55,7 +55,7 @@ pub(crate) struct InFlight {
     last: Option<LogId>,
     /// Whether openraft has asked for these entries to be sent yet. False if
     /// [`AppendStream::send_early`] sent them first.
-    requested: bool,
+    requested_by_raft: bool,
     response: oneshot::Receiver<TimedResponse>,
 }
 
@@ -66,7 +66,7 @@ impl AppendStream {
     /// Creates an idle stream to a peer.
     pub fn new(peers: Peers, clocks: Arc<Clocks>, heartbeat: Duration, to: Member) -> Self {
         let (vote, in_flight, matched, acknowledged, commit_sent) = (None, None, None, None, None);
-        let (sent_at, count) = ([None; 2], Arc::default());
+        let (sent_at, appends_sent) = ([None; 2], Arc::default());
         Self {
             peers,
             clocks,
@@ -78,7 +78,7 @@ impl AppendStream {
             acknowledged,
             commit_sent,
             sent_at,
-            count,
+            appends_sent,
         }
     }
 
@@ -118,7 +118,7 @@ impl AppendStream {
         }
         if let Some(in_flight) = &mut self.in_flight {
             let same_previous = in_flight.previous == request.prev_log_id;
-            if std::mem::replace(&mut in_flight.requested, true) {
+            if std::mem::replace(&mut in_flight.requested_by_raft, true) {
                 self.send_heartbeat(request.vote);
             }
             match self.wait_for_response().await {
@@ -139,19 +139,19 @@ impl AppendStream {
         self.wait_for_response().await
     }
 
-    fn begin(&mut self, request: AppendEntriesRequest<RaftTypes>, requested: bool) {
+    fn begin(&mut self, request: AppendEntriesRequest<RaftTypes>, requested_by_raft: bool) {
         if !request.entries.is_empty() {
             self.sent_at = [Some(Instant::now()), self.sent_at[0]];
         }
         self.commit_sent = self.commit_sent.max(request.leader_commit);
         let (previous, last) = (request.prev_log_id, last_log_id(&request));
         let response = self.call(request);
-        self.in_flight = Some(InFlight { previous, last, requested, response });
+        self.in_flight = Some(InFlight { previous, last, requested_by_raft, response });
     }
 
     /// Waits for the request in flight. It stays in flight if this future is dropped.
     async fn wait_for_response(&mut self) -> Result<AppendEntriesResponse<u64>, Unreachable> {
-        let unknown = |reason: &str| Unreachable::Unknown { reason: reason.to_owned() };
+        let unknown = |reason: &str| Unreachable::OutcomeUnknown { reason: reason.to_owned() };
         let in_flight =
             self.in_flight.as_mut().ok_or_else(|| unknown("no request is in flight"))?;
         let response = (&mut in_flight.response).await;
@@ -160,7 +160,7 @@ impl AppendStream {
         self.in_flight = None;
         let timed = response.map_err(|_| unknown("the append task was dropped"))?;
         let (message, at) = timed?;
-        let response = message.response();
+        let response = message.into_response();
         let response = response.ok_or_else(|| unknown("the peer's response is invalid"))?;
         if response == AppendEntriesResponse::Success {
             self.matched = last.max(before).map(|last| (last, at));
@@ -200,7 +200,7 @@ impl AppendStream {
             previous <= Some(last) && at.elapsed() < self.heartbeat / 2
         };
         let more = match &self.in_flight {
-            Some(in_flight) => !in_flight.requested,
+            Some(in_flight) => !in_flight.requested_by_raft,
             None => self.sent_at[1].is_some_and(|at| at.elapsed() < 2 * COMMIT_NOTIFY_DELAY),
         };
         more && self.matched.is_some_and(is_confirmed)
@@ -211,7 +211,8 @@ impl AppendStream {
     /// is dropped, which saves one call per group of commands.
     fn notify_commit_later(&self, request: AppendEntriesRequest<RaftTypes>) {
         let notification = self.notify(AppendMessage::from(request));
-        let (count, count_before) = (self.count.clone(), self.count.load(Ordering::Relaxed));
+        let (count, count_before) =
+            (self.appends_sent.clone(), self.appends_sent.load(Ordering::Relaxed));
         self.peers.tasks.spawn("append", async move {
             tokio::time::sleep(COMMIT_NOTIFY_DELAY).await;
             if count.load(Ordering::Relaxed) == count_before {
@@ -221,7 +222,7 @@ impl AppendStream {
     }
 
     fn call(&self, request: AppendEntriesRequest<RaftTypes>) -> oneshot::Receiver<TimedResponse> {
-        self.count.fetch_add(1, Ordering::Relaxed);
+        self.appends_sent.fetch_add(1, Ordering::Relaxed);
         let timeout = self.heartbeat + transfer_time(&request);
         let (peers, to, message) =
             (self.peers.clone(), self.to.clone(), AppendMessage::from(request));

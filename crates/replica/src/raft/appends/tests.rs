@@ -34,7 +34,7 @@ impl Network for SlowPeer {
         let (_, message) = crate::peers::header::split_header(&cluster_identity, body)
             .expect("the peer header is valid");
         let append = AppendMessage::decode(message).expect("the message is an append");
-        let request = append.request().expect("the append has all required fields");
+        let request = append.into_request().expect("the append has all required fields");
         let Some(previous) = request.prev_log_id else {
             // A bare heartbeat gets an immediate response.
             return Ok(AppendResponseMessage::new(&AppendEntriesResponse::Success, 1)

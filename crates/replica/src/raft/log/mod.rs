@@ -15,7 +15,7 @@ use crate::raft::config::{
 use crate::raft::early_send::EarlySend;
 use crate::raft::messages::{EntryMessage, LogIdMessage, VoteMessage};
 use crate::raft::pending::PendingProposals;
-use crate::raft::writer::{Done, Request};
+use crate::raft::writer::{ReplySender, Request};
 use bytes::Bytes;
 use ledger::model::FeatureLevel;
 use openraft::storage::{LogFlushed, RaftLogReader, RaftLogStorage};
@@ -64,7 +64,7 @@ impl LogStore {
 
     async fn call_writer(
         &self,
-        request: impl FnOnce(Done) -> Request,
+        request: impl FnOnce(ReplySender) -> Request,
     ) -> Result<(), RaftStorageError> {
         let (done, response) = oneshot::channel();
         self.send(request(done)).await?;
@@ -103,7 +103,7 @@ impl EntryReader {
 /// they are applied.
 ///
 /// # Errors
-/// [`StartError::Newer`] for the first entry that needs a newer version.
+/// [`StartError::NeedsNewerVersion`] for the first entry that needs a newer version.
 pub(crate) fn check_tail(
     reader: &LogReader,
     covered: u64,
@@ -127,7 +127,7 @@ pub(crate) fn check_tail(
                 Err(_) => None,
             };
             if let Some(reason) = reason {
-                return Err(StartError::Newer { place: location(), reason });
+                return Err(StartError::NeedsNewerVersion { place: location(), reason });
             }
         }
     }
@@ -140,7 +140,7 @@ fn encode(entry: &Entry) -> Payload {
 
 fn decode(index: u64, payload: Payload) -> Result<Entry, String> {
     let message = EntryMessage::decode(Bytes::from_owner(payload));
-    let entry = message.map_err(|error| error.to_string())?.entry();
+    let entry = message.map_err(|error| error.to_string())?.into_entry();
     match entry {
         Some(entry) if entry.log_id.index == index => Ok(entry),
         _ => Err(format!("entry {index} of the log has a missing or different index")),
@@ -149,12 +149,12 @@ fn decode(index: u64, payload: Payload) -> Result<Entry, String> {
 
 /// Encodes a log ID as the bytes that the store keeps to record how far the log is purged or
 /// committed.
-fn mark(log_id: &LogId) -> Payload {
+fn encode_log_id(log_id: &LogId) -> Payload {
     Payload::from(LogIdMessage::from(*log_id).encode_to_vec())
 }
 
 /// Decodes the log ID that the store keeps to record how far the log is purged or committed.
-pub(crate) fn read_mark(bytes: &[u8]) -> Result<LogId, String> {
+pub(crate) fn decode_log_id(bytes: &[u8]) -> Result<LogId, String> {
     LogIdMessage::decode(bytes).map(Into::into).map_err(|error| error.to_string())
 }
 
@@ -201,7 +201,7 @@ impl RaftLogStorage<RaftTypes> for LogStore {
 
     async fn get_log_state(&mut self) -> Result<LogState<RaftTypes>, RaftStorageError> {
         let state = self.reader.state();
-        let purged = state.purge.map(|(_, mark)| read_mark(&mark)).transpose();
+        let purged = state.purge.map(|(_, mark)| decode_log_id(&mark)).transpose();
         let purged = purged.map_err(read_error)?;
         let last = match state.last {
             None => purged,
@@ -243,7 +243,12 @@ impl RaftLogStorage<RaftTypes> for LogStore {
     }
 
     async fn read_committed(&mut self) -> Result<Option<LogId>, RaftStorageError> {
-        self.reader.state().committed.map(|mark| read_mark(&mark)).transpose().map_err(read_error)
+        self.reader
+            .state()
+            .committed
+            .map(|mark| decode_log_id(&mark))
+            .transpose()
+            .map_err(read_error)
     }
 
     async fn append<I>(
@@ -278,7 +283,7 @@ impl RaftLogStorage<RaftTypes> for LogStore {
         }
         let payloads = entries.iter().map(encode).collect();
         let committed = self.committed.take();
-        let mark = committed.as_ref().map(mark);
+        let mark = committed.as_ref().map(encode_log_id);
         self.send(Request::Append { first, entries: payloads, committed: mark, flushed }).await?;
         if proposed_here {
             self.early_send.send(&entries, committed);
@@ -298,7 +303,7 @@ impl RaftLogStorage<RaftTypes> for LogStore {
         let covers = self.checkpointed_index.wait_for(|covered| *covered >= upto.index).await;
         covers
             .map_err(|_| write_error("the checkpoint that covers the purge was never completed"))?;
-        let bytes = mark(&upto);
+        let bytes = encode_log_id(&upto);
         self.call_writer(|done| Request::Purge(upto.index, bytes, done)).await
     }
 }

@@ -4,7 +4,7 @@
 //! gossip, because most workers run only on the leader and an operator may be connected to any
 //! node.
 
-use crate::limits::{TASK_FAILURE_SHOWN, TASK_FAILURES_MAX};
+use crate::limits::{TASK_FAILURE_RETENTION, TASK_FAILURES_MAX};
 use crate::member::NodeId;
 use crate::runtime::Instant;
 use crate::runtime::clock::Clock;
@@ -16,7 +16,8 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 /// The error that is logged for a panic.
-pub(crate) const PANICKED: &str = "it panicked; the message and location are earlier in the log";
+pub(crate) const PANIC_MESSAGE: &str =
+    "it panicked; the message and location are earlier in the log";
 
 /// The failures of one task on one node.
 #[derive(Clone, PartialEq, Eq, Message)]
@@ -49,11 +50,11 @@ pub struct TaskFailures(Arc<Shared>);
 struct Shared {
     node: NodeId,
     clock: Arc<dyn Clock>,
-    lists: Mutex<Lists>,
+    lists: Mutex<FailureLists>,
 }
 
 #[derive(Default)]
-struct Lists {
+struct FailureLists {
     /// This node's tasks, each with the time of its last failure.
     local: BTreeMap<&'static str, (Instant, TaskFailure)>,
     /// Each peer's list, with the time when it was received.
@@ -67,7 +68,7 @@ impl TaskFailures {
         Self(Arc::new(Shared { node, clock, lists: Mutex::default() }))
     }
 
-    fn lists(&self) -> MutexGuard<'_, Lists> {
+    fn lists(&self) -> MutexGuard<'_, FailureLists> {
         self.0.lists.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
@@ -90,20 +91,24 @@ impl TaskFailures {
     }
 
     /// Runs `work`. If it panics, records the failure under the name of `item` and returns `None`.
-    pub fn catch<T>(
+    pub fn catch_panic<T>(
         &self,
         task: &'static str,
         item: impl FnOnce() -> String,
         work: impl FnOnce() -> T,
     ) -> Option<T> {
         let result = catch_unwind(AssertUnwindSafe(work));
-        result.inspect_err(|_| self.record(task, &item(), &PANICKED)).ok()
+        result.inspect_err(|_| self.record(task, &item(), &PANIC_MESSAGE)).ok()
     }
 
     /// Awaits `work`. If it panics, records the failure and returns `None`.
-    pub async fn catch_future<F: Future>(&self, task: &'static str, work: F) -> Option<F::Output> {
+    pub async fn catch_panic_async<F: Future>(
+        &self,
+        task: &'static str,
+        work: F,
+    ) -> Option<F::Output> {
         let result = AssertUnwindSafe(work).catch_unwind().await;
-        result.inspect_err(|_| self.record(task, "", &PANICKED)).ok()
+        result.inspect_err(|_| self.record(task, "", &PANIC_MESSAGE)).ok()
     }
 
     /// Marks a task that has failed as stalled, or as recovered.
@@ -134,7 +139,7 @@ impl TaskFailures {
     pub fn recent(&self) -> Vec<TaskFailure> {
         let mut all = self.local();
         let lists = self.lists();
-        let remote = lists.remote.values().filter(|(at, _)| at.elapsed() < TASK_FAILURE_SHOWN);
+        let remote = lists.remote.values().filter(|(at, _)| at.elapsed() < TASK_FAILURE_RETENTION);
         all.extend(remote.flat_map(|(_, failures)| failures).cloned());
         all
     }
@@ -145,7 +150,7 @@ impl TaskFailures {
         let lists = self.lists();
         let all = lists.local.values();
         let visible =
-            all.filter(|(at, failure)| failure.stalled || at.elapsed() < TASK_FAILURE_SHOWN);
+            all.filter(|(at, failure)| failure.stalled || at.elapsed() < TASK_FAILURE_RETENTION);
         visible.map(|(_, failure)| failure.clone()).collect()
     }
 

@@ -14,7 +14,7 @@ use std::thread;
 use tokio::sync::mpsc;
 
 /// An executor for background jobs.
-pub trait Background: Send + Sync {
+pub trait BackgroundExecutor: Send + Sync {
     /// Runs `job` until its request queue is closed.
     fn start(&self, name: &'static str, job: Box<dyn Job>);
 }
@@ -63,9 +63,9 @@ fn lower_priority() {
 
 /// Runs each job on its own thread.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Threads;
+pub struct ThreadExecutor;
 
-impl Background for Threads {
+impl BackgroundExecutor for ThreadExecutor {
     fn start(&self, name: &'static str, mut job: Box<dyn Job>) {
         let run = move || {
             if job.is_low_priority() {
@@ -82,9 +82,9 @@ impl Background for Threads {
 
 /// Runs each job as an async task, for a single-threaded runtime.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Tasks;
+pub struct TaskExecutor;
 
-impl Background for Tasks {
+impl BackgroundExecutor for TaskExecutor {
     fn start(&self, _name: &'static str, mut job: Box<dyn Job>) {
         crate::runtime::spawn(async move {
             while job.ready().await {

@@ -6,7 +6,7 @@
 
 use crate::runtime;
 use crate::runtime::background::failures::TaskFailures;
-use crate::runtime::background::{Background, Completions, Job};
+use crate::runtime::background::{BackgroundExecutor, Completions, Job};
 use crate::runtime::fatal::Fatal;
 use futures::FutureExt;
 use futures::future::BoxFuture;
@@ -19,7 +19,7 @@ pub(crate) struct Supervisor(Arc<Shared>);
 
 struct Shared {
     failures: TaskFailures,
-    fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
+    on_fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
 }
 
 /// What happens when a job panics.
@@ -32,8 +32,8 @@ pub(crate) enum OnPanic {
 }
 
 impl Supervisor {
-    pub fn new(failures: TaskFailures, fatal: Arc<dyn Fn(Fatal) + Send + Sync>) -> Self {
-        Self(Arc::new(Shared { failures, fatal }))
+    pub fn new(failures: TaskFailures, on_fatal: Arc<dyn Fn(Fatal) + Send + Sync>) -> Self {
+        Self(Arc::new(Shared { failures, on_fatal }))
     }
 
     pub fn failures(&self) -> &TaskFailures {
@@ -53,32 +53,32 @@ impl Supervisor {
     /// Starts a job for blocking work.
     pub fn start(
         &self,
-        background: &dyn Background,
+        background: &dyn BackgroundExecutor,
         name: &'static str,
         job: Box<dyn Job>,
         on_panic: OnPanic,
     ) {
-        let guard = Guard { supervisor: self.clone(), name, on_panic };
+        let guard = PanicGuard { supervisor: self.clone(), name, on_panic };
         background.start(name, Box::new(SupervisedJob { job, guard, stopped: false }));
     }
 
     fn stop_node(&self, task: &'static str) {
         tracing::error!(task, "essential task panicked; stopping the node");
-        (self.0.fatal)(Fatal::panic_in(task));
+        (self.0.on_fatal)(Fatal::panic_in(task));
     }
 }
 
 /// Applies a job's panic policy.
 #[derive(Clone)]
-struct Guard {
+struct PanicGuard {
     supervisor: Supervisor,
     name: &'static str,
     on_panic: OnPanic,
 }
 
-impl Guard {
+impl PanicGuard {
     fn run<T>(&self, work: impl FnOnce() -> T) -> Option<T> {
-        let result = self.supervisor.failures().catch(self.name, String::new, work);
+        let result = self.supervisor.failures().catch_panic(self.name, String::new, work);
         if result.is_none() && self.on_panic == OnPanic::StopNode {
             self.supervisor.stop_node(self.name);
         }
@@ -88,7 +88,7 @@ impl Guard {
 
 struct SupervisedJob {
     job: Box<dyn Job>,
-    guard: Guard,
+    guard: PanicGuard,
     /// Set after a fatal panic: the job must not touch the disk again.
     stopped: bool,
 }
@@ -123,7 +123,7 @@ impl Job for SupervisedJob {
 mod tests {
     use super::*;
     use crate::member::NodeId;
-    use crate::runtime::background::{Threads, Worker, worker_job};
+    use crate::runtime::background::{ThreadExecutor, Worker, worker_job};
     use crate::runtime::clock::SystemClock;
     use tokio::sync::{mpsc, oneshot};
 
@@ -170,7 +170,7 @@ mod tests {
     async fn essential_job_panic_stops_the_job_and_the_node() {
         let (supervisor, mut fatal) = Supervisor::fake();
         let (requests, job) = worker_job(Divider, 1);
-        supervisor.start(&Threads, "log", job, OnPanic::StopNode);
+        supervisor.start(&ThreadExecutor, "log", job, OnPanic::StopNode);
         assert_eq!(divide(&requests, 0).await, None);
         assert_eq!(fatal.recv().await, Some(Fatal::panic_in("log")));
         requests.closed().await;
@@ -180,7 +180,7 @@ mod tests {
     async fn optional_job_panic_skips_only_its_batch() {
         let (supervisor, mut fatal) = Supervisor::fake();
         let (requests, job) = worker_job(Divider, 1);
-        supervisor.start(&Threads, "history", job, OnPanic::SkipBatch);
+        supervisor.start(&ThreadExecutor, "history", job, OnPanic::SkipBatch);
         assert_eq!(divide(&requests, 0).await, None);
         assert_eq!(divide(&requests, 4).await, Some(3));
         assert!(fatal.try_recv().is_err());

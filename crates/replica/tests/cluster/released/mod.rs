@@ -11,7 +11,7 @@ use ledger::{Digest, Ledger};
 use replica::history::{DirectoryStorage, IndexStorage, MemoryStorage};
 use replica::{
     Clock, ClusterIdentity, Consistency, Dependencies, Instant, Member, Network, NodeId, PeerCall,
-    Replica, Settings, Threads, Unreachable,
+    Replica, Settings, ThreadExecutor, Unreachable,
 };
 use std::collections::BTreeMap;
 use std::fs;
@@ -136,8 +136,8 @@ async fn open(data: &Path, index: Box<dyn IndexStorage>, micros: u64) -> Replica
         index,
         network: Arc::new(NoPeers),
         clock: Arc::new(FrozenClock(std::time::Instant::now(), Moment::from_micros(micros))),
-        background: Arc::new(Threads),
-        fatal: Arc::new(|reason| panic!("{reason}")),
+        background: Arc::new(ThreadExecutor),
+        on_fatal: Arc::new(|reason| panic!("{reason}")),
     };
     Replica::start(settings, parts).await.unwrap()
 }
@@ -149,6 +149,6 @@ async fn root(replica: &Replica, revision: Revision) -> String {
         assert!(Instant::now() < deadline, "{:?}", replica.status());
         tokio::time::sleep(Duration::from_millis(20)).await;
     }
-    let head = replica.tree(|tree| tree.head_at(tree.size())).unwrap().unwrap();
+    let head = replica.with_merkle_tree(|tree| tree.head_at(tree.size())).unwrap().unwrap();
     head.root.iter().map(|byte| format!("{byte:02x}")).collect()
 }

@@ -70,8 +70,8 @@ impl Country {
             .expect("the service count fits in u32");
         self.facilities.push(record.profile.position);
         for put in &mut record.services {
-            put.confirmed = self.rng.percent(95);
-            if put.profile.kind.is_bed() && self.rng.percent(20) {
+            put.confirmed = self.rng.percent_chance(95);
+            if put.profile.kind.is_bed() && self.rng.percent_chance(20) {
                 put.profile.kind = ServiceKind::Bed(self.random_bed_type());
             }
         }
@@ -96,8 +96,8 @@ impl Country {
         BedType {
             area: *self.rng.pick(&BedArea::ALL),
             age: *self.rng.pick(&[AgeGroup::Any, AgeGroup::Adult, AgeGroup::Paediatric]),
-            isolation: self.rng.percent(15),
-            ventilator: self.rng.percent(15),
+            isolation: self.rng.percent_chance(15),
+            ventilator: self.rng.percent_chance(15),
             censable: false,
         }
     }
@@ -106,10 +106,10 @@ impl Country {
     /// beds than they have.
     fn set_up_ward(&mut self, service: ServiceId, area: BedArea, beds: u32) {
         let sex = *self.rng.pick(&[Sex::Any, Sex::Any, Sex::Any, Sex::Female, Sex::Male]);
-        let reserved = if self.rng.percent(20) { 2 } else { 0 };
+        let reserved = if self.rng.percent_chance(20) { 2 } else { 0 };
         let intake = Intake { sex, reserved, accepts: Acceptance::Manual };
         self.world.apply_ok(Operation::SetIntake(SetIntake { service, intake }));
-        if self.rng.percent(5) {
+        if self.rng.percent_chance(5) {
             return;
         }
         // Make some bed areas nearly full everywhere, to exercise the search path that scans the
@@ -119,10 +119,10 @@ impl Country {
             BedArea::Intensive | BedArea::Newborn => 20,
             _ => 60,
         };
-        let has_free_beds = self.rng.percent(percent_with_free_beds);
+        let has_free_beds = self.rng.percent_chance(percent_with_free_beds);
         let available = if has_free_beds { self.rng.between(1, beds) } else { 0 };
         self.world.report_beds(service, beds, available);
-        if self.rng.percent(5) {
+        if self.rng.percent_chance(5) {
             self.world.now = Moment::from_micros(self.world.now.micros() + 1);
             self.world.report_beds(service, beds + 3, available);
         }
@@ -131,7 +131,7 @@ impl Country {
     /// Decides at random whether a service of this specialty publishes a schedule. Dentists
     /// (specialty 36) rarely do, so that one kind of slot is as scarce as the rarest free beds.
     fn publishes(&mut self, specialty: Specialty) -> bool {
-        self.rng.percent(if specialty == Specialty(36) { 2 } else { 95 })
+        self.rng.percent_chance(if specialty == Specialty(36) { 2 } else { 95 })
     }
 
     /// Publishes the same daily schedule from tomorrow on, and blocks none, the first few or all of

@@ -3,7 +3,7 @@
 
 use super::services;
 use super::world::{KILOMETRE_E6, MINUTE, START, WARD, World, bed, bed_need, need};
-use crate::{Exclusion, Query, Remedies, ServiceIndex, remedies};
+use crate::{Alternatives, Exclusion, Query, ServiceIndex, find_alternatives};
 use ledger::Requester;
 use ledger::model::{
     AgeGroup, BasisKind, BedType, Day, InstitutionCode, Moment, NeedKind, PersonId, Place,
@@ -23,9 +23,9 @@ fn visit_query(person: PersonId, from: u64) -> Query {
     Query { requester: bed_query_for(person).requester, ..Query::new(need(kind), 4) }
 }
 
-fn relaxations_for(world: &World, query: &Query) -> Remedies {
+fn relaxations_for(world: &World, query: &Query) -> Alternatives {
     let atlas = ServiceIndex::build(&world.ledger);
-    remedies(&atlas, &world.ledger, query, world.now, &world.rank(query))
+    find_alternatives(&atlas, &world.ledger, query, world.now, &world.rank(query))
 }
 
 #[test]
@@ -51,7 +51,7 @@ fn other_institution_needs_consent_and_is_suggested() {
     assert_eq!(services(&ranking), [other, own]);
     assert_eq!(ranking.candidates[0].basis, Some(BasisKind::Consent));
     assert_eq!(ranking.candidates[0].cost.crossing, Routing::standard().crossing_seconds);
-    assert_eq!(relaxations_for(&world, &bed_query_for(person)), Remedies::default());
+    assert_eq!(relaxations_for(&world, &bed_query_for(person)), Alternatives::default());
 }
 
 #[test]

@@ -30,7 +30,8 @@ fn nearest_ranks_first_and_stale_report_adds_cost() {
     assert_eq!(services(&ranking), [near, far, stale]);
     let metres: Vec<_> = ranking.candidates.iter().map(|c| c.distance_metres).collect();
     assert_eq!(metres, [Some(2_000), Some(3_000), Some(1_000)]);
-    let free: Vec<_> = ranking.candidates.iter().map(|c| (c.free, c.stale)).collect();
+    let free: Vec<_> =
+        ranking.candidates.iter().map(|c| (c.free_places, c.is_report_stale)).collect();
     assert_eq!(free, [(1, false), (2, false), (2, true)]);
     assert_eq!(ranking.candidates[0].last_report, Some(world.now));
 }
@@ -142,11 +143,12 @@ fn first_free_slot_in_window_is_offered() {
     world.agenda(service, 5);
     let offered = |world: &World, query: &Query| -> Option<(u16, u32)> {
         let ranking = world.rank(query);
-        let Some(Candidate { place: Place::Slot(slot), free, .. }) = ranking.candidates.first()
+        let Some(Candidate { place: Place::Slot(slot), free_places, .. }) =
+            ranking.candidates.first()
         else {
             return None;
         };
-        Some((slot.index, *free))
+        Some((slot.index, *free_places))
     };
     assert_eq!(offered(&world, &slot_need(0, 86_400)), Some((0, 5)));
     assert_eq!(offered(&world, &slot_need(2 * 3_600, 4 * 3_600)), Some((1, 2)));

@@ -16,7 +16,7 @@ const NEEDS: u32 = 10_000;
 
 impl Country {
     fn query(&mut self) -> Query {
-        let kind = if self.rng.percent(60) { self.bed() } else { self.slot() };
+        let kind = if self.rng.percent_chance(60) { self.bed() } else { self.slot() };
         let levels = [Level::NotApplicable, Level::NotApplicable, Level::Second, Level::Third];
         let need = Need {
             kind,
@@ -26,17 +26,17 @@ impl Country {
         };
         let mut query = Query::new(need, self.rng.between(1, 8) as usize);
         query.requester = self.requester();
-        if self.rng.percent(20) {
+        if self.rng.percent_chance(20) {
             query.radius_metres = self.rng.between(1_000, 500_000);
         }
-        if self.rng.percent(20) {
+        if self.rng.percent_chance(20) {
             query.max_travel_seconds = self.rng.between(600, 20_000);
         }
-        if self.rng.percent(15) {
+        if self.rng.percent_chance(15) {
             query.institutions = self.random_institutions();
         }
-        if self.rng.percent(20) {
-            query.known_at = Some(FacilityId(self.rng.below(FACILITIES)));
+        if self.rng.percent_chance(20) {
+            query.known_at_facility = Some(FacilityId(self.rng.below(FACILITIES)));
         }
         query
     }
@@ -53,7 +53,7 @@ impl Country {
         let hours = u32::from(DAYS) * 24;
         let earliest = self.world.now.plus_seconds(u64::from(self.rng.below(hours)) * 3_600);
         let latest = earliest.plus_seconds(u64::from(self.rng.between(1, hours)) * 3_600);
-        NeedKind::Slot { specialty, remote: self.rng.percent(25), earliest, latest }
+        NeedKind::Slot { specialty, remote: self.rng.percent_chance(25), earliest, latest }
     }
 
     /// Returns a facility's position, a random point in Mexico's bounding box, or `None`.
@@ -62,17 +62,17 @@ impl Country {
             0 => None,
             1..14 => Some(*self.rng.pick(&self.facilities)),
             _ => Some(Position {
-                latitude_e6: 23_500_000 + self.rng.around(9_000_000),
-                longitude_e6: -102_000_000 + self.rng.around(15_000_000),
+                latitude_e6: 23_500_000 + self.rng.around_zero(9_000_000),
+                longitude_e6: -102_000_000 + self.rng.around_zero(15_000_000),
             }),
         }
     }
 
     fn requester(&mut self) -> Requester {
         use Triage::{Blue, Green, Orange, Red, Yellow};
-        let person = self.rng.percent(70).then(|| *self.rng.pick(&self.people));
+        let person = self.rng.percent_chance(70).then(|| *self.rng.pick(&self.people));
         let level = *self.rng.pick(&[Red, Orange, Yellow, Green, Blue]);
-        let triage = self.rng.percent(60).then_some(level);
+        let triage = self.rng.percent_chance(60).then_some(level);
         Requester { person, triage, request_consent: false }
     }
 

@@ -4,7 +4,7 @@
 use super::world::{START, World, bed_need};
 use crate::geo::sphere;
 use crate::geo::travel_time::TravelEstimator;
-use crate::limits::FREE_COUNTED_MAX;
+use crate::limits::FREE_PLACES_COUNTED_MAX;
 use crate::ranking::evaluate::Evaluator;
 use crate::ranking::query::is_level_sufficient;
 use crate::{Candidate, MeasuredTravelTimes, Query, ServiceIndex, rank};
@@ -41,7 +41,7 @@ pub fn exhaustive_scan(world: &World, atlas: &ServiceIndex, query: &Query) -> Ve
     found.sort_by_key(|found| (found.cost.total(), found.service));
     found.truncate(query.limit);
     for found in &mut found {
-        found.free = free(world, need.kind, found);
+        found.free_places = free(world, need.kind, found);
     }
     found
 }
@@ -49,18 +49,19 @@ pub fn exhaustive_scan(world: &World, atlas: &ServiceIndex, query: &Query) -> Ve
 /// Returns the free places at a candidate's service: the ward's beds, or the places of all slots in
 /// the window.
 fn free(world: &World, need: NeedKind, candidate: &Candidate) -> u32 {
-    let NeedKind::Slot { earliest, latest, .. } = need else { return candidate.free };
+    let NeedKind::Slot { earliest, latest, .. } = need else { return candidate.free_places };
     let service = world.ledger.service(candidate.service).expect("the candidate's service exists");
     let agendas = service.agendas.iter().filter_map(|id| world.ledger.agenda(*id));
     let free = agendas.flat_map(|agenda| {
-        let slots = 0..u16::try_from(agenda.shape.slots()).expect("the slot count fits in u16");
+        let slots =
+            0..u16::try_from(agenda.shape.slot_count()).expect("the slot count fits in u16");
         slots.filter_map(|slot| {
             let start = agenda.shape.slot_start(slot);
             let fits = start > world.now && start >= earliest && start < latest;
-            fits.then(|| u32::from(agenda.available(slot)))
+            fits.then(|| u32::from(agenda.free_places(slot)))
         })
     });
-    free.sum::<u32>().min(FREE_COUNTED_MAX)
+    free.sum::<u32>().min(FREE_PLACES_COUNTED_MAX)
 }
 
 proptest! {

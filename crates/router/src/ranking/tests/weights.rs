@@ -63,8 +63,8 @@ fn load_weight_favours_the_emptier_ward() {
 
 #[test]
 fn newcomer_weight_favours_the_known_facility() {
-    let known_at = Some(ledger::model::FacilityId(1));
-    let query = Query { known_at, ..bed_need() };
+    let known_at_facility = Some(ledger::model::FacilityId(1));
+    let query = Query { known_at_facility, ..bed_need() };
     check(|_, _| {}, |weights| weights.newcomer_seconds = 3_600, &query);
 }
 

@@ -47,7 +47,7 @@ impl World {
 
     pub fn apply_ok(&mut self, operation: Operation) {
         let author = Some(Author { principal: 1, role: Role::Operator });
-        let command = Command { author, ..Command::unkeyed(operation) };
+        let command = Command { author, ..Command::without_request_id(operation) };
         let outcome = self.ledger.apply(self.now, &[command], &mut Vec::new());
         assert!(matches!(outcome[0].outcome, Outcome::Done(_)), "{outcome:?}");
     }
@@ -218,7 +218,7 @@ impl World {
     pub fn insure(&mut self, person: PersonId, institution: InstitutionCode, until: Day) {
         let (coverage, from) = (Coverage::Active, Day(7_000));
         let line = AffiliationLine { person, link: None, coverage, from, until };
-        let existing_feed = self.ledger.feeds().find(|(code, _)| *code == institution);
+        let existing_feed = self.ledger.affiliation_feeds().find(|(code, _)| *code == institution);
         let sequence = existing_feed.map_or(1, |(_, feed)| feed.sequence + 1);
         let feed = FeedAffiliations { institution, sequence, lines: vec![line] };
         self.apply_ok(Operation::FeedAffiliations(feed));

@@ -6,8 +6,8 @@
 //! twice does no harm.
 
 use crate::geo::service_index::ServiceIndex;
-use crate::limits::{PLANNED_MAX, REFERRALS_SCANNED_MAX, SCANNED_REFERRALS_CACHED_MAX};
-use crate::referrals::freed::FreedPlaces;
+use crate::limits::{REFERRALS_PLANNED_MAX, REFERRALS_SCANNED_MAX, SCANNED_REFERRALS_CACHED_MAX};
+use crate::referrals::freed::FreedPlaceScanner;
 use crate::referrals::plan::plan;
 use ledger::View;
 use ledger::model::{Moment, ReferralId, Stage};
@@ -28,7 +28,7 @@ const RETRY_DELAY: Duration = Duration::from_millis(200);
 #[derive(Clone, Debug, Default)]
 pub struct DispatchQueue {
     attempts: BTreeMap<ReferralId, Attempt>,
-    freed: FreedPlaces,
+    freed: FreedPlaceScanner,
     /// The referrals in the latest proposals. The newest view may not include those proposals yet,
     /// so these referrals are skipped and newly freed places go to the referrals behind them.
     last_proposed: BTreeSet<ReferralId>,
@@ -50,7 +50,7 @@ struct Attempt {
 pub struct PlannedOffers {
     /// The proposals in queue order: most urgent and longest waiting first.
     pub proposals: Vec<MakeOffers>,
-    /// Whether the pass stopped at `PLANNED_MAX` referrals, so that another pass should run
+    /// Whether the pass stopped at `REFERRALS_PLANNED_MAX` referrals, so that another pass should run
     /// immediately.
     pub has_more: bool,
 }
@@ -82,7 +82,7 @@ impl DispatchQueue {
             self.attempts.remove(&id);
         }
         let due = queued_referrals(view).into_iter().filter(|id| self.is_due(view, *id, clock));
-        let due: Vec<ReferralId> = due.take(PLANNED_MAX).collect();
+        let due: Vec<ReferralId> = due.take(REFERRALS_PLANNED_MAX).collect();
         // Evict stale entries when idle, or when there are too many.
         if due.is_empty() {
             self.attempts.retain(|_, last| last.retry_at > clock);
@@ -92,7 +92,7 @@ impl DispatchQueue {
             };
             self.attempts.retain(|id, _| is_searching(id));
         }
-        let has_more = due.len() == PLANNED_MAX;
+        let has_more = due.len() == REFERRALS_PLANNED_MAX;
         let mut proposals = Vec::new();
         for id in due {
             self.record_attempt(view, id, clock);

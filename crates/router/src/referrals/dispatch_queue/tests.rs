@@ -25,7 +25,8 @@ impl World {
         let request =
             RequestReferral { origin, person, need, triage, suggested, known_at, initial_offering };
         let author = Some(Author { principal: 1, role: Role::Desk });
-        let command = Command { author, ..Command::unkeyed(Operation::RequestReferral(request)) };
+        let command =
+            Command { author, ..Command::without_request_id(Operation::RequestReferral(request)) };
         self.ledger.apply(self.now, &[command], &mut Vec::new());
         id
     }
@@ -71,7 +72,7 @@ fn referral_is_replanned_only_when_due() {
     // The referral is also due again when its round changes: here an offer is made and then
     // expires.
     let proposal = world.plan_pass(&mut queue, 13).remove(0);
-    let command = Command::unkeyed(Operation::MakeOffers(proposal));
+    let command = Command::without_request_id(Operation::MakeOffers(proposal));
     world.ledger.apply(world.now, &[command], &mut Vec::new());
     assert!(world.plan_pass(&mut queue, 14).is_empty(), "the referral has an open offer");
     world.now = world.now.plus_seconds(3_600);

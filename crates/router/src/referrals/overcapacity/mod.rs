@@ -33,8 +33,10 @@ impl OvercapacityRule<'_> {
         if nearest_free.is_none_or(|nearest_free| nearest_free > self.policy.extra_travel_seconds) {
             let including_full =
                 rank(index, view, &Query { include_full: true, ..query.clone() }, now);
-            let full =
-                including_full.candidates.into_iter().take_while(|candidate| candidate.free == 0);
+            let full = including_full
+                .candidates
+                .into_iter()
+                .take_while(|candidate| candidate.free_places == 0);
             let full = full.filter(|candidate| Some(candidate.facility) != self.origin);
             let full: Vec<Candidate> = full.collect();
             let too_far = |nearest: u32| {

@@ -47,7 +47,7 @@ fn emergency_is_placed_in_nearest_suitable_ward() {
         assert_eq!(referral.stage == Stage::Accepted, expected.0 > 0);
         let first = referral.offers.first().map(|offer| offer.service);
         assert_eq!(first.is_some() && first == free, !over_capacity && expected.0 > 0);
-        assert_eq!(world.ledger.violation(), None);
+        assert_eq!(world.ledger.find_violation(), None);
     }
     // 15 km take half an hour; 100 km take hours.
     check(Triage::Red, 3_600, 15, (1, false));

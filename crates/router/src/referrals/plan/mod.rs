@@ -43,7 +43,7 @@ pub fn plan_initial_offers(
     author: Author,
     now: Moment,
 ) -> InitialOffering {
-    let referral = request.referral(author, now);
+    let referral = request.build_referral(author, now);
     let result = search(index, view, &referral, now);
     let id = ReferralId(view.meta().next_referral);
     let result = result.and_then(|result| retain_nearer(index, view, id, &referral, result, now));
@@ -56,7 +56,7 @@ pub fn plan_initial_offers(
 /// One ranked candidate of a recorded decision, with its cost recomputed from the recorded cost
 /// inputs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct RecomputedRow {
+pub struct RecomputedCandidate {
     /// The recorded row.
     pub row: RankedCandidate,
     /// The components of the recomputed cost.
@@ -68,16 +68,16 @@ pub struct RecomputedRow {
 /// Recomputes the costs of a decision from its recorded cost inputs, with the weights of its policy
 /// version. Returns `None` if that version is not in the view.
 #[must_use]
-pub fn recompute(view: &View, decision: &Decision) -> Option<Vec<RecomputedRow>> {
+pub fn recompute(view: &View, decision: &Decision) -> Option<Vec<RecomputedCandidate>> {
     let routing = match decision.policy {
         None => Routing::standard(),
-        Some(version) => weights(view, version)?.clone(),
+        Some(version) => routing_weights(view, version)?.clone(),
     };
     let rows = decision.rows.iter().map(|row| {
         let cost = Cost::of(&cost_inputs(row), &routing, decision.emergency);
-        RecomputedRow { row: *row, cost, matches: cost.total() == row.cost }
+        RecomputedCandidate { row: *row, cost, matches: cost.total() == row.cost }
     });
-    let rows: Vec<RecomputedRow> = rows.collect();
+    let rows: Vec<RecomputedCandidate> = rows.collect();
     Some(rows)
 }
 
@@ -87,7 +87,7 @@ pub fn is_ordered(decision: &Decision) -> bool {
     decision.rows.is_sorted_by_key(|row| (row.cost, row.service))
 }
 
-fn weights(view: &View, version: PolicyVersion) -> Option<&Routing> {
+fn routing_weights(view: &View, version: PolicyVersion) -> Option<&Routing> {
     let entry = view.policies().find(|(number, _)| *number == version);
     entry.map(|(_, policy)| &policy.routing)
 }
@@ -100,9 +100,9 @@ const fn cost_inputs(row: &RankedCandidate) -> CostInputs {
         load_permille: row.load_permille,
         report_age_seconds: row.report_age_seconds,
         unreliability: row.unreliability,
-        divergence: row.divergence,
+        bed_discrepancies: row.divergence,
         crossing: row.crossing,
-        newcomer: !row.patient_known,
+        new_to_facility: !row.patient_known,
     }
 }
 

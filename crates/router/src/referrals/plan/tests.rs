@@ -55,7 +55,7 @@ impl World {
 
     pub(crate) fn apply_as(&mut self, role: Role, act: Operation) -> Outcome {
         let author = Some(Author { principal: 1, role });
-        let command = Command { author, ..Command::unkeyed(act) };
+        let command = Command { author, ..Command::without_request_id(act) };
         let mut outcome = self.ledger.apply(self.now, &[command], &mut Vec::new());
         outcome.remove(0).outcome
     }
@@ -70,7 +70,7 @@ impl World {
         let offering = self.plan(id).expect("the planner proposes offers");
         let round = self.ledger.referral(id).expect("the referral exists").round;
         let offers = MakeOffers { referral: id, round, offering: offering.clone() };
-        let command = Command::unkeyed(Operation::MakeOffers(offers));
+        let command = Command::without_request_id(Operation::MakeOffers(offers));
         let applied = self.ledger.apply(self.now, &[command], &mut Vec::new());
         assert!(matches!(applied[0].outcome, Outcome::Done(_)), "{:?}", applied[0]);
         offering
@@ -103,7 +103,7 @@ fn offer_mode_depends_on_triage_level() {
         assert_eq!((planned.mode, planned.candidates.len()), (mode, places));
         assert_eq!(world.stage(id), stage);
         assert_eq!(world.plan(id), None, "nothing has changed");
-        assert_eq!(world.ledger.violation(), None);
+        assert_eq!(world.ledger.find_violation(), None);
     }
     check(Triage::Red, OfferMode::Notified, 5, Stage::Accepted);
     check(Triage::Orange, OfferMode::Notified, 5, Stage::Accepted);
@@ -263,7 +263,7 @@ fn declining_ward_is_offered_again_after_a_delay() {
             Outcome::Done(_)
         ));
         // The worker plans every minute, for slightly longer than the answer timeout.
-        let usual = ReferralTimes::standard().answer.of(triage);
+        let usual = ReferralTimes::standard().answer.seconds_for(triage);
         for minute in 0..=usual / 60 {
             if world.plan(id).is_some() {
                 world.plan_and_apply(id);
@@ -288,8 +288,11 @@ fn duplicate_offers_from_a_worker_are_rejected() {
     world.beds(1, 2);
     let id = world.refer(Triage::Green);
     let offering = world.plan_and_apply(id);
-    let again =
-        Command::unkeyed(Operation::MakeOffers(MakeOffers { referral: id, round: 0, offering }));
+    let again = Command::without_request_id(Operation::MakeOffers(MakeOffers {
+        referral: id,
+        round: 0,
+        offering,
+    }));
     let applied = world.ledger.apply(world.now, &[again], &mut Vec::new());
     assert!(matches!(applied[0].outcome, Outcome::Rejected(_)));
     assert_eq!(world.ledger.referral(id).expect("open").offers.len(), 1);
@@ -425,7 +428,7 @@ fn emergency_is_moved_to_bed_nearer_than_the_held_one() {
         );
         let referral = world.ledger.referral(id).expect("open");
         assert_eq!(referral.stage == Stage::Accepted, triage == Triage::Red);
-        assert_eq!(world.ledger.violation(), None);
+        assert_eq!(world.ledger.find_violation(), None);
     }
     check(40, &[5], Triage::Red, 1);
     // The bed 60 km away is farther than the held one, so it is not offered even as a fallback for

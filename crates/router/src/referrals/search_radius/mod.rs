@@ -9,7 +9,7 @@ use ledger::model::{Moment, Referral, SearchRadius, Triage};
 
 /// The current search radius of one referral.
 pub(crate) struct SearchBoundary {
-    reach: SearchRadius,
+    radius_policy: SearchRadius,
     /// The current maximum travel time, in seconds.
     travel_seconds: u32,
     /// Whether the policy sets a delay before the radius widens. If not, it widens as soon as a
@@ -28,8 +28,8 @@ impl SearchBoundary {
     ) -> Option<Self> {
         let travel_seconds = reach.radius_after(triage, now.seconds_since(referral.since));
         let bounded = travel_seconds > 0 && referral.escalated.is_none();
-        let waits_before_widening = reach.widen_after.of(triage) > 0;
-        bounded.then_some(Self { reach: *reach, travel_seconds, waits_before_widening })
+        let waits_before_widening = reach.widen_after.seconds_for(triage) > 0;
+        bounded.then_some(Self { radius_policy: *reach, travel_seconds, waits_before_widening })
     }
 
     /// Returns the current maximum travel time, in seconds.
@@ -58,7 +58,7 @@ impl SearchBoundary {
                 return ranking;
             }
             previously_declined = declined;
-            query.max_travel_seconds = self.reach.widened(query.max_travel_seconds);
+            query.max_travel_seconds = self.radius_policy.next_radius(query.max_travel_seconds);
         }
     }
 }

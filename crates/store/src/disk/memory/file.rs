@@ -46,8 +46,8 @@ impl MemoryFile {
             let fits = free_bytes.saturating_add(size - offset).min(bytes.len());
             inode.write_at(offset, &bytes[..fits]);
             if fits < bytes.len() {
-                state.fault_counters.full += 1;
-                return Err(StoreError::Full { file: self.file.clone() });
+                state.fault_counters.disk_full_errors += 1;
+                return Err(StoreError::DiskFull { file: self.file.clone() });
             }
             Ok(())
         })

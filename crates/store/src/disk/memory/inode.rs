@@ -22,7 +22,7 @@ enum Change {
 
 impl Inode {
     pub(super) fn write_at(&mut self, offset: usize, bytes: &[u8]) {
-        overlay(&mut self.current, offset, bytes);
+        write_padded(&mut self.current, offset, bytes);
         self.changes.push(Change::Write { offset, bytes: bytes.to_vec(), lost: false });
     }
 
@@ -46,7 +46,7 @@ impl Inode {
         for change in self.changes.drain(..std::mem::take(&mut self.in_flight)) {
             match change {
                 Change::Write { offset, bytes, lost: false } => {
-                    overlay(&mut self.durable, offset, &bytes);
+                    write_padded(&mut self.durable, offset, &bytes);
                 }
                 Change::Truncate { size, lost: false } => self.durable.resize(size, 0),
                 Change::Write { .. } | Change::Truncate { .. } => {}
@@ -88,10 +88,10 @@ impl Inode {
                         let end =
                             (block_size - (offset + start) % block_size + start).min(bytes.len());
                         if rng.percent_chance(survival_percent) {
-                            overlay(&mut self.durable, offset + start, &bytes[start..end]);
+                            write_padded(&mut self.durable, offset + start, &bytes[start..end]);
                         } else if rng.percent_chance(garbled_percent) {
                             let noise: Vec<u8> = (start..end).map(|_| rng.next() as u8).collect();
-                            overlay(&mut self.durable, offset + start, &noise);
+                            write_padded(&mut self.durable, offset + start, &noise);
                         }
                         start = end;
                     }
@@ -115,7 +115,7 @@ impl Inode {
 }
 
 /// Writes `bytes` into `content` at `offset`, filling any gap with zeros.
-fn overlay(content: &mut Vec<u8>, offset: usize, bytes: &[u8]) {
+fn write_padded(content: &mut Vec<u8>, offset: usize, bytes: &[u8]) {
     let end = offset + bytes.len();
     if content.len() < end {
         content.resize(end, 0);

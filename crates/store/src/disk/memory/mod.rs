@@ -38,7 +38,7 @@ pub struct MemoryDisk {
 #[derive(Clone)]
 struct DiskState {
     inodes: BTreeMap<u64, Inode>,
-    inode_next: u64,
+    next_inode: u64,
     names: DirectoryEntries,
     directories: BTreeSet<String>,
     /// The number of restarts. Handles opened before the latest restart are invalid.
@@ -52,11 +52,11 @@ struct DiskState {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct FaultCounters {
     /// Syncs that failed.
-    pub syncs: u64,
+    pub failed_syncs: u64,
     /// Writes that failed because the disk was full.
-    pub full: u64,
+    pub disk_full_errors: u64,
     /// Changes that failed because the disk was read-only.
-    pub read_only: u64,
+    pub read_only_errors: u64,
 }
 
 #[derive(Clone, Default)]
@@ -76,7 +76,7 @@ impl MemoryDisk {
     pub fn new(seed: u64) -> Self {
         let state = DiskState {
             inodes: BTreeMap::new(),
-            inode_next: 1,
+            next_inode: 1,
             names: DirectoryEntries::default(),
             directories: BTreeSet::from([String::new()]),
             generation: 0,
@@ -193,7 +193,7 @@ impl MemoryDisk {
 
 impl DiskState {
     fn inode(&mut self, file: &str) -> Result<&mut Inode, StoreError> {
-        let missing = || StoreError::Missing { file: file.to_owned() };
+        let missing = || StoreError::FileNotFound { file: file.to_owned() };
         let number = self.names.find(file).ok_or_else(missing)?;
         self.inodes.get_mut(&number).ok_or_else(missing)
     }
@@ -204,7 +204,7 @@ impl DiskState {
 
     fn check_writable(&mut self, file: &str) -> Result<(), StoreError> {
         if self.faults.read_only {
-            self.fault_counters.read_only += 1;
+            self.fault_counters.read_only_errors += 1;
             return Err(StoreError::ReadOnly { file: file.to_owned() });
         }
         Ok(())
@@ -215,7 +215,7 @@ impl DiskState {
             return false;
         };
         self.faults.sync_fails_after = left.checked_sub(1);
-        self.fault_counters.syncs += u64::from(left == 0);
+        self.fault_counters.failed_syncs += u64::from(left == 0);
         left == 0
     }
 
@@ -249,7 +249,7 @@ impl Disk for MemoryDisk {
     fn list(&self, directory: &str) -> Result<Vec<String>, StoreError> {
         let state = self.state();
         if !state.directories.contains(directory) {
-            return Err(StoreError::Missing { file: directory.to_owned() });
+            return Err(StoreError::FileNotFound { file: directory.to_owned() });
         }
         Ok(state.names.list(directory))
     }
@@ -258,10 +258,10 @@ impl Disk for MemoryDisk {
         let mut state = self.state();
         state.check_writable(file)?;
         if !state.directories.contains(parent(file)) {
-            return Err(StoreError::Missing { file: parent(file).to_owned() });
+            return Err(StoreError::FileNotFound { file: parent(file).to_owned() });
         }
-        let inode = state.inode_next;
-        state.inode_next += 1;
+        let inode = state.next_inode;
+        state.next_inode += 1;
         state.inodes.insert(inode, Inode::default());
         state.names.link(file, inode);
         let generation = state.generation;
@@ -295,7 +295,7 @@ impl Disk for MemoryDisk {
         let mut state = self.state();
         state.check_writable(from)?;
         state.complete_syncs();
-        let missing = || StoreError::Missing { file: from.to_owned() };
+        let missing = || StoreError::FileNotFound { file: from.to_owned() };
         let inode = state.names.find(from).ok_or_else(missing)?;
         state.names.rename(from, to, inode);
         Ok(())

@@ -4,7 +4,7 @@
 use crate::disk::{Disk, MemoryDisk, RecordingDisk};
 use crate::error::StoreError;
 use crate::segments::scan::bytes_before_zeros;
-use crate::segments::{HEADER_BYTES, Header, RECORD_HEADER_BYTES, Replay, Segments, Stream};
+use crate::segments::{HEADER_BYTES, Header, RECORD_HEADER_BYTES, ReplayScope, Segments, Stream};
 use proptest::prelude::*;
 use std::sync::Arc;
 
@@ -28,12 +28,13 @@ fn open(disk: Arc<dyn Disk>) -> Result<(Segments, Vec<Vec<u8>>), StoreError> {
         seen.push(payload.to_vec());
         Ok(())
     };
-    let segments = Segments::open(disk, stream, Header::first(), Replay::Everything, &mut visit)?;
+    let segments =
+        Segments::open(disk, stream, Header::first(), ReplayScope::Everything, &mut visit)?;
     Ok((segments, seen))
 }
 
 fn push(segments: &mut Segments, number: u8) {
-    segments.prepare(20).expect("the write succeeds");
+    segments.flush_if_full(20).expect("the write succeeds");
     segments.push(1, &[&[number; 20]]);
 }
 
@@ -65,7 +66,7 @@ fn preallocation_grows_in_steps_up_to_segment_size() {
     for (count, expected) in rows {
         let (disk, segments) = filled(count);
         assert_eq!(disk.size(FILE).expect("the path exists"), expected, "{count} records");
-        assert_eq!(segments.written(), end(count), "readers see only the records");
+        assert_eq!(segments.written_bytes(), end(count), "readers see only the records");
     }
 }
 
@@ -74,14 +75,14 @@ fn large_writes_are_not_followed_by_preallocation() {
     let (disk, mut segments) = filled(0);
     (1..=3).for_each(|number| push(&mut segments, number));
     segments.sync().expect("the write succeeds");
-    assert_eq!(disk.size(FILE).expect("the path exists"), segments.written());
+    assert_eq!(disk.size(FILE).expect("the path exists"), segments.written_bytes());
 }
 
 #[test]
 fn sealed_segment_has_no_preallocated_zeros() {
     let (disk, mut segments) = filled(3);
-    assert!(disk.size(FILE).expect("the path exists") > segments.written());
-    let written = segments.written();
+    assert!(disk.size(FILE).expect("the path exists") > segments.written_bytes());
+    let written = segments.written_bytes();
     segments.roll(0, [0; 64], &[]).expect("the write succeeds");
     assert_eq!(disk.size(FILE).expect("the path exists"), written);
     disk.power_cut();
@@ -97,14 +98,14 @@ fn records_are_written_when_preallocation_does_not_fit() {
         segments.sync().expect("the record fits");
         assert_eq!(
             disk.size(FILE).expect("the path exists"),
-            segments.written(),
+            segments.written_bytes(),
             "the failed preallocation is released"
         );
         push(&mut segments, 2);
         segments.sync().expect("the record fits");
         disk.set_capacity(Some(disk.used_bytes()));
         push(&mut segments, 3);
-        assert!(matches!(segments.sync(), Err(StoreError::Full { .. })));
+        assert!(matches!(segments.sync(), Err(StoreError::DiskFull { .. })));
         disk.power_cut();
         disk.set_capacity(None);
         assert_eq!(open(Arc::new(disk)).expect("sound").1.len(), 2);
@@ -125,11 +126,11 @@ fn torn_tail_and_corruption_are_distinguished() {
     for (name, corrupt_at, expected, cut) in rows {
         let (disk, segments) = filled(5);
         let size = disk.size(FILE).expect("the path exists");
-        assert!(size > segments.written(), "zeros follow");
+        assert!(size > segments.written_bytes(), "zeros follow");
         if let Some(offset) = corrupt_at {
             disk.corrupt(FILE, offset, 0x10).expect("the path exists");
         }
-        let end = segments.written() - cut;
+        let end = segments.written_bytes() - cut;
         assert_eq!(bytes_before_zeros(&disk, FILE, end).expect("the path exists"), cut, "{name}");
         let recovered = match open(Arc::new(disk)) {
             Ok((_, seen)) => Some(seen.len()),
@@ -152,7 +153,7 @@ proptest! {
     ) {
         let disk = RecordingDisk::new(Arc::new(MemoryDisk::new(0)));
         let (mut segments, _) = open(Arc::new(disk.clone())).expect("an empty disk opens");
-        let (mut written, mut confirmed) = (0_u8, vec![(disk.steps(), 0)]);
+        let (mut written, mut confirmed) = (0_u8, vec![(disk.step_count(), 0)]);
         for group in groups {
             // Some segments are sealed early, with preallocated zeros left.
             if segments.should_roll() || group == 4 {
@@ -163,9 +164,9 @@ proptest! {
                 push(&mut segments, written);
             }
             segments.sync().expect("the write succeeds");
-            confirmed.push((disk.steps(), written));
+            confirmed.push((disk.step_count(), written));
         }
-        let cut = (disk.steps() as f64 * cut) as usize;
+        let cut = (disk.step_count() as f64 * cut) as usize;
         let synced = confirmed.iter().rfind(|(step, _)| *step <= cut).map_or(0, |(_, n)| *n);
         let image = disk.crash_image(cut, seed).expect("the recording replays");
         let (_, seen) = open(Arc::new(image)).expect("a power cut causes no corruption");

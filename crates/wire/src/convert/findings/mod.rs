@@ -13,7 +13,7 @@ use triage::{Consciousness, Findings, Measure, Pregnancy, Sign};
 /// Fails if a number is out of range or an enum value is undefined.
 pub fn read(input: &v1::Findings) -> Result<Findings, FieldError> {
     if input.signs.len() > SIGNS_MAX {
-        let problem = Problem::Count { actual: input.signs.len(), max: SIGNS_MAX };
+        let problem = Problem::TooManyItems { actual: input.signs.len(), max: SIGNS_MAX };
         return Err(FieldError::new("signs", problem));
     }
     let signs = input.signs.iter().map(|sign| {
@@ -22,29 +22,29 @@ pub fn read(input: &v1::Findings) -> Result<Findings, FieldError> {
             .ok_or_else(|| FieldError::new("signs", Problem::UndefinedEnumValue { actual: *sign }))
     });
     Ok(Findings {
-        age_months: number("age_months", Measure::AgeMonths, input.age_months)?,
-        respiratory_rate: number(
+        age_months: parse_measure("age_months", Measure::AgeMonths, input.age_months)?,
+        respiratory_rate: parse_measure(
             "respiratory_rate",
             Measure::RespiratoryRate,
             input.respiratory_rate,
         )?,
-        oxygen_saturation: number(
+        oxygen_saturation: parse_measure(
             "oxygen_saturation",
             Measure::OxygenSaturation,
             input.oxygen_saturation,
         )?,
         supplemental_oxygen: input.supplemental_oxygen,
         hypercapnia: input.hypercapnia,
-        systolic: number("systolic", Measure::Systolic, input.systolic)?,
-        diastolic: number("diastolic", Measure::Diastolic, input.diastolic)?,
-        heart_rate: number("heart_rate", Measure::HeartRate, input.heart_rate)?,
+        systolic: parse_measure("systolic", Measure::Systolic, input.systolic)?,
+        diastolic: parse_measure("diastolic", Measure::Diastolic, input.diastolic)?,
+        heart_rate: parse_measure("heart_rate", Measure::HeartRate, input.heart_rate)?,
         consciousness: consciousness(input.consciousness)?,
-        temperature_tenths: number(
+        temperature_tenths: parse_measure(
             "temperature_tenths",
             Measure::TemperatureTenths,
             input.temperature_tenths,
         )?,
-        pain: number("pain", Measure::Pain, input.pain)?,
+        pain: parse_measure("pain", Measure::Pain, input.pain)?,
         pregnancy: pregnancy(input.pregnancy)?,
         signs: signs.collect::<Result<_, _>>()?,
     })
@@ -90,12 +90,16 @@ pub const fn rules_version() -> u32 {
     triage::VERSION
 }
 
-fn number(field: &str, measure: Measure, input: Option<u32>) -> Result<Option<i16>, FieldError> {
+fn parse_measure(
+    field: &str,
+    measure: Measure,
+    input: Option<u32>,
+) -> Result<Option<i16>, FieldError> {
     let (min, max) = bounds(measure);
     let read = |input: u32| {
         let in_range = i16::try_from(input).ok().filter(|value| (min..=max).contains(value));
         let (actual, min, max) = (input.into(), min.into(), max.into());
-        in_range.ok_or_else(|| FieldError::new(field, Problem::Range { actual, min, max }))
+        in_range.ok_or_else(|| FieldError::new(field, Problem::OutOfRange { actual, min, max }))
     };
     input.map(read).transpose()
 }

@@ -42,12 +42,12 @@ fn out_of_range_numbers_name_their_field() {
         let (low, high) = (i64::from(min), i64::from(max));
         for value in [low, high] {
             let findings = parse_with(value).expect("the value is in range");
-            assert_eq!(findings.measured(measure).map(i64::from), Some(value), "{field}");
+            assert_eq!(findings.value_of(measure).map(i64::from), Some(value), "{field}");
         }
         for value in
             [low - 1, high + 1, i64::from(u32::MAX)].into_iter().filter(|value| *value >= 0)
         {
-            let problem = Problem::Range { actual: value, min: low, max: high };
+            let problem = Problem::OutOfRange { actual: value, min: low, max: high };
             assert_eq!(parse_with(value), Err(FieldError::new(field, problem)));
         }
     }

@@ -35,7 +35,7 @@ async fn check(extra: Value) -> Result<Role, AuthError> {
     for (name, value) in extra.as_object().expect("an object") {
         claims[name] = value.clone();
     }
-    let token = signer.token(&json!({ "typ": "JWT", "alg": "RS256", "kid": "1" }), &claims);
+    let token = signer.sign_token(&json!({ "typ": "JWT", "alg": "RS256", "kid": "1" }), &claims);
     authenticator.check(&token, None).await.map(|caller| caller.author.role)
 }
 

@@ -5,7 +5,7 @@ pub(crate) mod provider;
 
 use super::*;
 use crate::testing::{ISSUER, Signer, base64url, clerk_claims, header};
-use crate::{BuiltInIssuer, Subject, TokenClaims, principal};
+use crate::{BuiltInIssuer, Subject, TokenClaims, derive_principal};
 use jsonwebtoken::get_current_timestamp as now;
 use ledger::model::{Author, Clues, InstitutionCode, PersonId, Role};
 use ring::hmac;
@@ -50,9 +50,9 @@ async fn valid_token_yields_its_caller() {
     let rsa = Signer::rsa();
     let (authenticator, _folder) = authenticator(STAFF, &[rsa.public_jwk("1")]);
     let claims = clerk_claims();
-    let caller = authenticator.check(&rsa.token(&header("RS256", "1"), &claims), None).await;
+    let caller = authenticator.check(&rsa.sign_token(&header("RS256", "1"), &claims), None).await;
     let expected = Caller {
-        author: Author { principal: principal(ISSUER, "f3b1c2d4"), role: Role::Desk },
+        author: Author { principal: derive_principal(ISSUER, "f3b1c2d4"), role: Role::Desk },
         facility: Clues::parse("OCIMB000011").ok(),
         institution: InstitutionCode::parse("IMS"),
         person: None,
@@ -74,10 +74,10 @@ async fn every_supported_algorithm_is_verified() {
         ("EdDSA", Signer::ed25519(1)),
     ] {
         let (authenticator, _folder) = authenticator(STAFF, &[signer.public_jwk("1")]);
-        let token = signer.token(&header(algorithm, "1"), &clerk_claims());
+        let token = signer.sign_token(&header(algorithm, "1"), &clerk_claims());
         assert!(authenticator.check(&token, None).await.is_ok(), "{algorithm}");
         let without_key_id =
-            signer.token(&json!({ "typ": "at+jwt", "alg": algorithm }), &clerk_claims());
+            signer.sign_token(&json!({ "typ": "at+jwt", "alg": algorithm }), &clerk_claims());
         assert!(
             authenticator.check(&without_key_id, None).await.is_ok(),
             "{algorithm} without a key id"
@@ -137,15 +137,15 @@ async fn invalid_token_is_rejected_with_its_reason() {
         (WrongTokenType, json!({ "cnf": { "kid": "1" } })),
         (KeyMismatch, json!({ "cnf": { "jkt": base64url([7; 32]) } })),
     ] {
-        let token = rsa.token(&valid, &claim(changes.clone()));
+        let token = rsa.sign_token(&valid, &claim(changes.clone()));
         assert_eq!(authenticator.check(&token, None).await, Err(reason), "{changes}");
     }
     for (reason, signer, header) in [
         (BadSignature, &foreign, header("EdDSA", "2")),
         (UnknownKey, &foreign, header("EdDSA", "3")),
         (UnknownKey, &rsa, header("RS256", "2")),
-        (Algorithm, &rsa, header("none", "1")),
-        (Algorithm, &rsa, header("RS512", "1")),
+        (DisallowedAlgorithm, &rsa, header("none", "1")),
+        (DisallowedAlgorithm, &rsa, header("RS512", "1")),
         (WrongTokenType, &rsa, json!({ "typ": "JWT", "alg": "RS256", "kid": "1" })),
         (WrongTokenType, &rsa, json!({ "alg": "RS256", "kid": "1" })),
         (
@@ -154,10 +154,10 @@ async fn invalid_token_is_rejected_with_its_reason() {
             json!({ "typ": "at+jwt", "alg": "RS256", "kid": "1", "crit": ["b64"] }),
         ),
     ] {
-        let token = signer.token(&header, &clerk_claims());
+        let token = signer.sign_token(&header, &clerk_claims());
         assert_eq!(authenticator.check(&token, None).await, Err(reason), "{header}");
     }
-    let token = rsa.token(&valid, &clerk_claims());
+    let token = rsa.sign_token(&valid, &clerk_claims());
     let unsigned =
         format!("{}.", token.rsplit_once('.').expect("the token has a signature part").0);
     for (reason, token) in
@@ -176,7 +176,7 @@ async fn hmac_token_keyed_with_the_public_key_is_rejected() {
     let message = format!("{head}.{}", base64url(clerk_claims().to_string()));
     let key = hmac::Key::new(hmac::HMAC_SHA256, published["n"].as_str().expect("text").as_bytes());
     let token = format!("{message}.{}", base64url(hmac::sign(&key, message.as_bytes())));
-    assert_eq!(authenticator.check(&token, None).await, Err(AuthError::Algorithm));
+    assert_eq!(authenticator.check(&token, None).await, Err(AuthError::DisallowedAlgorithm));
 }
 
 #[tokio::test]
@@ -198,12 +198,12 @@ async fn untyped_access_token_is_recognized_by_its_claims() {
         let mut claims = clerk_claims();
         let all = claims.as_object_mut().expect("claims are an object");
         all.extend(fields.as_object().expect("an object").clone());
-        let checked = authenticator.check(&rsa.token(&kind, &claims), None).await;
+        let checked = authenticator.check(&rsa.sign_token(&kind, &claims), None).await;
         let expected = if is_accepted { Ok(()) } else { Err(AuthError::WrongTokenType) };
         assert_eq!(checked.map(drop), expected, "{fields}");
     }
     let logout = json!({ "typ": "logout+jwt", "alg": "RS256", "kid": "1" });
-    let checked = authenticator.check(&rsa.token(&logout, &clerk_claims()), None).await;
+    let checked = authenticator.check(&rsa.sign_token(&logout, &clerk_claims()), None).await;
     assert_eq!(checked, Err(AuthError::WrongTokenType));
 }
 
@@ -213,7 +213,7 @@ async fn certificate_bound_token_always_needs_its_certificate() {
     let (authenticator, _folder) = authenticator(STAFF, &[rsa.public_jwk("1")]);
     let mut claims = clerk_claims();
     claims["cnf"] = json!({ "x5t#S256": base64url([7; 32]) });
-    let token = rsa.token(&header("RS256", "1"), &claims);
+    let token = rsa.sign_token(&header("RS256", "1"), &claims);
     for (presented, is_accepted) in [(Some([7; 32]), true), (None, false), (Some([8; 32]), false)] {
         let certificate = presented.map(certificate);
         let checked = authenticator.check(&token, certificate.as_ref()).await.map(drop);
@@ -254,7 +254,7 @@ async fn built_in_tokens_round_trip_and_survive_key_rotation() {
     assert_eq!(authenticator.check(&newer, None).await, Err(AuthError::UnknownKey));
     std::fs::write(folder.path().join("keys.json"), issuer.public_keys())
         .expect("write the key file");
-    tokio::time::sleep(FILE_INTERVAL / 5).await;
+    tokio::time::sleep(FILE_RELOAD_INTERVAL / 5).await;
     assert!(authenticator.check(&newer, None).await.is_ok(), "an unknown key triggers a reload");
     assert!(
         authenticator.check(&token, Some(&certificate([7; 32]))).await.is_ok(),
@@ -285,12 +285,13 @@ async fn key_bound_token_needs_a_fresh_dpop_proof_per_request() {
     use AuthError::{BadProof, KeyMismatch, Replayed, RequestMismatch, StaleProof};
     let (rsa, app, other) = (Signer::rsa(), Signer::p256(), Signer::p256());
     let (authenticator, _folder) = authenticator(STAFF, &[rsa.public_jwk("1")]);
-    let Some(Binding::Key(key)) = crate::binding(app.public_jwk("").to_string().as_bytes()) else {
+    let Some(Binding::Key(key)) = crate::parse_binding(app.public_jwk("").to_string().as_bytes())
+    else {
         panic!("the JWK yields a key binding")
     };
     let mut claims = clerk_claims();
     claims["cnf"] = json!({ "jkt": base64url(key) });
-    let token = rsa.token(&header("RS256", "1"), &claims);
+    let token = rsa.sign_token(&header("RS256", "1"), &claims);
     let target = RequestTarget {
         method: http::Method::GET,
         host: "cupo.example".into(),
@@ -323,7 +324,7 @@ async fn key_bound_token_needs_a_fresh_dpop_proof_per_request() {
         let mut fields = valid.clone();
         fields[name] = value;
         let checked =
-            authenticator.check_dpop(&token, &signer.token(&fields, &fields), &target).await;
+            authenticator.check_dpop(&token, &signer.sign_token(&fields, &fields), &target).await;
         assert_eq!(checked.map(drop), expected, "{name}: {}", fields[name]);
     }
 }

@@ -1,7 +1,7 @@
 //! Tests remote issuers that rotate keys, respond slowly or return invalid data. Each is a local
 //! mock server.
 
-use crate::limits::{KEYS_TIMEOUT, RESPONSE_BYTES_MAX};
+use crate::limits::{KEY_REFRESH_TIMEOUT, RESPONSE_BYTES_MAX};
 use crate::testing::{Signer, clerk_claims, header};
 use crate::tokens::authenticator::*;
 use axum::Router;
@@ -69,7 +69,7 @@ impl World {
     async fn check(&self, signer: &Signer, key: &str) -> Result<(), AuthError> {
         let mut claims = clerk_claims();
         claims["iss"] = self.issuer.clone().into();
-        let token = signer.token(&header("EdDSA", key), &claims);
+        let token = signer.sign_token(&header("EdDSA", key), &claims);
         self.authenticator.check(&token, None).await.map(drop)
     }
 }
@@ -96,7 +96,7 @@ async fn rotated_keys_are_fetched_and_refreshes_are_throttled() {
         assert_eq!(world.check(&new, &key.to_string()).await, Err(AuthError::UnknownKey));
     }
     assert!(
-        started.elapsed() < KEYS_TIMEOUT,
+        started.elapsed() < KEY_REFRESH_TIMEOUT,
         "no check waits for a refresh: {:?}",
         started.elapsed()
     );
@@ -115,8 +115,8 @@ async fn slow_issuer_does_not_delay_tokens_with_cached_keys() {
         (checked, started.elapsed())
     });
     assert_eq!((unknown, clerk.0), (Err(AuthError::UnknownKey), Ok(())));
-    assert!(clerk.1 < KEYS_TIMEOUT / 2, "{:?}", clerk.1);
-    assert!(started.elapsed() < 2 * KEYS_TIMEOUT, "{:?}", started.elapsed());
+    assert!(clerk.1 < KEY_REFRESH_TIMEOUT / 2, "{:?}", clerk.1);
+    assert!(started.elapsed() < 2 * KEY_REFRESH_TIMEOUT, "{:?}", started.elapsed());
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -143,7 +143,7 @@ async fn callers_file_is_reloaded_unless_invalid() {
     let write = |text: String| {
         std::fs::write(world.folder.path().join("callers.toml"), text)
             .expect("write the callers file");
-        tokio::time::sleep(FILE_INTERVAL * 3 / 2)
+        tokio::time::sleep(FILE_RELOAD_INTERVAL * 3 / 2)
     };
     // Make the issuer unresponsive, to check that its cached keys survive a reload of the `callers`
     // file.
@@ -174,10 +174,10 @@ async fn removing_a_key_invalidates_its_tokens() {
     let mut claims = clerk_claims();
     claims["iss"] = "cupo://three".into();
     claims["sub"] = "desk:17".into();
-    let token = old.token(&header("EdDSA", "1"), &claims);
+    let token = old.sign_token(&header("EdDSA", "1"), &claims);
     assert!(authenticator.check(&token, None).await.is_ok());
     write(&new, "2");
-    tokio::time::sleep(FILE_INTERVAL * 3 / 2).await;
+    tokio::time::sleep(FILE_RELOAD_INTERVAL * 3 / 2).await;
     assert_eq!(authenticator.check(&token, None).await, Err(AuthError::UnknownKey));
 }
 
