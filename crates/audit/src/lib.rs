@@ -1,8 +1,8 @@
 //! Tools for auditors: the journal's hash chain and Merkle tree, signed heads, and exports.
 //!
 //! Start at [`verify`], which checks an [`Export`](export) without a cluster, and at
-//! [`SignedHead`], [`InclusionProof`] and [`ConsistencyProof`], which check a node's claims. Nodes write
-//! exports with [`export`].
+//! [`SignedHead`], [`InclusionProof`] and [`ConsistencyProof`], which check a node's claims. Nodes
+//! write exports with [`export`].
 //!
 //! Invariants: the chain is computed independently of `store`, so that a bug there is detected
 //! here. Any changed byte of an export is detected, and its batch or line is reported. No input can

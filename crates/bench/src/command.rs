@@ -200,7 +200,10 @@ impl TestBed {
         let first_status = fetch_status(&all.channel(0)).await?;
         let is_leader = |index: usize| {
             let channel = all.channel(index);
-            async move { fetch_status(&channel).await.is_ok_and(|s| Some(s.node_id) == s.leader_id) }
+            async move {
+                let status = fetch_status(&channel).await;
+                status.is_ok_and(|s| Some(s.node_id) == s.leader_id)
+            }
         };
         for (index, address) in self.addresses.iter().enumerate() {
             if is_leader(index).await {

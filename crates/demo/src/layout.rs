@@ -219,7 +219,8 @@ mod tests {
         let config_text = std::process::id();
         assert!(
             matches!(
-                error, DemoError::DirectoryInUse { process: Some(process), .. } if process == config_text
+                error,
+                DemoError::DirectoryInUse { process: Some(process), .. } if process == config_text
             ),
             "{error}"
         );

@@ -2,11 +2,11 @@
 //!
 //! Start at [`rank()`]. The [`ServiceIndex`] that it searches is rebuilt when the catalogue
 //! changes. Places are ranked by [`Cost`]; `geo/travel_time.rs` estimates travel times,
-//! `ranking/evaluate.rs` determines why a service is excluded, and [`find_alternatives`] suggests changes to
-//! the query that would find a better place. In `referrals/`, [`plan()`] decides what to propose,
-//! `search_radius/` how far to search, `overcapacity/` when to use a full ward, `plan_nearer_bed`
-//! whether a patient who got worse should go somewhere nearer, and [`DispatchQueue`] and
-//! `competing/` which referral is served next.
+//! `ranking/evaluate.rs` determines why a service is excluded, and [`find_alternatives`] suggests
+//! changes to the query that would find a better place. In `referrals/`, [`plan()`] decides what to
+//! propose, `search_radius/` how far to search, `overcapacity/` when to use a full ward,
+//! `plan_nearer_bed` whether a patient who got worse should go somewhere nearer, and
+//! [`DispatchQueue`] and `competing/` which referral is served next.
 //!
 //! Invariants: the same index, view, query and time give the same ranking on every machine; the
 //! first candidate has the lowest cost in the country; ranking only reads, so it can be stale but

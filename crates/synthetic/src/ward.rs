@@ -408,7 +408,8 @@ mod tests {
                 notifications.push(Notification::Ended(number));
             }
             notifications.into_iter().for_each(|notifications| deliver(&mut ward, notifications));
-            let spotless = WardRates { cleaning_rate: 100, arrival_rate: 0, discharge_rate: 0, ..BUSY };
+            let spotless =
+                WardRates { cleaning_rate: 100, arrival_rate: 0, discharge_rate: 0, ..BUSY };
             run_round(&mut ward, &mut model, &mut Vec::new(), spotless, &mut rng);
             model.report(ward.take_census());
             prop_assert_eq!(model.available(), capacity);

@@ -1,8 +1,8 @@
 //! Generates commands from a seed. The country is small, so that requests compete for the same
 //! places, and the random weights are chosen to reach every outcome of every operation.
 //!
-//! Start at [`Generator::next_entry`]. The generator reads the model to know what exists. The caller
-//! records the entries, so that a scenario can be replayed without the generator.
+//! Start at [`Generator::next_entry`]. The generator reads the model to know what exists. The
+//! caller records the entries, so that a scenario can be replayed without the generator.
 
 mod agendas;
 mod bookings;

@@ -174,8 +174,8 @@ impl Draft<'_> {
             .collect()
     }
 
-    /// Makes one person request each bed added by `add_bed_services`, which exceeds the limit on open
-    /// consent requests.
+    /// Makes one person request each bed added by `add_bed_services`, which exceeds the limit on
+    /// open consent requests.
     fn many_consent_requests(ward: ServiceId) -> Vec<Command> {
         let ask = |bed| hold(person_number(FIRST_PERSON + 2), bed);
         let registered = [register(2, PersonStatus::Registered)];

@@ -12,20 +12,20 @@ const COMMON_OUTCOMES: &str =
 /// minutes of a scenario, so the coverage check requires it only for `Tick`.
 const STREAM_LIMIT: &str = "TooManyStreams";
 /// Rejections of operations on a hold.
-const HOLD_ERRORS: &str = "UnknownCommitment Forgotten OtherPerson NotYours FencingMismatch Expired \
-                    AlreadyReleased AlreadyCancelled AlreadyEnded AlreadyArrived AlreadyBooked \
-                    OfReferral";
+const HOLD_ERRORS: &str = "UnknownCommitment Forgotten OtherPerson NotYours FencingMismatch \
+    Expired AlreadyReleased AlreadyCancelled AlreadyEnded AlreadyArrived AlreadyBooked \
+    OfReferral";
 /// Rejections of operations on a booking.
-const BOOKING_ERRORS: &str = "UnknownCommitment Forgotten OtherPerson NotYours Expired AlreadyReleased \
-                      AlreadyCancelled AlreadyEnded NotBooked";
+const BOOKING_ERRORS: &str = "UnknownCommitment Forgotten OtherPerson NotYours Expired \
+    AlreadyReleased AlreadyCancelled AlreadyEnded NotBooked";
 /// Rejections of operations on a booking that `CancelSeries` and `TransferSeries` can also get, but
 /// too rarely for the coverage check to require them.
 const RARE_BOOKING_ERRORS: &str = "Forgotten OtherPerson Expired AlreadyReleased AlreadyCancelled \
                              AlreadyEnded NotBooked AlreadyArrived";
 /// The rejections that an operation can get because a requested place is unknown or unavailable.
-const PLACE_ERRORS: &str = "UnknownService FacilityClosed ServiceClosed WrongKind CapacityUnconfirmed \
-                    NeverReported StaleFacility Taken UnknownAgenda UnknownSlot SlotBegun Blocked \
-                    SlotTwice";
+const PLACE_ERRORS: &str = "UnknownService FacilityClosed ServiceClosed WrongKind \
+    CapacityUnconfirmed NeverReported StaleFacility Taken UnknownAgenda UnknownSlot SlotBegun \
+    Blocked SlotTwice";
 /// The rejections for an unavailable place that was offered or booked earlier. That place is known
 /// to have existed, so `UnknownService` and `UnknownSlot` are left out.
 const OFFERED_PLACE_ERRORS: &str = "FacilityClosed ServiceClosed WrongKind CapacityUnconfirmed \
@@ -43,8 +43,8 @@ const CLINIC_ERRORS: &str =
 const TWO_PEOPLE_ERRORS: &str = "UpgradeUnfinished RoleMissing UnknownPerson";
 /// Rejections that come from taking a slot for a patient, which several operations do by running a
 /// hold internally. The coverage check requires them only for `Hold` itself.
-const INNER_HOLD_ERRORS: &str = "PersonErased UnknownPerson NotYetLawful NotCountersigned PersonDied \
-                           PersonMissing PermissionTooShort RoleMissing OutOfBounds:PerBasis";
+const INNER_HOLD_ERRORS: &str = "PersonErased UnknownPerson NotYetLawful NotCountersigned \
+    PersonDied PersonMissing PermissionTooShort RoleMissing OutOfBounds:PerBasis";
 /// The rejections of a schedule whose slots have already ended, or whose service would have too
 /// many agendas.
 const SLOT_LAYOUT_ERRORS: &str = "OutOfBounds:AgendaTime CatalogueFull:Agendas";
@@ -60,8 +60,8 @@ const BASIS_ERRORS: &str =
 const CHANNEL_ERRORS: &str = "RoleMissing WitnessMissing OtherPerson";
 /// The rejections for an invalid scope (purposes, institutions and period) of a consent or judicial
 /// order.
-const SCOPE_ERRORS: &str = "OutOfBounds:Purposes OutOfBounds:ScopeInstitutions OutOfBounds:ScopeTime \
-                     UnknownInstitution";
+const SCOPE_ERRORS: &str = "OutOfBounds:Purposes OutOfBounds:ScopeInstitutions \
+    OutOfBounds:ScopeTime UnknownInstitution";
 
 /// Each operation with its possible outcomes, as space-separated names. A rejection that names a
 /// limit has the limit after a colon, as in `OutOfBounds:Beds`.

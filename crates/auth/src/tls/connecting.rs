@@ -103,8 +103,8 @@ impl Tls {
 }
 
 impl Acceptor {
-    /// Makes the acceptor also present `public_certificate`, if given, to clients that request one of its host
-    /// names.
+    /// Makes the acceptor also present `public_certificate`, if given, to clients that request one
+    /// of its host names.
     #[must_use]
     pub fn with_public(self, public_certificate: Option<PublicCertificate>) -> Self {
         Self { public_certificate, ..self }

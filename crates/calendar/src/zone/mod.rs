@@ -44,8 +44,8 @@ impl Zone {
     ///
     /// # Errors
     /// Fails if the time is skipped ([`LocalTimeError::Skipped`]) or repeated
-    /// ([`LocalTimeError::Ambiguous`]). Both errors carry the value that [`Zone::moment_or_next`] would
-    /// choose, so that the caller can decide.
+    /// ([`LocalTimeError::Ambiguous`]). Both errors carry the value that [`Zone::moment_or_next`]
+    /// would choose, so that the caller can decide.
     pub fn moment(self, date: LocalDate, time: LocalTime) -> Result<Moment, LocalTimeError> {
         self.moment_of(date.at(time))
     }

@@ -113,7 +113,8 @@ sheet! {
     /// The files of a CA.
     AUTHORITY authority(ca: &Authority) {
         "cluster" t!("column-authority-cluster") => Cell::text(ca.cluster());
-        "authorities" t!("column-authority-authorities") => Cell::text(path_text(&ca.certificate_file()));
+        "authorities" t!("column-authority-authorities") =>
+            Cell::text(path_text(&ca.certificate_file()));
         "revoked" t!("column-authority-revoked") => Cell::text(path_text(&ca.revoked_file()));
     }
 }

@@ -52,7 +52,7 @@ pub struct WardReport {
         help = localize(t!("help-facility-current-former")))]
     pub clues: Option<Clues>,
     #[arg(value_name = "CODE|as-before", required_unless_present = "table",
-        conflicts_with = "read_count_table",
+        conflicts_with = "table",
         help = localize(t!("help-ward-report-service")))]
     pub service: Option<String>,
     #[arg(value_name = "as-before", value_parser = parse_as_before, conflicts_with = "Beds",
@@ -64,7 +64,8 @@ pub struct WardReport {
     /// The counts.
     #[command(flatten)]
     pub beds: Beds,
-    #[arg(long, value_name = "TIME", value_parser = time::parse_past_time, conflicts_with = "read_count_table",
+    #[arg(long, value_name = "TIME", value_parser = time::parse_past_time,
+        conflicts_with = "table",
         help = localize(t!("help-ward-report-counted")))]
     pub counted: Option<TimeInput>,
 }

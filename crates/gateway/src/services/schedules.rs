@@ -311,8 +311,8 @@ fn shifted_appointments(
 }
 
 /// Returns a service's bookings that are stranded or whose local time has shifted, so that their
-/// patients can be notified. The list is sorted by time and capped at `AFFECTED_APPOINTMENTS_MAX`; the second
-/// value is the uncapped count.
+/// patients can be notified. The list is sorted by time and capped at `AFFECTED_APPOINTMENTS_MAX`;
+/// the second value is the uncapped count.
 fn affected_bookings(
     gateway: &GatewayState,
     call: &CallContext,

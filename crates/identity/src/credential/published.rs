@@ -141,7 +141,8 @@ impl PublishedKeys {
             let public = to_hex(key.as_bytes());
             write!(
                 text,
-                "# {id}\n[[key]]\npublic = \"{public}\"\nfrom = \"{signs_from}\"\nuntil = \"{signs_until}\"\n\
+                "# {id}\n[[key]]\npublic = \"{public}\"\nfrom = \"{signs_from}\"\n\
+                 until = \"{signs_until}\"\n\
                  honoured_until = \"{honoured_until}\"\n\n"
             )
             .expect("writing to a String cannot fail");

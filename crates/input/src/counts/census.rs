@@ -117,7 +117,8 @@ mod tests {
             let mut numbers = RawCounts::default();
             (numbers[0], numbers[1], numbers[6]) = (Some(vacant), Some(occupied), Some(blocked));
             let census = Census { numbers, out_of_service, total: has_total.then_some(total) };
-            let ward = build_ward_count(String::new(), census.reconcile().0).expect("consistent counts");
+            let ward =
+                build_ward_count(String::new(), census.reconcile().0).expect("consistent counts");
             let available = ward.available.expect("availability is always computed");
             prop_assert!(available <= usable);
             if has_total {

@@ -117,8 +117,8 @@ impl<'a> NeedParser<'a> {
         }
         let with_age = values::specialty(&self.name_with_age.join(" "));
         let specialty = with_age.or_else(|_| values::specialty(&name)).map_err(|error| {
-            // A `FormattedMessage` error lists the specialties that an ambiguous name could mean, so pass
-            // it on unchanged.
+            // A `FormattedMessage` error lists the specialties that an ambiguous name could mean,
+            // so pass it on unchanged.
             if matches!(error, ValueError::FormattedMessage(_)) {
                 error
             } else {

@@ -173,9 +173,10 @@ mod tests {
         assert!(matches!(of(500, None), Deferred { misconfigured: false, .. }));
         assert!(matches!(of(410, None), Unavailable { misconfigured: true, .. }));
         assert!(matches!(of(429, None), Unavailable { misconfigured: false, .. }));
-        assert!(
-            matches!(of(503, minute), Unavailable { parse_retry_after, .. } if parse_retry_after == minute)
-        );
+        assert!(matches!(
+            of(503, minute),
+            Unavailable { parse_retry_after, .. } if parse_retry_after == minute
+        ));
     }
 
     #[test]

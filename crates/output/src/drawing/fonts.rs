@@ -104,7 +104,8 @@ pub fn is_printable(character: char) -> bool {
 }
 
 /// Returns the width of a line of text at font size `size`, both in micrometres. Accented letters
-/// are measured as their base letter, and characters that are not in the width tables as `FALLBACK_WIDTH`.
+/// are measured as their base letter, and characters that are not in the width tables as
+/// `FALLBACK_WIDTH`.
 #[must_use]
 pub fn text_width_um(text: &str, size: u32, is_bold: bool) -> u32 {
     let widths = if is_bold { &BOLD_WIDTHS } else { &PLAIN_WIDTHS };

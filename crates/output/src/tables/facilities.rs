@@ -18,7 +18,8 @@ sheet! {
         };
         "clues" t!("column-facility-clues") => Cell::text(last_segment(&facility.name));
         "display_name" t!("column-facility-display-name") => Cell::text(&facility.display_name);
-        "institution" t!("column-facility-institution") => Cell::text(last_segment(&facility.institution));
+        "institution" t!("column-facility-institution") =>
+            Cell::text(last_segment(&facility.institution));
         "level" t!("column-facility-level") => labels::level(facility.level);
         "status" t!("column-facility-status") => labels::facility_status(facility.status);
         "service_count" t!("column-facility-service-count") =>

@@ -31,7 +31,9 @@ sheet! {
         "links" t!("column-person-links") => Cell::Count(person.links.into());
         "merged_from" t!("column-person-merged-from") => list(merged);
         "representatives" t!("column-person-representatives") =>
-            Cell::Records(REPRESENTATION.with_rows(person.representatives.iter().map(representation)));
+            Cell::Records(
+                REPRESENTATION.with_rows(person.representatives.iter().map(representation))
+            );
     }
 }
 

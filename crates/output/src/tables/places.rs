@@ -75,7 +75,8 @@ sheet! {
         "place" t!("column-place-place") => Cell::text(&candidate.place);
         "display_name" t!("column-place-display-name") =>
             Cell::text(&candidate.facility_display_name);
-        "institution" t!("column-place-institution") => Cell::text(last_segment(&candidate.institution));
+        "institution" t!("column-place-institution") =>
+            Cell::text(last_segment(&candidate.institution));
         "kind" t!("column-place-kind") => labels::kind(candidate.kind.as_ref());
         "distance_metres" t!("column-place-distance-metres") =>
             distance(candidate.distance_metres);

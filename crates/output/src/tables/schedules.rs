@@ -285,7 +285,8 @@ sheet! {
         "slot_start_time" t!("column-practitioner-visit-slot-start-time") =>
             time(&entry.slot_start_time);
         "slot_end_time" t!("column-practitioner-visit-slot-end-time") => time(&entry.slot_end_time);
-        "service" t!("column-practitioner-visit-service") => Cell::text(last_segment(&entry.service));
+        "service" t!("column-practitioner-visit-service") =>
+            Cell::text(last_segment(&entry.service));
         "name" t!("column-practitioner-visit-name") => Cell::text(&entry.name);
         "status" t!("column-practitioner-visit-status") =>
             super::labels::commitment_status(entry.status);

@@ -51,8 +51,8 @@ const STREAM_OUTCOMES_PER_RUN: u64 = 1_024;
 /// The average number of runs (see [`STREAM_OUTCOMES_PER_RUN`]) per chunk.
 const RUNS_PER_CHUNK: u128 = 8;
 
-/// Passes a ledger's records to `emit_chunk` in chunks, each named after its table and first record.
-/// Returns the encoded metadata: the counters that belong to no record.
+/// Passes a ledger's records to `emit_chunk` in chunks, each named after its table and first
+/// record. Returns the encoded metadata: the counters that belong to no record.
 ///
 /// # Errors
 /// The first error that `emit_chunk` returns.

@@ -380,8 +380,8 @@ impl Replica {
     }
 
     /// Returns the time since this node's ledger state was last confirmed to be up to date. This is
-    /// the same value as [`Status::staleness`], without building the whole status, for callers that check
-    /// it on every request.
+    /// the same value as [`Status::staleness`], without building the whole status, for callers that
+    /// check it on every request.
     #[must_use]
     pub fn staleness(&self) -> Option<Duration> {
         self.inner.core.published.staleness(Instant::now())

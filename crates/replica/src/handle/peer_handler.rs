@@ -39,16 +39,14 @@ impl Inner {
             return Err(PeerError::Malformed { reason });
         }
         if call == PeerCall::Handshake {
-            // Respond to a handshake even from another cluster, so that the caller can report the
-            // mismatch.
+            // Answer even another cluster's handshake, so the caller can report the mismatch.
             return Ok(encode(&self.handshake()));
         }
         let (header, body) = split_header(&self.settings.cluster_identity, body)?;
         self.check_store(call, header)?;
         if call.is_consensus() && !self.core.gate.is_startup_checked() {
-            return Err(unavailable(
-                "this node is still checking its previous state with its peers",
-            ));
+            let reason = "this node is still checking its previous state with its peers";
+            return Err(unavailable(reason));
         }
         let from = header.from;
         match call {

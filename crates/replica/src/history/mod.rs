@@ -2,7 +2,8 @@
 //! referrals. It indexes the journal asynchronously, at its own pace.
 //!
 //! Start at [`History::query`], [`History::person_events`], [`History::referral_events`],
-//! [`History::audit_trail_events`], [`History::with_merkle_tree`], [`JournalFollower::step`] and [`JournalFollower::prune`].
+//! [`History::audit_trail_events`], [`History::with_merkle_tree`], [`JournalFollower::step`] and
+//! [`JournalFollower::prune`].
 //!
 //! Invariants:
 //! - Every response gives the revision up to which it is complete.

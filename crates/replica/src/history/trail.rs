@@ -25,8 +25,8 @@ pub enum AuditTrailKey {
     /// Revoked consents.
     Withdrawals,
     /// The events that publish, block, unblock or drop an agenda's slots. This trail and
-    /// [`AuditTrailKey::Schedule`] may be incomplete: they lack the events that were indexed by older
-    /// versions of cupo, which did not support calendar sequence numbers.
+    /// [`AuditTrailKey::Schedule`] may be incomplete: they lack the events that were indexed by
+    /// older versions of cupo, which did not support calendar sequence numbers.
     Agenda(AgendaId),
     /// The publications of a service's schedule.
     Schedule(ServiceId),
@@ -72,8 +72,8 @@ impl History {
     /// [`History::person_events`].
     ///
     /// # Errors
-    /// Same as [`History::query`], and [`HistoryError::IndexBehind`] until trails are backfilled up to
-    /// `last`.
+    /// Same as [`History::query`], and [`HistoryError::IndexBehind`] until trails are backfilled up
+    /// to `last`.
     pub fn audit_trail_events(
         &self,
         trail: AuditTrailKey,

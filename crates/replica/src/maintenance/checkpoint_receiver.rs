@@ -127,8 +127,8 @@ impl CheckpointReceiver {
         Self { checkpoint_worker, journal, reader, peers, state: Arc::default() }
     }
 
-    /// Starts or resumes an install, and returns the hashes of up to [`MISSING_HASHES_MAX`] chunks that are
-    /// still missing.
+    /// Starts or resumes an install, and returns the hashes of up to [`MISSING_HASHES_MAX`] chunks
+    /// that are still missing.
     ///
     /// # Errors
     /// The reason why the checkpoint cannot be accepted.

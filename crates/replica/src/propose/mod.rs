@@ -85,7 +85,8 @@ impl Proposer {
             let wake = self.next_wakeup(&role, &state);
             tokio::select! {
                 biased;
-                Some((ticket, accepted)) = state.groups_in_flight.next(), if !state.groups_in_flight.is_empty() => {
+                Some((ticket, accepted)) = state.groups_in_flight.next(),
+                    if !state.groups_in_flight.is_empty() => {
                     if !accepted {
                         self.pending_proposals.withdraw(ticket);
                     }
@@ -97,7 +98,8 @@ impl Proposer {
                         self.pending_proposals.withdraw(ticket);
                     }
                 }
-                Some(result) = state.forwards_in_flight.next(), if !state.forwards_in_flight.is_empty() => {
+                Some(result) = state.forwards_in_flight.next(),
+                    if !state.forwards_in_flight.is_empty() => {
                     let retry = result.respond();
                     state.requeue(retry);
                 }

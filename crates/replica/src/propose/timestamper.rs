@@ -28,8 +28,8 @@ impl Timestamper {
     }
 
     /// Returns the next timestamp: the local time, but not before the last timestamp, and at most
-    /// [`CLOCK_AHEAD_MAX`] ahead of both the quorum time and `term_start` plus the monotonic time elapsed
-    /// since.
+    /// [`CLOCK_AHEAD_MAX`] ahead of both the quorum time and `term_start` plus the monotonic time
+    /// elapsed since.
     pub fn next_timestamp(&mut self, clocks: &Clocks, voters: &[NodeId]) -> Moment {
         let elapsed = clocks.monotonic().saturating_sub(self.term_start_monotonic);
         let by_elapsed = add_duration(add_duration(self.term_start, elapsed), CLOCK_AHEAD_MAX);

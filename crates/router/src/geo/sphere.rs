@@ -67,8 +67,8 @@ mod tests {
         check((19_432_608, -99_133_208), (32_533_489, -117_018_204), 2_304_000, 10_000);
         // Points on either side of the date line are close.
         check((0, 179_999_000), (0, -179_999_000), 222, 2);
-        // The result is accurate on both sides of `SMALL_ASIN_MAX`, where `chord_squared_to_metres` switches from the Taylor
-        // series to the exact arcsine.
+        // The result is accurate on both sides of `SMALL_ASIN_MAX`, where `chord_squared_to_metres`
+        // switches from the Taylor series to the exact arcsine.
         for step in -50..50_i32 {
             let half = SMALL_ASIN_MAX + f64::from(step) * 1e-9;
             let exact = 2.0 * libm::asin(half) * EARTH_RADIUS_METRES;

@@ -54,7 +54,8 @@ pub struct Query {
     pub include_full: bool,
     /// Whether to count exclusion reasons for the services that the search skipped.
     pub count_exclusions: bool,
-    /// Whether to count each candidate's free slots. If not, `Candidate::free_places` is 1 for a slot.
+    /// Whether to count each candidate's free slots. If not, `Candidate::free_places` is 1 for a
+    /// slot.
     pub count_free_slots: bool,
     /// The number of candidates to return, capped at
     /// [`CANDIDATES_MAX`](crate::limits::CANDIDATES_MAX).

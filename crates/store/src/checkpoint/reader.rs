@@ -105,8 +105,8 @@ impl CheckpointReader {
     /// Reads and verifies the chunk with this hash.
     ///
     /// # Errors
-    /// [`StoreError::FileNotFound`] if no checkpoint refers to it any more, [`StoreError::Corrupt`] if
-    /// its bytes do not match its hash.
+    /// [`StoreError::FileNotFound`] if no checkpoint refers to it any more, [`StoreError::Corrupt`]
+    /// if its bytes do not match its hash.
     pub fn chunk(&self, hash: &Hash) -> Result<Vec<u8>, StoreError> {
         self.shared.chunk(hash)
     }

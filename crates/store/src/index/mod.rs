@@ -1,8 +1,8 @@
 //! An ordered key-value index that can be rebuilt from a checkpoint and the journal.
 //!
-//! The index stores a [`IndexedPosition`]: the last revision that it has indexed, and the journal's head hash
-//! at that revision. The index is unusable if it fails to open, is unexpectedly empty, or its mark
-//! does not match the journal. The caller then resets and rebuilds it, so no data is lost.
+//! The index stores a [`IndexedPosition`]: the last revision that it has indexed, and the journal's
+//! head hash at that revision. The index is unusable if it fails to open, is unexpectedly empty, or
+//! its mark does not match the journal. The caller then resets and rebuilds it, so no data is lost.
 
 mod memory;
 mod sled;

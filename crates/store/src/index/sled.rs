@@ -10,8 +10,9 @@ use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
-/// The key under which the [`IndexedPosition`] is stored. All other keys are prefixed with [`KEY_PREFIX`]. The
-/// mark and the data share one sled tree, because sled's batches are atomic only within a tree.
+/// The key under which the [`IndexedPosition`] is stored. All other keys are prefixed with
+/// [`KEY_PREFIX`]. The mark and the data share one sled tree, because sled's batches are atomic
+/// only within a tree.
 const MARK_KEY: [u8; 1] = [0];
 const KEY_PREFIX: u8 = 1;
 

@@ -115,7 +115,8 @@ fn location_page(context: &RequestContext<'_>) -> PageResult {
                 @for state in &geography::STATES {
                     optgroup label=(state.name) { @for town in state.towns {
                         @let degrees = |hundredths| f64::from(hundredths) / 100.0;
-                        @let (north, east) = (degrees(town.north_centidegrees), degrees(-town.west_centidegrees));
+                        @let (north, east) =
+                            (degrees(town.north_centidegrees), degrees(-town.west_centidegrees));
                         option value=(format!("{north:.2},{east:.2}")) { (town.name) }
                     } }
                 }
@@ -258,7 +259,9 @@ fn candidate_card(
     html! {
         div.card {
             h2 { (place.facility_display_name) }
-            p { (places::institution_label(&place.institution)) " · " (context.travel_label(place)) }
+            p {
+                (places::institution_label(&place.institution)) " · " (context.travel_label(place))
+            }
             @if needs_consent { p.hint { (t!(context, "web-citizen-belongs-another")) } }
             @if let Some(other) = place.same_day.first() {
                 @for candidate in [place, other] { p {

@@ -241,7 +241,9 @@ impl BookingView {
             dl.slip {
                 dt { (t!(context, "web-booking-number")) } dd.large { (commitment.id) }
                 @let time = (commitment.slot_start_time, self.zone());
-                (render_slip_lines(context, self.destination(), self.kind(), time, self.is_from_home()))
+                (render_slip_lines(
+                    context, self.destination(), self.kind(), time, self.is_from_home()
+                ))
                 @if commitment.practitioner > 0 && context.portal != Some(Portal::Citizen) {
                     dt {
                         (t!(context, "web-booking-practitioner"))
@@ -368,7 +370,8 @@ fn render_slip_lines(
             }))
         }
         dd {
-            strong { (facility.display_name) } br; (places::institution_label(&facility.institution))
+            strong { (facility.display_name) } br;
+            (places::institution_label(&facility.institution))
             @if !facility.address.is_empty() && !is_from_home { br; (facility.address) }
         }
         @if !facility.telephone.is_empty() {

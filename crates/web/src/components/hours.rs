@@ -144,7 +144,8 @@ pub async fn page(
             " · " (places::facility_label(&facility))
         }
         @if let Some(day) = day {
-            p { strong { (capitalize(&context.format_day(day))) } ", " (context.zone_label(display_zone)) }
+            p { strong { (capitalize(&context.format_day(day))) } ", "
+                (context.zone_label(display_zone)) }
             ul.hours { @for slot in &response.slots {
                 @let (fields, label) =
                     slot_fields_and_label(context, &response.slots, slot, hour(slot.start_time));

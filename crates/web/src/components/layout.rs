@@ -49,7 +49,9 @@ impl RequestContext<'_> {
                         @if let Some(acting) = &self.acting_for {
                             p.done {
                                 strong {
-                                    (crate::components::representatives::represented_label(self, acting))
+                                    (crate::components::representatives::represented_label(
+                                        self, acting
+                                    ))
                                 }
                             }
                         }
@@ -67,7 +69,8 @@ impl RequestContext<'_> {
                         footer {
                             (t!(self, "web-emergency-call")) " " (forms::telephone_link("911")) ". "
                             @if !config.telephone.is_empty() {
-                                (t!(self, "web-help")) " " (forms::telephone_link(&config.telephone))
+                                (t!(self, "web-help")) " "
+                                (forms::telephone_link(&config.telephone))
                             }
                         }
                     }

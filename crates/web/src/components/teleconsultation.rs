@@ -27,7 +27,8 @@ pub fn in_other_zones(
         .filter(|zone| datetime::format_hour(time, zone) != datetime::format_hour(time, own_zone));
     html! { @for zone in others {
         @let same_day = context.day_of(time, zone) == context.day_of(time, own_zone);
-        br; @if same_day { (datetime::format_hour(time, zone)) } @else { (context.date_time(time, zone)) }
+        br; @if same_day { (datetime::format_hour(time, zone)) }
+        @else { (context.date_time(time, zone)) }
         ", " (context.zone_label(zone))
     } }
 }
@@ -57,7 +58,8 @@ pub async fn details(
             in &teleconsultation.sides
         { li {
             strong { (datetime::format_hour(participant.start_time, &participant.time_zone)) } ", "
-            (context.zone_label(&participant.time_zone)) ": " (context.kind_label(participant.kind)) " · "
+            (context.zone_label(&participant.time_zone)) ": "
+            (context.kind_label(participant.kind)) " · "
             (places::facility_label(directory.get(&participant.service)))
         } } } }
         @if let Some(participant) = in_person {
@@ -83,7 +85,10 @@ fn connection(
             } }
         }
         @if !teleconsultation.telephone.is_empty() {
-            p { (t!(context, "web-telephone")) " " (forms::telephone_link(&teleconsultation.telephone)) }
+            p {
+                (t!(context, "web-telephone")) " "
+                (forms::telephone_link(&teleconsultation.telephone))
+            }
         } @else if !teleconsultation.has_contact {
             p { (t!(context, "web-call-facility-find-out")) }
         } @else if datetime::moment(teleconsultation.close_time) <= context.now {

@@ -278,7 +278,9 @@ async fn search(context: &RequestContext<'_>, case_need: &CaseNeed) -> Result<Ma
         (t!("web-desk-later"), remedies.later),
     ];
     Ok(html! {
-        h2 { (context.triage_label(case_need.triage)) " " (context.need_label(Some(&case_need.need))) }
+        h2 {
+            (context.triage_label(case_need.triage)) " " (context.need_label(Some(&case_need.need)))
+        }
         @if results.candidates.is_empty() {
             (forms::alert(context.translate(if remedies.nowhere {
                 t!("web-desk-no-facility-country-offers")
@@ -340,8 +342,10 @@ fn row(
         html! { button.main[is_first] autofocus[is_first] aria-describedby=(id) { (label) } };
     html! { li {
         p id=(id) {
-            strong { (place.facility_display_name) } " · " (places::institution_label(&place.institution))
-            " · " (basis_label) br; (context.kind_label(place.kind)) " · " (context.travel_label(place))
+            strong { (place.facility_display_name) } " · "
+            (places::institution_label(&place.institution))
+            " · " (basis_label) br;
+            (context.kind_label(place.kind)) " · " (context.travel_label(place))
             " · "
             @if place.start_time.is_some() {
                 strong { (context.date_time(place.start_time, &place.time_zone)) }

@@ -105,7 +105,8 @@ async fn first_page(context: &RequestContext<'_>, error: Option<&str>) -> PageRe
                         t!(context, "web-demo-patient")))
                 }
             }
-            @let rows = cases.iter().map(|case| render_recent_case(context, case, &facility.time_zone));
+            @let rows =
+                cases.iter().map(|case| render_recent_case(context, case, &facility.time_zone));
             (forms::counted_list(t!(context, "web-desk-served-computer"), rows))
             p { a href="permit" { (t!(context, "web-desk-countersign-withdraw")) } }
         }

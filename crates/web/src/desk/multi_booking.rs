@@ -104,7 +104,8 @@ async fn local_resources(
             select id=(name) name=(name) {
                 option value="" { (t!(context, "web-desk-not-needed")) }
                 @for local_slot in &free { option value=(local_slot.name) {
-                    (context.kind_label(local_slot.kind)) " (" (wire::names::last_segment(&local_slot.service))
+                    (context.kind_label(local_slot.kind))
+                    " (" (wire::names::last_segment(&local_slot.service))
                     ")"
                 } }
             }

@@ -55,7 +55,9 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
     let body = html! {
         p { a href=(case.query().to_url("case")) { (case.0.text("mark")) } }
         @for entry in &person.representatives {
-            (shared::card(context, &shared::representative_label(context, entry), entry, case.query()))
+            (shared::card(
+                context, &shared::representative_label(context, entry), entry, case.query()
+            ))
         }
         p {
             (t!(context, "web-desk-phone-representative-sees",

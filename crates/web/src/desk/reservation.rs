@@ -64,7 +64,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         // Let the clerk scan the next credential right away.
         @if status != Status::Held { div.screen {
             (forms::form(
-                HOME, Fields::default(), super::credential_input(context, None).render_with_focus(false)
+                HOME, Fields::default(),
+                super::credential_input(context, None).render_with_focus(false)
             ))
         } }
     };

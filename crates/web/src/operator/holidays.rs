@@ -69,7 +69,9 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
         (forms::counted_list(t!(context, "web-operator-institution-own-holidays"), rows))
         (forms::form("holidays", query.clone(), inputs))
         p { (t!(context, "web-operator-days-whose-slots-already")) }
-        pre { "cupo schedule recompute --institution " (last_segment(&institution.name)) " --preview" }
+        pre {
+            "cupo schedule recompute --institution " (last_segment(&institution.name)) " --preview"
+        }
     };
     context.page(
         &format!("{} · {}", t!(context, "web-operator-holidays"), institution.display_name),

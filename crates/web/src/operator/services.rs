@@ -121,7 +121,8 @@ fn services_page(
 ) -> PageResult {
     let rows = facility.services.iter().map(|service| {
         html! { p {
-            strong { (wire::names::last_segment(&service.name)) } " · " (context.kind_label(service.kind))
+            strong { (wire::names::last_segment(&service.name)) } " · "
+            (context.kind_label(service.kind))
             @if service.status() == v1::ServiceStatus::Closed {
                 " · " (t!(context, "web-operator-closed"))
             }

@@ -184,8 +184,8 @@ impl<'a> RequestContext<'a> {
         self.translation.map_or(self.language.tag(), |custom| &custom.tag)
     }
 
-    /// Returns the page to go back to, relative to [`RequestContext::home_path`]: the current page or,
-    /// for a POST, the page that submitted the form.
+    /// Returns the page to go back to, relative to [`RequestContext::home_path`]: the current page
+    /// or, for a POST, the page that submitted the form.
     pub fn back_url(&self) -> String {
         if !self.is_post() {
             let path = self.head.uri.path().strip_prefix(&self.home_path());

@@ -75,7 +75,9 @@ fn card(context: &RequestContext<'_>, ward: &v1::Capacity, bookings: &[v1::Commi
         }
         @if count.unplaced_arrivals > 0 {
             p.alarm {
-                (t!(context, "web-ward-arrived-without-free-bed", unplaced = count.unplaced_arrivals))
+                (t!(
+                    context, "web-ward-arrived-without-free-bed", unplaced = count.unplaced_arrivals
+                ))
             }
         }
         @if ward.overcommitted > 0 {

@@ -115,7 +115,8 @@ async fn home(context: &RequestContext<'_>) -> PageResult {
     let body = html! {
         div.columns {
             div id="offers" data-live {
-                @let rows = offers.iter().map(|item| render_offer(context, item, &facility, &directory));
+                @let rows =
+                    offers.iter().map(|item| render_offer(context, item, &facility, &directory));
                 (forms::counted_list(t!(context, "web-ward-requests-place"), rows))
             }
             div id="coming" data-live {
@@ -154,13 +155,17 @@ fn render_offer(
     html! {
         p {
             (context.triage_label(item.urgency)) " " strong {
-                (t!(context, "web-ward-referral-id", id)) " · " (context.need_label(item.need.as_ref()))
+                (t!(context, "web-ward-referral-id", id)) " · "
+                (context.need_label(item.need.as_ref()))
             }
             @let ward = context.kind_label(places::service_kind(facility, &offer.service));
             @if ward != context.need_label(item.need.as_ref()) {
                 br; (t!(context, "web-ward-ward", ward))
             }
-            br; (context.render_elapsed(|age| t!(context, "web-ward-waiting-age", age), item.request_time))
+            br;
+            (context.render_elapsed(
+                |age| t!(context, "web-ward-waiting-age", age), item.request_time
+            ))
             " · "
             strong {
                 (t!(context, "web-ward-answer-hour",

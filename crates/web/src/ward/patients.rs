@@ -50,7 +50,9 @@ pub fn incoming_patient(
                 span.late { (t!(context, "web-ward-emergency")) } " "
             }
             (booking_label(context, commitment, facility)) br;
-            (context.render_elapsed(|age| t!(context, "web-ward-booked-ago", age), commitment.grant_time))
+            (context.render_elapsed(
+                |age| t!(context, "web-ward-booked-ago", age), commitment.grant_time
+            ))
             " · "
             @if is_held { (t!(context, "web-ward-not-confirmed-yet")) }
             @else if commitment.overdue { span.late { (t!(context, "web-ward-overdue")) } }

@@ -54,7 +54,8 @@ async fn appointments(
     )?;
     let rows = result.bookings.iter().map(|commitment| {
         html! { p {
-            strong { (datetime::format_hour(commitment.slot_start_time, &commitment.time_zone)) } " · "
+            strong { (datetime::format_hour(commitment.slot_start_time, &commitment.time_zone)) }
+            " · "
             a href=(booking::url(commitment.id)) {
                 (patients::booking_label(context, commitment, facility))
             } " · "

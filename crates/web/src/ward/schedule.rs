@@ -86,7 +86,9 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
     });
     let exceptions = schedule.exceptions.iter().map(|entry| {
         let cells = schedules::exception(&schedule, entry, "");
-        html! { (row(schedules::EXCEPTION.columns(), &cells)) (remove("exception", &content_key(entry))) }
+        html! {
+            (row(schedules::EXCEPTION.columns(), &cells)) (remove("exception", &content_key(entry)))
+        }
     });
     let blocked = schedule.blocked_times.iter().map(|entry| {
         let cells = schedules::exception(&schedule, entry, "");

@@ -268,8 +268,8 @@ impl Desk {
             return;
         };
         if let Outcome::Done(Done::Granted(granted)) = applied.outcome {
-            // Commitments granted together end together, so track only the first. Set `is_bed`, which
-            // enables a later arrival, only if the bed was the only item granted.
+            // Commitments granted together end together, so track only the first. Set `is_bed`,
+            // which enables a later arrival, only if the bed was the only item granted.
             let choice = usize::from(granted.choices[0]);
             let is_bed = matches!(items[0].candidates[choice], Place::Bed(_)) && granted.items == 1;
             let stage = if held { Stage::Held } else { Stage::Booked };

@@ -1,8 +1,8 @@
 //! Builds one source tree with every mutant behind a switch, so that a single build serves all
 //! runs.
 //!
-//! A mutated function gets one extra body per mutant and selects one on each call. [`MUTANT_ENV_VAR`]
-//! selects the mutant of a process. The original source has no switches.
+//! A mutated function gets one extra body per mutant and selects one on each call.
+//! [`MUTANT_ENV_VAR`] selects the mutant of a process. The original source has no switches.
 
 use super::source::{Edit, SourceMutant, root};
 use std::collections::{BTreeMap, BTreeSet};

@@ -59,7 +59,8 @@ pub(crate) struct ResponseFieldNames {
     /// The name of the response field that marks an account as verified, by being `true` or equal
     /// to `verified_as`. If unset, no account is verified.
     pub verified: String,
-    /// The text in the field named by [`ResponseFieldNames::verified`] that marks an account as verified.
+    /// The text in the field named by [`ResponseFieldNames::verified`] that marks an account as
+    /// verified.
     pub verified_as: String,
 }
 

@@ -41,8 +41,8 @@ pub struct PlaceFind {
     #[arg(long, value_name = "SPECIALTY", value_parser = values::specialty, conflicts_with = "days",
         help = localize(t!("help-place-find-same-day")))]
     pub same_day: Vec<i32>,
-    #[arg(long, value_name = "BOOKING", value_parser = values::parse_commitment_id, conflicts_with = "until",
-        requires = "specialty",
+    #[arg(long, value_name = "BOOKING", value_parser = values::parse_commitment_id,
+        conflicts_with = "until", requires = "specialty",
         help = localize(t!("help-place-find-earlier-than")))]
     pub earlier_than: Option<u64>,
     #[arg(long, value_name = "KM", value_parser = values::parse_km_as_metres, requires = "near",

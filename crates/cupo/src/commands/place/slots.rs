@@ -20,7 +20,8 @@ use wire::v1::{self, ListSlotsRequest};
 /// A filter on weekdays and hours.
 #[derive(Clone, Debug, Default, Args)]
 pub struct HoursFilter {
-    #[arg(long, value_parser = hours::parse_weekday, value_delimiter = ',', value_name = "thursday,…",
+    #[arg(long, value_parser = hours::parse_weekday, value_delimiter = ',',
+        value_name = "thursday,…",
         help = localize(t!("help-place-suiting-weekday")))]
     pub weekday: Vec<i32>,
     #[arg(long, value_parser = hours::parse_day_part, value_name = "8:00-12:00|morning|…",

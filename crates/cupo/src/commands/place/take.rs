@@ -56,7 +56,8 @@ pub struct HoldCreate {
     #[command(flatten)]
     pub taking: ReservationArgs,
     #[arg(long, value_name = "N",
-        help = localize(t!("help-place-hold-create-seconds")), value_parser = hold_seconds_parser())]
+        help = localize(t!("help-place-hold-create-seconds")),
+        value_parser = hold_seconds_parser())]
     pub seconds: Option<u32>,
     #[arg(long, requires = "person",
         help = localize(t!("help-place-hold-create-ask-person")))]
@@ -97,7 +98,7 @@ pub struct TransferArgs {
     #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "N",
         value_parser = arrival_seconds_parser(), help = localize(t!("help-how-long-bed-reserved")))]
     pub arrival_seconds: u32,
-    #[arg(long, conflicts_with = "arrival_seconds_parser",
+    #[arg(long, conflicts_with = "arrival_seconds",
         help = localize(t!("help-place-booking-places-following")))]
     pub following: bool,
 }

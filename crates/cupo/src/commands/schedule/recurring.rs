@@ -167,7 +167,7 @@ pub struct ExceptionArgs {
     #[arg(long, value_parser = shifts::parse_number::<1>, value_name = "N",
         help = localize(t!("help-schedule-except-practitioner")))]
     practitioner: Option<u32>,
-    #[arg(long, conflicts_with = "minute_range",
+    #[arg(long, conflicts_with = "minutes",
         help = localize(t!("help-schedule-except-remove")))]
     remove: bool,
     #[command(flatten)]

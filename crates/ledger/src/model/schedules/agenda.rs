@@ -98,8 +98,8 @@ impl AgendaShape {
         self.first_slot_from(before).saturating_sub(self.first_slot_from(from))
     }
 
-    /// Returns the index of the first slot that starts at or after `moment`, or `slot_count()` if there
-    /// is none.
+    /// Returns the index of the first slot that starts at or after `moment`, or `slot_count()` if
+    /// there is none.
     #[must_use]
     pub fn first_slot_from(&self, moment: Moment) -> u32 {
         if moment <= self.start {

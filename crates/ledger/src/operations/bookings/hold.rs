@@ -449,12 +449,8 @@ impl<W: Fn(Place) -> Result<AccessRequest, Rejection>, T: Fn(&Place) -> usize> S
         // Check conflicts last, so that an unauthorised caller learns nothing about the patient's
         // holds.
         self.state.check_no_second_hold(place, self.held)?;
-        self.state.check_slot_not_duplicated(
-            place,
-            self.person,
-            (self.taken)(&place) > 0,
-            self.now,
-        )?;
+        let is_taken = (self.taken)(&place) > 0;
+        self.state.check_slot_not_duplicated(place, self.person, is_taken, self.now)?;
         self.state.check_no_conflict(place, self.booked)?;
         self.state.check_daily_limit(place, self.booked)?;
         Ok(basis)

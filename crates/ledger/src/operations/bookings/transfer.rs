@@ -118,12 +118,8 @@ impl Transfer {
         };
         // The new place is taken before the old one is released, so a transfer within a full ward
         // is rejected.
-        let new = context.build_replacement(
-            (self.commitment, &booking),
-            place,
-            self.arrival_seconds,
-            extras,
-        );
+        let old = (self.commitment, &booking);
+        let new = context.build_replacement(old, place, self.arrival_seconds, extras);
         let first = context.grant(new, false);
         context.on_moved(self.commitment, first);
         context.end_commitment(self.commitment, Ending::Transferred);

@@ -68,8 +68,8 @@ impl ApplyContext<'_> {
         }
     }
 
-    /// Updates a referral whose commitment ended. [`ApplyContext::end_commitment`] calls this for every
-    /// commitment that has a referral. `previous` is the commitment before it ended.
+    /// Updates a referral whose commitment ended. [`ApplyContext::end_commitment`] calls this for
+    /// every commitment that has a referral. `previous` is the commitment before it ended.
     pub fn on_commitment_ended(&mut self, commitment: CommitmentId, previous: &Commitment) {
         let Some(id) = previous.referral() else { return };
         let Some(referral) = self.state.referrals.records.get(id.0) else { return };

@@ -50,8 +50,8 @@ struct Attempt {
 pub struct PlannedOffers {
     /// The proposals in queue order: most urgent and longest waiting first.
     pub proposals: Vec<MakeOffers>,
-    /// Whether the pass stopped at `REFERRALS_PLANNED_MAX` referrals, so that another pass should run
-    /// immediately.
+    /// Whether the pass stopped at `REFERRALS_PLANNED_MAX` referrals, so that another pass should
+    /// run immediately.
     pub has_more: bool,
 }
 
