@@ -167,7 +167,7 @@ pub fn range_start(text: &str) -> Result<TimeInput, ValueError> {
 /// Parses the end of a range. A bare date means the end of that day.
 ///
 /// # Errors
-/// As [`time`].
+/// As [`parse_time`].
 pub fn range_end(text: &str) -> Result<TimeInput, ValueError> {
     match range_start(text)? {
         TimeInput::Day(day) => day.plus_days(1).map(TimeInput::Day).ok_or(INVALID_DATE_TIME),

@@ -1,8 +1,8 @@
 //! Printable documents, on letter paper.
 //!
-//! The entry points are [`RegionalBedList`], an HTML list of a region's beds; [`slip::pages`], an
-//! appointment slip; and [`transfer::pages`], a referral's transfer form, which includes the
-//! physician's [`note`].
+//! The entry points are [`RegionalBedList`], an HTML list of a region's beds;
+//! [`slip::render_pages`], an appointment slip; and [`transfer::render_pages`], a referral's
+//! transfer form, which includes the physician's [`note`].
 
 mod html;
 mod layout;

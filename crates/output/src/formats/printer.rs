@@ -82,7 +82,7 @@ impl<W: Write> Printer<W> {
         self.print_rows(&sheet.with_rows(rows.iter().cloned()))
     }
 
-    /// Like [`Self::records`], but takes `Rows`, which include their column definitions, so no
+    /// Like [`Self::print_table`], but takes `Rows`, which include their column definitions, so no
     /// `TableSchema` is needed.
     ///
     /// # Errors

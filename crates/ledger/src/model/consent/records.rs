@@ -92,7 +92,8 @@ pub struct Consent {
 }
 
 impl Consent {
-    /// Whether [one staff member's statement](Attestation::is_lone_statement) is its only evidence.
+    /// Whether [one staff member's statement](Attestation::is_lone_staff_statement) is its only
+    /// evidence.
     #[must_use]
     pub fn is_lone_staff_statement(&self) -> bool {
         self.attestation.0.is_some_and(|attestation| attestation.is_lone_staff_statement())
