@@ -16,7 +16,7 @@ const COMMANDS: u64 = 4_000;
 
 /// Number of seeds within which every model mutant must be detected.
 const SEEDS_TO_FIND: u64 = 24;
-/// Number of commands in a scenario for a model mutant.
+/// Commands per scenario when checking that a deliberate bug in the model is detected.
 const COMMANDS_TO_FIND: u64 = 3_000;
 /// Number of commands in a scenario that is shrunk. It is small because shrinking replays the
 /// scenario hundreds of times.

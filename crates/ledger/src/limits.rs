@@ -227,8 +227,8 @@ pub const REQUEST_AHEAD_SECONDS: u64 = 300;
 /// rejected, so the evicted stream's commands are never applied twice.
 pub const STREAMS_MAX: usize = 8_192;
 
-/// Number of most recent outcomes cached per stream. A sender may have this many commands in
-/// flight.
+/// Outcomes cached per bulk stream (one sender's numbered commands) to answer retries. A sender may
+/// have this many commands in flight.
 pub const STREAM_WINDOW: u64 = 32_768;
 
 /// Maximum sequence number of a stream: enough for nine years at a million commands per second, and

@@ -1,4 +1,4 @@
-//! Errors of drawing a credential.
+//! Errors and limits of drawing a credential.
 
 use i18n::{Texts, t};
 use identity::Bilingual;

@@ -183,9 +183,8 @@ fn segments_are_not_pruned_before_they_expire() {
     }
 }
 
-/// After the journal is pruned, an index that was discarded, or that still holds the pruned events,
-/// is rebuilt from the journal's new start. If the journal has no note (summary of its pruned
-/// batches) to rebuild from, an up-to-date index is left as it is.
+/// After pruning, an empty or stale index is rebuilt from the journal's new start. That needs the
+/// summary of the pruned batches. Without the summary, an up-to-date index is left as it is.
 #[test]
 fn stale_or_empty_index_restarts_at_the_journal_start() {
     let mut world = World::busy();
