@@ -2,8 +2,7 @@
 
 use crate::support::client::request_id;
 use crate::support::country::{BEDS, WARD};
-use crate::support::http2;
-use crate::support::{Client, Cluster, Desk, Load, SyntheticCountry, reason_of};
+use crate::support::{Client, Cluster, Desk, Load, SyntheticCountry, http2, reason_of};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};

@@ -2,8 +2,7 @@
 
 use crate::limits::PEOPLE_MAX;
 use clap::{Args, Subcommand};
-use i18n::localize;
-use i18n::t;
+use i18n::{localize, t};
 use input::values;
 use std::net::SocketAddr;
 use std::time::Duration;

@@ -1,16 +1,12 @@
 //! Runs `cupo bench`.
 
 use super::bulk::{self, BulkOptions};
-use super::disk;
-use super::echo;
 use super::failover::{FailoverResults, measure_failover};
 use super::interleave::interleave;
-use super::login;
 use super::measurement::Measurement;
-use super::permission;
 use super::pool::PlacePool;
-use super::reports;
 use super::unary::{self, CallOptions};
+use super::{disk, echo, login, permission, reports};
 use crate::arguments::{Bench, BenchBulk, BenchFailover, BenchScale, BenchUnary};
 use demo::bootstrap::{LoadedCountry, bootstrap_cluster, fetch_status, load_country, new_session};
 use demo::{Connections, DemoError, Layout, Logins, Servers};

@@ -3,10 +3,9 @@
 use demo::bootstrap::fetch_status;
 use serde_json::{Map, Value, json};
 use std::convert::Infallible;
-use std::fs;
-use std::io;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
+use std::{fs, io};
 use tonic::transport::Channel;
 
 /// Calls `report` once per `interval` with the disk usage of all servers and the revision of

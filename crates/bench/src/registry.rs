@@ -3,9 +3,8 @@
 
 use super::command::{TestBed, print_line};
 use super::interleave::interleave;
-use super::people;
 use super::unary::{self, CallOptions};
-use super::verify;
+use super::{people, verify};
 use crate::arguments::BenchPeople;
 use demo::people::install_default_policy;
 use demo::{Connections, DemoError};

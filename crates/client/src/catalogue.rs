@@ -1,7 +1,6 @@
 //! Builds the import record that adds one service to a facility, for the CLI and the web UI.
 
-use i18n::Texts;
-use i18n::t;
+use i18n::{Texts, t};
 use wire::names::last_segment;
 use wire::v1::service_kind::Kind;
 use wire::v1::{

@@ -3,8 +3,7 @@
 use super::reason::reason_of;
 use crate::limits;
 use auth::TlsError;
-use i18n::Texts;
-use i18n::t;
+use i18n::{Texts, t};
 use std::error::Error;
 use std::io;
 use std::time::Duration;

@@ -1,8 +1,7 @@
 //! User-facing explanations of configuration errors.
 
 use crate::ConfigurationError;
-use errors::Exit;
-use errors::{Explain, Explanation};
+use errors::{Exit, Explain, Explanation};
 use i18n::{Message, Texts, t};
 
 impl Explain for ConfigurationError {

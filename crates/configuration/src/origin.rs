@@ -3,8 +3,8 @@
 use super::error::ConfigurationError;
 use config::{Config, File, FileFormat, Map, Value, ValueKind};
 use i18n::Texts;
-use serde::de::Unexpected;
-use serde::{Serialize, de::DeserializeOwned};
+use serde::Serialize;
+use serde::de::{DeserializeOwned, Unexpected};
 use std::collections::BTreeMap;
 use std::fmt;
 use std::path::Path;

@@ -4,8 +4,7 @@
 use crate::messages::Notice;
 use auth::{FileError, FileProblem, Provider, Secret, Tokens, UnverifiedClaims, secret_text};
 use errors::LocalError;
-use i18n::process;
-use i18n::t;
+use i18n::{process, t};
 use input::files::replace;
 use input::values::{self, choices};
 use ledger::model::Clues;

@@ -16,10 +16,8 @@ mod messages;
 
 use arguments::{UsageError, translated_help};
 use clap::error::ErrorKind;
-use errors::Exit;
-use errors::Explain;
-use i18n::Language;
-use i18n::process;
+use errors::{Exit, Explain};
+use i18n::{Language, process};
 use std::io::{self, Write};
 use std::process::ExitCode;
 

@@ -1,7 +1,6 @@
 //! Command-line arguments of `cupo demo`.
 
-use i18n::localize;
-use i18n::t;
+use i18n::{localize, t};
 use input::values;
 use std::path::PathBuf;
 use std::time::Duration;

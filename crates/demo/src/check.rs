@@ -3,8 +3,7 @@
 use super::bootstrap::{LoadedCountry, slot_number};
 use super::connections::Connections;
 use super::history::{Outcome, Person};
-use i18n::Texts;
-use i18n::t;
+use i18n::{Texts, t};
 use std::collections::{BTreeMap, BTreeSet};
 use tonic::Status;
 use wire::v1::booking_service_client::BookingServiceClient;

@@ -1,8 +1,7 @@
 //! Errors of the demo.
 
 use client::ClientError;
-use errors::Exit;
-use errors::{Explain, Explanation};
+use errors::{Exit, Explain, Explanation};
 use i18n::t;
 use std::io;
 use std::time::Duration;

@@ -3,11 +3,10 @@
 
 use super::error::DemoError;
 use super::lock::DemoLock;
-use std::fs;
-use std::io;
 use std::net::{Ipv4Addr, TcpListener};
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
+use std::{fs, io};
 
 /// The project's example cluster file.
 const EXAMPLE_CLUSTER_FILE: &str = include_str!("../../../cluster/three/cluster.toml");

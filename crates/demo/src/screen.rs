@@ -2,8 +2,7 @@
 
 use super::counters::Snapshot;
 use super::servers::{ProcessState, ServerEvent};
-use i18n::t;
-use i18n::{Language, Texts};
+use i18n::{Language, Texts, t};
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::io::{self, IsTerminal, Write};

@@ -1,8 +1,7 @@
 //! User-facing error explanations: description, cause and hint.
 
 use crate::Exit;
-use i18n::t;
-use i18n::{Language, Texts};
+use i18n::{Language, Texts, t};
 use std::io::{self, Write};
 use uuid::Uuid;
 

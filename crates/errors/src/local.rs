@@ -2,8 +2,7 @@
 
 use crate::Exit;
 use crate::explanation::{Explain, Explanation};
-use i18n::Texts;
-use i18n::t;
+use i18n::{Texts, t};
 use std::io;
 
 /// A command error detected on the client side. Messages never echo the contents of a file.

@@ -17,10 +17,9 @@ use std::sync::Arc;
 use tokio::sync::watch;
 use tonic::metadata::MetadataMap;
 use tonic::{Extensions, Request, Status};
-use wire::MutatingRequest;
 use wire::convert::request;
 use wire::v1::ErrorReason;
-use wire::{FieldError, InputError, Problem, names, time, v1};
+use wire::{FieldError, InputError, MutatingRequest, Problem, names, time, v1};
 use workers::SearchIndex;
 
 /// The gateway state of one node.

@@ -2,8 +2,7 @@
 
 use crate::table;
 use errors::LocalError;
-use i18n::Texts;
-use i18n::t;
+use i18n::{Texts, t};
 use std::fs;
 use std::fs::OpenOptions;
 use std::io::{self, BufRead, Read, Write};

@@ -2,8 +2,7 @@
 
 use crate::key_mismatch::KeyMismatch;
 use auth::FileError;
-use errors::Exit;
-use errors::{Explain, Explanation};
+use errors::{Exit, Explain, Explanation};
 use i18n::{Message, Texts, t};
 use input::table::TableError;
 use std::io;

@@ -1,7 +1,6 @@
 //! The error for identity keys that do not match the stored data.
 
-use errors::Exit;
-use errors::Explanation;
+use errors::{Exit, Explanation};
 use i18n::{Texts, t};
 
 /// How the configured identity keys differ from those of the data.

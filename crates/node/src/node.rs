@@ -1,12 +1,11 @@
 //! A node's lifecycle: start, serve, stop.
 
 use super::data::DataDirectory;
-use super::descriptors;
 use super::error::StartError;
 use super::key_check::KeyFingerprints;
 use super::servers::Server;
 use super::shutdown::{self, ShutdownSignal};
-use super::{keys, rate_limits, travel_times, web_ui};
+use super::{descriptors, keys, rate_limits, travel_times, web_ui};
 use crate::limits;
 use crate::notice::Notice;
 use crate::transport::{PeerClient, PeerIdentity, PeerServer};

@@ -1,7 +1,6 @@
 //! Lifecycle messages that the server prints to stderr.
 
-use i18n::Language;
-use i18n::t;
+use i18n::{Language, t};
 use output::print_stderr;
 
 /// A lifecycle message for the operator.

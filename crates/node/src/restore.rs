@@ -7,8 +7,7 @@ use super::data::{IDENTITY_DIR, expected_identity};
 use super::error::StartError;
 use super::{key_check, keys};
 use configuration::{Cluster, Configuration};
-use errors::Exit;
-use errors::{Explain, Explanation};
+use errors::{Exit, Explain, Explanation};
 use i18n::{Message, Texts, t};
 use identity::Keys;
 use replica::checkpoint::identity_keys::Fingerprints;
@@ -16,10 +15,9 @@ use replica::restore::{
     Bootstrap, Recovery, RecoveryError, RecoveryReport, RecoverySource, SourceKind, recover,
 };
 use replica::{Clock, NodeId, SystemClock};
-use std::fs;
-use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use std::{fs, io};
 use store::disk::{Disk, RealDisk};
 use store::identity::{DirectoryLock, Identity, claim_identity, read_identity};
 

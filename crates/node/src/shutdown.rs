@@ -1,9 +1,7 @@
 //! Server shutdown, on a signal or after a fatal error.
 
-use errors::Exit;
-use errors::Explanation;
-use i18n::process;
-use i18n::{Message, Texts, t};
+use errors::{Exit, Explanation};
+use i18n::{Message, Texts, process, t};
 use replica::Fatal;
 use std::io;
 use tokio::signal::unix::{Signal, SignalKind, signal};

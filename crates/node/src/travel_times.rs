@@ -2,8 +2,7 @@
 
 use super::error::StartError;
 use crate::limits::TRAVEL_TIMES_MAX;
-use i18n::Texts;
-use i18n::t;
+use i18n::{Texts, t};
 use input::table::{self, Column as _, LineErrors, Row, TableError};
 use router::MeasuredTravelTimes;
 use std::collections::BTreeMap;

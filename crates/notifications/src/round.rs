@@ -12,8 +12,7 @@ use crate::text::Reminder;
 use crate::timing::parse_zone_or_default;
 use crate::visit::{FetchedBooking, facility_of};
 use errors::LocalError;
-use i18n::Texts;
-use i18n::t;
+use i18n::{Texts, t};
 use ledger::model::{Clues, Moment};
 use wire::names::last_segment;
 

@@ -2,8 +2,7 @@
 
 use calendar::Zone;
 use i18n::t;
-use input::values::time;
-use input::values::{ValueError, invalid};
+use input::values::{ValueError, invalid, time};
 use ledger::model::Moment;
 
 const HOUR: u32 = 3_600;

@@ -1,7 +1,6 @@
 //! The replica's errors, one type per operation. Each message tells the caller what to do.
 
-use crate::member::{Member, NodeId};
-use crate::member::{MemberLevel, describe_behind};
+use crate::member::{Member, MemberLevel, NodeId, describe_behind};
 use ledger::Rejection;
 use ledger::model::{FeatureLevel, Revision};
 use std::time::Duration;

@@ -50,8 +50,7 @@ pub use error::{
 };
 pub use journal::leaves::{LeafBatch, Leaves};
 pub use maintenance::integrity::IntegrityReport;
-pub use member::MemberLevel;
-pub use member::{ClusterIdentity, Member, NodeId, Residency};
+pub use member::{ClusterIdentity, Member, MemberLevel, NodeId, Residency};
 pub use read::Consistency;
 pub use runtime::background::{
     BackgroundExecutor, Completions, Job, TaskExecutor, TaskFailure, TaskFailures, ThreadExecutor,

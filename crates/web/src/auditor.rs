@@ -16,7 +16,8 @@ use maud::{Markup, html};
 use output::tables::NO_FACILITY;
 use wire::convert::request::author_text;
 use wire::v1::event::Happening;
-use wire::v1::{self, search_events_request::Of};
+use wire::v1::search_events_request::Of;
+use wire::v1::{self};
 
 routes! {
     GET "" => home;

@@ -2,8 +2,7 @@
 
 use crate::limits::LOGO_BYTES_MAX;
 use crate::translation::Translation;
-use errors::Exit;
-use errors::{Explain, Explanation};
+use errors::{Exit, Explain, Explanation};
 use i18n::{Texts, t};
 use identity::{Bilingual, Issuer, PublishedKeys, Verifier};
 use serde::Deserialize;

@@ -1,7 +1,6 @@
 //! Additional languages, which an operator can add without rebuilding.
 
-use i18n::Language;
-use i18n::{Message, Texts, t};
+use i18n::{Language, Message, Texts, t};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 

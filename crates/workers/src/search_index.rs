@@ -3,8 +3,7 @@
 use crate::executor::Executor;
 use crate::limits::SERVICE_INDEX_AGE_MAX;
 use ledger::View;
-use replica::Instant;
-use replica::TaskFailures;
+use replica::{Instant, TaskFailures};
 use router::{MeasuredTravelTimes, ServiceIndex};
 use std::panic::resume_unwind;
 use std::sync::{Arc, PoisonError, RwLock};

@@ -1,8 +1,7 @@
 //! Liveness check: after healing, every node must serve every kind of request, and the leader must
 //! transfer leadership on request.
 
-use super::checkers::Checker;
-use super::checkers::Violation;
+use super::checkers::{Checker, Violation};
 use super::clients::desk::ClientContext;
 use super::clients::visitor::Visitor;
 use super::counters::{Activity, CallResult};

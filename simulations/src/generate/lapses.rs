@@ -2,11 +2,12 @@
 //! patient decides to keep one booking and makes no decision about the others. In one variant, the
 //! coverage is then renewed.
 
+use super::Entry;
 use super::catalogue::{facility_profile, put_institution};
+use super::draft::Draft;
 use super::people::person_number;
 use super::policies::permissive_rule;
 use super::stress::{OWN_INSTITUTION, PATIENT, TELECONSULTATION, facility, hold_of, one_slot};
-use super::{Entry, draft::Draft};
 use ledger::model::{
     AgendaId, Author, BasisKind, Channel, CommitmentId, Coverage, Day, Disposition,
     InstitutionCode, Moment, PersonStatus, Place, Policy, PolicyVersion, Role, SlotId,

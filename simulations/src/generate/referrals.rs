@@ -1,8 +1,9 @@
 //! Generates referral operations: random ones that are usually valid, and the natural next step of
 //! a referral, often near one of its deadlines.
 
+use super::Entry;
 use super::catalogue::facility_profile;
-use super::{Entry, draft::Draft};
+use super::draft::Draft;
 use ledger::limits::{
     ARRIVAL_SECONDS_MAX, BEDS_PER_SERVICE_MAX, DECISION_ROWS_MAX, HOLD_SECONDS_MAX,
     OFFER_CANDIDATES_MAX,

@@ -2,9 +2,10 @@
 //! appears to; then the basis changes; then someone acts on the booking. Random commands would
 //! rarely combine these steps.
 
+use super::Entry;
+use super::draft::Draft;
 use super::people::person_number;
 use super::policies::{consent_request_rule, permissive_rule};
-use super::{Entry, draft::Draft};
 use ledger::model::{
     AddedField, Author, BasisKind, Channel, CommitmentId, ConsentId, ConsentRequestId, Disposition,
     Moment, OrderId, PersonId, PersonStatus, Place, PolicyVersion, Purpose, Purposes, Revision,

@@ -2,9 +2,10 @@
 //! simultaneous deadlines, and a hold extended to its maximum. Each seed gets one kind, at a
 //! separate facility.
 
+use super::Entry;
 use super::catalogue::{clues, facility_profile, put_institution};
+use super::draft::Draft;
 use super::people::person_number;
-use super::{Entry, draft::Draft};
 use ledger::limits::{
     AGENDAS_PER_SERVICE_MAX, ENDED_RETENTION_SECONDS, EXPIRIES_PER_ENTRY_MAX, HOLD_ITEMS_MAX,
     HOLD_SECONDS_MAX, INSTITUTIONS_MAX, SERVICES_PER_FACILITY_MAX, STREAMS_MAX,

@@ -1,10 +1,11 @@
 //! A stress sequence for the per-person limits that random commands never reach: consents, consent
 //! requests, orders, links, merges, and commitments per legal basis.
 
+use super::Entry;
 use super::catalogue::put_institution;
+use super::draft::Draft;
 use super::people::{link, person_number};
 use super::policies::{consent_request_rule, permissive_rule};
-use super::{Entry, draft::Draft};
 use ledger::limits::{
     COMMITMENTS_PER_BASIS_MAX, CONSENT_REQUESTS_PER_PERSON_MAX, CONSENTS_PER_PERSON_MAX,
     LINKS_PER_PERSON_MAX, MERGED_PER_PERSON_MAX, ORDERS_PER_PERSON_MAX,

@@ -2,8 +2,9 @@
 //! per person, a person erased before any policy exists, and a referring facility that closes
 //! before the patient is referred back to it.
 
+use super::Entry;
+use super::draft::Draft;
 use super::referrals::routing_decision;
-use super::{Entry, draft::Draft};
 use ledger::limits::URGENT_REFERRALS_PER_PERSON_MAX;
 use ledger::model::{
     AddedField, AgeGroup, Author, BedArea, CommitmentId, FacilityId, Level, Need, NeedKind,

@@ -1,6 +1,7 @@
 //! Generates ward reports: correct, early, late, duplicate, regressing and invalid ones.
 
-use super::{INCARNATION, draft::Draft};
+use super::INCARNATION;
+use super::draft::Draft;
 use crate::model::Ward;
 use ledger::Operation;
 use ledger::limits::{BED_COUNT_SKEW_SECONDS, BEDS_PER_SERVICE_MAX, REPORT_EXCEPTIONS_MAX};

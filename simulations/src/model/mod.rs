@@ -25,12 +25,11 @@ pub use records::{Agenda, Commitment, Facility, Service, Ward, WardReport};
 pub use requests::{CachedRequest, Requests, Stream};
 
 use ledger::limits::REVOCATION_RETENTION_SECONDS;
-use ledger::model::Institution;
 use ledger::model::{
     AgendaId, Author, Calendar, CalendarOwner, CallerContext, Clues, CommitmentId, Consent,
     ConsentId, ConsentRequest, ConsentRequestId, Day, Envelope, ExportKind, FacilityId,
-    FeatureLevel, InstitutionCode, Justification, JustificationId, Moment, Order, OrderId,
-    PersonId, Policy, Referral, ReferralId, Representation, Revision, Role, ServiceId,
+    FeatureLevel, Institution, InstitutionCode, Justification, JustificationId, Moment, Order,
+    OrderId, PersonId, Policy, Referral, ReferralId, Representation, Revision, Role, ServiceId,
 };
 use ledger::{Command, Done, Operation, Outcome, Rejection};
 use std::collections::{BTreeMap, BTreeSet};

@@ -2,8 +2,7 @@
 
 use crate::AuthError;
 use crate::limits::{LEEWAY_SECONDS, PROOFS_MAX, PROOFS_PER_LOGIN_MAX, TOKEN_BYTES_MAX};
-use crate::tokens::cryptography::ALGORITHMS;
-use crate::tokens::cryptography::decode_unverified;
+use crate::tokens::cryptography::{ALGORITHMS, decode_unverified};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use http::{Method, Uri};

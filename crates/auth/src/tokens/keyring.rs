@@ -10,12 +10,11 @@ use crate::tokens::keys::Keys;
 use i18n::Texts;
 use jsonwebtoken::Algorithm;
 use serde::Deserialize;
-use std::io;
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::mpsc::{Receiver, RecvTimeoutError, SyncSender, sync_channel};
-use std::thread;
 use std::time::{Duration, Instant};
+use std::{io, thread};
 use tokio::sync::watch;
 
 /// The location of an issuer's keys.

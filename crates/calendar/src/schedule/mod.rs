@@ -1,8 +1,7 @@
 //! Generates a clinic's slots from its shifts, holidays, closures and extra sessions, up to a
 //! horizon (the time until which slots are open for booking).
 
-use crate::lane::ShiftGroup;
-use crate::lane::end_minute;
+use crate::lane::{ShiftGroup, end_minute};
 use crate::limits::{DAY_SECONDS, PATTERN_DAYS_MAX};
 use crate::{
     DAY_MINUTES, LocalDate, LocalTime, PatternError, Weekdays, WeeklyPattern, Zone,

@@ -4,8 +4,7 @@ pub(crate) mod compatibility;
 
 use super::endpoints::{DEFAULT_ENDPOINTS, parse_endpoints};
 use super::{CallKind, ClientError, Session};
-use errors::Exit;
-use errors::Explain;
+use errors::{Exit, Explain};
 use std::collections::HashMap;
 use std::path::Path;
 use std::sync::{Arc, Mutex};

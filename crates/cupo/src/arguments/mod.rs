@@ -12,8 +12,7 @@ pub use validate::UsageError;
 
 use crate::commands::{Command, GlobalOptions};
 use clap::{ArgAction, CommandFactory, FromArgMatches, Parser};
-use i18n::localize;
-use i18n::t;
+use i18n::{localize, t};
 
 /// The parsed command line.
 #[derive(Debug, Parser)]

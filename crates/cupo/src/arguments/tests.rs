@@ -2,8 +2,7 @@
 
 use super::{Arguments, UsageError, parse, translate_headings};
 use clap::CommandFactory;
-use errors::Exit;
-use errors::Explain;
+use errors::{Exit, Explain};
 use input::values;
 use std::path::Path;
 use std::process::Command;

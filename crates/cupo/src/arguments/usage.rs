@@ -2,10 +2,8 @@
 
 use super::validate::UsageError;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
-use errors::Exit;
-use errors::{Explain, Explanation};
-use i18n::t;
-use i18n::{Language, Texts};
+use errors::{Exit, Explain, Explanation};
+use i18n::{Language, Texts, t};
 use input::files::redact_curp;
 
 /// Translates the few fixed words that clap adds to help texts.

@@ -3,14 +3,11 @@
 use super::{CommandError, Context};
 use clap::{Args, Subcommand};
 use errors::Exit;
-use i18n::localize;
-use i18n::t;
+use i18n::{localize, t};
 use input::import::read_feed;
 use input::values::choices;
 use ledger::limits::FEED_LINES_MAX;
-use output::sheet;
-use output::tables;
-use output::{Cell, progress};
+use output::{Cell, progress, sheet, tables};
 use std::path::PathBuf;
 use uuid::Uuid;
 use wire::v1::consistency::Want;

@@ -4,8 +4,7 @@ use super::CommandError;
 use clap::Args;
 use clap_complete::Shell;
 use errors::Exit;
-use i18n::localize;
-use i18n::t;
+use i18n::{localize, t};
 use std::io;
 use std::io::Write;
 

@@ -7,10 +7,8 @@ use crate::messages::Notice;
 use clap::{Args, Subcommand};
 use configuration::{Configuration, ConfigurationError, SourcedValue};
 use errors::Exit;
-use i18n::t;
-use i18n::{localize, process};
-use output::sheet;
-use output::{Cell, Printer};
+use i18n::{localize, process, t};
+use output::{Cell, Printer, sheet};
 use std::io;
 
 /// Subcommands for a node's configuration.

@@ -4,21 +4,17 @@ use super::credential::files::random_bytes;
 use super::{CommandError, Context};
 use clap::{Args, Subcommand};
 use client::ClientError;
-use errors::Exit;
-use errors::LocalError;
-use i18n::localize;
-use i18n::t;
+use errors::{Exit, LocalError};
+use i18n::{localize, t};
 use identity::limits::{
     ENVELOPE_BYTES_MAX, ENVELOPE_PLAINTEXT_BYTES_MAX, KEY_BYTES, KEY_FILE_BYTES_MAX,
 };
 use identity::{Bilingual, Destination, FacilityKey, FacilityPublicKey, OpenError};
-use input::files;
-use input::values;
+use input::{files, values};
 use ledger::model::{Clues, CommitmentId, PersonId};
-use output::Cell;
 use output::documents::note;
 use output::documents::note::Note;
-use output::sheet;
+use output::{Cell, sheet};
 use std::io::Write;
 use std::num::NonZeroU128;
 use std::path::{Path, PathBuf};

@@ -6,8 +6,7 @@ use super::place::take::{FencedHold, HoldCreate, hold_seconds_parser};
 use super::{CommandError, Context};
 use clap::Subcommand;
 use errors::Exit;
-use i18n::localize;
-use i18n::t;
+use i18n::{localize, t};
 
 /// Subcommands for holds.
 #[derive(Debug, Subcommand)]

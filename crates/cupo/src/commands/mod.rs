@@ -83,8 +83,7 @@ use crate::messages::Notice;
 use clap::Subcommand;
 use configuration::UnknownVariable;
 use errors::Exit;
-use i18n::localize;
-use i18n::process;
+use i18n::{localize, process};
 use output::tables::now;
 
 /// The top-level commands.

@@ -8,12 +8,9 @@ use calendar::LocalDate;
 use clap::{Args, Subcommand};
 use client::ClientError;
 use errors::Exit;
-use i18n::localize;
-use i18n::t;
+use i18n::{localize, t};
 use input::values::{self, choices};
-use output::Cell;
-use output::sheet;
-use output::tables;
+use output::{Cell, sheet, tables};
 use uuid::Uuid;
 use wire::v1::people_service_client::PeopleServiceClient;
 use wire::v1::{

@@ -2,8 +2,7 @@
 
 use clap::{Args, Subcommand};
 use configuration::{NodeFlags, known_variables};
-use i18n::localize;
-use i18n::t;
+use i18n::{localize, t};
 use std::net::SocketAddr;
 use std::path::PathBuf;
 

@@ -3,11 +3,9 @@
 use super::CommandError;
 use super::context::GlobalOptions;
 use errors::Exit;
-use i18n::process;
-use i18n::t;
+use i18n::{process, t};
 use ledger::model::FeatureLevel;
-use output::sheet;
-use output::{Cell, Printer};
+use output::{Cell, Printer, sheet};
 use std::io;
 
 /// The commit that `build.rs` found; none if the sources are not in a git checkout.

@@ -3,12 +3,9 @@
 use super::{CommandError, Context};
 use clap::Subcommand;
 use errors::Exit;
-use i18n::localize;
-use i18n::t;
+use i18n::{localize, t};
 use input::values;
-use output::Cell;
-use output::sheet;
-use output::tables;
+use output::{Cell, sheet, tables};
 use wire::convert::request::author_text;
 use wire::v1;
 use wire::v1::access_service_client::AccessServiceClient;

@@ -1,7 +1,6 @@
 //! Informational messages printed to stderr.
 
-use i18n::t;
-use i18n::{Language, Texts};
+use i18n::{Language, Texts, t};
 use ledger::model::Clues;
 use output::print_stderr;
 

@@ -3,8 +3,7 @@
 pub(crate) mod table;
 
 use crate::{Code, Exit};
-use i18n::{Language, Texts};
-use i18n::{Localize, Message};
+use i18n::{Language, Localize, Message, Texts};
 use std::collections::BTreeMap;
 use std::time::Duration;
 

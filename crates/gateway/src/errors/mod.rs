@@ -8,8 +8,7 @@ mod tests;
 
 use calendar::{Zone, rfc3339};
 use errors::Metadata;
-use i18n::{Language, Texts};
-use i18n::{Message, t};
+use i18n::{Language, Message, Texts, t};
 use ledger::Rejection;
 use ledger::model::Revision;
 use std::collections::HashMap;
@@ -17,9 +16,8 @@ use std::fmt::Display;
 use std::time::Duration;
 use tonic::{Code, Status};
 use tonic_types::{ErrorDetails, StatusExt};
-use wire::outcome;
 use wire::v1::ErrorReason;
-use wire::{FieldError, InputError, Problem, reason, v1};
+use wire::{FieldError, InputError, Problem, outcome, reason, v1};
 
 /// The error with which a call is rejected.
 #[derive(Clone, Debug, PartialEq, Eq)]

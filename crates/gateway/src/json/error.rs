@@ -2,8 +2,7 @@
 
 use crate::errors::ApiError;
 use crate::limits::HEADER_BYTES_MAX;
-use i18n::Language;
-use i18n::t;
+use i18n::{Language, t};
 use serde_json::{Value, json};
 use tonic::body::Body;
 use tonic::codegen::http::{HeaderValue, Response, StatusCode, header};

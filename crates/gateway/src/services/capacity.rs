@@ -3,17 +3,15 @@
 
 use super::booking::stranded;
 use super::catalogue::{encode_page_token, read_institution};
-use super::counts;
-use super::schedules;
+use super::{counts, schedules};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::{PAGE_SCANNED_MAX, PAGE_SIZE_MAX};
-use crate::pagination;
 use crate::search::slots::{self, HoursFilter};
 use crate::state::GatewayState;
-use crate::streams;
 use crate::streams::facility::{self, FacilityStream};
 use crate::streams::watch::{self, CapacityWatch};
+use crate::{pagination, streams};
 use calendar::Hours;
 use ledger::model::{AgendaId, Booker, Moment, Place, ServiceId, SlotId};
 use ledger::operations::{PublishAgenda, WithdrawAgenda};

@@ -19,10 +19,8 @@ use replica::Consistency;
 use std::sync::Arc;
 use tonic::{Request, Response, Status};
 use v1::catalogue_service_server::CatalogueService;
-use wire::MutatingRequest;
 use wire::convert::{catalogue, request};
-use wire::outcome;
-use wire::{FieldError, Problem, names, v1};
+use wire::{FieldError, MutatingRequest, Problem, names, outcome, v1};
 
 /// The catalogue service.
 pub(crate) struct Catalogue(pub Arc<GatewayState>);

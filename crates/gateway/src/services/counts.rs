@@ -8,8 +8,7 @@ use ledger::model::RequestId;
 use ledger::{Command, Operation};
 use replica::Consistency;
 use wire::convert::{capacity, request};
-use wire::outcome;
-use wire::{names, v1};
+use wire::{names, outcome, v1};
 
 /// Applies each ward's bed count independently of the others, and returns the outcome and resulting
 /// capacity of each ward.

@@ -20,10 +20,9 @@ use std::sync::Arc;
 use tonic::{Request, Response, Status};
 use v1::change_credential_request::Change;
 use v1::people_service_server::PeopleService;
-use wire::MutatingRequest;
 use wire::convert::{person, request};
 use wire::v1::ErrorReason;
-use wire::{FieldError, InputError, Problem, time, v1};
+use wire::{FieldError, InputError, MutatingRequest, Problem, time, v1};
 
 /// The people service.
 pub(crate) struct People(pub Arc<GatewayState>);

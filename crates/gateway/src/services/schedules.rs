@@ -19,9 +19,8 @@ use ledger::{Operation, Rejection, View};
 use replica::Consistency;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-use wire::MutatingRequest;
 use wire::convert::{commitment, request, schedule};
-use wire::{FieldError, Problem, names, time, v1};
+use wire::{FieldError, MutatingRequest, Problem, names, time, v1};
 
 /// The fields common to all schedule changes.
 struct ChangeOptions<'a> {

@@ -17,9 +17,8 @@ use ledger::model::{
 use ledger::operations::Disclose;
 use ledger::{Command, Operation, Rejection, View};
 use wire::convert::{person, request};
-use wire::outcome;
 use wire::v1::ErrorReason;
-use wire::{reason, time, v1};
+use wire::{outcome, reason, time, v1};
 
 /// Verifies one person.
 pub(super) async fn verify_one(

@@ -7,8 +7,7 @@ use crate::state::GatewayState;
 use ledger::model::CommitmentId;
 use ledger::{Applied, Command, Done, Operation, Outcome};
 use replica::Instant;
-use wire::outcome;
-use wire::{InputError, v1};
+use wire::{InputError, outcome, v1};
 
 /// One message's commands.
 pub(super) struct Batch {

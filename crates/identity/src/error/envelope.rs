@@ -1,8 +1,7 @@
 //! Errors in sealing and opening envelopes.
 
 use super::Bilingual;
-use ledger::model::Clues;
-use ledger::model::Fingerprint;
+use ledger::model::{Clues, Fingerprint};
 use thiserror::Error;
 
 /// An error in sealing an envelope.

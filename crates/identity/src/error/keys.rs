@@ -2,8 +2,7 @@
 
 use super::Bilingual;
 use crate::key_id::KeyId;
-use ledger::model::CluesError;
-use ledger::model::Fingerprint;
+use ledger::model::{CluesError, Fingerprint};
 use thiserror::Error;
 
 /// An error in a token key file.

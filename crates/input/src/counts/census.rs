@@ -5,8 +5,7 @@
 //! census's total number of beds shows whether it does. Without a total, the interpretation with
 //! fewer available beds is used.
 
-use i18n::Texts;
-use i18n::t;
+use i18n::{Texts, t};
 
 /// The bed counts in one row of a hospital's census.
 #[derive(Clone, Copy, Debug)]

@@ -2,8 +2,7 @@
 
 use super::columns::Column;
 use crate::table::{self, RowError};
-use i18n::Texts;
-use i18n::t;
+use i18n::{Texts, t};
 use ledger::limits::ADDRESS_BYTES_MAX;
 use ledger::model::{CluesError, TextError};
 use wire::v1::ErrorReason;

@@ -7,8 +7,7 @@ use crate::values::date::{self, interpretations};
 use crate::values::error::invalid;
 use crate::values::{self, choices};
 use calendar::LocalDate;
-use i18n::Texts;
-use i18n::t;
+use i18n::{Texts, t};
 use ledger::model::Day;
 use wire::v1::{AffiliationLine, PersonReference, person_reference};
 

@@ -2,11 +2,9 @@
 
 use super::referral::{self, Referral};
 use crate::values;
-use crate::values::choices;
 use crate::values::error::ValueError;
-use crate::values::time;
-use errors::Exit;
-use errors::{Explain, Explanation};
+use crate::values::{choices, time};
+use errors::{Exit, Explain, Explanation};
 use i18n::{Texts, t};
 use ledger::model::Moment;
 use prost_types::{Duration, Timestamp};

@@ -3,10 +3,8 @@
 use super::limits::EXPANSION_RATIO_MAX;
 use crate::table;
 use crate::values::error::ValueError;
-use errors::Exit;
-use errors::{Explain, Explanation};
-use i18n::Texts;
-use i18n::t;
+use errors::{Exit, Explain, Explanation};
+use i18n::{Texts, t};
 use std::{fmt, io};
 
 /// An error that rejects a whole table. No part of the table was applied.

@@ -1,8 +1,7 @@
 //! Warnings about what a parser skipped or assumed in a file that it accepted.
 
 use super::cell::excerpt;
-use i18n::Texts;
-use i18n::t;
+use i18n::{Texts, t};
 
 /// Maximum number of warnings shown for one file. The rest are only counted.
 const SHOWN_WARNINGS_MAX: usize = 50;

@@ -3,8 +3,7 @@
 use super::enum_value_name;
 use super::error::{ValueError, invalid};
 use crate::normalize::normalize;
-use i18n::Texts;
-use i18n::t;
+use i18n::{Texts, t};
 use output::Cell;
 use output::tables::labels;
 use wire::v1;

@@ -1,8 +1,6 @@
 //! The error for a value that cannot be parsed.
 
-use i18n::Message;
-use i18n::Texts;
-use i18n::process;
+use i18n::{Message, Texts, process};
 use std::fmt;
 
 /// A parse error, with its message in Spanish and English.

@@ -4,8 +4,7 @@ use crate::normalize::normalize;
 use crate::values;
 use crate::values::choices;
 use crate::values::error::{ValueError, invalid};
-use i18n::Texts;
-use i18n::t;
+use i18n::{Texts, t};
 use wire::v1::need::Kind;
 use wire::v1::{AgeGroup, BedArea, BedNeed, Need, Sex, SlotNeed, Triage};
 

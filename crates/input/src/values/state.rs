@@ -3,8 +3,7 @@
 use crate::normalize::normalize;
 use crate::values::error::{ValueError, invalid};
 use geography::STATES;
-use i18n::Texts;
-use i18n::t;
+use i18n::{Texts, t};
 
 /// The error for text that matches no state.
 const UNKNOWN_STATE: ValueError = invalid(t!("input-specify-state-name-inegi"));

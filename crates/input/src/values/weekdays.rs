@@ -3,8 +3,7 @@
 use crate::normalize::normalize;
 use crate::values::error::{ValueError, invalid};
 use i18n::t;
-use output::Cell;
-use output::tables;
+use output::{Cell, tables};
 
 /// Weekdays by number, where 1 is Monday.
 pub type Days = Vec<i32>;

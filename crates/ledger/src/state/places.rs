@@ -4,10 +4,9 @@ use super::{ApplyContext, State, Timer};
 use crate::events::EventKind;
 use crate::limits;
 use crate::limits::ARRIVAL_SECONDS_DEFAULT;
-use crate::model::Registered;
 use crate::model::{
-    Agenda, Booker, Commitment, CommitmentId, Ending, FacilityId, Moment, Place, Service,
-    ServiceId, ServiceStatus, SlotId, Status,
+    Agenda, Booker, Commitment, CommitmentId, Ending, FacilityId, Moment, Place, Registered,
+    Service, ServiceId, ServiceStatus, SlotId, Status,
 };
 use crate::rejection::Rejection;
 use alloc::sync::Arc;

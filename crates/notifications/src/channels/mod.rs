@@ -8,8 +8,7 @@ pub use webhook::{DeliveryError, Webhook};
 
 use crate::text::Reminder;
 use errors::LocalError;
-use i18n::{Texts, t};
-use i18n::{localize, process};
+use i18n::{Texts, localize, process, t};
 use std::fs::OpenOptions;
 use std::io::{self, Write};
 use std::os::unix::fs::{FileExt, OpenOptionsExt};

@@ -2,8 +2,7 @@
 //! quorum outage.
 
 use super::html::render_page;
-use i18n::Language;
-use i18n::t;
+use i18n::{Language, t};
 use maud::{Markup, html};
 
 /// A snapshot of a region's free beds.

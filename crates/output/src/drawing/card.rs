@@ -1,8 +1,7 @@
 //! The printable card: fixed text and a QR code, without the holder's name.
 
 use super::{Drawing, QrImage, Shape};
-use crate::drawing::error::PictureError;
-use crate::drawing::error::SHEET_CARDS_MAX;
+use crate::drawing::error::{PictureError, SHEET_CARDS_MAX};
 use identity::SignedCredential;
 
 /// An ID-1 card (ISO/IEC 7810): 85.60 × 53.98 mm.

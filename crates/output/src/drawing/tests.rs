@@ -2,9 +2,7 @@
 
 use super::*;
 use crate::drawing::error::SHEET_CARDS_MAX;
-use identity::Day;
-use identity::RandomBytes;
-use identity::{Credential, Issuer};
+use identity::{Credential, Day, Issuer, RandomBytes};
 use ledger::model::PersonId;
 use std::num::NonZeroU128;
 

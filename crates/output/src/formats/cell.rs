@@ -2,8 +2,7 @@
 
 use super::printer::record_fields;
 use super::sheet::Rows;
-use i18n::Language;
-use i18n::{Message, t};
+use i18n::{Language, Message, t};
 use serde_json::{Number, Value, json};
 
 /// One value of a record.

@@ -2,8 +2,7 @@
 
 use super::{Cell, Format, Printer, Row};
 use crate::sheet;
-use i18n::Language;
-use i18n::t;
+use i18n::{Language, t};
 
 const OPEN: Cell = Cell::Label { code: "open", names: t!("word-service-status-open") };
 

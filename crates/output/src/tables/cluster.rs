@@ -3,8 +3,7 @@
 use super::{labels, times};
 use crate::formats::Cell;
 use crate::sheet;
-use i18n::t;
-use i18n::{Language, Texts};
+use i18n::{Language, Texts, t};
 use wire::v1;
 
 /// A server's status in relation to the cluster.

@@ -4,8 +4,7 @@
 
 use crate::formats::Cell;
 use calendar::{LocalDate, Zone, rfc3339};
-use i18n::Texts;
-use i18n::t;
+use i18n::{Texts, t};
 use ledger::model::Moment;
 use prost_types::Timestamp;
 

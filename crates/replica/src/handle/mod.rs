@@ -19,10 +19,8 @@ use crate::history::{
 use crate::journal::leaves::Leaves;
 use crate::limits::{CALL_BYTES_MAX, CALL_COMMANDS_MAX, NO_QUORUM_RETRY};
 use crate::maintenance::integrity::IntegrityReport;
-use crate::member::MemberLevel;
-use crate::member::{Member, NodeId};
-use crate::membership::Change;
-use crate::membership::levels;
+use crate::member::{Member, MemberLevel, NodeId};
+use crate::membership::{Change, levels};
 use crate::read::Consistency;
 use crate::runtime::Instant;
 use crate::runtime::background::failures::TaskFailures;

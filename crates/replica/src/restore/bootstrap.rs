@@ -1,8 +1,6 @@
 //! Writes the data of the first node of a new incarnation.
 
 use super::{Recovery, numbers};
-use crate::checkpoint;
-use crate::codec;
 use crate::history::note_without_tree;
 use crate::member::NodeId;
 use crate::raft::messages::{
@@ -10,6 +8,7 @@ use crate::raft::messages::{
     encode_store_id,
 };
 use crate::raft::snapshot::CheckpointMetaMessage;
+use crate::{checkpoint, codec};
 use ledger::model::{Moment, Restoration};
 use prost::Message;
 use std::sync::Arc;

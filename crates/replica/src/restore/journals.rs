@@ -1,7 +1,8 @@
 //! Recovers from surviving journals: the events after the recovered state, and the history before
 //! it.
 
-use super::{OpenedSource, Recovery, RecoveryError, decode_error, logs::catch_panic};
+use super::logs::catch_panic;
+use super::{OpenedSource, Recovery, RecoveryError, decode_error};
 use crate::codec;
 use crate::journal::Page;
 use bytes::Bytes;

@@ -2,8 +2,7 @@
 
 use crate::geo::service_index::ServiceIndex;
 use crate::geo::travel_time;
-use crate::limits::NO_PLACE_REPEAT_SECONDS;
-use crate::limits::PLACES_CONSIDERED;
+use crate::limits::{NO_PLACE_REPEAT_SECONDS, PLACES_CONSIDERED};
 use crate::ranking::candidate::Candidate;
 use crate::ranking::cost::CostInputs;
 use crate::ranking::exclusion::Exclusion;
@@ -11,14 +10,13 @@ use crate::ranking::query::Query;
 use crate::ranking::{Ranking, rank};
 use crate::referrals::overcapacity::OvercapacityRule;
 use crate::referrals::search_radius::SearchBoundary;
-use ledger::Requester;
-use ledger::View;
 use ledger::limits::{ARRIVAL_SECONDS_DEFAULT, DECISION_ROWS_MAX};
 use ledger::model::{
-    AddedField, Decision, Excluded, Offer, OfferAnswer, Place, RankedCandidate, Triage,
+    AddedField, Decision, Excluded, Moment, NeedKind, Offer, OfferAnswer, Place, RankedCandidate,
+    Referral, ReferralTimes, Stage, Triage,
 };
-use ledger::model::{Moment, NeedKind, Referral, ReferralTimes, Stage};
 use ledger::operations::{OfferMode, Offering};
+use ledger::{Requester, View};
 use std::sync::Arc;
 
 /// Returns the query for a searching referral, limited to its current search radius.

@@ -1,8 +1,7 @@
 //! Tests the suggestions of the rule table.
 
 use crate::early_warning::{BANDS, SATURATION_BANDS};
-use crate::findings::bounds;
-use crate::findings::{Consciousness, Findings, Measure, Pregnancy, Sign};
+use crate::findings::{Consciousness, Findings, Measure, Pregnancy, Sign, bounds};
 use crate::rule::Condition;
 use crate::rules::{RULES, VERSION};
 use crate::suggestion::{reasons, suggest};

@@ -5,8 +5,7 @@ use calendar::{LocalDate, LocalDateTime, Zone};
 use i18n::t;
 use ledger::model::Moment;
 use maud::{Markup, html};
-use output::Cell;
-use output::tables;
+use output::{Cell, tables};
 use prost_types::Timestamp;
 
 /// The number of seconds in a day without a daylight saving change.

@@ -6,8 +6,7 @@ use crate::request::error::{PageError, PageResult};
 use crate::request::fields::Fields;
 use crate::request::portal::{Portal, ROOT};
 use http::{HeaderValue, Response, StatusCode, header};
-use i18n::Language;
-use i18n::t;
+use i18n::{Language, t};
 use maud::{DOCTYPE, Markup, html};
 use tonic::body::Body;
 

@@ -14,7 +14,8 @@ use ledger::model::Moment;
 use maud::{Markup, html};
 use output::tables;
 use wire::time::timestamp;
-use wire::v1::{self, service_kind::Kind};
+use wire::v1::service_kind::Kind;
+use wire::v1::{self};
 
 /// The slot of the local consulting room or telemedicine station may start up to this many seconds
 /// before the teleconsultation.

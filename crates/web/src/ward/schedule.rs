@@ -17,7 +17,8 @@ use output::tables::schedules;
 use output::{Cell, Column};
 use prost::Message;
 use wire::time::timestamp;
-use wire::v1::{self, service_kind::Kind};
+use wire::v1::service_kind::Kind;
+use wire::v1::{self};
 
 /// The columns that apply to the whole service, not to one shift.
 const SERVICE_COLUMNS: [&str; 5] = ["service", "open_date", "time_zone", "zone_data", "outdated"];

@@ -6,8 +6,7 @@ use crate::convert::{place, request};
 use crate::input::{FieldError, Problem};
 use crate::v1;
 use ledger::Operation;
-use ledger::limits::HOLD_SECONDS_DEFAULT;
-use ledger::limits::{CANDIDATES_MAX, HOLD_ITEMS_MAX};
+use ledger::limits::{CANDIDATES_MAX, HOLD_ITEMS_MAX, HOLD_SECONDS_DEFAULT};
 use ledger::model::{AddedField, CommitmentId, Place, Revision};
 use ledger::operations::{
     Arrive, Cancel, Confirm, Discharge, Extend, Fulfil, Hold, HoldItem, NoShow, Release, Terms,

@@ -1,7 +1,6 @@
 //! Conversions for institutions, facilities and services.
 
-use crate::convert::schedule;
-use crate::convert::{place, service};
+use crate::convert::{place, schedule, service};
 use crate::input::{FieldError, Problem};
 use crate::{names, time, v1};
 use ledger::View;

@@ -2,8 +2,7 @@
 
 use crate::input::{FieldError, Problem};
 use crate::v1;
-use ledger::model::{Acceptance, Intake};
-use ledger::model::{AgeGroup, BedArea, BedType, ServiceKind, Specialty};
+use ledger::model::{Acceptance, AgeGroup, BedArea, BedType, Intake, ServiceKind, Specialty};
 use v1::service_kind::Kind;
 
 /// Parses a service kind.

@@ -3,9 +3,9 @@
 use crate::model::consent::legal_basis::AccessRequest;
 use crate::model::{Model, ModelMutant};
 use ledger::limits::BEDS_PER_SERVICE_MAX;
-use ledger::model::QUEUE_DELAY_SECONDS;
 use ledger::model::{
-    Basis, BasisKind, PersonId, Place, ReferralId, Role, ServiceId, Stage, Triage,
+    Basis, BasisKind, PersonId, Place, QUEUE_DELAY_SECONDS, ReferralId, Role, ServiceId, Stage,
+    Triage,
 };
 use ledger::operations::SetIntake;
 use ledger::{Done, Limit, Rejection};

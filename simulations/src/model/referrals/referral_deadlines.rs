@@ -5,10 +5,9 @@ use ledger::limits::{
     ADMISSION_TIMEOUT_SECONDS, CLOSED_REFERRAL_RETENTION_SECONDS, SEARCH_SECONDS_MIN,
 };
 use ledger::model::{
-    CloseReason, Moment, NeedKind, Offer, OfferAnswer, OfferKind, Referral, ReferralId,
-    ReferralTimes, Stage, Triage,
+    CloseReason, Ending, Moment, NeedKind, Offer, OfferAnswer, OfferKind, Referral, ReferralId,
+    ReferralTimes, Stage, Status, Triage,
 };
-use ledger::model::{Ending, Status};
 
 impl Model {
     /// Returns the referral time limits in force.

@@ -5,15 +5,11 @@
 use crate::commands::{CommandError, Context};
 use crate::messages::Notice;
 use client::ClientError;
-use errors::Exit;
-use errors::Explain;
-use i18n::t;
-use i18n::{Language, Texts};
+use errors::{Exit, Explain};
+use i18n::{Language, Texts, t};
 use input::files;
 use input::table::{self, Column as _, LineErrors, TableError, Warnings};
-use output::sheet;
-use output::tables;
-use output::{Cell, Row};
+use output::{Cell, Row, sheet, tables};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::path::Path;

@@ -3,13 +3,11 @@
 use crate::commands::place::take;
 use crate::commands::{CommandError, Context};
 use client::ClientError;
-use errors::Exit;
-use errors::Explain;
+use errors::{Exit, Explain};
 use i18n::t;
 use ledger::model::Clues;
-use output::Row;
-use output::tables;
 use output::tables::schedules::{EXCHANGED, exchanged};
+use output::{Row, tables};
 use uuid::Uuid;
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::consistency::Want;

@@ -9,8 +9,7 @@ use super::cluster::members::ClusterChange;
 use super::{CommandError, Context};
 use clap::Subcommand;
 use errors::Exit;
-use i18n::localize;
-use i18n::t;
+use i18n::{localize, t};
 use input::values;
 use input::values::MemberArgument;
 

@@ -7,10 +7,8 @@ use crate::messages::Notice;
 use bytes::Bytes;
 use calendar::LocalDate;
 use clap::{Args, Subcommand};
-use errors::Exit;
-use errors::LocalError;
-use i18n::localize;
-use i18n::t;
+use errors::{Exit, LocalError};
+use i18n::{localize, t};
 use identity::limits::{
     CREDENTIAL_TEXT_CHARACTERS_MAX, KEY_BYTES, KEY_FILE_BYTES_MAX, REVOCATION_LIST_BYTES_MAX,
 };
@@ -19,13 +17,10 @@ use identity::{
     PublishedKeys, PublishedKeysError, RandomBytes, RevocationList, RevocationStatus,
     SignedCredential, VerifiedCredential, Verifier,
 };
-use input::files;
-use input::values;
+use input::{files, values};
 use ledger::model::PersonId;
-use output::Cell;
-use output::drawing::PictureError;
-use output::drawing::QrImage;
-use output::sheet;
+use output::drawing::{PictureError, QrImage};
+use output::{Cell, sheet};
 use std::io::Write;
 use std::num::NonZeroU128;
 use std::path::{Path, PathBuf};

@@ -3,16 +3,13 @@
 use crate::commands::{CommandError, Context};
 use clap::Args;
 use errors::Exit;
-use i18n::localize;
-use i18n::t;
-use i18n::{Language, Texts};
+use i18n::{Language, Texts, localize, t};
 use input::import::{
     BATCH_ROWS, Catalogue, Diagnostic, DiagnosticKind, ExistingFacilities, Problem, RowRejection,
     fetch_profile, import_batch, put_institutions,
 };
 use ledger::model::Moment;
-use output::sheet;
-use output::{Cell, Format, Row, progress};
+use output::{Cell, Format, Row, progress, sheet};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use wire::v1::ErrorReason;

@@ -1,12 +1,9 @@
 //! The arguments that describe a care need, shared by `place find` and `referral request`.
 
 use clap::{Args, ValueEnum};
-use i18n::localize;
-use i18n::t;
-use input::values::Location;
-use input::values::ValueError;
+use i18n::{localize, t};
 use input::values::time::TimeInput;
-use input::values::{self, choices, time};
+use input::values::{self, Location, ValueError, choices, time};
 use ledger::model::Moment;
 use wire::v1::{BedArea, BedNeed, Need, Position, SlotNeed, Specialty, need};
 

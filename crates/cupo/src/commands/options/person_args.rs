@@ -3,11 +3,9 @@
 use bytes::Bytes;
 use clap::Args;
 use errors::LocalError;
-use i18n::localize;
-use i18n::t;
-use input::files;
-use input::values;
+use i18n::{localize, t};
 use input::values::{ValueError, invalid};
+use input::{files, values};
 use std::path::{Path, PathBuf};
 use uuid::Uuid;
 use wire::v1::person_reference::Person;

@@ -12,8 +12,7 @@ use super::place::slots::PlaceSlots;
 use super::{CommandError, Context};
 use clap::Subcommand;
 use errors::Exit;
-use i18n::localize;
-use i18n::t;
+use i18n::{localize, t};
 
 /// Subcommands for finding available places.
 #[derive(Debug, Subcommand)]

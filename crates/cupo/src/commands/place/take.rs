@@ -11,12 +11,10 @@ use clap::Args;
 use clap::builder::RangedI64ValueParser;
 use client::ClientError;
 use errors::Exit;
-use i18n::localize;
-use i18n::t;
+use i18n::{localize, t};
 use input::values::{self, choices};
 use ledger::limits::{ARRIVAL_SECONDS_MAX, HOLD_SECONDS_MAX, HOLD_SECONDS_MIN};
-use output::Cell;
-use output::tables;
+use output::{Cell, tables};
 use uuid::Uuid;
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::{

@@ -5,11 +5,8 @@ use auth::secret_text;
 use clap::Args;
 use client::ClientError;
 use errors::LocalError;
-use i18n::localize;
-use i18n::{Message, t};
-use notifications::channels::SmtpClient;
-use notifications::channels::Webhook;
-use notifications::channels::{Channel, PERSON_PLACEHOLDER};
+use i18n::{Message, localize, t};
+use notifications::channels::{Channel, PERSON_PLACEHOLDER, SmtpClient, Webhook};
 use notifications::outbox::hash;
 use std::path::{Path, PathBuf, absolute};
 

@@ -1,8 +1,7 @@
 //! Reads the timetable of `cupo schedule publish --file`.
 
 use crate::commands::{CommandError, Context};
-use errors::Exit;
-use errors::Explain;
+use errors::{Exit, Explain};
 use i18n::t;
 use input::{service, shifts};
 use ledger::model::Clues;

@@ -1,8 +1,7 @@
 //! The slot quota options of `cupo schedule publish`.
 
 use clap::Args;
-use i18n::localize;
-use i18n::t;
+use i18n::{localize, t};
 use wire::v1;
 
 /// The number of slots per session reserved for each use. The quotas are allocated from the start

@@ -7,15 +7,11 @@ use crate::messages::Notice;
 use clap::Args;
 use client::Attempt;
 use configuration::Configuration;
-use errors::Exit;
-use errors::{Explain, Explanation};
-use i18n::localize;
-use i18n::{Texts, t};
+use errors::{Exit, Explain, Explanation};
+use i18n::{Texts, localize, t};
 use identity::Curp;
 use node::restore::{self, KeyCheckOptions, RestoreSummary};
-use output::Cell;
-use output::sheet;
-use output::tables;
+use output::{Cell, sheet, tables};
 use std::path::PathBuf;
 
 /// Arguments of `cupo snapshot restore`.

@@ -22,11 +22,9 @@ use ledger::{Done, Granted, Operation, Outcome, Rejection, View};
 use std::sync::Arc;
 use tonic::{Request, Response, Status, Streaming};
 use v1::booking_service_server::BookingService;
-use wire::MutatingRequest;
 use wire::convert::{booking, commitment, place, request};
-use wire::outcome;
 use wire::v1::ErrorReason;
-use wire::{FieldError, names, time, v1};
+use wire::{FieldError, MutatingRequest, names, outcome, time, v1};
 
 /// The booking service.
 pub(crate) struct Booking(pub Arc<GatewayState>);

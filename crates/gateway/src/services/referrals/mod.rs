@@ -15,10 +15,9 @@ use replica::Consistency;
 use std::sync::Arc;
 use tonic::{Request, Response, Status};
 use v1::referral_service_server::ReferralService;
-use wire::MutatingRequest;
 use wire::convert::{findings, referral, referral_message, request};
 use wire::v1::ErrorReason;
-use wire::{FieldError, InputError, Problem, names, v1};
+use wire::{FieldError, InputError, MutatingRequest, Problem, names, v1};
 
 /// The referral service.
 pub(crate) struct Referrals(pub Arc<GatewayState>);

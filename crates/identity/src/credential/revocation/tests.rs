@@ -1,8 +1,7 @@
 //! Tests of signing, verification and size of revocation lists.
 
 use super::*;
-use crate::credential::PublishedKey;
-use crate::credential::Verifier;
+use crate::credential::{PublishedKey, Verifier};
 use crate::key_text::to_hex;
 use crate::random_bytes::RandomBytes;
 use proptest::prelude::*;

@@ -10,8 +10,7 @@ use crate::model::added_field::AddedField;
 use crate::model::commitment::{Commitment, Status};
 use crate::model::ids::CommitmentId;
 use crate::model::moment::Moment;
-use alloc::collections::BTreeMap;
-use alloc::collections::BTreeSet;
+use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::sync::Arc;
 
 /// A service's registered number of beds. The published catalogue has no bed counts, so the number

@@ -1,10 +1,9 @@
 //! Hold or book places atomically: the first available candidate of each item.
 
 use crate::limit_kind::Limit;
-use crate::limits::REASON_BYTES_MAX;
 use crate::limits::{
     ARRIVAL_SECONDS_MAX, CANDIDATES_MAX, COMMITMENTS_MAX, HOLD_ITEMS_MAX, HOLD_SECONDS_DEFAULT,
-    HOLD_SECONDS_MAX, HOLD_SECONDS_MIN,
+    HOLD_SECONDS_MAX, HOLD_SECONDS_MIN, REASON_BYTES_MAX,
 };
 use crate::model::{
     Action, AddedField, Author, Basis, BasisKind, Booker, Commitment, CommitmentExtras,

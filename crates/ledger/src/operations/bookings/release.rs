@@ -1,7 +1,6 @@
 //! Release a hold.
 
-use crate::model::Ending;
-use crate::model::{CommitmentId, Revision};
+use crate::model::{CommitmentId, Ending, Revision};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;

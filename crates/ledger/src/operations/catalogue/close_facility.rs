@@ -1,8 +1,7 @@
 //! Close a facility.
 
 use crate::events::EventKind;
-use crate::model::FacilityId;
-use crate::model::FacilityStatus;
+use crate::model::{FacilityId, FacilityStatus};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;

@@ -3,8 +3,7 @@
 use crate::events::EventKind;
 use crate::limit_kind::Limit;
 use crate::limits::ALIASES_PER_FACILITY_MAX;
-use crate::model::FacilityId;
-use crate::model::{Alias, FacilityStatus};
+use crate::model::{Alias, FacilityId, FacilityStatus};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;

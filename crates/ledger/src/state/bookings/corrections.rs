@@ -7,8 +7,7 @@ use crate::model::{
     OfferAnswer, Place, ReferralId, SlotId, Stage, Status,
 };
 use crate::rejection::Rejection;
-use crate::state::rejection_for_ending;
-use crate::state::{ApplyContext, State, Timer};
+use crate::state::{ApplyContext, State, Timer, rejection_for_ending};
 use alloc::collections::BTreeSet;
 use alloc::sync::Arc;
 use alloc::vec::Vec;

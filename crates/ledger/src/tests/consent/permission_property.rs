@@ -5,10 +5,9 @@
 use crate::Ledger;
 use crate::model::{BasisKind, CommitmentId, Status};
 use crate::tests::script::Script;
-use alloc::format;
 use alloc::string::String;
-use alloc::vec;
 use alloc::vec::Vec;
+use alloc::{format, vec};
 use proptest::prelude::*;
 
 /// The places: a bed of each institution.

@@ -4,13 +4,12 @@
 use super::services;
 use super::world::{KILOMETRE_E6, MINUTE, START, WARD, World, bed, bed_need, need};
 use crate::{Alternatives, Exclusion, Query, ServiceIndex, find_alternatives};
-use ledger::Requester;
 use ledger::model::{
     AgeGroup, BasisKind, BedType, Day, InstitutionCode, Moment, NeedKind, PersonId, Place,
     Position, Routing, ServiceKind, Specialty, Triage,
 };
 use ledger::operations::ConfirmCapacity;
-use ledger::{Ledger, Operation};
+use ledger::{Ledger, Operation, Requester};
 
 fn bed_query_for(person: PersonId) -> Query {
     Query { requester: Requester { person: Some(person), ..Requester::default() }, ..bed_need() }

@@ -3,9 +3,8 @@
 use crate::input::{FieldError, Problem};
 use crate::v1;
 use ledger::model::Suggestion;
-use triage::bounds;
 use triage::limits::SIGNS_MAX;
-use triage::{Consciousness, Findings, Measure, Pregnancy, Sign};
+use triage::{Consciousness, Findings, Measure, Pregnancy, Sign, bounds};
 
 /// Parses findings into the input of the triage rules.
 ///
