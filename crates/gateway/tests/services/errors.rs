@@ -80,12 +80,12 @@ async fn error_has_a_localized_message_and_a_reason() {
         assert_eq!(details.error_info().expect("the error has ErrorInfo").domain, "cupo.mx");
     };
     check(None, "es-MX", "No existe").await;
-    check(Some("en-US"), "en", "does not exist").await;
+    check(Some("en-US"), "en", "There is no").await;
     check(Some("fr"), "es-MX", "No existe").await;
 }
 
 #[tokio::test]
-async fn deadline_has_a_default_a_maximum_and_can_be_required() {
+async fn deadline_has_a_default_and_a_maximum() {
     let world = World::new(1).await;
     let mut cluster = world.cluster().await;
     let response = cluster.get_status(v1::GetStatusRequest {}).await.expect("get the status");

@@ -21,8 +21,8 @@ fn identity_is_written_once_and_then_checked() {
     let later = Identity { incarnation: 78, ..identity() };
     assert_eq!(claim_identity(&disk, "data", &later).expect("same"), identity());
     let rows = [
-        (Identity { cluster: 1, node: 4, ..identity() }, "belong to cluster"),
-        (Identity { node: 4, fingerprint: [0; 32], ..identity() }, "belong to node 3, not 4"),
+        (Identity { cluster: 1, node: 4, ..identity() }, "belongs to cluster"),
+        (Identity { node: 4, fingerprint: [0; 32], ..identity() }, "belongs to node 3, not 4"),
         (Identity { fingerprint: [0; 32], ..identity() }, "shared settings"),
     ];
     for (claimed, expected) in rows {
