@@ -73,7 +73,7 @@ fn remove_async_trait(code: &str) -> String {
 /// keeps tonic's call code from being compiled again for each method.
 fn use_raw_codec(code: &str) -> String {
     const CODEC: &str = "tonic_prost::ProstCodec::default()";
-    const CLIENT: &str = "crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), \
+    const CLIENT: &str = "crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), \
                           path, codec).await?)";
     let mut parts = code.split(CODEC);
     let mut output = parts.next().unwrap_or_default().to_owned();
@@ -81,7 +81,7 @@ fn use_raw_codec(code: &str) -> String {
         let raw = part
             .replace("grpc.unary(method,", "grpc.unary(crate::unary::method(method),")
             .replace("self.inner.unary(req, path, codec).await", CLIENT);
-        output += if raw == part { CODEC } else { "crate::unary::Raw" };
+        output += if raw == part { CODEC } else { "crate::unary::RawCodec" };
         output += &raw;
     }
     output
