@@ -52,7 +52,7 @@ const RECOVERY_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Ward behaviour in a normal demo, with walk-ins and discharges.
 const DEMO_WARD_RATES: WardRates = WardRates {
-    set_bed_aside_rate: 60,
+    set_aside_rate: 60,
     arrival_rate: 10,
     discharge_rate: 6,
     cleaning_rate: 30,
@@ -62,7 +62,7 @@ const DEMO_WARD_RATES: WardRates = WardRates {
 /// Ward behaviour with `--check`: no walk-ins and no discharges, so that each ward's capacity stays
 /// fixed and can be compared with its live commitments.
 const CHECK_WARD_RATES: WardRates = WardRates {
-    set_bed_aside_rate: 60,
+    set_aside_rate: 60,
     arrival_rate: 10,
     discharge_rate: 0,
     cleaning_rate: 30,
@@ -272,7 +272,7 @@ impl DemoRun<'_> {
             if self.demo.check
                 && in_time
                 && killed.elapsed() >= kill_every
-                && let Some(leader) = dashboard.leader_text
+                && let Some(leader) = dashboard.leader
             {
                 killed = Instant::now();
                 screen.print(t!("demo-killing-leader-node-kill", leader));

@@ -12,7 +12,7 @@ use std::time::Duration;
 #[derive(Clone, Debug, Default)]
 pub struct Dashboard {
     /// The leader's node ID, if known.
-    pub leader_text: Option<u64>,
+    pub leader: Option<u64>,
     /// The newest revision seen.
     pub revision: u64,
     /// The ID and process state of each server.
@@ -31,7 +31,7 @@ impl Dashboard {
     /// Updates the leader and the revision from a server's status, if one responded. The revision
     /// never decreases, although a server that is catching up reports an older one.
     pub fn update(&mut self, status: Option<(Option<u64>, u64)>) {
-        self.leader_text = status.and_then(|(leader, _)| leader);
+        self.leader = status.and_then(|(leader, _)| leader);
         self.revision = self.revision.max(status.map_or(0, |(_, revision)| revision));
     }
 }
@@ -119,7 +119,7 @@ fn format_millis(micros: u64) -> String {
 }
 
 fn leader_text(dashboard: &Dashboard, language: Language) -> String {
-    match dashboard.leader_text {
+    match dashboard.leader {
         Some(leader) => leader.to_string(),
         None => t!(language, "demo-none").to_owned(),
     }
@@ -218,7 +218,7 @@ mod tests {
         let mut shown = Vec::new();
         for status in [Some((Some(1), 10)), None, Some((Some(2), 7)), Some((None, 12))] {
             dashboard.update(status);
-            shown.push((dashboard.leader_text, dashboard.revision));
+            shown.push((dashboard.leader, dashboard.revision));
         }
         assert_eq!(shown, [(Some(1), 10), (None, 10), (Some(2), 10), (None, 12)]);
     }
@@ -226,7 +226,7 @@ mod tests {
     #[test]
     fn status_is_rendered_in_both_languages() {
         let dashboard = Dashboard {
-            leader_text: Some(2),
+            leader: Some(2),
             revision: 4_711,
             servers: vec![
                 (1, ProcessState { pid: Some(10), start_count: 1 }),
@@ -252,7 +252,7 @@ mod tests {
         for part in ["leader 2", "1: pid 10", "2: –", "IMB 12   IMS 30", "created 300"] {
             assert!(drawn.contains(part), "{drawn}");
         }
-        let leaderless = Dashboard { leader_text: None, ..dashboard };
+        let leaderless = Dashboard { leader: None, ..dashboard };
         assert!(status_line(&leaderless).es.starts_with("líder ninguno"));
     }
 }

@@ -31,7 +31,7 @@ pub(crate) struct Reader<'a> {
 
 impl Reader<'_> {
     fn author(&self, call: &CallContext) -> Result<Author, ApiError> {
-        Ok(call.caller.parse_author_header(self.author)?.ok_or(Rejection::RoleMissing)?)
+        Ok(call.caller.resolve_author(self.author)?.ok_or(Rejection::RoleMissing)?)
     }
 
     fn institution(
@@ -118,7 +118,7 @@ impl GatewayState {
         if !level.supports(Feature::OwnershipChecks) {
             return Ok(());
         }
-        let author = call.caller.parse_author_header(author)?;
+        let author = call.caller.resolve_author(author)?;
         self.record_reads(call, author, vec![Operation::RecordExport(export)]).await.map(drop)
     }
 
@@ -136,8 +136,7 @@ impl GatewayState {
         if !view.level().supports(Feature::OwnershipChecks) {
             return;
         }
-        let (request, not_after, author) =
-            (RequestId::Natural, call.not_after, call.caller.parse_author_header);
+        let (request, not_after, author) = (RequestId::Natural, call.not_after, call.caller.author);
         let registered: BTreeSet<PersonId> =
             people.into_iter().filter(|person| view.person(*person).is_ok()).collect();
         let commands = registered.into_iter().map(|person| {
@@ -155,7 +154,7 @@ impl GatewayState {
         call: &CallContext,
         people: impl IntoIterator<Item = PersonId>,
     ) {
-        let Some(author) = call.caller.parse_author_header else { return };
+        let Some(author) = call.caller.author else { return };
         let should_record = |person: &PersonId| {
             author.role != Role::Facility
                 || self.read_audit.is_new((author, person), Instant::now())
@@ -176,7 +175,7 @@ impl GatewayState {
         facility: FacilityId,
         people: impl IntoIterator<Item = PersonId>,
     ) {
-        match call.caller.parse_author_header {
+        match call.caller.author {
             Some(Author { role: Role::Facility, .. }) => self.record_list_read(call, facility),
             _ => self.record_listed_people(call, people),
         }
@@ -185,7 +184,7 @@ impl GatewayState {
     /// Journals a read of a facility's bookings or events, at most once per reader per
     /// `READ_DEDUP_INTERVAL`.
     pub(crate) fn record_list_read(&self, call: &CallContext, facility: FacilityId) {
-        let author = call.caller.parse_author_header;
+        let author = call.caller.author;
         if author.is_some()
             && self.replica.with_latest_view(|view| view.level().supports(Feature::ListReadAudit))
             && self.read_audit.is_new((author, facility), Instant::now())

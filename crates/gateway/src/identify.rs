@@ -32,7 +32,7 @@ pub(crate) struct IdentifierTokens {
     /// The identifier's pseudonymous tokens, one for each identity key, newest key first.
     pub links: Vec<Link>,
     /// The status of a person with this kind of identifier.
-    pub status_for_kind: PersonStatus,
+    pub status: PersonStatus,
     /// The year and month of birth encoded in the identifier.
     birth_month: Option<(u16, u8)>,
     token: Token,
@@ -120,7 +120,7 @@ pub(crate) fn parse_reference(
     let token = tokens.iter().find(|token| token.version == keys.current_version());
     let token = *token.expect("the tokens include one for the current key");
     let links = tokens.into_iter().map(token_to_link).collect();
-    let (status_for_kind, birth_month) = match &identifier {
+    let (status, birth_month) = match &identifier {
         Identifier::Curp(curp) => {
             let (year, month, _) = curp.birth_date().year_month_day();
             (PersonStatus::Registered, u16::try_from(year).ok().map(|year| (year, month)))
@@ -132,7 +132,7 @@ pub(crate) fn parse_reference(
     Ok(PersonRef::IdentifierTokens(IdentifierTokens {
         current_link,
         links,
-        status_for_kind,
+        status,
         birth_month,
         token,
     }))

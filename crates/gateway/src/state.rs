@@ -79,8 +79,8 @@ impl GatewayState {
 
     /// Returns the caller's facility and person for the ledger, if the feature level supports them.
     pub fn caller_context(&self, call: &CallContext) -> Result<CallerContext, InputError> {
-        let CallerIdentity { facility, parse_person_header, .. } = call.caller;
-        if facility.is_none() && parse_person_header.is_none() {
+        let CallerIdentity { facility, person, .. } = call.caller;
+        if facility.is_none() && person.is_none() {
             return Ok(CallerContext::default());
         }
         self.replica.with_latest_view(|view| {
@@ -96,7 +96,7 @@ impl GatewayState {
             let representative = AddedField(call.caller.representative);
             Ok(CallerContext {
                 facility: AddedField(facility),
-                person: AddedField(parse_person_header),
+                person: AddedField(person),
                 representative,
             })
         })
@@ -115,7 +115,7 @@ impl GatewayState {
         if caller.own_resources_only {
             let quotas = &self.admission.quotas;
             let quota_owner = caller
-                .parse_author_header
+                .author
                 .filter(|_| commands.iter().any(|item| Quotas::places_requested(item).is_some()));
             if quota_owner.is_some() {
                 quotas.catch_up(&self.replica).await;
@@ -183,7 +183,7 @@ impl GatewayState {
     ) -> Result<AppliedChange, ApiError> {
         let request = RequestId::Unique(request::uuid("request_id", message.request_id())?);
         let (author, caller) =
-            (call.caller.parse_author_header(message.author())?, self.caller_context(call)?);
+            (call.caller.resolve_author(message.author())?, self.caller_context(call)?);
         let operation = match self.replica.with_latest_view(build) {
             Err(InputError::UnknownResource { .. }) => {
                 let view = self.replica.read(Consistency::Linearizable, call.deadline).await?;

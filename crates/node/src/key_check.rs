@@ -58,30 +58,25 @@ pub(crate) fn save_fingerprints(disk: &dyn Disk, keys: &Fingerprints) -> Result<
 /// configured keys.
 pub(crate) struct KeyFingerprints {
     disk: Arc<dyn Disk>,
-    read_fingerprints: Fingerprints,
+    recorded: Fingerprints,
     configured: Fingerprints,
 }
 
 impl KeyFingerprints {
     pub fn open(disk: Arc<dyn Disk>, configured: Fingerprints) -> Self {
-        Self { read_fingerprints: read_fingerprints(&*disk), disk, configured }
+        Self { recorded: read_fingerprints(&*disk), disk, configured }
     }
 
     /// Rejects a changed key if registered people's tokens were derived from it. A removed key is
     /// only logged, because removing the old key is the last step of a key rotation.
     pub fn check(&self, replica: &Replica, data: &Path) -> Result<(), StartError> {
-        let unchanged = self
-            .read_fingerprints
-            .iter()
-            .all(|(version, key)| self.configured.get(version) == Some(key));
+        let unchanged =
+            self.recorded.iter().all(|(version, key)| self.configured.get(version) == Some(key));
         if unchanged || self.configured.is_empty() {
             return Ok(());
         }
-        match find_mismatch(compare_fingerprints(
-            &replica.view(),
-            &self.read_fingerprints,
-            &self.configured,
-        )) {
+        match find_mismatch(compare_fingerprints(&replica.view(), &self.recorded, &self.configured))
+        {
             Some(mismatch @ KeyMismatch::DifferentSecret { .. }) => {
                 let record =
                     data.join(IDENTITY_DIR).join(key_fingerprints::NAME).display().to_string();
@@ -95,7 +90,7 @@ impl KeyFingerprints {
 
     /// Records the configured keys if they have changed.
     pub fn save(&self) -> Result<(), StoreError> {
-        if self.read_fingerprints == self.configured {
+        if self.recorded == self.configured {
             Ok(())
         } else {
             save_fingerprints(&*self.disk, &self.configured)

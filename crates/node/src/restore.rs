@@ -88,7 +88,7 @@ pub enum RestoreError {
 
 /// A state recovered from a lost cluster but not yet written.
 pub struct RestorePlan {
-    explain_recovery: Recovery,
+    recovery: Recovery,
     incarnation: u64,
     /// The fingerprints of the node's identity keys.
     identity_keys: Fingerprints,
@@ -124,23 +124,17 @@ pub fn plan(
         sources.iter().flat_map(|candidate| key_check::read_fingerprints(&*candidate.disk));
     let on_disks: Fingerprints = on_disks.collect();
     let incarnation_of = |incarnation| Cluster { incarnation, ..config.cluster.clone() }.id();
-    let explain_recovery = recover(sources, &incarnation_of)?;
-    let (configured, found) = (config.cluster.incarnation, explain_recovery.report().incarnation);
+    let recovery = recover(sources, &incarnation_of)?;
+    let (configured, found) = (config.cluster.incarnation, recovery.report().incarnation);
     if configured <= found {
         return Err(RestoreError::SameIncarnation { configured, found });
     }
-    let mut recorded = explain_recovery.report().identity_keys.clone();
+    let mut recorded = recovery.report().identity_keys.clone();
     recorded.extend(on_disks);
     let key_warning =
-        key_check::check_for_restore(&explain_recovery, &recorded, node_keys.as_deref(), options)?;
+        key_check::check_for_restore(&recovery, &recorded, node_keys.as_deref(), options)?;
     let identity_keys = node_keys.as_deref().map(Keys::fingerprints).unwrap_or_default();
-    Ok(RestorePlan {
-        explain_recovery,
-        incarnation: configured,
-        identity_keys,
-        key_warning,
-        _locks: locks,
-    })
+    Ok(RestorePlan { recovery, incarnation: configured, identity_keys, key_warning, _locks: locks })
 }
 
 impl RestorePlan {
@@ -148,9 +142,9 @@ impl RestorePlan {
     #[must_use]
     pub fn predicted_summary(&self) -> RestoreSummary {
         let first_number =
-            self.explain_recovery.first_number(self.incarnation, SystemClock::default().now());
+            self.recovery.first_number(self.incarnation, SystemClock::default().now());
         RestoreSummary {
-            recovered: self.explain_recovery.report().clone(),
+            recovered: self.recovery.report().clone(),
             first_number,
             key_warning: self.key_warning,
         }
@@ -171,8 +165,8 @@ impl RestorePlan {
             // An earlier attempt was interrupted.
             fs::remove_dir_all(&staging).map_err(|error| directory_error(&staging, error))?;
         }
-        let recovered = self.explain_recovery.report().clone();
-        let written = write(self.explain_recovery, &self.identity_keys, config, &staging);
+        let recovered = self.recovery.report().clone();
+        let written = write(self.recovery, &self.identity_keys, config, &staging);
         let result = written.and_then(|first_number| {
             if target.exists() {
                 fs::remove_dir(target).map_err(|error| directory_error(target, error))?;

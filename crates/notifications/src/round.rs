@@ -213,8 +213,8 @@ impl<E: Environment> Round<'_, E> {
 
     fn back_off(&mut self, message: &Message, failure: &DeliveryError) {
         let now = self.environment.now();
-        if let DeliveryError::Unavailable { misconfigured, parse_retry_after, .. } = *failure {
-            self.outbox.stored.backoff.record_failure(now, misconfigured, parse_retry_after);
+        if let DeliveryError::Unavailable { misconfigured, retry_after, .. } = *failure {
+            self.outbox.stored.backoff.record_failure(now, misconfigured, retry_after);
             // Count a failure against this message, in case it was the cause, so that a different
             // message is tried first next time.
             self.outbox.update(&message.ids, |entry| entry.backoff.failures += 1);

@@ -109,7 +109,7 @@ pub enum WardEvent {
 #[derive(Clone, Copy, Debug)]
 pub struct WardRates {
     /// Probability that a bed is set aside for a received commitment.
-    pub set_bed_aside_rate: u32,
+    pub set_aside_rate: u32,
     /// Probability that an expected patient arrives.
     pub arrival_rate: u32,
     /// Probability that a patient is discharged.
@@ -191,7 +191,7 @@ impl SimulatedWard {
         let mut events = Vec::new();
         let pending: Vec<u64> = self.pending.keys().copied().collect();
         let noticed: Vec<u64> =
-            pending.into_iter().filter(|_| rng.percent_chance(rates.set_bed_aside_rate)).collect();
+            pending.into_iter().filter(|_| rng.percent_chance(rates.set_aside_rate)).collect();
         let mut count_changed = !noticed.is_empty();
         noticed.into_iter().for_each(|number| self.set_bed_aside(number));
         self.clean_beds(rates, rng, &mut events, &mut count_changed);
@@ -313,7 +313,7 @@ mod tests {
     use proptest::prelude::*;
 
     const BUSY: WardRates = WardRates {
-        set_bed_aside_rate: 40,
+        set_aside_rate: 40,
         arrival_rate: 30,
         discharge_rate: 20,
         cleaning_rate: 50,
@@ -479,7 +479,7 @@ mod tests {
     #[test]
     fn patient_does_not_arrive_on_a_hold() {
         let eager = WardRates {
-            set_bed_aside_rate: 100,
+            set_aside_rate: 100,
             arrival_rate: 100,
             discharge_rate: 0,
             cleaning_rate: 0,

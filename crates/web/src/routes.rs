@@ -63,7 +63,7 @@ impl WebUi {
 
     async fn route(&self, context: &mut RequestContext<'_>) -> PageResult {
         let Some(portal) = context.portal else {
-            let logo = self.settings.read_logo.as_deref().unwrap_or(ICON);
+            let logo = self.settings.logo.as_deref().unwrap_or(ICON);
             return match context.page.as_str() {
                 "" => login::front_page(context).await,
                 "calendar.ics" => Box::pin(crate::components::subscription::feed(context)).await,

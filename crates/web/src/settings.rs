@@ -13,7 +13,7 @@ use std::sync::Arc;
 #[derive(Debug, Default)]
 pub struct Settings {
     pub(crate) config: SettingsFile,
-    pub(crate) read_logo: Option<String>,
+    pub(crate) logo: Option<String>,
     pub(crate) verifier: Option<Arc<Verifier>>,
     pub(crate) signer: Option<Issuer>,
     pub(crate) translations: Vec<Translation>,
@@ -115,7 +115,7 @@ impl Settings {
                 auth::secret_text(&file).map_err(|e| settings_error(&file, e.problem.texts()))?;
             Issuer::parse(&secret).map_err(|e| settings_error(&file, e.texts()))
         });
-        let read_logo = resolve(&config.logo).map(|file| read_logo(&file)).transpose()?;
+        let logo = resolve(&config.logo).map(|file| read_logo(&file)).transpose()?;
         let translations = config.translations.iter().map(|entry| file.with_file_name(entry));
         let translations = translations
             .map(|file| {
@@ -126,7 +126,7 @@ impl Settings {
             .collect::<Result<_, _>>()?;
         Ok(Self {
             translations,
-            read_logo,
+            logo,
             verifier: verifier.transpose()?,
             signer: signer.transpose()?,
             config,
@@ -197,10 +197,7 @@ mod tests {
             std::fs::write(&file, contents).unwrap();
             Settings::read(&file)
         };
-        assert_eq!(
-            read("colour = '#611232'\nlogo = 'small.svg'").unwrap().read_logo.unwrap(),
-            "<svg/>"
-        );
+        assert_eq!(read("colour = '#611232'\nlogo = 'small.svg'").unwrap().logo.unwrap(), "<svg/>");
         let translated = &read("translations = ['good']").unwrap().translations[0];
         assert_eq!([translated.get("Folio {}"), translated.get("Salir")], [Some("N {}"), None]);
         for (contents, expected) in [

@@ -16,7 +16,7 @@ pub struct Translation {
     /// The language's name in that language.
     pub name: String,
     /// The translated messages, keyed by the message IDs of the built-in catalogue.
-    pub(crate) build_bundle: &'static i18n::Bundle,
+    pub(crate) bundle: &'static i18n::Bundle,
     /// The translations from a TOML file, keyed by Spanish text. They are used for displayed values
     /// that have no message ID.
     texts: BTreeMap<String, &'static str>,
@@ -44,9 +44,9 @@ impl Translation {
         {
             return Err(t!("config-translation-empty-different", text));
         }
-        let build_bundle = build_bundle(to_fluent(&texts))?;
+        let bundle = build_bundle(to_fluent(&texts))?;
         let texts = texts.into_iter().map(|(spanish, custom)| (spanish, &*custom.leak())).collect();
-        Self { tag, name, build_bundle, texts }.validate()
+        Self { tag, name, bundle, texts }.validate()
     }
 
     /// Parses a translation in Fluent. The file must define `language-tag` and `language-name`, and
@@ -56,18 +56,18 @@ impl Translation {
     /// # Errors
     /// Returns a description of what is wrong with the file.
     pub fn parse_fluent(text: &str) -> Result<Self, Texts<String>> {
-        let build_bundle = build_bundle(text.to_owned())?;
-        for message in build_bundle.ids().filter_map(Message::find) {
+        let bundle = build_bundle(text.to_owned())?;
+        for message in bundle.ids().filter_map(Message::find) {
             let (id, known_variables) = (message.id(), message.variables(Language::Es));
             if let Some(name) =
-                build_bundle.variables(id).iter().find(|name| !known_variables.contains(name))
+                bundle.variables(id).iter().find(|name| !known_variables.contains(name))
             {
                 return Err(t!("config-message-no-variable", id, name));
             }
         }
         let [tag, name] = ["language-tag", "language-name"]
-            .map(|id| build_bundle.text(id).unwrap_or_default().to_owned());
-        Self { tag, name, build_bundle, texts: BTreeMap::new() }.validate()
+            .map(|id| bundle.text(id).unwrap_or_default().to_owned());
+        Self { tag, name, bundle, texts: BTreeMap::new() }.validate()
     }
 
     fn validate(self) -> Result<Self, Texts<String>> {
@@ -80,7 +80,7 @@ impl Translation {
         {
             return Err(t!("config-tag-must-bcp-47").into());
         }
-        let months = self.build_bundle.text(t!("web-january-february-march").id());
+        let months = self.bundle.text(t!("web-january-february-march").id());
         if months.is_some_and(|months| months.split(' ').count() != 12) {
             return Err(t!("config-months-must-twelve-words").into());
         }
@@ -162,14 +162,11 @@ mod tests {
     #[test]
     fn a_toml_translation_is_keyed_by_released_texts() {
         let custom = toml("'Folio {}' = \" \\\"N\\\" {\\\\} {}\\n\"\nApartado = 'Tlapia'");
-        let folio = custom.build_bundle.format(
-            t!("web-auditor-booking-id").id(),
-            &[("id", &7)],
-            Language::Es,
-        );
+        let folio =
+            custom.bundle.format(t!("web-auditor-booking-id").id(), &[("id", &7)], Language::Es);
         assert_eq!(folio.unwrap(), " \"N\" {\\} 7\n");
-        assert_eq!(custom.build_bundle.text("word-commitment-status-held"), Some("Tlapia"));
-        assert_eq!(custom.build_bundle.text("word-commitment-status-booked"), None);
+        assert_eq!(custom.bundle.text("word-commitment-status-held"), Some("Tlapia"));
+        assert_eq!(custom.bundle.text("word-commitment-status-booked"), None);
     }
 
     #[test]
@@ -177,7 +174,7 @@ mod tests {
         let id = t!("web-auditor-booking-id").id();
         let custom = fluent(&format!("{id} = N {{ $id }}\nfrom-another-release = x")).unwrap();
         assert_eq!((&*custom.tag, &*custom.name), ("nah", "Náhuatl"));
-        assert_eq!(custom.build_bundle.format(id, &[("id", &7)], Language::Es).unwrap(), "N 7");
+        assert_eq!(custom.bundle.format(id, &[("id", &7)], Language::Es).unwrap(), "N 7");
     }
 
     #[test]

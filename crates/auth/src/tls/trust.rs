@@ -18,7 +18,7 @@ use webpki::{
 #[derive(Debug)]
 pub(crate) struct TrustStore {
     cluster: String,
-    parse_authorities: RootCertStore,
+    authorities: RootCertStore,
     root_hints: Vec<DistinguishedName>,
     revoked: Vec<CertRevocationList<'static>>,
     algorithms: WebPkiSupportedAlgorithms,
@@ -63,7 +63,7 @@ impl TrustStore {
         algorithms: WebPkiSupportedAlgorithms,
         cluster: &str,
     ) -> Result<Self, FileError> {
-        let parse_authorities = parse_authorities(&files.authorities, authorities_pem)?;
+        let authorities = parse_authorities(&files.authorities, authorities_pem)?;
         let lists =
             files::pem_items::<CertificateRevocationListDer<'_>>(&files.revoked, revoked_pem)?;
         if lists.is_empty() && !files.revoked.as_os_str().is_empty() {
@@ -74,9 +74,9 @@ impl TrustStore {
             list.map(Into::into).map_err(|_| FileProblem::InvalidPem.in_file(&files.revoked))
         };
         let revoked = lists.iter().map(parse).collect::<Result<_, _>>()?;
-        let (cluster, root_hints) = (cluster.to_owned(), parse_authorities.subjects());
+        let (cluster, root_hints) = (cluster.to_owned(), authorities.subjects());
         let logged_rejections = Mutex::default();
-        Ok(Self { cluster, parse_authorities, root_hints, revoked, algorithms, logged_rejections })
+        Ok(Self { cluster, authorities, root_hints, revoked, algorithms, logged_rejections })
     }
 
     /// Verifies a certificate chain, leaf first, at time `now`.
@@ -103,7 +103,7 @@ impl TrustStore {
             Usage::ClientAuth => KeyUsage::client_auth(),
             Usage::ServerAuth => KeyUsage::server_auth(),
         };
-        let (algorithms, authorities) = (self.algorithms.all, &self.parse_authorities.roots);
+        let (algorithms, authorities) = (self.algorithms.all, &self.authorities.roots);
         end_entity.verify_for_usage(
             algorithms,
             authorities,

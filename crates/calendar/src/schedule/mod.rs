@@ -378,7 +378,7 @@ fn session_slots(
     shift: &Shift,
     zone: Zone,
     day: Day,
-    midnight_if_offset_constant: Option<Moment>,
+    midnight: Option<Moment>,
 ) -> Result<Vec<AgendaShape>, PatternError> {
     let length_seconds = 60 * u32::from(shift.slot_minutes);
     let pattern = WeeklyPattern {
@@ -389,7 +389,7 @@ fn session_slots(
         length_seconds,
         capacity: shift.capacity,
     };
-    match midnight_if_offset_constant {
+    match midnight {
         Some(midnight) => Ok(vec![pattern.one_day_agenda(midnight)?]),
         None => pattern.agendas(zone, LocalDate::from_day(day), 1),
     }

@@ -23,13 +23,13 @@ use wire::{FieldError, Problem, v1};
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct CallerIdentity {
     /// The author. For unauthenticated loopback callers, the request message can override it.
-    pub parse_author_header: Option<Author>,
+    pub author: Option<Author>,
     /// The caller's facility.
     pub facility: Option<Clues>,
     /// The caller's institution, if the credentials specify one.
     pub institution: Option<InstitutionCode>,
     /// The caller's own person id, or that of the patient being attended.
-    pub parse_person_header: Option<PersonId>,
+    pub person: Option<PersonId>,
     /// Whether the request carries a valid signed health card (credential) of `person`.
     pub credential_presented: bool,
     /// The citizen's own person id, when acting for another person. [`CallerIdentity::check_valid`]
@@ -50,7 +50,7 @@ impl CallerIdentity {
         let authentication = extensions.get::<Authentication>().copied().unwrap_or_default();
         let rule = extensions.get::<AccessRule>().ok_or(Rejection::RoleMissing)?;
         if authentication == Authentication::TrustedLoopback {
-            return if rule.may_claim(claimed.parse_author_header) {
+            return if rule.may_claim(claimed.author) {
                 Ok(claimed)
             } else {
                 Err(Rejection::RoleMissing.into())
@@ -59,7 +59,7 @@ impl CallerIdentity {
         let caller = claimed.authenticated_by(authentication)?;
         rule.authorize(authentication.caller())?;
         Ok(Self {
-            own_resources_only: rule.scope(caller.parse_author_header) == AccessScope::Own,
+            own_resources_only: rule.scope(caller.author) == AccessScope::Own,
             allows_helpers: rule.allows_helpers,
             ..caller
         })
@@ -69,7 +69,7 @@ impl CallerIdentity {
     fn from_headers(metadata: &MetadataMap) -> Result<Self, ApiError> {
         let text = |key| metadata.get(key).map(|value| value.to_str().unwrap_or("?"));
         Ok(Self {
-            parse_author_header: text("x-cupo-author").map(parse_author_header).transpose()?,
+            author: text("x-cupo-author").map(parse_author_header).transpose()?,
             facility: text("x-cupo-facility")
                 .map(|code| {
                     let invalid =
@@ -77,7 +77,7 @@ impl CallerIdentity {
                     Clues::parse(code).map_err(invalid)
                 })
                 .transpose()?,
-            parse_person_header: text("x-cupo-person").map(parse_person_header).transpose()?,
+            person: text("x-cupo-person").map(parse_person_header).transpose()?,
             ..Self::default()
         })
     }
@@ -87,9 +87,8 @@ impl CallerIdentity {
     /// credentials and calls by telephone.
     fn authenticated_by(self, authentication: Authentication) -> Result<Self, ApiError> {
         let Some(caller) = authentication.caller() else {
-            let claims_identity = self.parse_author_header.is_some()
-                || self.facility.is_some()
-                || self.parse_person_header.is_some();
+            let claims_identity =
+                self.author.is_some() || self.facility.is_some() || self.person.is_some();
             return if claims_identity {
                 Err(ErrorReason::LoginMissing.into())
             } else {
@@ -97,7 +96,7 @@ impl CallerIdentity {
             };
         };
         let own_author = caller.author;
-        check_same_author(own_author, self.parse_author_header)?;
+        check_same_author(own_author, self.author)?;
         let may_act_for_any_facility =
             own_author.role == Role::Operator && caller.facility.is_none();
         if self.facility.is_some() && self.facility != caller.facility && !may_act_for_any_facility
@@ -110,9 +109,7 @@ impl CallerIdentity {
             return Err(ApiError::with_metadata(ErrorReason::NotYourFacility, &facts));
         }
         let is_citizen = own_author.role == Role::Citizen;
-        let for_another = is_citizen
-            && self.parse_person_header.is_some()
-            && self.parse_person_header != caller.person;
+        let for_another = is_citizen && self.person.is_some() && self.person != caller.person;
         if for_another && !(caller.verified && caller.person.is_some()) {
             return Err(ApiError::with_metadata(
                 ErrorReason::NotYourself,
@@ -120,14 +117,10 @@ impl CallerIdentity {
             ));
         }
         Ok(Self {
-            parse_author_header: Some(own_author),
+            author: Some(own_author),
             facility: caller.facility.or(self.facility),
             institution: caller.institution,
-            parse_person_header: if is_citizen {
-                self.parse_person_header.or(caller.person)
-            } else {
-                self.parse_person_header
-            },
+            person: if is_citizen { self.person.or(caller.person) } else { self.person },
             representative: caller.person.filter(|_| for_another),
             authentication,
             ..Self::default()
@@ -155,7 +148,7 @@ impl CallerIdentity {
             let facts: [(&str, &dyn Display); 2] = [("login", &own), ("asked", &clues)];
             return Err(ApiError::with_metadata(ErrorReason::NotYourFacility, &facts));
         }
-        if let Some((person, representative)) = self.parse_person_header.zip(self.representative) {
+        if let Some((person, representative)) = self.person.zip(self.representative) {
             let not_represented =
                 || ApiError::with_metadata(ErrorReason::NotYourself, &[("login", &caller.author)]);
             let record =
@@ -184,12 +177,12 @@ impl CallerIdentity {
     ///
     /// # Errors
     /// If the message specifies an author other than the caller.
-    pub fn parse_author_header(
+    pub fn resolve_author(
         &self,
         specified: Option<&v1::Author>,
     ) -> Result<Option<Author>, ApiError> {
         let specified = request::author(specified)?;
-        match (self.authentication, self.parse_author_header) {
+        match (self.authentication, self.author) {
             (Authentication::TrustedLoopback, own_author) => Ok(specified.or(own_author)),
             (_, Some(own_author)) => {
                 check_same_author(own_author, specified).map(|()| Some(own_author))
@@ -204,7 +197,7 @@ impl CallerIdentity {
     pub fn patient(&self, specified: Bytes) -> Bytes {
         match self.authenticated_author() {
             Some(Author { role: Role::Citizen, .. }) if specified.is_empty() => {
-                request::person_bytes(self.parse_person_header)
+                request::person_bytes(self.person)
             }
             _ => specified,
         }

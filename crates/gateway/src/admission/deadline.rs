@@ -88,8 +88,8 @@ impl CallContext {
 
     /// Returns a copy with the author that the request message specifies.
     pub fn with_author(&self, author: Option<&v1::Author>) -> Result<Self, ApiError> {
-        let parse_author_header = self.caller.parse_author_header(author)?;
-        Ok(self.with_caller(CallerIdentity { parse_author_header, ..self.caller }))
+        let author = self.caller.resolve_author(author)?;
+        Ok(self.with_caller(CallerIdentity { author, ..self.caller }))
     }
 
     /// Converts a result to the gRPC response, localizing any error.

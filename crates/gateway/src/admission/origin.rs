@@ -8,7 +8,7 @@ use tonic::codegen::http::HeaderMap;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Origin {
     /// The client address, if known.
-    parse_hop_address: Option<IpAddr>,
+    address: Option<IpAddr>,
     /// Whether the call came through a proxy or has a forwarding header.
     forwarded_by_proxy: bool,
     /// Whether the call came over a connection, as opposed to from within this process.
@@ -33,7 +33,7 @@ impl Origin {
             ["x-forwarded-for", "forwarded"].iter().any(|key| headers.contains_key(*key));
         if !peer.is_some_and(|peer| trusted(&peer)) {
             return Self {
-                parse_hop_address: peer,
+                address: peer,
                 forwarded_by_proxy,
                 has_connection: connection.is_some(),
             };
@@ -42,17 +42,13 @@ impl Origin {
         // machine in the chain. So the client is the last hop that is not a trusted proxy.
         let hops = forwarding_hops(headers);
         let caller = hops.iter().rev().find(|hop| !hop.is_some_and(|hop| trusted(&hop)));
-        Self {
-            parse_hop_address: caller.copied().flatten(),
-            forwarded_by_proxy: true,
-            has_connection: true,
-        }
+        Self { address: caller.copied().flatten(), forwarded_by_proxy: true, has_connection: true }
     }
 
     /// Returns whether the call is from localhost. If authentication is not configured, forwarding
     /// headers are ignored and in-process calls count as local.
     pub fn is_local(&self, auth_disabled: bool) -> bool {
-        match self.parse_hop_address {
+        match self.address {
             Some(address) => address.is_loopback() && (auth_disabled || !self.forwarded_by_proxy),
             None => auth_disabled && !self.has_connection,
         }
@@ -60,7 +56,7 @@ impl Origin {
 
     /// Returns the address used for rate limiting; for IPv6, its /64 prefix.
     pub fn rate_limit_address(&self) -> IpAddr {
-        match self.parse_hop_address {
+        match self.address {
             None => IpAddr::V6(Ipv6Addr::UNSPECIFIED),
             Some(IpAddr::V6(address)) if !address.is_loopback() => {
                 IpAddr::V6(Ipv6Addr::from_bits(address.to_bits() >> 64 << 64))
@@ -118,11 +114,7 @@ mod tests {
     fn forwarding_headers_count_only_from_trusted_proxies() {
         let check = |peer, header_values: &[(&'static str, &'static str)], expected: &str| {
             let expected = expected.parse().ok();
-            assert_eq!(
-                origin(peer, header_values).parse_hop_address,
-                expected,
-                "{peer} {header_values:?}"
-            );
+            assert_eq!(origin(peer, header_values).address, expected, "{peer} {header_values:?}");
         };
         let xff = "x-forwarded-for";
         check("192.0.2.1", &[], "192.0.2.1");

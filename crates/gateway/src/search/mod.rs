@@ -31,7 +31,7 @@ impl GatewayState {
         view: &Arc<View>,
         mut input: v1::SearchPlacesRequest,
     ) -> Result<v1::SearchPlacesResponse, ApiError> {
-        let author = call.caller.parse_author_header(input.author.as_ref())?;
+        let author = call.caller.resolve_author(input.author.as_ref())?;
         if let Some(authenticated) = call.caller.authenticated_author() {
             input.author = author.map(request::author_message);
             input.person = call.caller.patient(input.person);

@@ -78,14 +78,14 @@ type CacheEntry = (String, [Moment; 2], Arc<[(Moment, Moment)]>);
 /// intervals for each time zone that a search encounters.
 #[derive(Debug)]
 pub(crate) struct HoursFilter {
-    parse_hours: Hours,
+    hours: Hours,
     cache: Mutex<Vec<CacheEntry>>,
 }
 
 impl HoursFilter {
     /// Creates a filter for these hours.
-    pub const fn new(parse_hours: Hours) -> Self {
-        Self { parse_hours, cache: Mutex::new(Vec::new()) }
+    pub const fn new(hours: Hours) -> Self {
+        Self { hours, cache: Mutex::new(Vec::new()) }
     }
 }
 
@@ -97,8 +97,7 @@ impl TimePreference for HoursFilter {
         {
             return Arc::clone(result);
         }
-        let result =
-            Zone::parse(zone).map(|zone| self.parse_hours.intervals(zone, earliest, latest));
+        let result = Zone::parse(zone).map(|zone| self.hours.intervals(zone, earliest, latest));
         let result: Arc<[_]> =
             result.into_iter().flatten().map(|entry| (entry.from, entry.until)).collect();
         cache.push((zone.to_owned(), window, Arc::clone(&result)));

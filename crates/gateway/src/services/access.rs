@@ -46,8 +46,8 @@ impl AccessService for Access {
     ) -> Result<Response<v1::ChangeResponse>, Status> {
         let (call, input) = self.0.begin(request)?;
         let result = async {
-            let own_value = call.caller.parse_author_header(input.author.as_ref())?;
-            let target = request::author(input.whose.as_ref())?.or(own_value);
+            let own_author = call.caller.resolve_author(input.author.as_ref())?;
+            let target = request::author(input.whose.as_ref())?.or(own_author);
             let author = target.ok_or_else(|| FieldError::new("whose", Problem::Missing))?;
             let operation = |_: &View, _: &_| Ok(Operation::EndLogins(EndLogins { author }));
             self.0.change_without_result(&call, &input, operation).await
@@ -67,19 +67,17 @@ fn caller(gateway: &GatewayState, call: &CallContext) -> v1::GetCallerResponse {
     let credentials = context.authentication.caller();
     let moment = |seconds| time::timestamp(Moment::from_seconds(seconds));
     let institution = gateway.replica.with_latest_view(|view| context.own_institution(view));
-    let own_value = credentials
+    let own_person = credentials
         .filter(|credentials| credentials.verified)
         .and_then(|credentials| credentials.person);
-    let represents = own_value.map(|own_value| {
-        gateway.replica.with_latest_view(|v| v.people_represented_by(own_value, gateway.now(v)))
+    let represents = own_person.map(|person| {
+        gateway.replica.with_latest_view(|v| v.people_represented_by(person, gateway.now(v)))
     });
     v1::GetCallerResponse {
-        author: context.parse_author_header.map(request::author_message),
-        facility: context
-            .facility
-            .map_or_else(String::new, |own_value| format!("facilities/{own_value}")),
+        author: context.author.map(request::author_message),
+        facility: context.facility.map_or_else(String::new, |clues| format!("facilities/{clues}")),
         institution_code: institution.map_or_else(String::new, |code| code.to_string()),
-        person: request::person_bytes(context.parse_person_header),
+        person: request::person_bytes(context.person),
         represents: represents
             .iter()
             .flatten()

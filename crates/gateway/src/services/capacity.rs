@@ -180,10 +180,8 @@ async fn list_slots(
     let service = service.ok_or_else(unknown)?;
     let earliest = input.earliest_time.as_ref();
     let earliest = earliest.map(|from| time::moment("earliest_time", from)).transpose()?;
-    let (booker, now) = (
-        slots::booker_for_caller(&view, call, call.caller.parse_author_header),
-        gateway.now(&view),
-    );
+    let (booker, now) =
+        (slots::booker_for_caller(&view, call, call.caller.author), gateway.now(&view));
     let earliest = earliest.unwrap_or_else(|| slots::bookable_from(&view, service, booker, now));
     let earliest = earliest.max(Moment::from_micros(start_key[0]));
     let latest = input.latest_time.as_ref();

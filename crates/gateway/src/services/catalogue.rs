@@ -156,7 +156,7 @@ async fn import(
     }
     let batch = request::uuid("request_id", input.request_id())?;
     let (author, caller) =
-        (call.caller.parse_author_header(input.author())?, gateway.caller_context(call)?);
+        (call.caller.resolve_author(input.author())?, gateway.caller_context(call)?);
     let policy = request::expected_policy_version(MutatingRequest::policy_version(input));
     let level = gateway.replica.view().level();
     let (mut outcomes, mut commands, mut proposed_rows) = (Vec::new(), Vec::new(), Vec::new());

@@ -101,7 +101,7 @@ impl ClusterService for Cluster {
             let replica = &self.0.replica;
             let mut level = replica.status().level;
             if !input.validate_only {
-                let author = call.caller.parse_author_header(input.author.as_ref())?;
+                let author = call.caller.resolve_author(input.author.as_ref())?;
                 level = replica.raise_level(author, call.deadline).await?;
             }
             Ok(upgrade_response(level, &replica.member_levels().await))

@@ -21,7 +21,7 @@ pub(super) async fn report(
         "" => None,
         id => Some(request::uuid("request_id", id)?),
     };
-    let author = call.caller.parse_author_header(input.author.as_ref())?;
+    let author = call.caller.resolve_author(input.author.as_ref())?;
     let caller = gateway.caller_context(call)?;
     let policy = request::expected_policy_version(input.policy_version);
     if input.counts.len() > WARD_COUNTS_MAX {

@@ -74,7 +74,7 @@ pub(super) async fn release(
 ) -> Result<v1::ReleaseEnvelopeResponse, ApiError> {
     let commitment = names::commitment("name", &input.name)?;
     request::uuid("request_id", &input.request_id)?;
-    let author = call.caller.parse_author_header(input.author.as_ref())?;
+    let author = call.caller.resolve_author(input.author.as_ref())?;
     loop {
         let operation = Operation::ReleaseEnvelope(ReleaseEnvelope { commitment });
         let revision = gateway.record_reads(call, author, vec![operation]).await?;

@@ -29,7 +29,7 @@ impl GatewayState {
         if outdated.is_empty() {
             return Ok(());
         }
-        let author = call.caller.parse_author_header(author)?.ok_or(Rejection::RoleMissing)?;
+        let author = call.caller.resolve_author(author)?.ok_or(Rejection::RoleMissing)?;
         let link = |(person, link, _): &(PersonId, Link, Vec<Link>)| {
             Operation::LinkPerson(LinkPerson { person: *person, link: *link })
         };

@@ -51,7 +51,7 @@ impl PeopleService for People {
                     (identity.person_id(view, request), Some(identity.token_to_link(view)));
                 Ok(Operation::RegisterPerson(RegisterPerson {
                     person,
-                    status: identity.status_for_kind,
+                    status: identity.status,
                     link,
                 }))
             };
@@ -235,7 +235,7 @@ impl GatewayState {
         input: &T,
         operation: impl Fn(&View, &T) -> Result<Operation, InputError> + Sync,
     ) -> Result<AppliedChange, ApiError> {
-        call.caller.parse_author_header(input.author())?.ok_or(Rejection::RoleMissing)?;
+        call.caller.resolve_author(input.author())?.ok_or(Rejection::RoleMissing)?;
         self.change(call, input, operation).await
     }
 

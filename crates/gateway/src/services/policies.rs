@@ -137,10 +137,8 @@ impl PolicyService for Policies {
                     page.map(|(id, order)| (Some(order.person), person::order_message(id, order)));
                 (page.collect(), result.next().map(|(id, _)| id.0))
             };
-            let author = call
-                .caller
-                .parse_author_header(input.author.as_ref())?
-                .ok_or(Rejection::RoleMissing)?;
+            let author =
+                call.caller.resolve_author(input.author.as_ref())?.ok_or(Rejection::RoleMissing)?;
             let (size, token) = (input.page_size, &input.page_token);
             let page = self.0.numbered_page(&call, author, size, token, "orders", orders).await?;
             let (orders, next_page_token, revision) = page;
@@ -168,10 +166,8 @@ impl PolicyService for Policies {
     ) -> Result<Response<v1::ListJustificationsResponse>, Status> {
         let (call, input) = self.0.begin(request)?;
         let result = async {
-            let author = call
-                .caller
-                .parse_author_header(input.author.as_ref())?
-                .ok_or(Rejection::RoleMissing)?;
+            let author =
+                call.caller.resolve_author(input.author.as_ref())?.ok_or(Rejection::RoleMissing)?;
             // Audit only reads of justifications owed by others. An author who owes a justification
             // for an emergency already knows the patient.
             let owed = |view: &View, from: u64, size: usize| {

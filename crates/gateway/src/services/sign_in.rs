@@ -121,25 +121,18 @@ async fn find_or_register(
 
 fn register_operation(identity: &IdentifierTokens, view: &View, request: u128) -> Operation {
     let (person, link) = (identity.person_id(view, request), Some(identity.token_to_link(view)));
-    Operation::RegisterPerson(RegisterPerson { person, status: identity.status_for_kind, link })
+    Operation::RegisterPerson(RegisterPerson { person, status: identity.status, link })
 }
 
 /// Returns the caller context of a citizen who has just authenticated.
 fn citizen_context(person: PersonId, verified: bool, until: Moment) -> CallerIdentity {
     let (author, expires_at) = (CitizenSignIn::citizen_author(person), until.seconds());
-    let (facility, institution, parse_person_header) = (None, None, Some(person));
-    let caller = Caller {
-        author,
-        facility,
-        institution,
-        person: parse_person_header,
-        verified,
-        issued_at: 0,
-        expires_at,
-    };
+    let (facility, institution, person) = (None, None, Some(person));
+    let caller =
+        Caller { author, facility, institution, person, verified, issued_at: 0, expires_at };
     CallerIdentity {
-        parse_author_header: Some(author),
-        parse_person_header,
+        author: Some(author),
+        person,
         authentication: Authentication::Token(caller),
         ..CallerIdentity::default()
     }
@@ -155,7 +148,7 @@ async fn sign_in_at_counter(
 ) -> Result<PersonId, ApiError> {
     let call = call.with_author(input.author.as_ref())?;
     let is_staff = |role| matches!(role, Role::Desk | Role::Facility | Role::Operator);
-    let staff = call.caller.parse_author_header.filter(|author| is_staff(author.role));
+    let staff = call.caller.author.filter(|author| is_staff(author.role));
     let staff = staff.ok_or(ErrorReason::LoginMissing)?;
     let view = gateway.read(&call, None).await?;
     let person = if credential_input.code.is_empty() {

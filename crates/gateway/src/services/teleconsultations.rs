@@ -51,7 +51,7 @@ pub(super) fn teleconsultation_message(
         && matches!(booking.status, Status::Booked | Status::Arrived)
         && booking.extras.as_ref().is_none_or(|extras| extras.decision_deadline.is_none())
         && !view.is_stranded(specialist)
-        && call.caller.parse_author_header.is_none_or(|author| author.role != Role::Auditor);
+        && call.caller.author.is_none_or(|author| author.role != Role::Auditor);
     let contact = contact.filter(|contact| match modality {
         Modality::Video => true,
         Modality::Telephone => !contact.telephone.is_empty(),

@@ -125,7 +125,7 @@ impl EligibilityCheck {
                 denied.push(Command {
                     request: RequestId::Natural,
                     not_after: call.not_after,
-                    author: call.caller.parse_author_header(author)?,
+                    author: call.caller.resolve_author(author)?,
                     caller: gateway.caller_context(call)?,
                     policy: None,
                     operation: Operation::Disclose(Disclose { person, institution, purpose }),

@@ -40,7 +40,7 @@ fn is_operator_or_auditor(
     call: &CallContext,
     author: Option<&v1::Author>,
 ) -> Result<bool, ApiError> {
-    let author = call.caller.parse_author_header(author)?;
+    let author = call.caller.resolve_author(author)?;
     Ok(author.is_some_and(|author| matches!(author.role, Role::Operator | Role::Auditor)))
 }
 

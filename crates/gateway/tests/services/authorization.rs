@@ -80,9 +80,9 @@ async fn patient_sees_reads_and_cancels_a_desks_booking() {
     let here = [("x-cupo-author", "desk:7"), ("x-cupo-facility", HOSPITAL)];
     let get = v1::GetBookingRequest { name: name.clone(), ..Default::default() };
     bookings.get_booking(with_headers(&here, get)).await.expect("get the booking");
-    let read_event = wait_for_disclosure(&world, ana, v1::Role::Desk).await;
-    assert_eq!(read_event.author_facility, format!("facilities/{HOSPITAL}"));
-    assert_eq!(read_event.author.map(|author| author.principal), Some(7));
+    let disclosure = wait_for_disclosure(&world, ana, v1::Role::Desk).await;
+    assert_eq!(disclosure.author_facility, format!("facilities/{HOSPITAL}"));
+    assert_eq!(disclosure.author.map(|author| author.principal), Some(7));
 
     let cancel = || v1::CancelBookingRequest {
         name: name.clone(),

@@ -73,8 +73,8 @@ async fn read_without_quorum_is_journalled_once_after_recovery() {
     }
     (1..=3).for_each(|node| world.reconnect(node));
     assert_eq!(readers(&world, 2).await, [1, 2]);
-    let read_event =
+    let disclosure =
         wait_for_disclosure(&world, Uuid::from_slice(&ana).expect("16 bytes"), v1::Role::Desk)
             .await;
-    assert_eq!(read_event.author.map(|author| author.principal), Some(3));
+    assert_eq!(disclosure.author.map(|author| author.principal), Some(3));
 }

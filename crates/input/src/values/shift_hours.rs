@@ -26,7 +26,7 @@ const AMBIGUOUS_TIME: ValueError = invalid(t!("input-afternoon-night"));
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TypedTime {
     /// Minutes since midnight, on the 24-hour clock.
-    parse_minute_of_day: u32,
+    minute_of_day: u32,
     form: TimeNotation,
 }
 
@@ -44,7 +44,7 @@ impl TypedTime {
     /// Returns whether the time is from 1:00 to 5:59 and was typed without a leading zero, a.m. or
     /// p.m. Such a time more likely means the afternoon.
     fn is_likely_afternoon(self) -> bool {
-        self.form == TimeNotation::Bare && self.parse_minute_of_day < 6 * 60
+        self.form == TimeNotation::Bare && self.minute_of_day < 6 * 60
     }
 }
 
@@ -55,7 +55,7 @@ impl TypedTime {
 /// Fails if the text is not a time, or could be either a.m. or p.m.
 pub fn parse_minute_of_day(text: &str) -> Result<u32, ValueError> {
     let hour = parse_time(text)?;
-    if hour.is_likely_afternoon() { Err(AMBIGUOUS_TIME) } else { Ok(hour.parse_minute_of_day) }
+    if hour.is_likely_afternoon() { Err(AMBIGUOUS_TIME) } else { Ok(hour.minute_of_day) }
 }
 
 /// Parses one time of day.
@@ -86,22 +86,22 @@ pub(crate) fn parse_range(text: &str) -> Result<[TypedTime; 2], ValueError> {
 /// Returns the index of the ambiguous time: 0 for the start, 1 for the end.
 pub fn resolve_shift_minutes([from, to]: [TypedTime; 2]) -> Result<[u32; 2], (usize, ValueError)> {
     let could_start_later =
-        from.form == TimeNotation::Bare && from.parse_minute_of_day + NOON < to.parse_minute_of_day;
+        from.form == TimeNotation::Bare && from.minute_of_day + NOON < to.minute_of_day;
     let is_from_ambiguous = (from.is_likely_afternoon()
-        && (could_start_later || to.parse_minute_of_day < NOON))
+        && (could_start_later || to.minute_of_day < NOON))
         || (could_start_later && to.form == TimeNotation::Afternoon);
     if is_from_ambiguous {
         return Err((0, AMBIGUOUS_TIME));
     }
     let could_end_later =
-        to.form == TimeNotation::Bare && from.parse_minute_of_day < to.parse_minute_of_day + NOON;
+        to.form == TimeNotation::Bare && from.minute_of_day < to.minute_of_day + NOON;
     if could_end_later
-        && from.parse_minute_of_day < NIGHT_START_MINUTE
-        && (to.is_likely_afternoon() || to.parse_minute_of_day < from.parse_minute_of_day)
+        && from.minute_of_day < NIGHT_START_MINUTE
+        && (to.is_likely_afternoon() || to.minute_of_day < from.minute_of_day)
     {
         return Err((1, AMBIGUOUS_TIME));
     }
-    Ok([from.parse_minute_of_day, to.parse_minute_of_day])
+    Ok([from.minute_of_day, to.minute_of_day])
 }
 
 /// Splits text into numbers, lower-case words and punctuation, and drops filler words. `a. m.`
@@ -130,10 +130,10 @@ fn parse(tokens: &[String]) -> Option<TypedTime> {
     let (numbers, words) = tokens.split_at(tokens.iter().take_while(is_number).count());
     let (hour, minute) = match (numbers, words) {
         ([], ["mediodia" | "noon"]) => {
-            return Some(TypedTime { parse_minute_of_day: NOON, form: TimeNotation::Explicit });
+            return Some(TypedTime { minute_of_day: NOON, form: TimeNotation::Explicit });
         }
         ([], ["medianoche" | "midnight"]) => {
-            return Some(TypedTime { parse_minute_of_day: 0, form: TimeNotation::Explicit });
+            return Some(TypedTime { minute_of_day: 0, form: TimeNotation::Explicit });
         }
         ([both], _) if both.len() == 4 => both.split_at(2),
         ([hour], _) => (*hour, "00"),
@@ -158,7 +158,7 @@ fn parse(tokens: &[String]) -> Option<TypedTime> {
         _ => return None,
     };
     let minute = hour * 60 + minute.parse::<u32>().ok()?;
-    (minute <= DAY_MINUTES).then_some(TypedTime { parse_minute_of_day: minute % DAY_MINUTES, form })
+    (minute <= DAY_MINUTES).then_some(TypedTime { minute_of_day: minute % DAY_MINUTES, form })
 }
 
 #[cfg(test)]

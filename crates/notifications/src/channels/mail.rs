@@ -157,11 +157,7 @@ impl SmtpClient {
 /// Classifies a failure that happened before the server saw the recipient.
 fn session_failure(error: &Error) -> DeliveryError {
     let misconfigured = error.is_permanent() || error.is_client() || error.is_tls();
-    DeliveryError::Unavailable {
-        detail: error_detail(error),
-        misconfigured,
-        parse_retry_after: None,
-    }
+    DeliveryError::Unavailable { detail: error_detail(error), misconfigured, retry_after: None }
 }
 
 /// Classifies an SMTP failure in response to the recipient's address or the message content.

@@ -31,7 +31,7 @@ pub enum DeliveryError {
     /// The receiver may accept this message later, and can still accept other messages now.
     Deferred { detail: String, misconfigured: bool },
     /// The receiver cannot accept any message at the moment.
-    Unavailable { detail: String, misconfigured: bool, parse_retry_after: Option<Duration> },
+    Unavailable { detail: String, misconfigured: bool, retry_after: Option<Duration> },
 }
 
 impl DeliveryError {
@@ -90,7 +90,7 @@ impl Webhook {
         let response = request.send(body).map_err(|error| DeliveryError::Unavailable {
             detail: error.to_string(),
             misconfigured: false,
-            parse_retry_after: None,
+            retry_after: None,
         })?;
         if response.status().is_success() {
             return Ok(());
@@ -106,18 +106,15 @@ impl Webhook {
     }
 }
 
-fn classify(status: StatusCode, parse_retry_after: Option<Duration>) -> DeliveryError {
+fn classify(status: StatusCode, retry_after: Option<Duration>) -> DeliveryError {
     let detail = format!("HTTP {status}");
-    let unavailable = |misconfigured, detail| DeliveryError::Unavailable {
-        detail,
-        misconfigured,
-        parse_retry_after,
-    };
+    let unavailable =
+        |misconfigured, detail| DeliveryError::Unavailable { detail, misconfigured, retry_after };
     match status.as_u16() {
         // These statuses mean that the webhook's URL or secret is wrong. In the Standard Webhooks
         // specification, 410 means that the whole endpoint is gone.
         300..=399 | 401 | 405 | 407 | 410 => unavailable(true, detail),
-        _ if parse_retry_after.is_some() => unavailable(false, detail),
+        _ if retry_after.is_some() => unavailable(false, detail),
         429 | 502 | 504 => unavailable(false, detail),
         // 403 and 404 can mean either that the receiver does not know this one person or that the
         // URL or signature is wrong, so defer only this message.
@@ -175,7 +172,7 @@ mod tests {
         assert!(matches!(of(429, None), Unavailable { misconfigured: false, .. }));
         assert!(matches!(
             of(503, minute),
-            Unavailable { parse_retry_after, .. } if parse_retry_after == minute
+            Unavailable { retry_after, .. } if retry_after == minute
         ));
     }
 

@@ -395,6 +395,6 @@ impl Environment for Fake {
 }
 
 pub fn unavailable(misconfigured: bool, retry_after: Option<u64>) -> DeliveryError {
-    let parse_retry_after = retry_after.map(std::time::Duration::from_secs);
-    DeliveryError::Unavailable { detail: "unavailable".into(), misconfigured, parse_retry_after }
+    let retry_after = retry_after.map(std::time::Duration::from_secs);
+    DeliveryError::Unavailable { detail: "unavailable".into(), misconfigured, retry_after }
 }

@@ -18,7 +18,7 @@ pub struct RecordingDisk {
 #[derive(Default)]
 struct Recording {
     steps: Vec<RecordedStep>,
-    handle_next: u64,
+    last_handle: u64,
 }
 
 #[derive(Debug, Clone)]
@@ -89,8 +89,8 @@ impl RecordingDisk {
 
     fn next_handle(&self) -> u64 {
         let mut recording = self.recording();
-        recording.handle_next += 1;
-        recording.handle_next
+        recording.last_handle += 1;
+        recording.last_handle
     }
 
     fn wrap(&self, inner: Box<dyn DiskFile>, handle: u64) -> Box<dyn DiskFile> {

@@ -244,14 +244,14 @@ impl<'a> RequestContext<'a> {
 
 impl Localize for RequestContext<'_> {
     fn localize(&self, message: Message) -> &'static str {
-        let translated = self.translation.and_then(|custom| custom.build_bundle.text(message.id()));
+        let translated = self.translation.and_then(|custom| custom.bundle.text(message.id()));
         translated.unwrap_or_else(|| self.language.localize(message))
     }
 
     fn localize_with(&self, message: Message, arguments: &Arguments<'_>) -> String {
         let translated = self
             .translation
-            .and_then(|custom| custom.build_bundle.format(message.id(), arguments, self.language));
+            .and_then(|custom| custom.bundle.format(message.id(), arguments, self.language));
         translated.unwrap_or_else(|| self.language.localize_with(message, arguments))
     }
 }

@@ -37,7 +37,7 @@ impl WebUi {
     ) -> Self {
         let style: String = STYLE.lines().map(str::trim).collect();
         let style = format!("{style}:root{{--own:{}}}", settings.config.colour);
-        let logo = settings.read_logo.as_deref().unwrap_or(ICON);
+        let logo = settings.logo.as_deref().unwrap_or(ICON);
         let digest = Sha256::digest([style.as_str(), SCRIPT, logo].concat());
         Self {
             assets_hash: digest[..4].iter().map(|byte| format!("{byte:02x}")).collect(),

@@ -34,18 +34,17 @@ pub async fn run(
     let note = note.map(read).transpose()?;
     let request = v1::GetReferralRequest { name: format!("referrals/{id}"), consistency: None };
     let response = request!(context, read, ReferralServiceClient::get_referral, request)?;
-    let add_referral_section =
-        response.referral.ok_or(ClientError::IncompleteResponse { what: "referral" })?;
-    let booking = fetch_booking(context, &add_referral_section).await?;
-    let sender = fetch_party(context, &add_referral_section.origin).await?;
+    let referral = response.referral.ok_or(ClientError::IncompleteResponse { what: "referral" })?;
+    let booking = fetch_booking(context, &referral).await?;
+    let sender = fetch_party(context, &referral.origin).await?;
     let service = match &booking {
         Some(booking) => &booking.service,
-        None => accepting_service(&add_referral_section),
+        None => accepting_service(&referral),
     };
     let receiver = service.split_once("/services/").map_or("", |(facility, _)| facility);
     let receiver = fetch_party(context, receiver).await?;
     let printed_at = wire::time::timestamp(tables::now());
-    let sheet = TransferForm { add_referral_section, sender, receiver, booking, note, printed_at };
+    let sheet = TransferForm { referral, sender, receiver, booking, note, printed_at };
     files::write_private(to, &output::drawing::pdf(&transfer::render_pages(&sheet)))?;
     Ok(Exit::Success)
 }

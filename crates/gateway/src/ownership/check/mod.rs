@@ -175,7 +175,7 @@ impl CallerIdentity {
     /// Rejects access to a resource that the caller does not own, according to their authenticated
     /// role.
     pub fn authorize(&self, view: &View, resource: &Resource) -> Result<(), ApiError> {
-        let Some(author) = self.parse_author_header else {
+        let Some(author) = self.author else {
             return Self::authorize_anonymous(resource);
         };
         if let Resource::Login(owner) = resource {
@@ -303,7 +303,7 @@ impl CallerIdentity {
     /// Returns whether the caller may see a record about themselves that `author` created. A
     /// citizen with an unverified account sees only the records that they created themselves.
     pub fn may_see(&self, author: Option<Author>) -> bool {
-        !self.is_unverified() || author == self.parse_author_header
+        !self.is_unverified() || author == self.author
     }
 
     /// Rejects a staff caller if the person is covered only by institutions other than the
@@ -330,7 +330,7 @@ impl CallerIdentity {
     /// Returns whether this person is the caller, or the patient being attended.
     fn is_or_attends(&self, view: &View, person: PersonId) -> bool {
         let resolve = |id| view.person(id).map_or(id, |(resolve, _)| resolve);
-        self.parse_person_header.is_some_and(|own| resolve(own) == resolve(person))
+        self.person.is_some_and(|own| resolve(own) == resolve(person))
     }
 
     /// Returns whether the caller acts for `facility`. A caller who has a facility acts only for

@@ -264,7 +264,7 @@ fn identity_headers_must_agree_with_credentials() {
     let [_, (_, clerk), .., (_, ana), _, (_, operator), _] = callers();
     let beto = ("x-cupo-person", "00000000-0000-0000-0000-000000000002");
     let with_beto = read(of(clerk), &[beto]).expect("staff may specify the patient");
-    assert_eq!(with_beto.parse_person_header, Some(person(2)));
+    assert_eq!(with_beto.person, Some(person(2)));
     let rejection = |caller_context, headers: &[_]| {
         read(caller_context, headers).expect_err("the header contradicts the credentials").reason()
     };
@@ -289,7 +289,7 @@ fn identity_headers_must_agree_with_credentials() {
 fn naming_a_person_of_another_institution_gives_no_access() {
     let view = sample_view();
     let [_, (_, clerk), ..] = callers();
-    let with_beto = CallerIdentity { parse_person_header: Some(person(2)), ..clerk };
+    let with_beto = CallerIdentity { person: Some(person(2)), ..clerk };
     let booking = CareParties::booking(
         &view,
         view.commitment(CommitmentId(1)).expect("Beto's booking exists"),

@@ -34,8 +34,7 @@ pub(super) async fn book(
     let starts = starts.take(count.into()).collect();
     let (best_effort, practitioner) = (input.best_effort, AddedField(view.practitioner(place)));
     let operation = BookSeries { service, person, starts, best_effort, practitioner };
-    let booker =
-        booker_for_caller(&view, call, call.caller.parse_author_header(input.author.as_ref())?);
+    let booker = booker_for_caller(&view, call, call.caller.resolve_author(input.author.as_ref())?);
     let (now, moving) = (gateway.now(&view), &[][..]);
     let series = RequestedVisits {
         view: &view,
@@ -103,11 +102,7 @@ pub(super) async fn transfer(
         zone: zone_of(&view, service)?,
         first_start: view.start_of(place),
         person: view.commitment(commitment).and_then(|visit| visit.person),
-        booker: booker_for_caller(
-            &view,
-            call,
-            call.caller.parse_author_header(input.author.as_ref())?,
-        ),
+        booker: booker_for_caller(&view, call, call.caller.resolve_author(input.author.as_ref())?),
         now: gateway.now(&view),
         moving: &view.this_and_later_visits(commitment),
     };

@@ -49,7 +49,7 @@ pub(crate) async fn block(
         });
     }
     let id = RequestId::Unique(request::uuid("request_id", &input.request_id)?);
-    let author = call.caller.parse_author_header(input.author.as_ref())?;
+    let author = call.caller.resolve_author(input.author.as_ref())?;
     let caller = gateway.caller_context(call)?;
     let policy = request::expected_policy_version(input.policy_version);
     // Each agenda gets its own command. Blocking is idempotent, so only the first command carries
@@ -146,8 +146,7 @@ pub(crate) async fn list(
     matches_found.sort_unstable();
     let total = u32::try_from(matches_found.len()).unwrap_or(u32::MAX);
     let (mut bookings, mut suggested, mut people) = (Vec::new(), Vec::new(), Vec::new());
-    let caller =
-        crate::search::slots::booker_for_caller(&view, call, call.caller.parse_author_header);
+    let caller = crate::search::slots::booker_for_caller(&view, call, call.caller.author);
     for (start, id) in matches_found.into_iter().take(STRANDED_MAX) {
         let Some(booking_record) = view.commitment(id) else { continue };
         let rescheduling = Rescheduling {

@@ -30,7 +30,7 @@ pub(super) async fn share(
 ) -> Result<v1::ShareCalendarResponse, ApiError> {
     let keys = gateway.settings.identity_keys.as_deref().ok_or(ErrorReason::IdentityKeysMissing)?;
     let author =
-        call.caller.parse_author_header(input.author.as_ref())?.ok_or(Rejection::RoleMissing)?;
+        call.caller.resolve_author(input.author.as_ref())?.ok_or(Rejection::RoleMissing)?;
     let request = format!("{author} {} {} ", input.request_id, input.service);
     let secret = keys.calendar_secret(&[request.as_bytes(), &input.person[..]].concat());
     let secret = URL_SAFE_NO_PAD.encode(secret);
@@ -91,10 +91,8 @@ pub(super) async fn read(
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
     let (owner, calendar) =
         view.calendar(hash(&input.secret)).ok_or(ErrorReason::UnknownCalendar)?;
-    let reader = call.with_caller(CallerIdentity {
-        parse_author_header: Some(calendar.author),
-        ..CallerIdentity::default()
-    });
+    let reader = call
+        .with_caller(CallerIdentity { author: Some(calendar.author), ..CallerIdentity::default() });
     match owner {
         CalendarOwner::AtService { service } => {
             let service = view.service(service).ok_or(Rejection::UnknownService)?;

@@ -36,7 +36,7 @@ pub(crate) async fn with_credential(
             _ => credential_error(t!("api-credential-misread-no")),
         })?;
     Ok(call.with_caller(CallerIdentity {
-        parse_person_header: Some(holder),
+        person: Some(holder),
         credential_presented: true,
         ..call.caller
     }))
@@ -54,7 +54,7 @@ pub(crate) fn check_holder(
     person: PersonId,
 ) -> Result<(), FieldError> {
     let person = view.person(person).map_or(person, |(current, _)| current);
-    if call.caller.credential_presented && call.caller.parse_person_header != Some(person) {
+    if call.caller.credential_presented && call.caller.person != Some(person) {
         return Err(credential_error(t!("api-credential-belongs-another")));
     }
     Ok(())
@@ -67,7 +67,7 @@ pub(crate) fn consent_statement(
     statement: Option<&v1::Utterance>,
 ) -> Result<(Channel, Option<u64>), FieldError> {
     let (channel, witness) = person::consent_statement(statement)?;
-    let scanner = call.caller.parse_author_header.filter(|_| call.caller.credential_presented);
+    let scanner = call.caller.author.filter(|_| call.caller.credential_presented);
     Ok((channel, witness.or(scanner.map(|author| author.principal))))
 }
 
@@ -136,7 +136,7 @@ pub(crate) async fn list_disputes(
     call: &CallContext,
     request: &v1::ListConsentDisputesRequest,
 ) -> Result<v1::ListConsentDisputesResponse, ApiError> {
-    let author = call.caller.parse_author_header(request.author.as_ref())?;
+    let author = call.caller.resolve_author(request.author.as_ref())?;
     let author = author.filter(|author| matches!(author.role, Role::Auditor | Role::Operator));
     let author = author.ok_or(Rejection::RoleMissing)?;
     let read = |view: &View, from: u64, size: usize| {

@@ -64,11 +64,7 @@ pub(crate) async fn referrals(
     let by_number = |_: &Referral| [0, 0];
     let citizen = call.caller.authenticated_author().filter(|author| author.role == Role::Citizen);
     let sorted: SortedReferrals<'_> = if citizen.is_some() {
-        let visible = call
-            .caller
-            .parse_person_header
-            .into_iter()
-            .flat_map(|person| view.referrals_of(person));
+        let visible = call.caller.person.into_iter().flat_map(|person| view.referrals_of(person));
         with_sort_keys(visible, by_number, from)
     } else if let Some(facility) = referral::resolve_facility(&view, "asked", &query.asked)? {
         let ids = referrals_involving(&view, facility).into_iter();

@@ -172,7 +172,7 @@ impl Referrals {
         call: &CallContext,
         input: &v1::CreateReferralRequest,
     ) -> InitialOffering {
-        let author = call.caller.parse_author_header(input.author.as_ref()).ok().flatten();
+        let author = call.caller.resolve_author(input.author.as_ref()).ok().flatten();
         let Some(author) = author.filter(|_| input.triage != 0) else {
             return InitialOffering::default();
         };
@@ -196,7 +196,7 @@ impl Referrals {
         call: &CallContext,
         input: &v1::TriageReferralRequest,
     ) -> InitialOffering {
-        let author = call.caller.parse_author_header(input.author.as_ref()).ok().flatten();
+        let author = call.caller.resolve_author(input.author.as_ref()).ok().flatten();
         let (Some(author), Ok(triage)) = (author, referral::parse_triage_request(input)) else {
             return InitialOffering::default();
         };

@@ -89,7 +89,7 @@ impl StreamStart {
         first: &v1::StreamCapacityRequest,
     ) -> Result<Self, ApiError> {
         let stream_id = request::uuid("stream_id", &first.stream_id)?;
-        let author = call.caller.parse_author_header(first.author.as_ref())?;
+        let author = call.caller.resolve_author(first.author.as_ref())?;
         let policy = request::expected_policy_version(first.policy_version);
         let (view, facility) = resolve_facility(gateway, call, &first.facility).await?;
         if let Some(facility) = facility {

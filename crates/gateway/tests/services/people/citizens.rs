@@ -121,10 +121,10 @@ async fn counter_sign_in_needs_staff_and_a_valid_credential() {
     let node = AuthenticatedNode::new().await;
     let person = by_curp(&curp("XEXA400413MOCXXXA"));
     let desk = token_claims(17, Role::Desk);
-    let mut register_people = PeopleServiceClient::new(node.signed_in(&desk));
+    let mut people = PeopleServiceClient::new(node.signed_in(&desk));
     let request =
         v1::RegisterPersonRequest { author: None, ..register(&curp("XEXA400413MOCXXXA")) };
-    register_people.register_person(request).await.expect("register the person");
+    people.register_person(request).await.expect("register the person");
 
     let present = || {
         let (person, generation, code) = (person.clone(), 1, String::new());

@@ -137,13 +137,13 @@ impl ApplyContext<'_> {
         ending: Ending,
     ) {
         let (now, cancelled) = (self.moment, matches!(ending, Ending::Cancelled | Ending::NoShow));
-        let skip_service = cancelled || ending == Ending::Withdrawn && previous.basis().is_none();
+        let should_skip = cancelled || ending == Ending::Withdrawn && previous.basis().is_none();
         let (service, ..) = self.locate_place(previous.place);
         self.state.update_referral(id, |referral| {
             if let Some(offer) = referral.accepted_offer() {
                 offer.answer = outcome_of_lost_place(previous, ending);
             }
-            if skip_service {
+            if should_skip {
                 referral.skip_service(service);
             }
             referral.search_again(now);

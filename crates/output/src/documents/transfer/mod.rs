@@ -27,7 +27,7 @@ pub struct Party {
 #[derive(Debug, Default)]
 pub struct TransferForm {
     /// The referral.
-    pub add_referral_section: v1::Referral,
+    pub referral: v1::Referral,
     /// The sending facility; `None` if the patient referred themselves.
     pub sender: Option<Party>,
     /// The receiving facility; `None` until a place is booked.
@@ -43,7 +43,7 @@ pub struct TransferForm {
 /// Renders a transfer form.
 #[must_use]
 pub fn render_pages(form: &TransferForm) -> Vec<Drawing> {
-    let number = form.add_referral_section.id;
+    let number = form.referral.id;
     let mut document = Document::new(format!("Referencia {number}: hoja de referencia y traslado"));
     document.add_title(
         "Hoja de referencia y traslado",
@@ -95,7 +95,7 @@ fn triage_colour(level: i32) -> String {
 }
 
 fn add_referral_section(document: &mut Document, form: &TransferForm) {
-    let referral = &form.add_referral_section;
+    let referral = &form.referral;
     let sender_zone = zone(form.sender.as_ref());
     let number = referral.id.to_string();
     let suggested = referral.suggestion.as_ref().map_or(0, |suggestion| suggestion.triage);
@@ -157,10 +157,8 @@ fn add_place_section(document: &mut Document, form: &TransferForm) {
         field("Cita (hora local de destino)", &starts, 4),
     ]);
     let basis = basis_text(booking.basis.as_ref(), form.booking.is_some());
-    let announced = format_local_time(
-        form.add_referral_section.announced_time.as_ref(),
-        zone(form.receiver.as_ref()),
-    );
+    let announced =
+        format_local_time(form.referral.announced_time.as_ref(), zone(form.receiver.as_ref()));
     document.add_row(&[
         field("Fundamento para atender en otra institución", &basis, 7),
         field("Llegada anunciada por el traslado", &announced, 5),

@@ -25,7 +25,7 @@ fn full(words: usize) -> TransferForm {
     }
     table.insert("physician_name".into(), "Guadalupe Ñ. ".repeat(words.min(9)).into());
     let time = Some(Timestamp { seconds: 1_795_358_400, nanos: 0 });
-    let add_referral_section = v1::Referral {
+    let referral = v1::Referral {
         id: 7,
         urgency: v1::Triage::Orange.into(),
         triage: v1::Triage::Yellow.into(),
@@ -45,7 +45,7 @@ fn full(words: usize) -> TransferForm {
         ..Default::default()
     };
     TransferForm {
-        add_referral_section,
+        referral,
         sender: Some(party("OCIMB000010", "Hospital Básico Comunitario", "America/Mexico_City")),
         receiver: Some(party("BCIMB000022", "Hospital General de Ensenada", "America/Tijuana")),
         booking: Some(booking),
