@@ -96,16 +96,16 @@ impl Explain for StartError {
             Self::UnusableDirectory { directory, error } => Explanation::new(
                 Exit::Other,
                 "DATA_DIRECTORY",
-                t!("node-cannot-use", directory),
+                t!("node-directory-unusable", directory),
                 i18n::error_chain(error),
-                t!("node-check-permissions-use"),
+                t!("node-directory-unusable-hint"),
             ),
             Self::InvalidSigningKey { file, reason } => Explanation::new(
                 Exit::Usage,
                 "SIGNING_KEY",
                 t!("node-cannot-use-signing-key", file),
                 Texts::untranslated(reason),
-                t!("node-set-signing-key-node"),
+                t!("node-signing-key-hint"),
             ),
             Self::IdentityMismatch(error) => explain_identity(error),
             Self::Store(error) => explain_store(error),
@@ -115,7 +115,7 @@ impl Explain for StartError {
                 "IDENTITY_KEYS",
                 t!("node-cannot-use-keys", file),
                 problem.clone(),
-                t!("node-fix-file-make-readable"),
+                t!("node-keys-file-hint"),
             ),
             Self::IdentityKeyMismatch { mismatch, record } => mismatch.explain_at_start(record),
             Self::InvalidCallersFile { file, problem } => explain_callers(file, problem),
@@ -125,9 +125,9 @@ impl Explain for StartError {
             Self::ThreadSpawnFailed(error) => Explanation::new(
                 Exit::Other,
                 "THREADS",
-                t!("node-cannot-start-server"),
+                t!("node-cannot-start-threads"),
                 i18n::error_chain(error),
-                t!("node-check-system-limits-ulimit"),
+                t!("node-cannot-start-threads-hint"),
             ),
         }
     }
@@ -137,9 +137,9 @@ fn explain_callers(file: &str, problem: &Texts<String>) -> Explanation {
     Explanation::new(
         Exit::Usage,
         "CALLERS",
-        t!("node-cannot-use-lists-trusted", file),
+        t!("node-issuers-file-unusable", file),
         problem.clone(),
-        t!("node-fix-file"),
+        t!("node-issuers-file-hint"),
     )
 }
 
@@ -148,9 +148,9 @@ fn explain_tls(error: &FileError) -> Explanation {
     Explanation::new(
         Exit::Usage,
         "TLS_FILES",
-        t!("node-cannot-use-2", file),
+        t!("node-tls-file-unusable", file),
         error.problem.texts(),
-        t!("node-fix-tls-node-file"),
+        t!("node-tls-file-hint"),
     )
 }
 
@@ -161,14 +161,14 @@ fn explain_travel_times(file: &str, problem: &TableError) -> Explanation {
         "MEASURED_WAYS",
         t!("node-cannot-use-travel-times", file),
         detail,
-        t!("node-fix-file-municipality"),
+        t!("node-travel-times-hint"),
     )
 }
 
 fn explain_bind(address: &str, error: &io::Error) -> Explanation {
     let in_use = error.kind() == io::ErrorKind::AddrInUse;
     let hint =
-        if in_use { t!("node-another-server-using") } else { t!("node-specify-another-address") };
+        if in_use { t!("node-address-in-use-hint") } else { t!("node-specify-another-address") };
     Explanation::new(
         if in_use { Exit::Conflict } else { Exit::Other },
         if in_use { "ADDRESS_IN_USE" } else { "ADDRESS" },
@@ -186,28 +186,26 @@ fn explain_identity(error: &IdentityError) -> Explanation {
     match error {
         IdentityError::OtherCluster { .. } => conflict(
             "OTHER_CLUSTER",
-            t!("node-data-belongs-another").into(),
-            t!("node-use-another-directory-data"),
+            t!("node-other-cluster").into(),
+            t!("node-other-cluster-hint"),
         ),
         IdentityError::OtherNode { found, configured } => conflict(
             "OTHER_NODE",
-            t!("node-data-belongs-node-not", found, given = configured),
-            t!("node-each-node-own-id"),
+            t!("node-other-node", found, given = configured),
+            t!("node-other-node-hint"),
         ),
         IdentityError::OtherFingerprint { .. } => conflict(
             "OTHER_FINGERPRINT",
-            t!("node-cluster-toml-differs-data").into(),
-            t!("node-use-same-cluster-toml"),
+            t!("node-cluster-config-differs").into(),
+            t!("node-cluster-config-differs-hint"),
         ),
-        IdentityError::OtherFormat { .. } => conflict(
-            "OTHER_FORMAT",
-            t!("node-data-written-another").into(),
-            t!("node-use-version-wrote"),
-        ),
+        IdentityError::OtherFormat { .. } => {
+            conflict("OTHER_FORMAT", t!("node-other-version").into(), t!("node-other-version-hint"))
+        }
         IdentityError::Locked { directory } => conflict(
             "LOCKED",
-            t!("node-another-process-using", directory),
-            t!("node-stop-other-server-use"),
+            t!("node-directory-in-use", directory),
+            t!("node-directory-in-use-hint"),
         ),
         IdentityError::Store(error) => explain_store(error),
     }
@@ -216,24 +214,24 @@ fn explain_identity(error: &IdentityError) -> Explanation {
 fn explain_store(error: &StoreError) -> Explanation {
     let (reason, summary, hint) = match error {
         StoreError::DiskFull { .. } => {
-            ("DISK_FULL", t!("node-disk-full"), t!("node-free-up-space-restart"))
+            ("DISK_FULL", t!("node-disk-full"), t!("node-disk-full-hint"))
         }
         StoreError::ReadOnly { .. } => {
-            ("DISK_READ_ONLY", t!("node-disk-read-only"), t!("node-mount-read-write-restart"))
+            ("DISK_READ_ONLY", t!("node-disk-read-only"), t!("node-disk-read-only-hint"))
         }
         StoreError::Corrupt { .. } => {
-            ("STORE_DAMAGED", t!("node-data-corrupt"), t!("node-must-no-longer"))
+            ("STORE_DAMAGED", t!("node-data-corrupt"), t!("node-data-corrupt-hint"))
         }
         StoreError::NewerFormat { .. } => return explain_newer_data(error),
         StoreError::SyncFailed { .. } => {
-            ("SYNC_FAILED", t!("node-syncing-data-disk-failed"), t!("node-check-disk"))
+            ("SYNC_FAILED", t!("node-sync-failed"), t!("node-sync-failed-hint"))
         }
         StoreError::FileNotFound { .. }
         | StoreError::Pruned { .. }
         | StoreError::OutOfOrder { .. }
         | StoreError::TooLarge { .. }
         | StoreError::Io { .. } => {
-            ("STORE_UNUSABLE", t!("node-data-cannot-opened"), t!("node-check-permissions-disk"))
+            ("STORE_UNUSABLE", t!("node-cannot-open-data"), t!("node-cannot-open-data-hint"))
         }
     };
     let detail = i18n::error_chain(error);
@@ -244,9 +242,9 @@ fn explain_newer_data(detail: &dyn std::fmt::Display) -> Explanation {
     Explanation::new(
         Exit::Other,
         "DATA_NEWER",
-        t!("node-data-written-newer-version"),
+        t!("node-newer-version"),
         Texts::untranslated(detail),
-        t!("node-start-newer-version-node"),
+        t!("node-newer-version-hint"),
     )
 }
 
@@ -261,6 +259,6 @@ fn explain_consensus(error: &replica::StartError) -> Explanation {
         "AGREEMENT",
         t!("node-cannot-rejoin-cluster"),
         i18n::error_chain(error),
-        t!("node-keep-data-cluster"),
+        t!("node-cannot-rejoin-cluster-hint"),
     )
 }

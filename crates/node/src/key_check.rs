@@ -140,7 +140,7 @@ impl KeyWarning {
     pub fn texts(self) -> Texts<String> {
         let texts = match self {
             Self::Mismatch(mismatch) => mismatch.texts(),
-            Self::Unverified => t!("node-data-not-record-identity").into(),
+            Self::Unverified => t!("node-identity-keys-unverified").into(),
         };
         t!("node-warning-detail", detail = texts)
     }

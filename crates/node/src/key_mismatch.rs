@@ -27,24 +27,24 @@ impl KeyMismatch {
     /// The difference in Spanish and English.
     pub(crate) fn texts(self) -> Texts<String> {
         match self {
-            Self::DifferentSecret { version } => t!("node-key-identity-keys-not", version),
+            Self::DifferentSecret { version } => t!("node-identity-key-differs", version),
             Self::MissingKey { version, people } => {
-                t!("node-key-missing-identity-keys", version, people)
+                t!("node-identity-key-missing", version, people)
             }
-            Self::UnknownCurp => t!("node-keys-curp-known-not").into(),
+            Self::UnknownCurp => t!("node-known-curp-not-found").into(),
         }
     }
 
     pub(crate) fn explain_at_restore(self) -> Explanation {
-        self.explain(t!("node-set-identity-keys-lost").into())
+        self.explain(t!("node-restore-keys-hint").into())
     }
 
     pub(crate) fn explain_at_start(self, record: &str) -> Explanation {
-        self.explain(t!("node-put-previous-key-back", record))
+        self.explain(t!("node-previous-key-hint", record))
     }
 
     fn explain(self, hint: Texts<String>) -> Explanation {
-        let summary = t!("node-identity-keys-not-match");
+        let summary = t!("node-identity-keys-mismatch");
         Explanation::new(Exit::Conflict, "OTHER_IDENTITY_KEYS", summary, self.texts(), hint)
     }
 }

@@ -43,13 +43,13 @@ impl Notice {
     pub fn print(self, language: Language) {
         let texts = match self {
             Self::Listening { node, address, peers } => {
-                t!("node-listens-clients-peers", node, address, peers)
+                t!("node-listening", node, address, peers)
             }
-            Self::UnauthenticatedLoopback => t!("node-warning-requests-machine").into(),
-            Self::Ready { node, leader } => t!("node-node-ready", node, leader),
-            Self::Stopping { node, seconds } => t!("node-node-stopping", node, seconds),
+            Self::UnauthenticatedLoopback => t!("node-loopback-trusted-warning").into(),
+            Self::Ready { node, leader } => t!("node-ready", node, leader),
+            Self::Stopping { node, seconds } => t!("node-stopping", node, seconds),
             Self::Stopped { node } => {
-                t!("node-stopped-2", node)
+                t!("node-has-stopped", node)
             }
         };
         print_stderr(&texts.into_language(language));

@@ -280,21 +280,21 @@ impl Explain for RestoreError {
             Self::DirectoryNotEmpty { directory } => explanation(
                 Exit::Conflict,
                 "DATA_NOT_EMPTY",
-                t!("node-already-data"),
-                t!("node-move-mv-other-pass", directory),
+                t!("node-restore-has-data"),
+                t!("node-restore-has-data-hint", directory),
             ),
             Self::NoSource { .. } => explanation(
                 Exit::NotFound,
                 "NOTHING_TO_RESTORE",
-                t!("node-nothing-restore-directory"),
-                t!("node-specify-directory-backup").into(),
+                t!("node-restore-source-empty"),
+                t!("node-restore-source-empty-hint").into(),
             ),
             Self::OtherCluster { .. } => explain_other_cluster(&detail),
             Self::SameIncarnation { found, .. } => explanation(
                 Exit::Conflict,
                 "SAME_INCARNATION",
-                t!("node-restored-cluster-needs-new"),
-                t!("node-set-incarnation-cluster", found = found + 1),
+                t!("node-restore-incarnation"),
+                t!("node-restore-incarnation-hint", found = found + 1),
             ),
             Self::IdentityKeyMismatch(mismatch) => mismatch.explain_at_restore(),
             Self::RecoveryFailed(error) => explain_recovery(error),
@@ -307,9 +307,9 @@ fn explain_other_cluster(detail: &str) -> Explanation {
     Explanation::new(
         Exit::Conflict,
         "OTHER_CLUSTER",
-        t!("node-data-belongs-another-cluster"),
+        t!("node-restore-other-cluster"),
         Texts::untranslated(detail),
-        t!("node-leave-out-use-cluster"),
+        t!("node-restore-other-cluster-hint"),
     )
 }
 
@@ -317,17 +317,17 @@ fn explain_recovery(error: &RecoveryError) -> Explanation {
     let (reason, summary, hint) = match error {
         RecoveryError::OtherCluster { .. } => return explain_other_cluster(&error.to_string()),
         RecoveryError::Corrupt { .. } => {
-            ("COPY_DAMAGED", t!("node-backup-corrupt"), t!("node-use-another-backup-leave"))
+            ("COPY_DAMAGED", t!("node-backup-corrupt"), t!("node-backup-corrupt-hint"))
         }
         RecoveryError::NeedsNewerVersion { .. } => (
             "NEWER_PROGRAM",
-            t!("node-data-written-newer-version-program"),
-            t!("node-use-version-later"),
+            t!("node-restore-newer-version"),
+            t!("node-restore-newer-version-hint"),
         ),
         RecoveryError::NoState { .. } => (
             "NOTHING_TO_RESTORE",
-            t!("node-none-sources-contains"),
-            t!("node-add-backup-cupo-snapshot"),
+            t!("node-restore-incomplete"),
+            t!("node-restore-incomplete-hint"),
         ),
     };
     let detail = error.to_string();

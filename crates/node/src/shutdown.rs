@@ -42,16 +42,16 @@ pub(super) fn exit_with_fatal_error(reason: &Fatal) {
 }
 
 /// The hint for a node whose data cannot be trusted and should be examined.
-const EXAMINE_AND_REPLACE: Message = t!("node-keep-data-examination");
+const EXAMINE_AND_REPLACE: Message = t!("node-keep-data-and-replace-hint");
 
 /// The hint for a node that lost its disk.
-const REPLACE_NODE_HINT: Message = t!("node-replace-node-new-id");
+const REPLACE_NODE_HINT: Message = t!("node-replace-with-new-id-hint");
 
 /// The hint for a node whose identity keys differ from the majority's.
-const COPY_KEYS_HINT: Message = t!("node-copy-identity-keys-file");
+const COPY_KEYS_HINT: Message = t!("node-copy-identity-keys-hint");
 
 /// The hint for a bug in the program.
-const RESTART_AND_REPORT: Message = t!("node-restart-node-report");
+const RESTART_AND_REPORT: Message = t!("node-restart-and-report-hint");
 
 fn explain(reason: &Fatal) -> Explanation {
     let (code, summary, hint) = fatal_texts(reason);
@@ -62,23 +62,31 @@ fn explain(reason: &Fatal) -> Explanation {
 const fn fatal_texts(reason: &Fatal) -> (&'static str, Message, Message) {
     match reason {
         Fatal::DiskFailed { .. } => {
-            ("FATAL_DISK", t!("node-node-stopped"), t!("node-check-disk-free-space"))
+            ("FATAL_DISK", t!("node-stopped-disk-failed"), t!("node-stopped-disk-failed-hint"))
         }
-        Fatal::Corrupt { .. } => ("FATAL_DAMAGED", t!("node-stopped-data"), EXAMINE_AND_REPLACE),
-        Fatal::Diverged { .. } => ("FATAL_DIVERGED", t!("node-stopped-state"), EXAMINE_AND_REPLACE),
-        Fatal::DiskLost { .. } => ("FATAL_LOST_DISK", t!("node-stopped-lost"), REPLACE_NODE_HINT),
+        Fatal::Corrupt { .. } => {
+            ("FATAL_DAMAGED", t!("node-stopped-data-corrupt"), EXAMINE_AND_REPLACE)
+        }
+        Fatal::Diverged { .. } => {
+            ("FATAL_DIVERGED", t!("node-stopped-state-diverged"), EXAMINE_AND_REPLACE)
+        }
+        Fatal::DiskLost { .. } => {
+            ("FATAL_LOST_DISK", t!("node-stopped-disk-lost"), REPLACE_NODE_HINT)
+        }
         Fatal::DiskRolledBack { .. } => {
-            ("FATAL_OLD_DISK", t!("node-stopped-disk"), EXAMINE_AND_REPLACE)
+            ("FATAL_OLD_DISK", t!("node-stopped-disk-rolled-back"), EXAMINE_AND_REPLACE)
         }
         Fatal::OtherIdentityKeys { .. } => {
-            ("FATAL_IDENTITY_KEYS", t!("node-stopped-identity"), COPY_KEYS_HINT)
+            ("FATAL_IDENTITY_KEYS", t!("node-stopped-keys-differ"), COPY_KEYS_HINT)
         }
         Fatal::ApplyFailed { .. } => {
-            ("FATAL_APPLY", t!("node-stopped-could"), t!("node-keep-data-notify-cluster"))
+            ("FATAL_APPLY", t!("node-stopped-apply-failed"), t!("node-stopped-apply-failed-hint"))
         }
-        Fatal::TaskFailed { .. } => ("FATAL_TASK", t!("node-stopped-critical"), RESTART_AND_REPORT),
+        Fatal::TaskFailed { .. } => {
+            ("FATAL_TASK", t!("node-stopped-task-failed"), RESTART_AND_REPORT)
+        }
         Fatal::RaftStopped { .. } => {
-            ("FATAL_AGREEMENT", t!("node-stopped-consensus"), t!("node-restart-node"))
+            ("FATAL_AGREEMENT", t!("node-stopped-consensus-ended"), t!("node-restart-hint"))
         }
     }
 }

@@ -56,7 +56,7 @@ fn parse(bytes: &[u8]) -> Result<MeasuredTravelTimes, TableError> {
         let problem = match parsed {
             Err(problem) => problem,
             Ok(_) if travel_times.len() >= TRAVEL_TIMES_MAX => {
-                t!("node-most-travel-times-allowed", measured_ways_max = TRAVEL_TIMES_MAX)
+                t!("node-too-many-travel-times", measured_ways_max = TRAVEL_TIMES_MAX)
             }
             Ok((pair, seconds)) => match travel_times.insert(pair, seconds) {
                 None => return,
@@ -79,7 +79,7 @@ fn parse_row(row: &Row<'_, Column>) -> Result<((u16, u16), u32), Texts<String>> 
             input::values::units::parse_count(text).filter(|number| range.contains(number));
         number.ok_or_else(|| {
             let (heading, min, max) = (column.heading(), range.start(), range.end());
-            t!("node-not-number", heading, text, least = min, most = max)
+            t!("node-number-out-of-range", heading, text, least = min, most = max)
         })
     };
     let code = |column| number(column, MUNICIPALITIES).map(|code| u16::try_from(code).unwrap_or(0));

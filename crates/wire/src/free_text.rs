@@ -24,7 +24,7 @@ pub fn read<const MAX: usize>(field: &str, input: &str) -> Result<Text<MAX>, Fie
     if contains_identifier(input) {
         return Err(FieldError::new(
             field,
-            Problem::InvalidIdentifier(t!("field-appears-contain-curp-nss").into()),
+            Problem::InvalidIdentifier(t!("field-contains-personal-id").into()),
         ));
     }
     Ok(text)

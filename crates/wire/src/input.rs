@@ -120,47 +120,48 @@ impl Problem {
     pub fn texts(&self) -> Texts<String> {
         match self {
             Self::Missing => t!("field-required").into(),
-            Self::MalformedName { pattern } => t!("field-must-form", pattern),
+            Self::MalformedName { pattern } => t!("field-pattern-mismatch", pattern),
             Self::InvalidClues(CluesError::Length { bytes }) => {
-                t!("field-characters-but-clues-11", bytes)
+                t!("field-clues-length", bytes)
             }
             Self::InvalidClues(CluesError::Character { position }) => {
-                let kind = if *position < 5 { t!("field-letter-z") } else { t!("field-digit") };
-                t!("field-must-character-valid-clues", kind, position = position + 1)
+                let kind =
+                    if *position < 5 { t!("field-uppercase-letter") } else { t!("field-digit") };
+                t!("field-clues-character", kind, position = position + 1)
             }
-            Self::InvalidInstitution => t!("field-must-three-letter").into(),
-            Self::InvalidServiceCode => t!("field-must-1-48-lower").into(),
-            Self::InvalidUuid => t!("field-must-uuidv7-36-character").into(),
+            Self::InvalidInstitution => t!("field-invalid-institution-code").into(),
+            Self::InvalidServiceCode => t!("field-invalid-slug").into(),
+            Self::InvalidUuid => t!("field-invalid-uuid").into(),
             Self::InvalidText(TextError::TooLong { bytes, bytes_max }) => {
-                t!("field-bytes-most-allowed", bytes, bytes_max)
+                t!("field-too-long", bytes, bytes_max)
             }
             Self::InvalidText(TextError::ControlCharacter) => {
                 t!("field-contains-control-character").into()
             }
             Self::OutOfRange { actual, min, max } => {
-                t!("field-given-must-min", given = actual, min, max)
+                t!("field-out-of-range", given = actual, min, max)
             }
             Self::TooManyItems { actual, max } => {
-                t!("field-items-most-allowed", given = actual, max)
+                t!("field-too-many-items", given = actual, max)
             }
             Self::UndefinedEnumValue { actual } => {
-                t!("field-not-defined-value-field", given = actual)
+                t!("field-undefined-value", given = actual)
             }
-            Self::InvalidPersonId { bytes } => t!("field-must-16-bytes-not", bytes),
-            Self::InvalidTime => t!("field-must-time-1970-9999").into(),
-            Self::InvalidDuration => t!("field-must-duration-0-10").into(),
-            Self::InvalidDate => t!("field-must-date-yyyy-mm").into(),
+            Self::InvalidPersonId { bytes } => t!("field-invalid-id-bytes", bytes),
+            Self::InvalidTime => t!("field-invalid-time").into(),
+            Self::InvalidDuration => t!("field-invalid-duration").into(),
+            Self::InvalidDate => t!("field-invalid-date").into(),
             Self::BiometricUnsupported => t!("field-contains-biometric-data").into(),
             Self::InvalidIdentifier(texts)
             | Self::MalformedValue(texts)
             | Self::Inconsistent(texts) => texts.clone(),
-            Self::EmergencyDisclosure => t!("field-includes-disclose-but").into(),
-            Self::InvalidPosition => t!("field-must-valid-coordinates").into(),
-            Self::InvalidTimeZone => t!("field-must-iana-name-time").into(),
-            Self::OtherFacility => t!("field-belongs-facility-other").into(),
-            Self::MutuallyExclusive { other } => t!("field-cannot-set-together", other),
+            Self::EmergencyDisclosure => t!("field-disclose-in-emergency").into(),
+            Self::InvalidPosition => t!("field-invalid-coordinates").into(),
+            Self::InvalidTimeZone => t!("field-invalid-time-zone").into(),
+            Self::OtherFacility => t!("field-other-facility").into(),
+            Self::MutuallyExclusive { other } => t!("field-mutually-exclusive", other),
             Self::NotIncreasing { previous } => {
-                t!("field-must-greater-previous-item", before = previous)
+                t!("field-not-increasing", before = previous)
             }
         }
     }

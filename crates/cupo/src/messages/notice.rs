@@ -183,15 +183,15 @@ impl Notice {
             Self::Conflict { name, place, starts } => conflict_text(name, place, starts),
             Self::ReferredTwice { others } => referred_twice_text(others),
             Self::Destination { name, telephone } => destination_text(name, telephone),
-            Self::NothingSuggested => t!("notice-no-rule-applied-not").into(),
+            Self::NothingSuggested => t!("notice-no-triage-rule-applied").into(),
             Self::DecisionMismatch => decision_mismatch_text(),
-            Self::SheetWritten { file, rows } => t!("notice-wards-free-beds", file, rows),
+            Self::SheetWritten { file, rows } => t!("notice-wards-with-free-beds", file, rows),
             Self::SheetNotRefreshed { file, why } => {
-                t!("notice-not-updated-previous-list", file, why)
+                t!("notice-list-not-updated", file, why)
             }
-            Self::NotReferred => t!("notice-booking-not-belong").into(),
+            Self::NotReferred => t!("notice-booking-without-referral").into(),
             Self::MoreResults { token } => t!("notice-more-results", token),
-            Self::RetainedFrom { first } => t!("notice-events-before-revision-no", first),
+            Self::RetainedFrom { first } => t!("notice-events-not-retained", first),
             Self::VerifiedFrom { first, node, key } => verified_from_text(*first, *node, key),
             Self::ConfigurationValid { fingerprint } => {
                 t!("notice-configuration-valid", fingerprint)
@@ -208,7 +208,7 @@ impl Notice {
             Self::SourceUnreadable { problem } => source_unreadable_text(problem),
             Self::Restored { config, first } => restored_text(config, *first),
             Self::Compared { listed, differing } => {
-                t!("notice-bookings-list-missing", listed, differing)
+                t!("notice-bookings-differ", listed, differing)
             }
             Self::Verifying => verifying_text(),
             Self::Erased => erased_text(),
@@ -242,11 +242,11 @@ fn conflict_text(name: &str, place: &str, starts: &str) -> Texts<String> {
     );
     // The place and start are empty if the caller is not allowed to see them.
     let location = if location.is_empty() { location } else { format!(" ({location})") };
-    t!("notice-person-also-cannot-both", name, at = location, command, number)
+    t!("notice-conflicting-booking", name, at = location, command, number)
 }
 
 fn referred_twice_text(others: &str) -> Texts<String> {
-    t!("notice-person-another-open", others)
+    t!("notice-other-open-referral", others)
 }
 
 fn source_unreadable_text(problem: &str) -> Texts<String> {
@@ -255,20 +255,20 @@ fn source_unreadable_text(problem: &str) -> Texts<String> {
 
 fn no_place_text(nowhere: bool) -> Texts<String> {
     if nowhere {
-        return t!("notice-no-facility-country-place").into();
+        return t!("notice-no-such-place-anywhere").into();
     }
     t!("notice-no-place-free-now").into()
 }
 
 fn decision_mismatch_text() -> Texts<String> {
-    t!("notice-calculation-not-match").into()
+    t!("notice-calculation-mismatch").into()
 }
 
 fn export_verified_text(signer_known: bool) -> Texts<String> {
     if signer_known {
-        return t!("notice-file-complete-unchanged").into();
+        return t!("notice-file-intact").into();
     }
-    t!("notice-file-complete-unchanged-use").into()
+    t!("notice-file-intact-signer-unchecked").into()
 }
 
 fn destination_text(name: &str, telephone: &str) -> Texts<String> {
@@ -282,27 +282,27 @@ fn adoption_text(node: u64, fingerprint: &str, adopted: bool) -> Texts<String> {
     if adopted {
         return t!("notice-node-accepts-changes", node, fingerprint);
     }
-    t!("notice-no-changes-accept-node", node, fingerprint)
+    t!("notice-no-changes-to-accept", node, fingerprint)
 }
 
 fn backed_up_text(address: &str, directory: &str, revision: u64, bytes: u64) -> Texts<String> {
-    t!("notice-copied-backup-revision", address, revision, bytes, directory)
+    t!("notice-backup-copied", address, revision, bytes, directory)
 }
 
 fn restored_text(config: &str, first: u64) -> Texts<String> {
-    t!("notice-new-ids-start-no", first, config)
+    t!("notice-restore-next-steps", first, config)
 }
 
 fn no_revocations_text() -> Texts<String> {
-    t!("notice-warning-without-list").into()
+    t!("notice-revocation-not-checked").into()
 }
 
 fn revocations_overdue_text() -> Texts<String> {
-    t!("notice-warning-revocation-list").into()
+    t!("notice-revocation-list-outdated").into()
 }
 
 fn erased_text() -> Texts<String> {
-    t!("notice-bookings-journal-entries").into()
+    t!("notice-kept-after-erasure").into()
 }
 
 fn policy_installed_text(version: u32) -> Texts<String> {
@@ -310,7 +310,7 @@ fn policy_installed_text(version: u32) -> Texts<String> {
 }
 
 fn not_renewed_text(texts: &Texts<String>) -> Texts<String> {
-    t!("notice-warning-session-not", detail = texts)
+    t!("notice-session-not-renewed", detail = texts)
 }
 
 fn confirm_code_text(address: &str, code: &str) -> Texts<String> {
@@ -320,12 +320,12 @@ fn confirm_code_text(address: &str, code: &str) -> Texts<String> {
 fn watching_text(after: Option<u64>) -> Texts<String> {
     match after {
         None => t!("notice-watching-events-now").into(),
-        Some(revision) => t!("notice-watching-events-after", revision),
+        Some(revision) => t!("notice-watching-from-revision", revision),
     }
 }
 
 fn stranded_text(clues: Clues, count: usize) -> Texts<String> {
-    t!("notice-bookings-need-another", count, clues)
+    t!("notice-stranded-bookings", count, clues)
 }
 
 fn verifying_text() -> Texts<String> {
@@ -333,5 +333,5 @@ fn verifying_text() -> Texts<String> {
 }
 
 fn verified_from_text(first: u64, node: u64, key: &str) -> Texts<String> {
-    t!("notice-verified-revision", first, node, key)
+    t!("notice-verified-from-revision", first, node, key)
 }

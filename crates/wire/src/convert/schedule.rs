@@ -69,13 +69,13 @@ fn parse_contact(
         let is_valid = parts
             .is_some_and(|(host, path)| !host.is_empty() && path.contains(ROOM_PLACEHOLDER))
             && link.bytes().all(|byte| byte.is_ascii_graphic());
-        let texts = t!("field-must-form-https-video");
+        let texts = t!("field-invalid-video-link");
         contact.link = parse_contact_text("video_link", link, is_valid, texts)?;
     }
     if let Some(number) = &input.telephone {
         let is_valid = (10..=15).contains(&number.bytes().filter(u8::is_ascii_digit).count())
             && number.chars().all(|item| item.is_ascii_digit() || "+ -()".contains(item));
-        let texts = t!("field-must-10-15-digits");
+        let texts = t!("field-invalid-telephone");
         contact.telephone = parse_contact_text("telephone", number, is_valid, texts)?;
     }
     Ok(Some(contact).filter(|item| !item.link.is_empty() || !item.telephone.is_empty()))
@@ -99,7 +99,7 @@ fn quotas(input: v1::Quotas, slots: u16) -> Result<AddedField<Quotas>, FieldErro
     let counts = [input.walk_in, input.desk, input.app, input.first_visit, input.follow_up];
     let sum: u64 = counts.into_iter().map(u64::from).sum();
     if sum > slots.into() {
-        let texts = t!("field-add-up-slots-but", sum, slots);
+        let texts = t!("field-quotas-exceed-slots", sum, slots);
         return Err(FieldError::new("quotas", Problem::Inconsistent(texts)));
     }
     let [walk_in, desk, app, first_visit, follow_up] = counts.map(|count| count as u16);
@@ -201,7 +201,7 @@ fn check_not_before(field: &str, given: Day, least: Day) -> Result<(), FieldErro
         return Ok(());
     }
     let [given, least] = [given, least].map(time::day_text);
-    let texts = t!("field-must-later", given, least);
+    let texts = t!("field-date-too-early", given, least);
     Err(FieldError::new(field, Problem::Inconsistent(texts)))
 }
 
