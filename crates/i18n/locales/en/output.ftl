@@ -9,14 +9,14 @@ output-stalled = is stalled
 output-failed = failed
 output-failed-item = failed on { $item }
 output-task-failures = task { $task } { $state } (failures: { $count })
-output-removed-from-cluster = was removed from the cluster: stop it
+output-removed-cluster = was removed from the cluster: stop it
 output-not-member = is not a member: cupo cluster join
 
 output-person-consent = the person's consent
 output-larger-radius = a larger radius
 output-later-date = a later date
 output-no-isolation = no isolation
-output-no-isolation-or-ventilator = neither isolation nor ventilator
+output-neither-isolation-nor = neither isolation nor ventilator
 output-no-ventilator = no ventilator
 
 output-monday = Monday

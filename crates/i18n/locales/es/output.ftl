@@ -9,14 +9,14 @@ output-stalled = está bloqueada
 output-failed = falló
 output-failed-item = falló en { $item }
 output-task-failures = la tarea { $task } { $state } (fallas: { $count })
-output-removed-from-cluster = fue retirado del clúster: detenlo
+output-removed-cluster = fue retirado del clúster: detenlo
 output-not-member = no es miembro: cupo cluster join
 
 output-person-consent = consentimiento de la persona
 output-larger-radius = un radio mayor
 output-later-date = una fecha posterior
 output-no-isolation = cama sin aislamiento
-output-no-isolation-or-ventilator = cama sin aislamiento ni ventilador
+output-neither-isolation-nor = cama sin aislamiento ni ventilador
 output-no-ventilator = cama sin ventilador
 
 output-monday = lunes

@@ -140,7 +140,7 @@ fn task_failure(failure: &v1::TaskFailure) -> Texts<String> {
 /// Explains why a responding node is not a member.
 fn non_member_problem(status: &v1::GetStatusResponse) -> Texts<String> {
     let texts = if status.revision > 0 || !status.members.is_empty() {
-        t!("output-removed-from-cluster")
+        t!("output-removed-cluster")
     } else {
         t!("output-not-member")
     };

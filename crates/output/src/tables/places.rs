@@ -59,7 +59,7 @@ pub fn remedies(message: &v1::Remedies) -> Vec<Row<REMEDY>> {
         ("distance", t!("output-larger-radius"), &message.farther),
         ("time", t!("output-later-date"), &message.later),
         ("no-isolation", t!("output-no-isolation"), &message.without_isolation),
-        ("neither", t!("output-no-isolation-or-ventilator"), &message.without_both),
+        ("neither", t!("output-neither-isolation-nor"), &message.without_both),
         ("no-ventilator", t!("output-no-ventilator"), &message.without_ventilator),
     ];
     let rows = all.into_iter().filter_map(|(code, names, place)| {
