@@ -1,6 +1,6 @@
 ### Start-up errors and notices of a server.
 
-node-keep-data-and-replace-hint = keep its data for examination and replace the node (cupo cluster replace)
+node-keep-data-and-replace-hint = keep the node's data directory for investigation, and replace the node (cupo cluster replace)
 node-replace-with-new-id-hint = replace the node, with a new ID and an empty directory (cupo cluster replace)
 node-copy-identity-keys-hint = copy the identity_keys file from another node and restart this node
 node-restart-and-report-hint = restart the node and report the failure with its log
@@ -12,7 +12,7 @@ node-stopped-disk-lost = the node stopped: it lost its disk and must not rejoin 
 node-stopped-disk-rolled-back = the node stopped: its disk was rolled back to an older state
 node-stopped-keys-differ = the node stopped: its identity keys differ from those of the other nodes
 node-stopped-apply-failed = the node stopped: it could not apply a committed log entry
-node-stopped-apply-failed-hint = keep its data and notify the cluster operators before restarting
+node-stopped-apply-failed-hint = do not delete the node's data directory; tell the cluster operators before you restart the node
 node-stopped-task-failed = the node stopped: a critical task failed
 node-stopped-consensus-ended = the node stopped: the consensus task ended
 node-restart-hint = restart the node: no data was lost

@@ -15,9 +15,9 @@ output-not-member = is not a member: cupo cluster join
 output-person-consent = the person's consent
 output-larger-radius = a larger radius
 output-later-date = a later date
-output-no-isolation = no isolation
-output-neither-isolation-nor = neither isolation nor ventilator
-output-no-ventilator = no ventilator
+output-no-isolation = a bed without isolation
+output-neither-isolation-nor = a bed without isolation or ventilator
+output-no-ventilator = a bed without a ventilator
 
 output-monday = Monday
 output-tuesday = Tuesday

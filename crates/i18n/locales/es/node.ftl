@@ -1,6 +1,6 @@
 ### Start-up errors and notices of a server.
 
-node-keep-data-and-replace-hint = guarda sus datos para examinarlos y reemplaza el nodo (cupo cluster replace)
+node-keep-data-and-replace-hint = conserva el directorio de datos del nodo para investigar la falla y reemplaza el nodo (cupo cluster replace)
 node-replace-with-new-id-hint = reemplaza el nodo con un ID nuevo y un directorio vacío (cupo cluster replace)
 node-copy-identity-keys-hint = copia el archivo identity_keys de otro nodo y reinicia este nodo
 node-restart-and-report-hint = reinicia el nodo y reporta la falla junto con su log
@@ -12,7 +12,7 @@ node-stopped-disk-lost = el nodo se detuvo: perdió su disco y no debe reincorpo
 node-stopped-disk-rolled-back = el nodo se detuvo: su disco volvió a una versión anterior
 node-stopped-keys-differ = el nodo se detuvo: sus llaves de identidad difieren de las de los demás nodos
 node-stopped-apply-failed = el nodo se detuvo: no pudo aplicar una entrada confirmada del log
-node-stopped-apply-failed-hint = conserva sus datos y avisa a los operadores del clúster antes de reiniciar
+node-stopped-apply-failed-hint = no borres el directorio de datos del nodo; avisa a los operadores del clúster antes de reiniciarlo
 node-stopped-task-failed = el nodo se detuvo: falló una tarea esencial
 node-stopped-consensus-ended = el nodo se detuvo: el proceso de consenso terminó
 node-restart-hint = reinicia el nodo: no se perdieron datos
