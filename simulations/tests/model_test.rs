@@ -10,17 +10,17 @@ use simulations::model_test::{Coverage, Failure, replay, run, shrink, significan
 const SEEDS: u64 = 4 * STRESS_KINDS;
 /// The minimum percentage of the required (operation, outcome) pairs that the `SEEDS` scenarios
 /// must reach together.
-const REACHED_MIN: usize = 97;
+const COVERAGE_PERCENT_MIN: usize = 97;
 /// Number of commands in each seed's scenario.
 const COMMANDS: u64 = 4_000;
 
 /// Number of seeds within which every model mutant must be detected.
-const SEEDS_TO_FIND: u64 = 24;
+const MUTANT_SEEDS: u64 = 24;
 /// Commands per scenario when checking that a deliberate bug in the model is detected.
-const COMMANDS_TO_FIND: u64 = 3_000;
+const MUTANT_COMMANDS: u64 = 3_000;
 /// Number of commands in a scenario that is shrunk. It is small because shrinking replays the
 /// scenario hundreds of times.
-const COMMANDS_TO_SHRINK: u64 = 400;
+const SHRINK_COMMANDS: u64 = 400;
 
 #[test]
 fn ledger_matches_model_and_reaches_most_outcomes() {
@@ -33,7 +33,7 @@ fn ledger_matches_model_and_reaches_most_outcomes() {
     let (possible, reached) = coverage.summary();
     let missing = coverage.missing();
     assert!(
-        reached * 100 >= possible * REACHED_MIN,
+        reached * 100 >= possible * COVERAGE_PERCENT_MIN,
         "reached {reached} of {possible} outcomes; missing {missing:?}"
     );
     assert!(coverage.unexpected().is_empty(), "unexpected outcomes: {:?}", coverage.unexpected());
@@ -42,13 +42,10 @@ fn ledger_matches_model_and_reaches_most_outcomes() {
 #[test]
 fn every_model_mutant_is_detected() {
     for mutant in ModelMutant::ALL {
-        let first_failure = (0..SEEDS_TO_FIND)
-            .find(|seed| run(*seed, COMMANDS_TO_FIND, Some(mutant)).failure.is_some());
+        let first_failure = (0..MUTANT_SEEDS)
+            .find(|seed| run(*seed, MUTANT_COMMANDS, Some(mutant)).failure.is_some());
         println!("{mutant:?}: seed {first_failure:?}");
-        assert!(
-            first_failure.is_some(),
-            "{mutant:?} was not detected within {SEEDS_TO_FIND} seeds"
-        );
+        assert!(first_failure.is_some(), "{mutant:?} was not detected within {MUTANT_SEEDS} seeds");
     }
 }
 
@@ -75,8 +72,7 @@ fn shrunk_scenario_is_shorter_and_still_fails() {
 
 /// Returns the first failure that a model mutant causes.
 fn first_failure(mutant: ModelMutant) -> Failure {
-    let mut reports =
-        (0..10 * SEEDS_TO_FIND).map(|seed| run(seed, COMMANDS_TO_SHRINK, Some(mutant)));
+    let mut reports = (0..10 * MUTANT_SEEDS).map(|seed| run(seed, SHRINK_COMMANDS, Some(mutant)));
     reports.find_map(|report| report.failure).expect("the mutant is detected")
 }
 

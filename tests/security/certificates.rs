@@ -286,7 +286,7 @@ async fn change_keys() {
         let has_seen = async || node.read_log().contains("TLS files reloaded");
         wait_until("the node has its new key", has_seen).await;
         for token in &tokens {
-            book_at_each(&cluster, &certificates, token, &ward).await;
+            book_at_each_node(&cluster, &certificates, token, &ward).await;
             let signature = token.trim().rsplit('.').next().expect("the token has a signature");
             assert!(
                 !cluster.nodes.iter().any(|node| node.read_log().contains(signature)),
@@ -303,7 +303,12 @@ async fn change_keys() {
 }
 
 /// Books with a token at each node, over a new connection.
-async fn book_at_each(cluster: &Cluster, certificates: &Certificates, token: &str, ward: &String) {
+async fn book_at_each_node(
+    cluster: &Cluster,
+    certificates: &Certificates,
+    token: &str,
+    ward: &String,
+) {
     let tls = ClientTls::new(Some(&certificates.0.join("authority.pem")), None)
         .expect("the CA file is valid");
     let book = |channel, mut request: Request<_>| async move {

@@ -40,7 +40,7 @@ fn export_of(per_batch: u64) -> Vec<u8> {
         last_revision: EVENTS,
         public_key: signer.public_key(),
     };
-    let mut out = export::opening_bytes(&header);
+    let mut out = export::encode_preamble(&header);
     let batches = EVENTS / per_batch;
     for batch in 1..=batches {
         let (first, last) = (at.revision + 1, at.revision + per_batch);

@@ -153,7 +153,7 @@ impl Trailer {
 
 /// Returns the first bytes of an export: the magic number and the header.
 #[must_use]
-pub fn opening_bytes(header: &Header) -> Vec<u8> {
+pub fn encode_preamble(header: &Header) -> Vec<u8> {
     let mut out = MAGIC.to_vec();
     frame::write(&mut out, Kind::Header, &[header.text().as_bytes()]);
     out

@@ -76,7 +76,7 @@ const _: () = assert!(KEY_REFRESH_TIMEOUT.as_secs() < RESPONSE_TIMEOUT.as_secs()
 
 /// The maximum number of DPoP proofs (signatures by which a client shows that it holds the key
 /// bound to its token) that a node stores to detect replays. Each is kept until it expires.
-pub const PROOFS_MAX: usize = 1 << 20;
+pub const DPOP_PROOFS_MAX: usize = 1 << 20;
 
 /// The maximum stored DPoP proofs per caller; enough for 1,000 calls per second.
-pub const PROOFS_PER_LOGIN_MAX: usize = 1 << 16;
+pub const DPOP_PROOFS_PER_CALLER_MAX: usize = 1 << 16;

@@ -45,7 +45,7 @@ impl TestBed {
     ) -> Result<(), DemoError> {
         let places = fetch_hospital_positions(&self.all_servers()?).await?;
         self.wait_until_idle().await;
-        let alone = self.search_alone(args.seconds, &places, now).await?;
+        let alone = self.measure_search_only(args.seconds, &places, now).await?;
         print_line(&alone.to_json("search-alone", &json!({ "booked_before": booked })));
         let (addresses, before) = (self.addresses.clone(), self.cpu_seconds());
         let [searches, bookings] = on_one_thread(async move || {
@@ -85,7 +85,7 @@ impl TestBed {
         }
     }
 
-    async fn search_alone(
+    async fn measure_search_only(
         &self,
         seconds: Duration,
         places: &[v1::Position],

@@ -5,7 +5,7 @@
 //! Run `cargo bench -p calendar`. Add `-- 10` for a tenth of the size.
 
 use calendar::Zone;
-use calendar::schedule::{lay_out, roll_horizon, sessions};
+use calendar::schedule::{expand_schedule, roll_horizon, sessions};
 use ledger::model::*;
 use ledger::operations::*;
 use ledger::{Command, Ledger, Operation, Outcome};
@@ -88,7 +88,7 @@ fn next_operation(
             practitioners: Default::default(),
         });
     }
-    let (horizon, shapes) = lay_out(schedule, calendar, now, Moment::ZERO).expect("hours");
+    let (horizon, shapes) = expand_schedule(schedule, calendar, now, Moment::ZERO).expect("hours");
     let sessions = quotas(now, horizon.until);
     let timetable = Timetable { schedule: schedule.clone(), horizon, ..Timetable::default() };
     let timetable = Arc::new(timetable);

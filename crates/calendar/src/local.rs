@@ -49,7 +49,7 @@ impl LocalDate {
     }
 
     /// Returns the Unix time, in seconds, at which a day starts in UTC.
-    pub(crate) const fn seconds_at_utc(day: Day) -> u64 {
+    pub(crate) const fn utc_midnight_seconds(day: Day) -> u64 {
         (EPOCH_DATE.to_epoch_days() as u64 + day.0 as u64) * DAY_SECONDS as u64
     }
 

@@ -85,7 +85,7 @@ impl Layout {
             fs::write(&config, lines.collect::<Vec<_>>().join("\n") + "\n")?;
             nodes.push(Node {
                 number,
-                address: format!("127.0.0.1:{}", first + number_of(number) - 1),
+                address: format!("127.0.0.1:{}", first + node_as_u16(number) - 1),
                 config,
                 data,
                 log: directory.join(format!("node-{number}.log")),
@@ -142,7 +142,7 @@ fn write_keys(file: &Path) -> io::Result<()> {
     fs::set_permissions(file, fs::Permissions::from_mode(0o600))
 }
 
-fn number_of(node: u64) -> u16 {
+fn node_as_u16(node: u64) -> u16 {
     u16::try_from(node).unwrap_or(1)
 }
 

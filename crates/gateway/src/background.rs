@@ -11,7 +11,7 @@ use workers::{Executor, restart_on_panic};
 /// Starts the audit logging of reads and the leader's workers. Dropping the set aborts them.
 pub(crate) fn start(gateway: &Arc<GatewayState>) -> JoinSet<()> {
     let mut tasks = JoinSet::new();
-    tasks.spawn(run_supervised(gateway, read_audit::TASK_NAME, journal_reads));
+    tasks.spawn(run_supervised(gateway, read_audit::TASK_NAME, flush_read_audit));
     if gateway.settings.runs_dispatcher {
         tasks.spawn(workers::run(workers::Node {
             replica: gateway.replica.clone(),
@@ -40,7 +40,7 @@ where
 }
 
 /// Writes the queued audit records of reads to the journal whenever the cluster has a quorum.
-async fn journal_reads(gateway: Arc<GatewayState>) {
+async fn flush_read_audit(gateway: Arc<GatewayState>) {
     let deadline = || Instant::now() + gateway.settings.deadline_default;
     loop {
         tokio::time::sleep(READINESS_INTERVAL).await;

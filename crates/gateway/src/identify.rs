@@ -165,10 +165,10 @@ fn parse_temporary_id(input: &v1::TemporaryIdentifier) -> Result<TemporaryId, Fi
     };
     let clues = Clues::parse(&input.clues);
     let clues = clues.map_err(|error| FieldError::new("clues", Problem::InvalidClues(error)))?;
-    let invalid = |error| FieldError::new("label", temporary_problem(&error));
+    let invalid = |error| FieldError::new("label", temporary_id_problem(&error));
     TemporaryId::new(kind, clues, &input.label).map_err(invalid)
 }
 
-fn temporary_problem(error: &TemporaryIdError) -> Problem {
+fn temporary_id_problem(error: &TemporaryIdError) -> Problem {
     Problem::InvalidIdentifier(error.texts())
 }

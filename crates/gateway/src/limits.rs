@@ -40,7 +40,7 @@ pub(crate) const PAGE_BYTES_MAX: usize = 3 << 20;
 pub(crate) const EVENTS_PER_MESSAGE_MAX: usize = 1_024;
 
 /// The maximum commitments or capacities per message of a stream's initial state.
-pub(crate) const STATE_PER_MESSAGE_MAX: usize = 512;
+pub(crate) const INITIAL_STATE_BATCH_MAX: usize = 512;
 
 /// The longest that a watch stays idle before it sends a bookmark with its current revision.
 pub(crate) const BOOKMARK_INTERVAL: Duration = Duration::from_secs(10);
@@ -71,7 +71,7 @@ pub(crate) const CITIZEN_CALLS_MAX: usize = 2;
 /// Each non-citizen caller may use at most the concurrency limit divided by this number, so it
 /// takes at least this many callers to reach the limit. The shared queue holds up to the
 /// concurrency limit times this number of calls.
-pub(crate) const CALLERS_TO_SATURATE_MIN: usize = 4;
+pub(crate) const CALLER_SHARE_DIVISOR: usize = 4;
 
 /// The lower bound on a caller's limit of open (running or waiting) calls. It is enough to load one
 /// screen.
@@ -189,7 +189,7 @@ pub(crate) const STRANDED_MAX: usize = 100;
 pub(crate) const ALTERNATIVES_MAX: usize = 3;
 /// The free slots tried per service when searching for alternatives. Many are tried because the
 /// right specialist may work only a few of a consulting room's hours.
-pub(crate) const ALTERNATIVE_SLOTS_TRIED: usize = 128;
+pub(crate) const ALTERNATIVE_SLOTS_MAX: usize = 128;
 
 /// How often a stream checks that its caller's credentials are still valid.
 pub(crate) const CREDENTIAL_CHECK_INTERVAL: Duration = Duration::from_secs(1);
@@ -199,10 +199,10 @@ pub(crate) const READINESS_INTERVAL: Duration = Duration::from_millis(250);
 
 /// How long before a teleconsultation its video link and phone number are revealed, to allow a
 /// camera test.
-pub(crate) const CONNECT_EARLY_SECONDS: u64 = 15 * 60;
+pub(crate) const VIDEO_LINK_LEAD_SECONDS: u64 = 15 * 60;
 /// How long after a teleconsultation's scheduled end its link and number remain available, because
 /// consultations run late.
-pub(crate) const CONNECT_LATE_SECONDS: u64 = 3_600;
+pub(crate) const VIDEO_LINK_GRACE_SECONDS: u64 = 3_600;
 
 /// The maximum affected appointments listed for a schedule change; fits in the 4 MiB that clients
 /// accept.
@@ -229,7 +229,7 @@ pub const RECENT_READS_MAX: usize = 1 << 18;
 pub const PENDING_READS_MAX: usize = 1 << 16;
 
 /// The queued read records proposed per batch.
-pub const READS_PER_STEP: usize = 256;
+pub const READ_AUDIT_BATCH: usize = 256;
 
 /// The maximum appointments in a calendar feed. It is limited because phones fetch the whole feed
 /// on every refresh.

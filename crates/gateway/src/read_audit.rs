@@ -1,6 +1,6 @@
 //! Asynchronous audit logging of reads, so that reads do not need a quorum.
 
-use crate::limits::{PENDING_READS_MAX, READ_DEDUP_INTERVAL, READS_PER_STEP, RECENT_READS_MAX};
+use crate::limits::{PENDING_READS_MAX, READ_AUDIT_BATCH, READ_DEDUP_INTERVAL, RECENT_READS_MAX};
 use ledger::Command;
 use replica::{Instant, Replica, TaskFailures};
 use std::collections::{HashSet, VecDeque};
@@ -96,7 +96,7 @@ impl ReadAudit {
                 &format!("queue overflow: {dropped} reads are not journalled"),
             );
         }
-        let count = state.pending.len().min(READS_PER_STEP);
+        let count = state.pending.len().min(READ_AUDIT_BATCH);
         (count > 0).then(|| state.pending.drain(..count).collect())
     }
 }

@@ -28,7 +28,7 @@ mod token;
 
 pub use credential::revocation::RevocationList;
 pub use credential::{
-    Credential, ExpiryMidnight, Issuer, PresentationTime, PublishedKey, PublishedKeys,
+    Credential, ExpiryTimeZone, Issuer, PresentationTime, PublishedKey, PublishedKeys,
     RevocationStatus, SignedCredential, VerifiedCredential, Verifier,
 };
 pub use curp::Curp;

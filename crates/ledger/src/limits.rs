@@ -75,7 +75,7 @@ pub const SLOTS_PER_SCHEDULE_MAX: u64 = 65_536;
 pub const COUNTER_LEAD_SECONDS: u64 = 3_600;
 
 /// Two slots belong to separate sessions if the gap between them is at least this many seconds.
-pub const SESSION_PAUSE_SECONDS: u32 = 3_600;
+pub const SESSION_GAP_SECONDS: u32 = 3_600;
 
 /// Maximum seconds after a slot's end during which the facility's counter can still book it. The
 /// counter may normally book a past slot until its session ends; this limit covers services whose

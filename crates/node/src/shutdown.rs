@@ -42,7 +42,7 @@ pub(super) fn exit_with_fatal_error(reason: &Fatal) {
 }
 
 /// The hint for a node whose data cannot be trusted and should be examined.
-const EXAMINE_AND_REPLACE: Message = t!("node-keep-data-and-replace-hint");
+const UNTRUSTED_DATA_HINT: Message = t!("node-keep-data-and-replace-hint");
 
 /// The hint for a node that lost its disk.
 const REPLACE_NODE_HINT: Message = t!("node-replace-with-new-id-hint");
@@ -51,7 +51,7 @@ const REPLACE_NODE_HINT: Message = t!("node-replace-with-new-id-hint");
 const COPY_KEYS_HINT: Message = t!("node-copy-identity-keys-hint");
 
 /// The hint for a bug in the program.
-const RESTART_AND_REPORT: Message = t!("node-restart-and-report-hint");
+const RESTART_HINT: Message = t!("node-restart-and-report-hint");
 
 fn explain(reason: &Fatal) -> Explanation {
     let (code, summary, hint) = fatal_texts(reason);
@@ -65,16 +65,16 @@ const fn fatal_texts(reason: &Fatal) -> (&'static str, Message, Message) {
             ("FATAL_DISK", t!("node-stopped-disk-failed"), t!("node-stopped-disk-failed-hint"))
         }
         Fatal::Corrupt { .. } => {
-            ("FATAL_DAMAGED", t!("node-stopped-data-corrupt"), EXAMINE_AND_REPLACE)
+            ("FATAL_DAMAGED", t!("node-stopped-data-corrupt"), UNTRUSTED_DATA_HINT)
         }
         Fatal::Diverged { .. } => {
-            ("FATAL_DIVERGED", t!("node-stopped-state-diverged"), EXAMINE_AND_REPLACE)
+            ("FATAL_DIVERGED", t!("node-stopped-state-diverged"), UNTRUSTED_DATA_HINT)
         }
         Fatal::DiskLost { .. } => {
             ("FATAL_LOST_DISK", t!("node-stopped-disk-lost"), REPLACE_NODE_HINT)
         }
         Fatal::DiskRolledBack { .. } => {
-            ("FATAL_OLD_DISK", t!("node-stopped-disk-rolled-back"), EXAMINE_AND_REPLACE)
+            ("FATAL_OLD_DISK", t!("node-stopped-disk-rolled-back"), UNTRUSTED_DATA_HINT)
         }
         Fatal::OtherIdentityKeys { .. } => {
             ("FATAL_IDENTITY_KEYS", t!("node-stopped-keys-differ"), COPY_KEYS_HINT)
@@ -82,9 +82,7 @@ const fn fatal_texts(reason: &Fatal) -> (&'static str, Message, Message) {
         Fatal::ApplyFailed { .. } => {
             ("FATAL_APPLY", t!("node-stopped-apply-failed"), t!("node-stopped-apply-failed-hint"))
         }
-        Fatal::TaskFailed { .. } => {
-            ("FATAL_TASK", t!("node-stopped-task-failed"), RESTART_AND_REPORT)
-        }
+        Fatal::TaskFailed { .. } => ("FATAL_TASK", t!("node-stopped-task-failed"), RESTART_HINT),
         Fatal::RaftStopped { .. } => {
             ("FATAL_AGREEMENT", t!("node-stopped-consensus-ended"), t!("node-restart-hint"))
         }

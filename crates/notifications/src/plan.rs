@@ -259,7 +259,7 @@ impl Outbox {
 /// Completes `entry.known` if it came only from the journal. A journal event describes a single
 /// booking, whereas the patient knows the number, start and place of the whole visit.
 fn complete_known_details(entry: &mut Appointment, reading: &FetchedBooking, facts: &VisitDetails) {
-    if !entry.known.mode.is_unread() {
+    if !entry.known.mode.is_unfetched() {
         return;
     }
     // If a change notice was already delivered, keep the number and start that it stated.

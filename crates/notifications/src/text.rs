@@ -216,7 +216,7 @@ impl MessageInputs<'_> {
         // Name the time zone for remote visits, because a patient who connects from home may live
         // in another zone.
         let facility = &self.visit.first_booking().facility;
-        let clocks = match facts.mode.is_unread() || facts.mode == Mode::Clinic {
+        let clocks = match facts.mode.is_unfetched() || facts.mode == Mode::Clinic {
             false if facts.facility == facility.name => {
                 format!(", {}", tables::zone_label(&facility.time_zone).into_language(language))
             }

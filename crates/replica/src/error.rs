@@ -1,6 +1,6 @@
 //! The replica's errors, one type per operation. Each message tells the caller what to do.
 
-use crate::member::{Member, MemberLevel, NodeId, describe_behind};
+use crate::member::{Member, MemberLevel, NodeId, describe_outdated};
 use ledger::Rejection;
 use ledger::model::{FeatureLevel, Revision};
 use std::time::Duration;
@@ -43,12 +43,12 @@ pub enum StartError {
 
 /// The reason why the feature level was not raised.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum RaiseError {
+pub enum RaiseLevelError {
     /// Some cluster members do not support the feature level.
     #[error(
         "feature level {level} must be supported by every member, but {}: upgrade and start \
          them, or remove those that are gone",
-        describe_behind(behind)
+        describe_outdated(behind)
     )]
     MembersBehind {
         /// The highest level that any member supports.

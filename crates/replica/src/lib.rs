@@ -45,8 +45,8 @@ mod views;
 pub use crate::handle::Replica;
 pub use backup::CheckpointBackup;
 pub use error::{
-    CheckpointError, MembershipError, PeerError, ProposeError, RaiseError, ReadError, StartError,
-    WatchError,
+    CheckpointError, MembershipError, PeerError, ProposeError, RaiseLevelError, ReadError,
+    StartError, WatchError,
 };
 pub use journal::leaves::{LeafBatch, Leaves};
 pub use maintenance::integrity::IntegrityReport;

@@ -151,7 +151,7 @@ pub const MEMBERS_MAX: usize = 32;
 pub const ADDRESS_BYTES_MAX: usize = 256;
 
 /// The maximum number of entries by which a learner may lag and still be promoted to voter.
-pub const CAUGHT_UP_ENTRIES: u64 = 64;
+pub const LEARNER_LAG_MAX: u64 = 64;
 
 /// The maximum number of watchers per node.
 pub const WATCHERS_MAX: usize = 4_096;
@@ -159,7 +159,7 @@ pub const WATCHERS_MAX: usize = 4_096;
 /// A restored cluster starts its revisions and IDs at about the number of microseconds since this
 /// epoch: 2026-01-01, in Unix seconds. Changing the epoch would let two restores issue the same
 /// numbers.
-pub const RESTORED_NUMBERS_EPOCH_SECONDS: u64 = 1_767_225_600;
+pub const RESTORE_ID_EPOCH_SECONDS: u64 = 1_767_225_600;
 
 /// The number of seconds per incarnation that a restore adds to the clock time from which it
 /// derives the cluster's first revision and IDs. A later restore has a higher incarnation, so its

@@ -71,7 +71,7 @@ pub struct MemberLevel {
 
 /// Describes the members that do not support the wanted feature level or did not respond, for an
 /// error message.
-pub(crate) fn describe_behind(behind: &[MemberLevel]) -> String {
+pub(crate) fn describe_outdated(behind: &[MemberLevel]) -> String {
     let mut text = String::new();
     for MemberLevel { member, supported } in behind {
         let separator = if text.is_empty() { "" } else { ", " };

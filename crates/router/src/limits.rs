@@ -12,7 +12,7 @@ pub const SAME_DAY_VISITS_MAX: usize = 3;
 
 /// The minimum gap between two same-day visits, in seconds, so that the patient can get from one
 /// room to the next.
-pub const SAME_DAY_APART_SECONDS: u64 = 15 * 60;
+pub const SAME_DAY_GAP_SECONDS: u64 = 15 * 60;
 
 /// Maximum free places counted per service. Beyond it the exact number does not matter.
 pub const FREE_PLACES_COUNTED_MAX: u32 = 1_000;

@@ -31,9 +31,9 @@ const fn ventilator_bed(area: BedArea, age: AgeGroup) -> BedType {
 /// A ward's code, its bed type, its share of the hospital's beds per thousand, and the minimum
 /// number of beds that a hospital needs to have this ward. Intensive, emergency, labour and newborn
 /// beds are not censable (not counted as inpatient beds in the hospital census).
-type WardShare = (&'static str, BedType, u32, u32);
+type WardTemplate = (&'static str, BedType, u32, u32);
 
-const WARDS: [WardShare; 11] = [
+const WARDS: [WardTemplate; 11] = [
     ("bed-general-adult", bed(BedArea::General, AgeGroup::Adult), 560, 0),
     ("bed-general-paediatric", bed(BedArea::General, AgeGroup::Paediatric), 120, 15),
     ("bed-emergency", non_census_bed(BedArea::Emergency, AgeGroup::Any), 110, 0),

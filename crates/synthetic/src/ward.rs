@@ -193,7 +193,7 @@ impl SimulatedWard {
         let noticed: Vec<u64> =
             pending.into_iter().filter(|_| rng.percent_chance(rates.set_aside_rate)).collect();
         let mut count_changed = !noticed.is_empty();
-        noticed.into_iter().for_each(|number| self.set_bed_aside(number));
+        noticed.into_iter().for_each(|number| self.reserve_bed(number));
         self.clean_beds(rates, rng, &mut events, &mut count_changed);
         for bed in self.set_aside_beds.values_mut() {
             match bed.stage {
@@ -220,7 +220,7 @@ impl SimulatedWard {
     pub fn take_census(&mut self) -> Census {
         while self.pending.len() > REPORT_EXCEPTIONS_MAX {
             let oldest = self.pending.keys().next().copied();
-            oldest.into_iter().for_each(|number| self.set_bed_aside(number));
+            oldest.into_iter().for_each(|number| self.reserve_bed(number));
         }
         let dirty = u32::try_from(self.dirty.len()).unwrap_or(u32::MAX).min(self.beds);
         let occupied = self.occupied().min(self.beds - dirty);
@@ -256,7 +256,7 @@ impl SimulatedWard {
         self.walk_ins + u32::try_from(inside).unwrap_or(u32::MAX)
     }
 
-    fn set_bed_aside(&mut self, number: u64) {
+    fn reserve_bed(&mut self, number: u64) {
         if let Some(commitment) = self.pending.remove(&number) {
             let stage = match commitment.state {
                 CommitmentState::Held => Stage::Held,
@@ -360,7 +360,7 @@ mod tests {
             }
         }
 
-        fn give_back(&mut self, number: u64) {
+        fn return_bed(&mut self, number: u64) {
             if self.awaiting.remove(&number) {
                 self.returned += 1;
             }
@@ -457,7 +457,7 @@ mod tests {
                     model.end(id);
                     notifications.push(Notification::Ended(id));
                 }
-                WardEvent::Returned(number) => model.give_back(number),
+                WardEvent::Returned(number) => model.return_bed(number),
                 WardEvent::Arrived(_) | WardEvent::Counted => {}
             }
         }

@@ -34,10 +34,10 @@ routes! {
 }
 
 async fn home(context: &RequestContext<'_>) -> PageResult {
-    first_page(context, None).await
+    render_home(context, None).await
 }
 
-async fn first_page(context: &RequestContext<'_>, error: Option<&str>) -> PageResult {
+async fn render_home(context: &RequestContext<'_>, error: Option<&str>) -> PageResult {
     let demo_person = card::demo_person(context).await;
     let (label, hint) = (
         t!(context, "web-auditor-person-booking-facility"),
@@ -66,7 +66,7 @@ async fn first_page(context: &RequestContext<'_>, error: Option<&str>) -> PageRe
 async fn search(context: &RequestContext<'_>) -> PageResult {
     match resolve_query(context, context.fields.text("what")).await {
         Ok(url) => layout::redirect(&url),
-        Err(failure) => first_page(context, Some(&failure.message(context))).await,
+        Err(failure) => render_home(context, Some(&failure.message(context))).await,
     }
 }
 
@@ -104,7 +104,7 @@ async fn resolve_query(context: &RequestContext<'_>, query: &str) -> Result<Stri
 
 async fn person(context: &RequestContext<'_>) -> PageResult {
     let Some(case) = Case::from_request(context) else {
-        return first_page(context, Some(t!(context, "web-auditor-privacy-link-not-identify")))
+        return render_home(context, Some(t!(context, "web-auditor-privacy-link-not-identify")))
             .await;
     };
     let response = rpc!(

@@ -177,10 +177,10 @@ impl PublishedTables {
     /// Returns the lowest and highest value that a reader could deduce for each cell. Applies
     /// `tighten_bounds` to all lines until no range changes.
     fn bounds(&self, lines: &[Vec<CellIndex>]) -> BTreeMap<CellIndex, (u64, u64)> {
-        const MOST: u64 = u32::MAX as u64;
+        const UNBOUNDED: u64 = u32::MAX as u64;
         let first = self.cells.iter().map(|(at, cell)| match cell {
             Cell::Count(count) => (*at, (*count, *count)),
-            Cell::Suppressed => (*at, (0, MOST)),
+            Cell::Suppressed => (*at, (0, UNBOUNDED)),
         });
         let mut bounds: BTreeMap<CellIndex, (u64, u64)> = first.collect();
         loop {

@@ -10,7 +10,7 @@ use ledger::model::{Author, FeatureLevel};
 use rand::Rng;
 use rand::seq::IndexedRandom;
 use rand_chacha::ChaCha8Rng;
-use replica::{Instant, RaiseError, Replica, Role};
+use replica::{Instant, RaiseLevelError, Replica, Role};
 use std::collections::BTreeMap;
 use std::time::Duration;
 use store::disk::FaultCounters;
@@ -426,7 +426,7 @@ impl Nemesis {
         }
         let result = match raising.await {
             Ok(Ok(Ok(_))) => CallResult::Done,
-            Ok(Ok(Err(RaiseError::MembersBehind { .. }))) => {
+            Ok(Ok(Err(RaiseLevelError::MembersBehind { .. }))) => {
                 world.level_raised = before;
                 CallResult::Rejected
             }

@@ -34,7 +34,7 @@ impl Limits {
 
     /// Returns whether `done` reaches the `--least` minimum, or there is no time limit. Otherwise
     /// prints a message that counts `done` in `unit`, such as "seeds".
-    pub fn are_met(&self, done: u64, unit: &str) -> bool {
+    pub fn check_minimum(&self, done: u64, unit: &str) -> bool {
         let Self { lasting, least } = self;
         let met = lasting.is_none() || done >= *least;
         if !met {
@@ -71,7 +71,7 @@ impl Seeds {
             }
         });
         let done = done.into_inner();
-        (done, stopped.into_inner() || bounds.are_met(done, "seeds"))
+        (done, stopped.into_inner() || bounds.check_minimum(done, "seeds"))
     }
 }
 

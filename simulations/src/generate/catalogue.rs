@@ -40,7 +40,7 @@ impl Draft<'_> {
             self.model.services.iter().map(|(id, s)| (*id, s.profile.kind)).collect();
         let operations = services.into_iter().map(|(service, kind)| {
             if kind.is_bed() {
-                Operation::Report(Report { service, ..self.truthful_report(service) })
+                Operation::Report(Report { service, ..self.valid_report(service) })
             } else {
                 let shape = self.random_shape();
                 Operation::PublishAgenda(PublishAgenda { service, shape })

@@ -7,7 +7,7 @@ use super::catalogue::{facility_profile, put_institution};
 use super::draft::Draft;
 use super::people::person_number;
 use super::policies::permissive_rule;
-use super::stress::{OWN_INSTITUTION, PATIENT, TELECONSULTATION, facility, hold_of, one_slot};
+use super::stress::{OWN_INSTITUTION, PATIENT, TELECONSULTATION, build_hold, facility, one_slot};
 use ledger::model::{
     AgendaId, Author, BasisKind, Channel, CommitmentId, Coverage, Day, Disposition,
     InstitutionCode, Moment, PersonStatus, Place, Policy, PolicyVersion, Role, SlotId,
@@ -52,7 +52,7 @@ impl Draft<'_> {
             let shape = one_slot(self.now.plus_seconds((2 + visit) * 86_400));
             operations.push(Operation::PublishAgenda(PublishAgenda { service: tele, shape }));
             let agenda = AgendaId(model.next_agenda + visit as u32);
-            let book = hold_of(&[Place::Slot(SlotId { agenda, index: 0 })], Terms::Book);
+            let book = build_hold(&[Place::Slot(SlotId { agenda, index: 0 })], Terms::Book);
             operations.push(Operation::Hold(Hold { person: Some(person), ..book }));
         }
         let review = |visit| {

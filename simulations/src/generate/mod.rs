@@ -47,7 +47,7 @@ const REFERRAL_STEP_EVERY: u32 = 4;
 
 /// Mean number of entries between two commands at a clinic with practitioners (see
 /// `Draft::practitioner_entry`).
-const PRACTICE_EVERY: u32 = 5;
+const PRACTITIONER_EVERY: u32 = 5;
 
 /// One entry of the log.
 #[derive(Clone, Debug)]
@@ -212,7 +212,8 @@ impl Generator {
             }
         }
         let mut draft = Draft { rng: &mut self.rng, model, now: moment };
-        if model.level.supports(Feature::PractitionerResources) && draft.rng.once_in(PRACTICE_EVERY)
+        if model.level.supports(Feature::PractitionerResources)
+            && draft.rng.once_in(PRACTITIONER_EVERY)
         {
             return draft.practitioner_entry();
         }

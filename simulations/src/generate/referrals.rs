@@ -101,12 +101,12 @@ impl Draft<'_> {
         let early = |r: &Referral| matches!(r.stage, Stage::Requested | Stage::Searching);
         let referral = self.pick_referral(early);
         let triage = (!self.rng.once_in(4)).then(|| self.triage_level());
-        Operation::TriageReferral(self.triage_of(referral, triage))
+        Operation::TriageReferral(self.generate_triage(referral, triage))
     }
 
     /// Generates a triage operation. One in three comes with an initial offering: candidate places
     /// to offer at once, generated as for an emergency.
-    fn triage_of(&mut self, referral: ReferralId, triage: Option<Triage>) -> TriageReferral {
+    fn generate_triage(&mut self, referral: ReferralId, triage: Option<Triage>) -> TriageReferral {
         let (suggested, advised) = (self.suggestion(), self.rng.once_in(3));
         let initial_offering = InitialOffering(advised.then(|| self.offering(true, &[])));
         TriageReferral { referral, triage, suggested, initial_offering }
@@ -161,10 +161,10 @@ impl Draft<'_> {
 
     pub fn answer_offer(&mut self) -> Operation {
         let referral = self.pick_referral(|referral| referral.stage == Stage::Offered);
-        self.answer_to(referral)
+        self.generate_answer(referral)
     }
 
-    fn answer_to(&mut self, id: ReferralId) -> Operation {
+    fn generate_answer(&mut self, id: ReferralId) -> Operation {
         let existing = self.model.referrals.get(&id);
         let last = existing.map_or(0, |referral| referral.last_offer);
         let open =
@@ -318,10 +318,10 @@ impl Draft<'_> {
             // Some patients are triaged again while an offer is open.
             (Stage::Requested, _) | (Stage::Offered, 0) => {
                 let level = self.triage_level();
-                (Role::Desk, Operation::TriageReferral(self.triage_of(id, Some(level))))
+                (Role::Desk, Operation::TriageReferral(self.generate_triage(id, Some(level))))
             }
             (Stage::Searching, _) => (Role::Operator, self.offers_for(id)),
-            (Stage::Offered, _) => (Role::Facility, self.answer_to(id)),
+            (Stage::Offered, _) => (Role::Facility, self.generate_answer(id)),
             (Stage::Accepted | Stage::TransportArranged, 0 | 1) => {
                 (Role::Operator, self.advance(id))
             }

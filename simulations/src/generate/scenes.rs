@@ -60,7 +60,7 @@ impl Draft<'_> {
             entries: Vec::new(),
         };
         self.set_up_basis(&mut scene);
-        self.take_place(&mut scene);
+        self.reserve_place(&mut scene);
         for _ in 0..self.rng.between(1, 2) {
             self.change_basis(&mut scene);
         }
@@ -124,7 +124,7 @@ impl Draft<'_> {
         scene.push_as(Some(Role::Operator), Operation::PutPolicy(PutPolicy { replaces, policy }));
     }
 
-    fn take_place(&mut self, scene: &mut Scene) {
+    fn reserve_place(&mut self, scene: &mut Scene) {
         scene.fencing = Revision(scene.next_revision);
         let books = self.rng.once_in(2);
         let hold = Hold {

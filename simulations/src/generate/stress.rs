@@ -133,7 +133,7 @@ impl Draft<'_> {
             Command::without_request_id(Operation::PutFacility(self.big_ward(available))),
             Command::without_request_id(Operation::Report(report)),
         ];
-        let hold = hold_of(&[Place::Bed(icu); 2], Terms::Hold { seconds: 60 });
+        let hold = build_hold(&[Place::Bed(icu); 2], Terms::Hold { seconds: 60 });
         commands
             .extend((0..holds).map(|_| Command::without_request_id(Operation::Hold(hold.clone()))));
         let (first, revision) = (self.model.next_commitment, self.model.revision.0 + 3);
@@ -161,7 +161,7 @@ impl Draft<'_> {
             shape,
         })));
         let slot = SlotId { agenda: AgendaId(self.model.next_agenda), index: 0 };
-        let mut hold = hold_of(&[Place::Slot(slot); HOLD_ITEMS_MAX], Terms::Book);
+        let mut hold = build_hold(&[Place::Slot(slot); HOLD_ITEMS_MAX], Terms::Book);
         hold.overcapacity = Text::new("epidemia").ok();
         let author = Some(Author { principal: 1, role: Role::Desk });
         let booking = Command { author, ..Command::without_request_id(Operation::Hold(hold)) };
@@ -185,7 +185,7 @@ impl Draft<'_> {
         let agendas = [0, 1].map(|more| AgendaId(self.model.next_agenda + more));
         let places = agendas.map(|agenda| Place::Slot(SlotId { agenda, index: 0 }));
         let terms = Terms::Hold { seconds: HOLD_SECONDS_MAX / 2 };
-        commands.push(Command::without_request_id(Operation::Hold(hold_of(&places, terms))));
+        commands.push(Command::without_request_id(Operation::Hold(build_hold(&places, terms))));
         let commitment = CommitmentId(self.model.next_commitment);
         let mut entries = vec![self.single_entry(commands)];
         for (number, more) in [(0, 0), (1, 1), (2, 0)] {
@@ -222,7 +222,7 @@ impl Draft<'_> {
         let put = PutFacility { profile: facility_profile(OWN_INSTITUTION), ..put };
         let shape = one_slot(self.now.plus_seconds(7_000));
         let agenda = AgendaId(self.model.next_agenda);
-        let book = hold_of(&[Place::Slot(SlotId { agenda, index: 0 })], Terms::Book);
+        let book = build_hold(&[Place::Slot(SlotId { agenda, index: 0 })], Terms::Book);
         let commitment = CommitmentId(self.model.next_commitment);
         let sealed = Sealed::new(&[1]).expect("the envelope's size is within limits");
         let operations = [
@@ -274,7 +274,7 @@ pub(super) fn facility(services: Vec<PutService>) -> PutFacility {
     PutFacility::example(clues(FIRST_CLUES_NUMBER).as_str(), services)
 }
 
-pub(super) fn hold_of(places: &[Place], terms: Terms) -> Hold {
+pub(super) fn build_hold(places: &[Place], terms: Terms) -> Hold {
     Hold {
         items: places.iter().map(|place| HoldItem { candidates: vec![*place] }).collect(),
         terms,

@@ -99,13 +99,13 @@ impl Draft<'_> {
         [Operation::PutFacility(put), Operation::Report(report)]
     }
 
-    fn usual_scope(&self, purposes: Purposes) -> Scope {
+    fn default_scope(&self, purposes: Purposes) -> Scope {
         let until = self.now.plus_seconds(86_400);
         Scope { purposes, institutions: Vec::new(), from: self.now, until }
     }
 
     fn consent_command(&self, person: PersonId, purposes: Purposes) -> Command {
-        let (scope, channel, witness) = (self.usual_scope(purposes), Channel::App, None);
+        let (scope, channel, witness) = (self.default_scope(purposes), Channel::App, None);
         command_as(
             Role::Citizen,
             Operation::GrantConsent(GrantConsent {
@@ -186,7 +186,7 @@ impl Draft<'_> {
     fn many_orders(&self) -> Vec<Command> {
         let order = EnterOrder {
             person: person_number(FIRST_PERSON + 3),
-            scope: self.usual_scope(Purposes::ALL),
+            scope: self.default_scope(Purposes::ALL),
             issuer: Text::new("Juzgado 3").unwrap_or_default(),
             case: Text::new("118/2027").unwrap_or_default(),
         };

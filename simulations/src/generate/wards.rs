@@ -32,7 +32,7 @@ impl Draft<'_> {
 
     pub fn report(&mut self) -> Operation {
         let service = self.pick_service(|service| service.profile.kind.is_bed());
-        let mut report = self.truthful_report(service);
+        let mut report = self.valid_report(service);
         report.incarnation = self.incarnation();
         let ward = self.model.services.get(&service).and_then(|s| s.ward.clone());
         let previous = ward.and_then(|ward| ward.last_report);
@@ -86,7 +86,7 @@ impl Draft<'_> {
     /// Generates a manual bed count, or a confirmation that nothing has changed.
     pub fn count_beds(&mut self) -> Operation {
         let service = self.pick_service(|service| service.profile.kind.is_bed());
-        let mut report = self.truthful_report(service);
+        let mut report = self.valid_report(service);
         if self.rng.once_in(10) {
             self.invalidate_report(&mut report);
         }
@@ -98,7 +98,7 @@ impl Draft<'_> {
     }
 
     /// Generates a consistent report.
-    pub fn truthful_report(&mut self, service: ServiceId) -> Report {
+    pub fn valid_report(&mut self, service: ServiceId) -> Report {
         let blank = Ward::default();
         let ward = self.model.services.get(&service).and_then(|s| s.ward.as_ref());
         let ward = ward.unwrap_or(&blank);

@@ -210,7 +210,7 @@ impl Model {
             return Ok((at, *basis));
         }
         let reasons: Vec<_> = results.into_iter().filter_map(Result::err).collect();
-        if let Some(unlawful) = reasons.iter().find(|reason| is_unlawful(reason)) {
+        if let Some(unlawful) = reasons.iter().find(|reason| lacks_legal_basis(reason)) {
             return Err(unlawful.clone());
         }
         let duplicate = |reason: &&Rejection| {
@@ -293,7 +293,7 @@ impl Model {
 }
 
 /// Returns whether a rejection is for lack of a legal basis.
-pub(super) const fn is_unlawful(rejection: &Rejection) -> bool {
+pub(super) const fn lacks_legal_basis(rejection: &Rejection) -> bool {
     matches!(
         rejection,
         Rejection::NeedsPermission { .. }

@@ -68,7 +68,7 @@ impl Model {
         if let Some(counted) = operation.counted.0 {
             self.check_census_time(operation.service, counted)?;
         }
-        Ok(self.take_report(operation, None))
+        Ok(self.apply_report(operation, None))
     }
 
     /// Rejects a bed count whose time, `counted`, is in the future or before the ward's previous
@@ -129,10 +129,10 @@ impl Model {
         let through = last_report.map_or(0, |last_report| {
             last_report.reported_through.unwrap_or(last_report.accounted_through)
         });
-        Ok(self.take_report(&report, Some(through)))
+        Ok(self.apply_report(&report, Some(through)))
     }
 
-    fn take_report(&mut self, operation: &Report, reported_through: Option<u64>) -> Done {
+    fn apply_report(&mut self, operation: &Report, reported_through: Option<u64>) -> Done {
         let beds = u32::try_from(operation.beds.physical_total()).unwrap_or(u32::MAX);
         let registered =
             self.services[&operation.service].ward.as_ref().map(|ward| ward.registered);

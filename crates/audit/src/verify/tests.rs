@@ -61,7 +61,7 @@ fn export_of(
         last_revision,
         public_key: signer().public_key(),
     };
-    let (mut out, mut starts) = (export::opening_bytes(&header), Vec::new());
+    let (mut out, mut starts) = (export::encode_preamble(&header), Vec::new());
     for batch in 1..=count {
         let (first, last, payload) = step(&mut at);
         starts.push(out.len());

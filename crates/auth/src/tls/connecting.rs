@@ -127,7 +127,7 @@ impl Acceptor {
             &current.caller_server_config
         };
         let config = match &self.public_certificate {
-            Some(public) => public.added_to(config),
+            Some(public) => public.add_to_config(config),
             None => Arc::clone(config),
         };
         let stream = TlsAcceptor::from(config).accept(stream).await.map_err(clarify_tls_error)?;

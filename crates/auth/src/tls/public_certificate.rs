@@ -51,7 +51,7 @@ impl PublicCertificate {
     }
 
     /// Returns `config` with this certificate added.
-    pub(crate) fn added_to(&self, config: &ServerConfig) -> Arc<ServerConfig> {
+    pub(crate) fn add_to_config(&self, config: &ServerConfig) -> Arc<ServerConfig> {
         let mut config = config.clone();
         let public = Arc::clone(&self.0.borrow().key);
         config.cert_resolver = Arc::new(SniResolver { public, node: config.cert_resolver });

@@ -1,7 +1,7 @@
 //! DPoP (RFC 9449): each call proves possession of a key, so that a stolen token is useless.
 
 use crate::AuthError;
-use crate::limits::{LEEWAY_SECONDS, PROOFS_MAX, PROOFS_PER_LOGIN_MAX, TOKEN_BYTES_MAX};
+use crate::limits::{DPOP_PROOFS_MAX, DPOP_PROOFS_PER_CALLER_MAX, LEEWAY_SECONDS, TOKEN_BYTES_MAX};
 use crate::tokens::cryptography::{ALGORITHMS, decode_unverified};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -129,7 +129,7 @@ impl ReplayCache {
             }
         }
         let count = self.counts.get(&caller).copied().unwrap_or_default();
-        if count >= PROOFS_PER_LOGIN_MAX || self.proofs.len() >= PROOFS_MAX {
+        if count >= DPOP_PROOFS_PER_CALLER_MAX || self.proofs.len() >= DPOP_PROOFS_MAX {
             return Err(AuthError::TooManyProofs);
         }
         if !self.proofs.insert((created_at, caller, Sha256::digest(&proof.claims.jti).into())) {
@@ -154,7 +154,7 @@ mod tests {
             let proof = DpopProof { key: Binding::Key([0; 32]), claims };
             cache.insert(&proof, Author { principal, role: Role::Desk }, now)
         };
-        assert!((1..=PROOFS_PER_LOGIN_MAX).all(|jti| take(jti, 1, 0).is_ok()));
+        assert!((1..=DPOP_PROOFS_PER_CALLER_MAX).all(|jti| take(jti, 1, 0).is_ok()));
         assert_eq!(take(0, 1, 60), Err(AuthError::TooManyProofs));
         assert_eq!([take(0, 2, 60), take(0, 1, 61)], [Ok(()); 2]);
         assert_eq!(cache.proofs.len(), 2);

@@ -103,17 +103,17 @@ impl IssuerError {
 #[serde(deny_unknown_fields)]
 struct IssuerKeyFile {
     cluster: String,
-    key: Vec<KeyText>,
+    key: Vec<SerializedKey>,
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct KeyText {
+struct SerializedKey {
     version: u8,
     secret: String,
 }
 
-impl Drop for KeyText {
+impl Drop for SerializedKey {
     fn drop(&mut self) {
         self.secret.zeroize();
     }
@@ -281,7 +281,7 @@ impl Key {
         Ok(Self { version, secret: Zeroizing::new(random_bytes()?) })
     }
 
-    fn read(text: &KeyText) -> Option<Self> {
+    fn read(text: &SerializedKey) -> Option<Self> {
         let bytes = Zeroizing::new(STANDARD.decode(&text.secret).ok()?);
         let secret: Zeroizing<[u8; KEY_BYTES]> = Zeroizing::new(bytes[..].try_into().ok()?);
         // Reject a placeholder of one repeated byte, left over from a template.

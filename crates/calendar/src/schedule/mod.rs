@@ -47,7 +47,7 @@ impl Calendar<'_> {
 ///
 /// # Errors
 /// Fails if a shift has no slots or exceeds a limit.
-pub fn lay_out(
+pub fn expand_schedule(
     schedule: &Schedule,
     calendar: Calendar<'_>,
     now: Moment,
@@ -61,7 +61,7 @@ pub fn lay_out(
 /// them with the new horizon.
 ///
 /// # Errors
-/// Same as [`lay_out`].
+/// Same as [`expand_schedule`].
 pub fn roll_horizon(
     schedule: &Schedule,
     calendar: Calendar<'_>,
@@ -87,11 +87,11 @@ pub struct SlotLayout {
 }
 
 impl SlotLayout {
-    /// Like [`lay_out`]. With `by_practitioner`, each practitioner gets their own slots, which may
+    /// Like [`expand_schedule`]. With `by_practitioner`, each practitioner gets their own slots, which may
     /// overlap those of the others.
     ///
     /// # Errors
-    /// Same as [`lay_out`].
+    /// Same as [`expand_schedule`].
     pub fn new(
         schedule: &Schedule,
         calendar: Calendar<'_>,
@@ -106,7 +106,7 @@ impl SlotLayout {
     /// Like [`roll_horizon`], with `by_practitioner` as in [`SlotLayout::new`].
     ///
     /// # Errors
-    /// Same as [`lay_out`].
+    /// Same as [`expand_schedule`].
     pub fn beyond_horizon(
         schedule: &Schedule,
         calendar: Calendar<'_>,
@@ -364,7 +364,7 @@ fn subtract_spans(
 /// lookup.
 fn midnight_if_offset_constant(offsets: &[Offset], until: Moment, day: Day) -> Option<Moment> {
     let day_seconds = u64::from(DAY_SECONDS);
-    let utc_midnight = LocalDate::seconds_at_utc(day);
+    let utc_midnight = LocalDate::utc_midnight_seconds(day);
     let (before, after) = (utc_midnight - 2 * day_seconds, utc_midnight + 4 * day_seconds);
     let next = offsets.partition_point(|offset| offset.from.seconds() <= before);
     let ends = offsets.get(next).map_or(until, |change| change.from);
@@ -415,7 +415,7 @@ fn starts_on(shift: &Shift, day: Day) -> bool {
 /// Returns whether an extra session has at least one slot left after closures and absences.
 ///
 /// # Errors
-/// Same as [`lay_out`].
+/// Same as [`expand_schedule`].
 pub fn has_slots(extra: Shift, closures: &[Closure], zone: Zone) -> Result<bool, PatternError> {
     let alone =
         Schedule { extras: vec![extra], closures: closures.to_vec(), ..Schedule::default() };

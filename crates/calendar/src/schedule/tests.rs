@@ -1,7 +1,8 @@
 //! Tests slot generation from schedules, in local time.
 
 use crate::schedule::{
-    Calendar, SlotLayout, find_overlap, has_slots, lay_out, practitioner_overlap, roll_horizon,
+    Calendar, SlotLayout, expand_schedule, find_overlap, has_slots, practitioner_overlap,
+    roll_horizon,
 };
 use crate::{LocalDate, LocalTime, MEXICAN_ZONES, Zone, official_holiday_on};
 use ledger::model::{
@@ -52,7 +53,7 @@ fn format_slots(zone: Zone, shapes: &[AgendaShape]) -> Vec<String> {
 #[track_caller]
 fn check(schedule: &Schedule, expected: &str) {
     let now = moment(tijuana(), "2027-03-13", "06:00");
-    let (_, shapes) = lay_out(schedule, tijuana().into(), now, Moment::ZERO).unwrap();
+    let (_, shapes) = expand_schedule(schedule, tijuana().into(), now, Moment::ZERO).unwrap();
     assert_eq!(format_slots(tijuana(), &shapes).join(", "), expected);
 }
 
@@ -100,7 +101,8 @@ fn daily_roll_releases_each_slot_once_in_every_zone() {
         // Start in 2022, the year in which daylight saving was abolished, and continue through the
         // next year.
         let now = moment(zone, "2022-01-01", "07:00");
-        let (mut horizon, mut rolled) = lay_out(&schedule, zone.into(), now, Moment::ZERO).unwrap();
+        let (mut horizon, mut rolled) =
+            expand_schedule(&schedule, zone.into(), now, Moment::ZERO).unwrap();
         for _ in 0..700 {
             assert_eq!(zone.to_local(horizon.next).time.to_string(), "07:00:00");
             let early = Moment::from_seconds(horizon.next.seconds() - 1);
@@ -111,7 +113,7 @@ fn daily_roll_releases_each_slot_once_in_every_zone() {
             horizon = next;
             rolled.extend(shapes);
         }
-        let (_, at_once) = lay_out(&schedule, zone.into(), now, horizon.until).unwrap();
+        let (_, at_once) = expand_schedule(&schedule, zone.into(), now, horizon.until).unwrap();
         let rolled = format_slots(zone, &rolled);
         assert_eq!(rolled, format_slots(zone, &at_once), "{zone}");
         assert_eq!(rolled.iter().filter(|slot| slot.ends_with("08:00")).count(), 731, "{zone}");
@@ -122,7 +124,8 @@ fn daily_roll_releases_each_slot_once_in_every_zone() {
 fn clock_change_is_recorded_exactly_even_without_slots() {
     let (zone, none) = (tijuana(), Schedule { horizon_days: 30, ..Schedule::default() });
     let (horizon, _) =
-        lay_out(&none, zone.into(), moment(zone, "2027-03-01", "06:17"), Moment::ZERO).unwrap();
+        expand_schedule(&none, zone.into(), moment(zone, "2027-03-01", "06:17"), Moment::ZERO)
+            .unwrap();
     let around =
         ["01:59:59", "03:00"].map(|time| horizon.offset_at(moment(zone, "2027-03-14", time)));
     assert_eq!(around, [Some(-8 * 3_600), Some(-7 * 3_600)]);
@@ -169,7 +172,8 @@ fn absences_and_holidays_remove_only_affected_shifts() {
         let schedule = Schedule { shifts: shifts.clone(), closures, ..Schedule::default() };
         let (zone, until) = (tijuana(), moment(tijuana(), "2027-02-10", "12:00"));
         let now = moment(zone, "2027-02-09", "00:00");
-        let (_, shapes) = lay_out(&schedule, Calendar { zone, holidays }, now, until).unwrap();
+        let (_, shapes) =
+            expand_schedule(&schedule, Calendar { zone, holidays }, now, until).unwrap();
         let slots = shapes.into_iter().flat_map(AgendaShape::planned_slots);
         let mut starts: Vec<_> = slots.map(|slot| slot.start.seconds_since(now) / 3_600).collect();
         starts.sort_unstable();

@@ -48,7 +48,7 @@ pub struct WardReport {
         conflicts_with = "table",
         help = localize(t!("help-ward-report-service")))]
     pub service: Option<String>,
-    #[arg(value_name = "as-before", value_parser = parse_as_before, conflicts_with = "Beds",
+    #[arg(value_name = "as-before", value_parser = parse_repeat_last, conflicts_with = "Beds",
         help = localize(t!("help-ward-report-unchanged")))]
     pub unchanged: Option<RepeatLastReport>,
     #[arg(long, value_name = "FILE", conflicts_with = "Beds",
@@ -95,7 +95,7 @@ pub struct Beds {
 #[derive(Clone, Copy, Debug)]
 pub struct RepeatLastReport;
 
-fn parse_as_before(text: &str) -> Result<RepeatLastReport, ValueError> {
+fn parse_repeat_last(text: &str) -> Result<RepeatLastReport, ValueError> {
     match is_unchanged_keyword(text) {
         true => Ok(RepeatLastReport),
         false => Err(invalid(t!("cli-only-before-allowed"))),

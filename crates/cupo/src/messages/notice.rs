@@ -181,7 +181,7 @@ impl Notice {
             Self::NoPlace { not_offered_anywhere } => no_place_text(*not_offered_anywhere),
             Self::ExportVerified { signer_known } => export_verified_text(*signer_known),
             Self::Conflict { name, place, starts } => conflict_text(name, place, starts),
-            Self::ReferredTwice { others } => referred_twice_text(others),
+            Self::ReferredTwice { others } => duplicate_referral_text(others),
             Self::Destination { name, telephone } => destination_text(name, telephone),
             Self::NothingSuggested => t!("notice-no-triage-rule-applied").into(),
             Self::DecisionMismatch => decision_mismatch_text(),
@@ -245,7 +245,7 @@ fn conflict_text(name: &str, place: &str, starts: &str) -> Texts<String> {
     t!("notice-conflicting-booking", name, at = location, command, number)
 }
 
-fn referred_twice_text(others: &str) -> Texts<String> {
+fn duplicate_referral_text(others: &str) -> Texts<String> {
     t!("notice-other-open-referral", others)
 }
 

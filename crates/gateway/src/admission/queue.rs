@@ -6,7 +6,7 @@
 
 use super::rate_limiter::CallerKey;
 use crate::errors::ApiError;
-use crate::limits::{CALLER_QUEUE_MIN, CALLERS_TO_SATURATE_MIN, CITIZEN_CALLS_MAX};
+use crate::limits::{CALLER_QUEUE_MIN, CALLER_SHARE_DIVISOR, CITIZEN_CALLS_MAX};
 use ledger::model::{Author, Role};
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -39,11 +39,11 @@ pub(super) struct CallPermit<'a> {
 impl CallQueue {
     /// Creates a queue that runs at most `calls_max` calls at once.
     pub fn new(calls_max: usize) -> Self {
-        let calls_max = calls_max.min(Semaphore::MAX_PERMITS / CALLERS_TO_SATURATE_MIN);
+        let calls_max = calls_max.min(Semaphore::MAX_PERMITS / CALLER_SHARE_DIVISOR);
         Self {
             calls_max,
             running: Arc::new(Semaphore::new(calls_max)),
-            waiting: Semaphore::new(calls_max * CALLERS_TO_SATURATE_MIN),
+            waiting: Semaphore::new(calls_max * CALLER_SHARE_DIVISOR),
             caller_queues: Mutex::default(),
         }
     }
@@ -68,12 +68,12 @@ impl CallQueue {
     fn enter(&self, caller: CallerKey) -> Result<Arc<Semaphore>, ApiError> {
         let width = match caller {
             CallerKey::Caller(Author { role: Role::Citizen, .. }) => CITIZEN_CALLS_MAX,
-            _ => self.calls_max.div_ceil(CALLERS_TO_SATURATE_MIN),
+            _ => self.calls_max.div_ceil(CALLER_SHARE_DIVISOR),
         };
         let mut caller_queues = self.caller_queues();
         let empty = || CallerQueue { permits: Arc::new(Semaphore::new(width)), calls: 0 };
         let caller_queue = caller_queues.entry(caller).or_insert_with(empty);
-        if caller_queue.calls >= CALLER_QUEUE_MIN.max(width * CALLERS_TO_SATURATE_MIN) {
+        if caller_queue.calls >= CALLER_QUEUE_MIN.max(width * CALLER_SHARE_DIVISOR) {
             return Err(ErrorReason::RateLimited.into());
         }
         caller_queue.calls += 1;

@@ -69,7 +69,7 @@ const AUTHENTICATED: AccessRule = row([N, A, A, A, A, A]);
 /// Administration of the cluster and the catalogue.
 const OPERATORS: AccessRule = row([N, N, N, N, A, N]);
 /// Exports of data about all people.
-const ALL_PEOPLE: AccessRule = row([N, N, N, N, A, A]);
+const BULK_EXPORT: AccessRule = row([N, N, N, N, A, A]);
 /// Reads of a person's records.
 const READ_RECORDS: AccessRule = row([N, O, O, O, A, A]);
 /// Reads of a person's identity.
@@ -102,7 +102,7 @@ const TABLE: &[(&str, &[Row])] = &[
     ]),
     ("AuditService", &[
         (PUBLIC, &["GetHead", "Prove"]),
-        (ALL_PEOPLE, &["Export", "SearchEvents"]),
+        (BULK_EXPORT, &["Export", "SearchEvents"]),
         (HISTORY, &["TailEvents", "WhoSaw"]),
     ]),
     ("BookingService", &[
@@ -144,7 +144,7 @@ const TABLE: &[(&str, &[Row])] = &[
         ),
         (cluster_admin([N, N, N, N, A, A]), &["VerifySnapshot"]),
         (OPERATORS, &["Upgrade"]),
-        (ALL_PEOPLE, &["CopySnapshot"]),
+        (BULK_EXPORT, &["CopySnapshot"]),
         (row([N, N, O, N, A, A]), &["Watch"]),
     ]),
     ("ConsentService", &[
@@ -154,7 +154,7 @@ const TABLE: &[(&str, &[Row])] = &[
         (READ_IDENTITY, &["GetConsent"]),
         (STAFF, &["CountersignConsent"]),
         (VERIFIED_PATIENTS, &["DisputeConsent"]),
-        (ALL_PEOPLE, &["ListConsentDisputes"]),
+        (BULK_EXPORT, &["ListConsentDisputes"]),
         (row([N, N, N, N, N, A]), &["CloseConsentDispute"]),
     ]),
     ("PeopleService", &[
@@ -178,7 +178,7 @@ const TABLE: &[(&str, &[Row])] = &[
         (row([N, A, A, N, A, N]), &["EnterOrder"]),
         (row([N, A, A, N, A, A]), &["CountersignOrder", "EndOrder"]),
         (PATIENTS, &["Justify"]),
-        (ALL_PEOPLE, &["ListOrders"]),
+        (BULK_EXPORT, &["ListOrders"]),
         // Any authenticated caller may list justifications, but callers other than operators and
         // auditors see only the justifications that they themselves must provide.
         (AUTHENTICATED, &["ListJustifications"]),

@@ -19,7 +19,7 @@ const PREFACE: &[u8] = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
 
 /// The terms on which a connection is accepted.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum AcceptanceTerms {
+pub(super) enum ConnectionClass {
     /// The connection is within the connection limit. It stays open if its handshake completes by
     /// this time.
     WithinLimit(Instant),
@@ -30,7 +30,7 @@ pub(super) enum AcceptanceTerms {
     },
 }
 
-impl AcceptanceTerms {
+impl ConnectionClass {
     /// Returns when the connection closes if it is over the limit or its handshake is incomplete.
     pub fn deadline(self) -> Instant {
         match self {
@@ -73,9 +73,9 @@ impl Connection {
         stream: Stream,
         address: Option<SocketAddr>,
         permit: OwnedSemaphorePermit,
-        acceptance: AcceptanceTerms,
+        acceptance: ConnectionClass,
     ) -> Self {
-        let within_limit = matches!(acceptance, AcceptanceTerms::WithinLimit(_));
+        let within_limit = matches!(acceptance, ConnectionClass::WithinLimit(_));
         let info =
             ConnectionInfo { address, within_limit, certificate: stream.certificate().cloned() };
         let close_timer = Some(Box::pin(tokio::time::sleep_until(acceptance.deadline())));
@@ -190,7 +190,7 @@ mod tests {
         let (_client, accepted) = tokio::join!(TcpStream::connect(address), listener.accept());
         let (stream, _) = accepted.expect("accept a connection");
         let permit = Arc::new(Semaphore::new(1)).acquire_owned().await.expect("acquire a permit");
-        let acceptance = AcceptanceTerms::WithinLimit(Instant::now() + Duration::from_secs(60));
+        let acceptance = ConnectionClass::WithinLimit(Instant::now() + Duration::from_secs(60));
         let mut connection = Connection::new(stream.into(), None, permit, acceptance);
         let mut context = Context::from_waker(Waker::noop());
         for burst in 0..2 {

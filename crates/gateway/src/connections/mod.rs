@@ -12,7 +12,7 @@ pub use connection::{Connection, ConnectionInfo};
 
 use crate::limits::{ACCEPT_PAUSE, HANDSHAKE_TIMEOUT, OVERFLOW_CONNECTIONS_MAX, OVERFLOW_TIMEOUT};
 use auth::Acceptor;
-use connection::AcceptanceTerms;
+use connection::ConnectionClass;
 use futures::{Stream, stream};
 use std::io;
 use std::sync::Arc;
@@ -92,18 +92,18 @@ impl LimitedListener {
     }
 
     /// Takes a regular or an overflow permit. With neither, the connection is closed.
-    fn acquire_permit(&mut self) -> Option<(OwnedSemaphorePermit, AcceptanceTerms)> {
+    fn acquire_permit(&mut self) -> Option<(OwnedSemaphorePermit, ConnectionClass)> {
         let now = Instant::now();
         if let Ok(permit) = Arc::clone(&self.permits).try_acquire_owned() {
             self.is_full = false;
-            return Some((permit, AcceptanceTerms::WithinLimit(now + HANDSHAKE_TIMEOUT)));
+            return Some((permit, ConnectionClass::WithinLimit(now + HANDSHAKE_TIMEOUT)));
         }
         if !self.is_full {
             self.is_full = true;
             tracing::warn!("connection limit reached; rejecting new connections");
         }
         let overflow_permit = Arc::clone(&self.overflow_permits).try_acquire_owned().ok()?;
-        Some((overflow_permit, AcceptanceTerms::OverLimit { deadline: now + OVERFLOW_TIMEOUT }))
+        Some((overflow_permit, ConnectionClass::OverLimit { deadline: now + OVERFLOW_TIMEOUT }))
     }
 }
 
@@ -112,7 +112,7 @@ async fn handshake(
     acceptor: Acceptor,
     stream: TcpStream,
     permit: OwnedSemaphorePermit,
-    acceptance: AcceptanceTerms,
+    acceptance: ConnectionClass,
 ) -> Option<Connection> {
     let address = stream.peer_addr().ok();
     match tokio::time::timeout_at(acceptance.deadline(), acceptor.accept(stream)).await {

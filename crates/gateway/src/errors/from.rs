@@ -4,7 +4,9 @@ use super::ApiError;
 use i18n::t;
 use ledger::Rejection;
 use replica::history::HistoryError;
-use replica::{CheckpointError, MembershipError, ProposeError, RaiseError, ReadError, WatchError};
+use replica::{
+    CheckpointError, MembershipError, ProposeError, RaiseLevelError, ReadError, WatchError,
+};
 use tonic::Code;
 use wire::v1::ErrorReason;
 use wire::{FieldError, InputError};
@@ -88,12 +90,12 @@ impl From<WatchError> for ApiError {
     }
 }
 
-impl From<RaiseError> for ApiError {
-    fn from(error: RaiseError) -> Self {
+impl From<RaiseLevelError> for ApiError {
+    fn from(error: RaiseLevelError) -> Self {
         match error {
-            RaiseError::Propose(error) => error.into(),
-            RaiseError::Rejected(rejection) => rejection.into(),
-            RaiseError::MembersBehind { .. } => {
+            RaiseLevelError::Propose(error) => error.into(),
+            RaiseLevelError::Rejected(rejection) => rejection.into(),
+            RaiseLevelError::MembersBehind { .. } => {
                 Self::lower_layer_failure(ErrorReason::UpgradeRefused, error)
             }
         }

@@ -50,8 +50,8 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         Operation::CancelSeries(op) => read.series(op.commitment)?,
         Operation::TransferSeries(op) => read.series(op.commitment)?,
         Operation::Hold(op) => read.hold(op)?,
-        Operation::BookSeries(op) => read.any_place(op.service, op.person)?,
-        Operation::JoinWaiting(op) => read.any_place(op.service, Some(op.person))?,
+        Operation::BookSeries(op) => read.service_place(op.service, op.person)?,
+        Operation::JoinWaiting(op) => read.service_place(op.service, Some(op.person))?,
         Operation::DecideBooking(op) => read.decision(op)?,
         Operation::CloseReferral(op) => read.close_referral(op)?,
         Operation::LeaveWaiting(op) => vec![waiting_entry(view, op.service, op.person)?],
@@ -191,7 +191,7 @@ impl Resolver<'_> {
 
     /// Returns the resources accessed by a request that names a service instead of a specific
     /// place: a place at the service's facility, and the patient, if any.
-    fn any_place(
+    fn service_place(
         &self,
         id: ServiceId,
         person: Option<PersonId>,

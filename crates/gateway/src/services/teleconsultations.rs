@@ -2,7 +2,7 @@
 
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::limits::{CONNECT_EARLY_SECONDS, CONNECT_LATE_SECONDS};
+use crate::limits::{VIDEO_LINK_GRACE_SECONDS, VIDEO_LINK_LEAD_SECONDS};
 use crate::state::GatewayState;
 use ledger::model::{CommitmentId, Contact, Modality, Moment, Place, Role, Status};
 use ledger::operations::SetModality;
@@ -42,11 +42,12 @@ pub(super) fn teleconsultation_message(
     let Place::Slot(slot) = booking.place else { return None };
     let shape = view.agenda(slot.agenda)?.shape;
     let start = shape.slot_start(slot.index).seconds();
-    let opens = Moment::from_seconds(start.saturating_sub(CONNECT_EARLY_SECONDS));
-    // Keep the connection details available for `CONNECT_LATE_SECONDS` after the slot's end, or
+    let opens = Moment::from_seconds(start.saturating_sub(VIDEO_LINK_LEAD_SECONDS));
+    // Keep the connection details available for `VIDEO_LINK_GRACE_SECONDS` after the slot's end, or
     // after the booking time if that is later, because counter staff can book a slot that has
     // already ended.
-    let closes = shape.slot_end(slot.index).max(booking.granted).plus_seconds(CONNECT_LATE_SECONDS);
+    let closes =
+        shape.slot_end(slot.index).max(booking.granted).plus_seconds(VIDEO_LINK_GRACE_SECONDS);
     let is_open = (opens..closes).contains(&now)
         && matches!(booking.status, Status::Booked | Status::Arrived)
         && booking.extras.as_ref().is_none_or(|extras| extras.decision_deadline.is_none())

@@ -1,6 +1,6 @@
 //! Streams this node's newest checkpoint to a client, as a backup.
 
-use super::{ResponseStream, parse_export_destination, until_closing};
+use super::{ResponseStream, parse_export_destination, until_shutdown};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
@@ -45,7 +45,7 @@ pub(crate) async fn open(
             Ok(v1::CopySnapshotResponse { part })
         }
     });
-    Ok(until_closing(gateway, call, parts))
+    Ok(until_shutdown(gateway, call, parts))
 }
 
 /// Returns chunk `index`, or the end marker after the last chunk.

@@ -1,7 +1,7 @@
 //! Bulk operations: each request message is one proposal and gets one response message.
 
 use super::batch::Batch;
-use super::{ResponseStream, receive_error, until_closing};
+use super::{ResponseStream, receive_error, until_shutdown};
 use crate::admission::{CallContext, RateLimitKey};
 use crate::errors::ApiError;
 use crate::limits::{
@@ -48,7 +48,7 @@ pub(crate) fn open(
             async move { Ok(message?.propose(&gateway).await) }
         })
         .buffered(STREAM_MESSAGES_IN_FLIGHT_MAX);
-    Ok(until_closing(gateway, &call, responses))
+    Ok(until_shutdown(gateway, &call, responses))
 }
 
 /// A stream of operations.

@@ -75,7 +75,7 @@ fn receive_error(status: Status, language: Language, bytes_max: usize) -> Status
 
 /// Ends a stream, with the reason as its last item, when the node stops or the caller's credentials
 /// become invalid.
-fn until_closing<T: Send + 'static>(
+fn until_shutdown<T: Send + 'static>(
     gateway: &Arc<GatewayState>,
     call: &CallContext,
     stream: impl Stream<Item = Result<T, Status>> + Send + 'static,

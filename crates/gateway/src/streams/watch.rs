@@ -1,10 +1,10 @@
 //! Watches: the current state first, if requested, and then the changes.
 
 use super::events::{self, EventFilter, WatchUpdate};
-use super::{ResponseStream, is_operator_or_auditor, until_closing};
+use super::{ResponseStream, is_operator_or_auditor, until_shutdown};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::limits::STATE_PER_MESSAGE_MAX;
+use crate::limits::INITIAL_STATE_BATCH_MAX;
 use crate::ownership::check::Resource;
 use crate::state::GatewayState;
 use futures::StreamExt;
@@ -51,7 +51,7 @@ pub(crate) async fn open_capacity(
     let messages = current
         .chain(changes)
         .map(|message| Ok(v1::WatchCapacityResponse { message: Some(message?) }));
-    Ok(until_closing(gateway, call, messages))
+    Ok(until_shutdown(gateway, call, messages))
 }
 
 /// Opens a watch of all events.
@@ -88,7 +88,7 @@ pub(crate) async fn open(
             };
             Ok(v1::WatchResponse { message: Some(message) })
         });
-    Ok(until_closing(gateway, call, messages))
+    Ok(until_shutdown(gateway, call, messages))
 }
 
 fn read_facility(view: &View, name: &str) -> Result<Option<FacilityId>, ApiError> {
@@ -114,7 +114,7 @@ fn current_capacities(
         revision,
         complete: false,
     };
-    let mut parts: Vec<_> = capacities.chunks(STATE_PER_MESSAGE_MAX).map(part).collect();
+    let mut parts: Vec<_> = capacities.chunks(INITIAL_STATE_BATCH_MAX).map(part).collect();
     if parts.is_empty() {
         parts.push(part(&[]));
     }

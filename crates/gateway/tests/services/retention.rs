@@ -67,7 +67,7 @@ async fn put(replica: &Replica, from: u32, count: u32) {
     }
 }
 
-async fn keep_five_years(replica: &Replica) {
+async fn set_retention_policy(replica: &Replica) {
     let policy = Policy {
         source: Text::new("NOM-004-SSA3-2012, 5.4").expect("the text fits the limit"),
         rules: Vec::new(),
@@ -101,7 +101,7 @@ async fn pruned_node() -> (World, u64) {
     replica.stop().await;
     let disk = disk.fork(2);
     let replica = start_replica(&disk, Duration::ZERO).await;
-    keep_five_years(&replica).await;
+    set_retention_policy(&replica).await;
     put(&replica, 60, 30).await;
     replica.checkpoint_now().await.expect("write a checkpoint");
     replica.stop().await;

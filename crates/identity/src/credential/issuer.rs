@@ -1,6 +1,6 @@
 //! The signer of credentials and revocation lists.
 
-use super::{ContentKind, Credential, ExpiryMidnight, SignedCredential, SignedMessage};
+use super::{ContentKind, Credential, ExpiryTimeZone, SignedCredential, SignedMessage};
 use crate::error::{IssueError, SigningKeyError};
 use crate::key_id::KeyId;
 use crate::key_text::{SecretText, error_line, to_hex};
@@ -62,7 +62,7 @@ impl Issuer {
     /// # Errors
     /// If it would end before it starts, start before 1970, or last more than ten years.
     pub fn issue(&self, credential: Credential) -> Result<SignedCredential, IssueError> {
-        self.issue_until(credential, ExpiryMidnight::Utc)
+        self.issue_until(credential, ExpiryTimeZone::Utc)
     }
 
     /// Signs a credential that expires at the end of its last day, in the time zone that `expiry`
@@ -73,7 +73,7 @@ impl Issuer {
     pub fn issue_until(
         &self,
         credential: Credential,
-        expiry: ExpiryMidnight,
+        expiry: ExpiryTimeZone,
     ) -> Result<SignedCredential, IssueError> {
         if !credential.has_valid_dates() {
             let Credential { issued, expires, .. } = credential;

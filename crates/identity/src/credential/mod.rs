@@ -49,7 +49,7 @@ pub struct Credential {
 /// Only third-party verifiers use that exact time; cupo compares the last valid day with the local
 /// date where the credential is presented.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ExpiryMidnight {
+pub enum ExpiryTimeZone {
     /// Midnight UTC, which is afternoon or evening in Mexico. Every cupo release accepts this
     /// expiry.
     Utc,
@@ -58,7 +58,7 @@ pub enum ExpiryMidnight {
     Mexico,
 }
 
-impl ExpiryMidnight {
+impl ExpiryTimeZone {
     const fn seconds_after_utc(self) -> i64 {
         match self {
             Self::Utc => 0,
@@ -142,15 +142,15 @@ impl Credential {
     /// Encodes the CBOR Web Token (CWT) claims. `exp` is the midnight that ends the last valid day,
     /// `iat` is the midnight that starts the first valid day, and `cti` (the token ID) holds the
     /// person ID and the generation.
-    pub(crate) fn to_claims(self, expiry: ExpiryMidnight) -> Vec<u8> {
-        let midnight = |day: i64, midnight_kind: ExpiryMidnight| {
+    pub(crate) fn to_claims(self, expiry: ExpiryTimeZone) -> Vec<u8> {
+        let midnight = |day: i64, midnight_kind: ExpiryTimeZone| {
             Value::from(day * DAY_SECONDS + midnight_kind.seconds_after_utc())
         };
         let mut token_id = self.person.0.get().to_be_bytes().to_vec();
         token_id.extend(self.generation.to_be_bytes());
         let claims = [
             (CwtClaimName::Exp, midnight(i64::from(self.expires.0) + 1, expiry)),
-            (CwtClaimName::Iat, midnight(i64::from(self.issued.0), ExpiryMidnight::Utc)),
+            (CwtClaimName::Iat, midnight(i64::from(self.issued.0), ExpiryTimeZone::Utc)),
             (CwtClaimName::Cti, Value::Bytes(token_id)),
         ];
         let claims = claims.map(|(label, value)| (Value::from(label.to_i64()), value));
@@ -164,20 +164,20 @@ impl Credential {
         if [exp, iat, cti] != expected.map(|claim| claim.to_i64()) {
             return None;
         }
-        let day = |value: &Value, midnight_kind: ExpiryMidnight| {
+        let day = |value: &Value, midnight_kind: ExpiryTimeZone| {
             let seconds = integer(value)?;
             let is_midnight = seconds % DAY_SECONDS == midnight_kind.seconds_after_utc();
             is_midnight.then_some(seconds / DAY_SECONDS)
         };
         let expiry =
-            day(&last, ExpiryMidnight::Utc).or_else(|| day(&last, ExpiryMidnight::Mexico))?;
+            day(&last, ExpiryTimeZone::Utc).or_else(|| day(&last, ExpiryTimeZone::Mexico))?;
         let token_id: [u8; 18] = token_id.as_bytes()?.as_slice().try_into().ok()?;
         let (person, generation) = token_id.split_at(16);
         let person = u128::from_be_bytes(person.try_into().ok()?);
         Some(Self {
             person: PersonId(NonZeroU128::new(person)?),
             generation: u16::from_be_bytes(generation.try_into().ok()?),
-            issued: Day(i32::try_from(day(&first, ExpiryMidnight::Utc)?).ok()?),
+            issued: Day(i32::try_from(day(&first, ExpiryTimeZone::Utc)?).ok()?),
             expires: Day(i32::try_from(expiry.checked_sub(1)?).ok()?),
         })
     }

@@ -64,12 +64,12 @@ fn signed() -> SignedCredential {
 #[test]
 fn mexico_expiry_covers_the_last_evening_in_tijuana() {
     let card = Credential { expires: day("2027-01-15"), ..credential() };
-    let decoded = claims(&card.to_claims(ExpiryMidnight::Mexico)).expect("valid claims");
+    let decoded = claims(&card.to_claims(ExpiryTimeZone::Mexico)).expect("valid claims");
     // The `exp` claim is 2027-01-16T00:00:00-08:00, the midnight that ends the last valid day in
     // Tijuana.
     assert_eq!(integer(&decoded[0].1), Some(1_800_086_400));
     let signed =
-        issuer(1).issue_until(card, ExpiryMidnight::Mexico).expect("the dates are in order");
+        issuer(1).issue_until(card, ExpiryTimeZone::Mexico).expect("the dates are in order");
     let verify_on = |day| verifier().verify(&signed, on(day)).map(|verified| verified.credential);
     assert_eq!(verify_on("2027-01-15"), Ok(card));
     assert_eq!(verify_on("2027-01-16"), Err(VerifyError::Expired { on: card.expires }));
@@ -358,7 +358,7 @@ proptest! {
         let person = PersonId(NonZeroU128::new(person).expect("the person id is not zero"));
         let (issued, expires) = (Day(from), Day(from + days));
         let credential = Credential { person, generation, issued, expires };
-        for ends in [ExpiryMidnight::Utc, ExpiryMidnight::Mexico] {
+        for ends in [ExpiryTimeZone::Utc, ExpiryTimeZone::Mexico] {
             prop_assert_eq!(Credential::from_claims(&credential.to_claims(ends)), Some(credential));
         }
     }

@@ -158,7 +158,7 @@ pub fn build_ward_count(name: String, numbers: RawCounts) -> Result<WardCount, T
             problem => t!("input-field-problem", field, problem = problem.texts()),
         },
     )?;
-    let limit = counted.and_then(|(beds, available)| beds.failed_check(available));
+    let limit = counted.and_then(|(beds, available)| beds.first_failed_check(available));
     limit.map_or(Ok(message), |limit| {
         let rejection = Rejection::Inconsistent { bound: limit };
         let (row, metadata) = (

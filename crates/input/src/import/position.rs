@@ -11,7 +11,7 @@ const MEXICO_BOUNDS: [i32; 4] = [14_300_000, 32_900_000, -118_700_000, -86_500_0
 
 /// A position gets a warning if it is further than this from every main town of its state, in
 /// micro-degrees. Even the remotest corner of a state is closer than this to a main town.
-const FAR_MICRO_DEGREES: i32 = 3_200_000;
+const TOWN_DISTANCE_MAX: i32 = 3_200_000;
 
 /// Parses degrees into micro-degrees. A decimal comma is accepted, as Spanish spreadsheets write
 /// it. Returns `None` unless the text is a number with at most three integer digits.
@@ -98,7 +98,7 @@ fn is_far_from_state(position: Position, state: &State) -> bool {
         let centre = town_centre(town);
         let north = position.latitude_e6 - centre.latitude_e6;
         let east = position.longitude_e6 - centre.longitude_e6;
-        north.abs().max(east.abs()) > FAR_MICRO_DEGREES
+        north.abs().max(east.abs()) > TOWN_DISTANCE_MAX
     })
 }
 

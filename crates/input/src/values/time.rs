@@ -180,7 +180,7 @@ pub fn range_end(text: &str) -> Result<TimeInput, ValueError> {
 ///
 /// # Errors
 /// As [`range_start`].
-pub fn range_start_in_capital(text: &str) -> Result<Moment, ValueError> {
+pub fn range_start_mexico_city(text: &str) -> Result<Moment, ValueError> {
     range_start(text)?.resolve_in(Zone::MEXICO_CITY)
 }
 
@@ -188,7 +188,7 @@ pub fn range_start_in_capital(text: &str) -> Result<Moment, ValueError> {
 ///
 /// # Errors
 /// As [`range_end`].
-pub fn range_end_in_capital(text: &str) -> Result<Moment, ValueError> {
+pub fn range_end_mexico_city(text: &str) -> Result<Moment, ValueError> {
     range_end(text)?.resolve_in(Zone::MEXICO_CITY)
 }
 

@@ -67,7 +67,7 @@ impl Mode {
 
     /// Whether the booking has not been fetched yet, so that only the journal's data about it is
     /// known.
-    pub const fn is_unread(self) -> bool {
+    pub const fn is_unfetched(self) -> bool {
         matches!(self, Self::Unread | Self::UnreadChanged)
     }
 }

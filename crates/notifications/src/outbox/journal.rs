@@ -143,7 +143,7 @@ impl Outbox {
             }
             // Recheck remote visits after any schedule change: a schedule sets the default
             // modality, and the specialist may be at any facility.
-            let is_remote = !entry.known.mode.is_unread() && entry.known.mode != Mode::Clinic;
+            let is_remote = !entry.known.mode.is_unfetched() && entry.known.mode != Mode::Clinic;
             if is_remote && !entry.rejected {
                 entry.dirty |= !schedules.is_empty();
             }

@@ -105,7 +105,7 @@ mod tests {
         compare_fingerprints(&people(versions), &recorded, &given)
     }
 
-    const FITS: KeyCheck = KeyCheck {
+    const KEYS_MATCH: KeyCheck = KeyCheck {
         mismatched_version: None,
         missing: None,
         any_key_in_use: true,
@@ -117,22 +117,22 @@ mod tests {
     #[test]
     fn other_key_matters_only_if_its_version_is_in_use() {
         assert_eq!(fit(&[&[1]], &[ONE], &[(1, 99)]).mismatched_version, Some(1));
-        assert_eq!(fit(&[&[1]], &[ONE, TWO], &[ONE, (2, 99)]), FITS);
+        assert_eq!(fit(&[&[1]], &[ONE, TWO], &[ONE, (2, 99)]), KEYS_MATCH);
         assert_eq!(fit(&[], &[ONE], &[(1, 99)]), KeyCheck::default());
     }
 
     #[test]
     fn rotation_fits_while_every_person_keeps_a_key() {
-        assert_eq!(fit(&[&[1]], &[ONE], &[ONE, TWO]), FITS, "a key was added");
-        assert_eq!(fit(&[&[1, 2], &[2]], &[ONE, TWO], &[TWO]), FITS, "all were renewed");
-        assert_eq!(fit(&[&[1], &[2]], &[TWO], &[TWO]), FITS, "retired before the backup");
+        assert_eq!(fit(&[&[1]], &[ONE], &[ONE, TWO]), KEYS_MATCH, "a key was added");
+        assert_eq!(fit(&[&[1, 2], &[2]], &[ONE, TWO], &[TWO]), KEYS_MATCH, "all were renewed");
+        assert_eq!(fit(&[&[1], &[2]], &[TWO], &[TWO]), KEYS_MATCH, "retired before the backup");
         assert_eq!(fit(&[&[1], &[1], &[2]], &[ONE, TWO], &[TWO]).missing, Some((1, 2)));
         assert_eq!(fit(&[&[2]], &[ONE], &[ONE]).missing, Some((2, 1)), "another node had key 2");
     }
 
     #[test]
     fn keys_are_unverified_without_recorded_fingerprints() {
-        assert_eq!(fit(&[&[1]], &[], &[ONE]), KeyCheck { unverified: true, ..FITS });
+        assert_eq!(fit(&[&[1]], &[], &[ONE]), KeyCheck { unverified: true, ..KEYS_MATCH });
         let missing = KeyCheck { missing: Some((1, 1)), ..KeyCheck::default() };
         assert_eq!(fit(&[&[1]], &[], &[TWO]), missing);
     }

@@ -76,7 +76,7 @@ macro_rules! messages {
 
         #[cfg(test)]
         impl crate::codec::tests::TestFields for $type {
-            fn publish_fields(fields: &mut crate::codec::tests::MessageBuilder<'_>) {
+            fn declare_fields(fields: &mut crate::codec::tests::MessageBuilder<'_>) {
                 $(crate::codec::tests::mode::$mode::publish(
                     fields,
                     $number,
@@ -85,7 +85,7 @@ macro_rules! messages {
                 );)*
             }
 
-            fn draw_fields(draw: &mut crate::codec::tests::Generator) -> Self {
+            fn random_fields(draw: &mut crate::codec::tests::Generator) -> Self {
                 Self {
                     $($field: crate::codec::tests::mode::$mode::draw(draw),)*
                     $($($derived: Default::default(),)*)?
@@ -128,12 +128,12 @@ macro_rules! nested {
         #[cfg(test)]
         impl crate::codec::tests::TestValue for $type {
             fn publish(types: &mut crate::codec::tests::Schema) -> String {
-                let publish = <Self as crate::codec::tests::TestFields>::publish_fields;
+                let publish = <Self as crate::codec::tests::TestFields>::declare_fields;
                 types.message(stringify!($type), publish)
             }
 
             fn draw(draw: &mut crate::codec::tests::Generator) -> Self {
-                crate::codec::tests::TestFields::draw_fields(draw)
+                crate::codec::tests::TestFields::random_fields(draw)
             }
         }
     };
@@ -195,7 +195,7 @@ macro_rules! choices {
 
         #[cfg(test)]
         impl crate::codec::tests::TestFields for $type {
-            fn publish_fields(fields: &mut crate::codec::tests::MessageBuilder<'_>) {
+            fn declare_fields(fields: &mut crate::codec::tests::MessageBuilder<'_>) {
                 fields.choice(stringify!($type), |choice| {$(
                     $(crate::codec::tests::mode::one::publish(
                         choice,
@@ -228,7 +228,7 @@ macro_rules! choices {
                 )*});
             }
 
-            fn draw_fields(draw: &mut crate::codec::tests::Generator) -> Self {
+            fn random_fields(draw: &mut crate::codec::tests::Generator) -> Self {
                 let variants: &[fn(&mut crate::codec::tests::Generator) -> Self] = &[$(
                     |_draw| Self::$variant
                         $(({

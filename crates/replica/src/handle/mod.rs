@@ -9,8 +9,8 @@ use crate::backup::CheckpointBackup;
 use crate::codec;
 use crate::core::ClusterClock;
 use crate::error::{
-    CheckpointError, MembershipError, PeerError, ProposeError, RaiseError, ReadError, StartError,
-    WatchError,
+    CheckpointError, MembershipError, PeerError, ProposeError, RaiseLevelError, ReadError,
+    StartError, WatchError,
 };
 use crate::handle::inner::Inner;
 use crate::history::{
@@ -117,12 +117,12 @@ impl Replica {
         &self,
         author: Option<Author>,
         deadline: Instant,
-    ) -> Result<FeatureLevel, RaiseError> {
+    ) -> Result<FeatureLevel, RaiseLevelError> {
         let level = levels::common_level(&self.member_levels().await)?;
         let raised =
             self.propose(vec![levels::raise_level_command(level, author)], deadline).await?;
         match raised.into_iter().next().map(|applied| applied.outcome) {
-            Some(Outcome::Rejected(rejection)) => Err(RaiseError::Rejected(rejection)),
+            Some(Outcome::Rejected(rejection)) => Err(RaiseLevelError::Rejected(rejection)),
             _ => Ok(level),
         }
     }
@@ -324,10 +324,10 @@ impl Replica {
     pub async fn backup_checkpoint(&self) -> Result<Option<CheckpointBackup>, String> {
         let Some(newest) = self.newest_checkpoint()? else { return Ok(None) };
         let deadline = Instant::now() + HISTORY_TIMEOUT;
-        let mut note = self.inner.history.journal_note_after(newest.revision());
+        let mut note = self.inner.history.pruned_summary_at(newest.revision());
         while note.is_none() && Instant::now() < deadline {
             tokio::time::sleep(HISTORY_POLL_INTERVAL).await;
-            note = self.inner.history.journal_note_after(newest.revision());
+            note = self.inner.history.pruned_summary_at(newest.revision());
         }
         let core = &self.inner.core;
         newest.with_cluster_info(core.cluster_identity.cluster, note, &core.identity_keys).map(Some)

@@ -55,7 +55,7 @@ pub(crate) async fn start(
     let context = state_machine_context(&settings, &dependencies, &opened, ledger, pending);
     let checkpointed_index = context.checkpointed_index.subscribe();
     let (store, started) = (settings.store_id, dependencies.clock.now().micros());
-    let last_entry = last_held_entry(&opened);
+    let last_entry = last_stored_index(&opened);
     let run = ProcessRun { store, started, last_entry, ..ProcessRun::default() };
     let core = start_raft(&settings, &dependencies, &opened, &context, &tasks).await?;
     let stopping = watch::Sender::new(false);
@@ -171,7 +171,7 @@ fn state_machine_context(
 
 /// Returns the index of the last log entry that this node holds, in its log or its newest
 /// checkpoint.
-fn last_held_entry(opened: &OpenedStores) -> u64 {
+fn last_stored_index(opened: &OpenedStores) -> u64 {
     let state = opened.log_reader.state();
     let purged = state.purge.map_or(0, |(index, _)| index);
     let covered = opened.meta.last_log_id.map_or(0, |last| last.index);

@@ -159,7 +159,7 @@ impl JournalFollower {
         };
         pending
             .changes
-            .extend((backfill_lag == 0).then(|| trail::mark_complete(pending.mark.revision)));
+            .extend((backfill_lag == 0).then(|| trail::put_watermark(pending.mark.revision)));
         index.apply_batch(&pending.changes, pending.mark)?;
         pending.changes.clear();
         self.changes = pending.changes;

@@ -27,7 +27,7 @@ const PERSON_EVENT: u8 = b's';
 /// ordinal (both bitwise inverted, so that the newest sort first).
 const TRAIL: u8 = b'a';
 /// The key that stores the revision up to which audit trails are complete.
-const TRAILS_COMPLETE: u8 = b'A';
+const TRAIL_WATERMARK: u8 = b'A';
 /// The key prefix for the Merkle tree's leaves, one per journal batch. It is followed by the leaf
 /// number.
 const LEAF: u8 = b't';
@@ -154,8 +154,8 @@ pub(super) fn trail_event_key(trail: AuditTrailKey, revision: Revision, ordinal:
 }
 
 /// Returns the key that stores the revision up to which trails are complete.
-pub(super) fn trails_complete_key() -> Vec<u8> {
-    vec![TRAILS_COMPLETE]
+pub(super) fn trail_watermark_key() -> Vec<u8> {
+    vec![TRAIL_WATERMARK]
 }
 
 /// Returns the key of a tree leaf, counting from 0.

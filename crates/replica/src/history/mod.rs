@@ -32,7 +32,7 @@ pub use error::HistoryError;
 pub use events::EventPage;
 pub use follower::{IndexingRate, JournalFollower, StepResult};
 pub use prune::{PruneResult, Retention};
-pub(crate) use pruned_prefix::note_without_tree;
+pub(crate) use pruned_prefix::empty_tree_summary;
 pub use query::{HistoryEntry, HistoryPage, HistoryQuery, HistorySubject, HistoryToken};
 pub use storage::{DirectoryStorage, IndexStorage, MemoryStorage};
 pub use trail::AuditTrailKey;

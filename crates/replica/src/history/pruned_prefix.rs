@@ -94,7 +94,7 @@ impl PrunedPrefix {
 
 /// Returns the journal note (an encoded [`PrunedPrefix`]) for a journal that starts at `base`, when
 /// the Merkle tree over the earlier batches is unknown. The tree starts again from empty.
-pub(crate) fn note_without_tree(base: JournalEnd, events: u64, moment: Moment) -> Vec<u8> {
+pub(crate) fn empty_tree_summary(base: JournalEnd, events: u64, moment: Moment) -> Vec<u8> {
     let mark = IndexedPosition { revision: base.revision, head: base.head };
     PrunedPrefix { mark, events, moment, frontier: Frontier::default() }.encode()
 }
@@ -102,7 +102,7 @@ pub(crate) fn note_without_tree(base: JournalEnd, events: u64, moment: Moment) -
 impl History {
     /// Returns the journal note (an encoded [`PrunedPrefix`]) for a journal that starts after
     /// `revision`, if an indexed batch ends at that revision.
-    pub(crate) fn journal_note_after(&self, revision: Revision) -> Option<Vec<u8>> {
+    pub(crate) fn pruned_summary_at(&self, revision: Revision) -> Option<Vec<u8>> {
         let note = self.with_merkle_tree(|tree| {
             let leaf = tree.leaf_of(revision)?.filter(|leaf| leaf.last == revision);
             let Some(leaf) = leaf else { return Ok(None) };

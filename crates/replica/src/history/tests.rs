@@ -27,7 +27,7 @@ use store::disk::MemoryDisk;
 use store::index::{Change, Index, IndexError, IndexedPosition, KeyValue, MemoryIndex};
 use store::journal::{Journal, JournalOptions, JournalReader};
 
-pub(super) const PACE: IndexingRate =
+pub(super) const INDEX_RATE: IndexingRate =
     IndexingRate { events_per_second: 20_000, events_per_step: 200 };
 
 /// A synthetic country whose events are written to a journal, one entry at a time.
@@ -145,7 +145,7 @@ impl World {
     /// Returns the commitment IDs that the history should list, computed from the events alone.
     fn expected(&self, keep: impl Fn(&Event) -> bool) -> BTreeSet<u64> {
         let granted = self.events.iter().filter(|event| keep(event));
-        granted.filter_map(granted_in).map(|id| id.0).collect()
+        granted.filter_map(granted_id).map(|id| id.0).collect()
     }
 
     fn events_of(&self, id: CommitmentId) -> Vec<Event> {
@@ -159,7 +159,7 @@ fn journal() -> Journal {
         .expect("the in-memory write succeeds")
 }
 
-const fn granted_in(event: &Event) -> Option<CommitmentId> {
+const fn granted_id(event: &Event) -> Option<CommitmentId> {
     match event.kind {
         EventKind::Granted { commitment, .. } => Some(commitment),
         _ => None,
@@ -169,13 +169,13 @@ const fn granted_in(event: &Event) -> Option<CommitmentId> {
 const fn commitment_of(event: &Event) -> Option<CommitmentId> {
     match event.kind {
         EventKind::Ended { commitment, .. } => Some(commitment),
-        _ => granted_in(event),
+        _ => granted_id(event),
     }
 }
 
 pub(super) fn open(storage: impl IndexStorage + 'static) -> (Arc<History>, JournalFollower) {
     let history = Arc::new(History::new(Box::new(storage)));
-    (history.clone(), JournalFollower::new(history, PACE))
+    (history.clone(), JournalFollower::new(history, INDEX_RATE))
 }
 
 /// Steps until the index reaches the journal's end, and returns every step.
@@ -380,10 +380,10 @@ fn steps_are_bounded_and_report_their_lag() {
     let idle = StepResult { events: 0, revision: end, revisions_behind: 0, rebuilt: false };
     assert_eq!(follower.step(&world.reader()).expect("the journal is readable"), idle);
 
-    assert_eq!(PACE.sleep_after(0), Duration::ZERO);
-    assert_eq!(PACE.sleep_after(20_000), Duration::from_secs(1));
+    assert_eq!(INDEX_RATE.sleep_after(0), Duration::ZERO);
+    assert_eq!(INDEX_RATE.sleep_after(20_000), Duration::from_secs(1));
     assert_eq!(
-        IndexingRate { events_per_second: 0, ..PACE }.sleep_after(2),
+        IndexingRate { events_per_second: 0, ..INDEX_RATE }.sleep_after(2),
         Duration::from_secs(2)
     );
 }
@@ -412,12 +412,12 @@ fn rebuilt_index_equals_incrementally_built_one() {
 /// contains one undecodable event.
 struct PreparedStorage(IndexedPosition);
 
-const LEFT_OVER: [u8; 9] = *b"c\0\0\0\0\0\0\0\x09";
+const STALE_KEY: [u8; 9] = *b"c\0\0\0\0\0\0\0\x09";
 
 impl IndexStorage for PreparedStorage {
     fn open(&self) -> Result<Box<dyn Index>, IndexError> {
         let index = MemoryStorage.open()?;
-        let change = Change::Put { key: LEFT_OVER.to_vec(), value: vec![0x08, 2] };
+        let change = Change::Put { key: STALE_KEY.to_vec(), value: vec![0x08, 2] };
         // Store the state of an empty Merkle tree, because the follower rebuilds an index that has
         // no tree state.
         let tree = Change::Put { key: super::key::tree_state_key(), value: vec![0; 24] };
@@ -562,7 +562,7 @@ fn index_ahead_of_a_rewound_journal_waits_for_it() {
         let revision = mark.revision.max(*last);
         assert_eq!((step.revision, step.rebuilt), (revision, false), "batch {position}");
     }
-    assert!(contents(&history).0.contains_key(LEFT_OVER.as_slice()));
+    assert!(contents(&history).0.contains_key(STALE_KEY.as_slice()));
 }
 
 #[test]

@@ -98,13 +98,13 @@ impl History {
 
 /// Returns the revision up to which an index's trails are complete.
 pub(super) fn complete_through(index: &dyn Index) -> Result<u64, HistoryError> {
-    let stored = index.get(&key::trails_complete_key())?.and_then(|bytes| bytes.try_into().ok());
+    let stored = index.get(&key::trail_watermark_key())?.and_then(|bytes| bytes.try_into().ok());
     Ok(stored.map_or(0, u64::from_be_bytes).max(PrunedPrefix::read(index)?.mark.revision))
 }
 
 /// Returns the change that marks trails as complete up to `revision`.
-pub(super) fn mark_complete(revision: u64) -> Change {
-    Change::Put { key: key::trails_complete_key(), value: revision.to_be_bytes().to_vec() }
+pub(super) fn put_watermark(revision: u64) -> Change {
+    Change::Put { key: key::trail_watermark_key(), value: revision.to_be_bytes().to_vec() }
 }
 
 /// Adds the missing trail keys for about `max_events` events that are already indexed. Returns the
@@ -133,7 +133,7 @@ pub(super) fn backfill(
             break;
         }
     }
-    changes.push(mark_complete(through));
+    changes.push(put_watermark(through));
     index.apply_batch(&changes, mark)?;
     Ok(count)
 }

@@ -41,7 +41,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(200);
 /// takes tens of microseconds to index an event, ten times as long as the ledger takes to apply it,
 /// so an unthrottled catch-up would take CPU from bookings. The resulting sixteenth of a core is
 /// more than enough for the country's 1,000 events per second.
-const SLEEP_PER_WORK: u32 = 15;
+const SLEEP_RATIO: u32 = 15;
 /// The delay after a failed step.
 const RETRY_DELAY: Duration = Duration::from_secs(5);
 
@@ -104,7 +104,7 @@ impl IndexScheduler {
     async fn run_step(&self, retention_due: &mut Instant) -> Result<Duration, Stopping> {
         let started = Instant::now();
         let delay =
-            |events: usize| self.rate.sleep_after(events).max(started.elapsed() * SLEEP_PER_WORK);
+            |events: usize| self.rate.sleep_after(events).max(started.elapsed() * SLEEP_RATIO);
         let Some(step) = self.call(Request::Step).await? else { return Ok(RETRY_DELAY) };
         if step.revisions_behind > 0 {
             return Ok(delay(step.events));

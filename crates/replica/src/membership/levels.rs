@@ -2,7 +2,7 @@
 //! every member supports the new one.
 
 use crate::core::Core;
-use crate::error::{ProposeError, RaiseError};
+use crate::error::{ProposeError, RaiseLevelError};
 use crate::member::MemberLevel;
 use crate::membership::handshake;
 use crate::raft::members;
@@ -31,17 +31,17 @@ pub(crate) async fn query_members(core: &Core) -> Vec<MemberLevel> {
 ///
 /// # Errors
 /// Lists the members that do not support that level or did not respond.
-pub(crate) fn common_level(members: &[MemberLevel]) -> Result<FeatureLevel, RaiseError> {
+pub(crate) fn common_level(members: &[MemberLevel]) -> Result<FeatureLevel, RaiseLevelError> {
     let levels = members.iter().filter_map(|member_level| member_level.supported.as_ref().ok());
     let level = levels.max().copied().unwrap_or_default();
     let behind = members.iter().filter(|member_level| member_level.supported != Ok(level));
     let behind: Vec<MemberLevel> = behind.cloned().collect();
     if members.is_empty() {
-        Err(RaiseError::Propose(ProposeError::NotReady))
+        Err(RaiseLevelError::Propose(ProposeError::NotReady))
     } else if behind.is_empty() {
         Ok(level)
     } else {
-        Err(RaiseError::MembersBehind { level, behind })
+        Err(RaiseLevelError::MembersBehind { level, behind })
     }
 }
 

@@ -7,7 +7,7 @@ pub(crate) mod levels;
 
 use crate::core::Core;
 use crate::error::MembershipError;
-use crate::limits::{ADDRESS_BYTES_MAX, CAUGHT_UP_ENTRIES, MEMBERS_MAX, NO_QUORUM_RETRY};
+use crate::limits::{ADDRESS_BYTES_MAX, LEARNER_LAG_MAX, MEMBERS_MAX, NO_QUORUM_RETRY};
 use crate::member::{Member, NodeId};
 use crate::raft::config::Node;
 use crate::raft::members;
@@ -199,7 +199,7 @@ impl MembershipManager {
                 let matched_index =
                     replication.get(&id.0).copied().flatten().map_or(0, |log| log.index);
                 let last = metrics.last_log_index.unwrap_or(0);
-                if matched_index > 0 && matched_index + CAUGHT_UP_ENTRIES >= last {
+                if matched_index > 0 && matched_index + LEARNER_LAG_MAX >= last {
                     return Ok(());
                 }
             }

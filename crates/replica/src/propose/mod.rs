@@ -176,7 +176,7 @@ impl Proposer {
                 }
                 while state.may_propose() && self.propose_group(voters, state).await {}
             }
-            Role::Leader(..) => state.return_forwarded(),
+            Role::Leader(..) => state.reject_forwarded(),
             Role::Follower(leader) => {
                 state.stop_leading();
                 while state.forwards_in_flight.len() < FORWARDS_IN_FLIGHT_MAX
@@ -331,12 +331,12 @@ impl ProposerState {
         if self.timestamper.take().is_some() {
             self.previous_groups.extend(std::mem::take(&mut self.groups_in_flight));
         }
-        self.return_forwarded();
+        self.reject_forwarded();
     }
 
     /// Returns forwarded commands to the nodes that sent them, which then retry on whichever node
     /// they know as the leader.
-    fn return_forwarded(&mut self) {
+    fn reject_forwarded(&mut self) {
         if self.queue.iter().any(|submission| submission.forwarded) {
             let (forwarded, own): (VecDeque<_>, VecDeque<_>) =
                 std::mem::take(&mut self.queue).into_iter().partition(|s| s.forwarded);

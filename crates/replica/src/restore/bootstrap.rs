@@ -1,7 +1,7 @@
 //! Writes the data of the first node of a new incarnation.
 
 use super::{Recovery, numbers};
-use crate::history::note_without_tree;
+use crate::history::empty_tree_summary;
 use crate::member::NodeId;
 use crate::raft::messages::{
     LogIdMessage, LogPositionMessage, MemberRecordMessage, MembershipMessage, VotersMessage,
@@ -129,7 +129,7 @@ fn copy_journal(from: &JournalReader, through: u64, to: &mut Journal) -> Result<
     let mut beginning = (*from.beginning()).clone();
     if beginning.base.revision > 0 {
         if beginning.note.is_empty() {
-            beginning.note = note_without_tree(beginning.base, 0, Moment::ZERO);
+            beginning.note = empty_tree_summary(beginning.base, 0, Moment::ZERO);
         }
         to.reset_to(beginning)?;
     }

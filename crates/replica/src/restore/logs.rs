@@ -23,7 +23,7 @@ pub(super) fn is_complete(log: &LogReader) -> bool {
 
 /// Returns the ID of the log's last entry if the log continues past `from`, or `None` if it does
 /// not.
-fn end_if_continues(log: &LogReader, from: Option<LogId>) -> Option<LogId> {
+fn last_id_if_extends(log: &LogReader, from: Option<LogId>) -> Option<LogId> {
     let state = log.state();
     let id_at = |index| {
         let entries = EntryReader::new(log.clone()).read(index, index + 1, u64::MAX).ok()?;
@@ -48,7 +48,7 @@ impl Recovery {
             opened.iter().filter(|source| source.incarnation == self.ledger.incarnation());
         let logs = same_incarnation.filter_map(|source| {
             let log = source.log.as_ref()?;
-            Some((end_if_continues(log, self.last_log_id)?, source, log))
+            Some((last_id_if_extends(log, self.last_log_id)?, source, log))
         });
         let Some((end, source, log)) = logs.max_by_key(|(end, ..)| *end) else { return Ok(()) };
         let committed = log.state().committed.and_then(|mark| decode_log_id(&mark).ok());

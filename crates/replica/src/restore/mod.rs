@@ -21,7 +21,7 @@ pub use bootstrap::Bootstrap;
 use crate::checkpoint::identity_keys::Fingerprints;
 use crate::checkpoint::{self, RestorationError};
 use crate::codec::DecodeError;
-use crate::history::note_without_tree;
+use crate::history::empty_tree_summary;
 use crate::journal::Page;
 use crate::raft::checkpoint_worker::{LoadError, restore};
 use crate::raft::config::LogId;
@@ -300,7 +300,7 @@ impl Recovery {
         let (source, source_revision) = (source.to_owned(), ledger.revision());
         let journal_base = journals::end_of(&ledger);
         let journal_note = if note.is_empty() {
-            note_without_tree(journal_base, ledger.journal().events, ledger.moment())
+            empty_tree_summary(journal_base, ledger.journal().events, ledger.moment())
         } else {
             note
         };

@@ -6,7 +6,7 @@
 //! accepts commands. A later restore therefore starts above every number issued before it. Each
 //! incarnation adds a margin for clock error.
 
-use crate::limits::{RESTORED_CLOCK_MARGIN_SECONDS, RESTORED_NUMBERS_EPOCH_SECONDS};
+use crate::limits::{RESTORE_ID_EPOCH_SECONDS, RESTORED_CLOCK_MARGIN_SECONDS};
 use ledger::Ledger;
 use ledger::limits::RESTORED_AGENDAS_SKIPPED;
 use ledger::model::Moment;
@@ -34,7 +34,7 @@ pub(super) fn first_number(ledger: &Ledger, incarnation: u64, now: Moment) -> u6
         let margin = incarnations.min(u16::MAX.into()) * RESTORED_CLOCK_MARGIN_SECONDS;
         now.max(start).plus_seconds(margin).micros() - start.micros()
     };
-    let by_clock = numbers_since(Moment::from_seconds(RESTORED_NUMBERS_EPOCH_SECONDS), incarnation);
+    let by_clock = numbers_since(Moment::from_seconds(RESTORE_ID_EPOCH_SECONDS), incarnation);
     // `by_backup` counts from the backup's timestamp, and is added to the backup's highest ID. That
     // sum exceeds `by_clock` only if a clock was far off, now or during an earlier restore.
     let by_backup =

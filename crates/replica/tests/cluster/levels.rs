@@ -2,7 +2,7 @@
 
 use crate::world::{World, in_seconds, member, pause};
 use ledger::model::{Author, FeatureLevel, Role};
-use replica::{MembershipError, NodeId, RaiseError, Replica, StartError};
+use replica::{MembershipError, NodeId, RaiseLevelError, Replica, StartError};
 use std::collections::BTreeMap;
 use store::disk::{Disk, MemoryDisk};
 
@@ -25,7 +25,7 @@ async fn restart_at_level(world: &mut World, id: u64, level: FeatureLevel) {
     world.put(id).await;
 }
 
-async fn raise(replica: &Replica) -> Result<FeatureLevel, RaiseError> {
+async fn raise(replica: &Replica) -> Result<FeatureLevel, RaiseLevelError> {
     replica.raise_level(OPERATOR, in_seconds(10)).await
 }
 

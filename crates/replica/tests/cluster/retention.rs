@@ -54,7 +54,7 @@ async fn set_retention(world: &mut World, days: u16, replaces: Option<u32>) {
 }
 
 /// Advances time while all nodes are down.
-async fn sleep_for(world: &mut World, days: i64) {
+async fn skip_days(world: &mut World, days: i64) {
     let nodes = world.nodes();
     for id in &nodes {
         world.crash(*id).await;
@@ -109,7 +109,7 @@ async fn expired_journal_is_pruned_on_every_node() {
 
     // The entries are now 1,900 days old. Nothing is pruned without a policy, nor under a policy
     // that retains them for longer.
-    sleep_for(&mut world, 1_900).await;
+    skip_days(&mut world, 1_900).await;
     fill(&mut world, 60).await;
     pause(130_000).await;
     assert_eq!(first_revision(&world, leader), Revision(1), "nothing is pruned without a policy");

@@ -1,6 +1,6 @@
 //! Finds several visits at one facility on the same day, so that the patient travels only once.
 
-use crate::limits::SAME_DAY_APART_SECONDS;
+use crate::limits::SAME_DAY_GAP_SECONDS;
 use crate::ranking::candidate::Candidate;
 use crate::ranking::evaluate::Evaluator;
 use crate::ranking::exclusion::Exclusion;
@@ -83,7 +83,7 @@ impl Evaluator<'_> {
             let mut rest = wanted.to_vec();
             let (slot, start) = self.earliest_visit(&rest.remove(first), &[day])?;
             let end = self.view.agenda(slot.agenda)?.shape.slot_end(slot.index);
-            let after = (end.plus_seconds(SAME_DAY_APART_SECONDS), day.1);
+            let after = (end.plus_seconds(SAME_DAY_GAP_SECONDS), day.1);
             let mut visits = self.fit_visits(&rest, after)?;
             visits.insert(first, (slot, start));
             Some(visits)

@@ -17,7 +17,7 @@ impl Checkpoints {
     pub fn collect_garbage(&mut self) -> Result<u64, StoreError> {
         self.check_usable()?;
         let before = self.packed_bytes();
-        self.retire_old()?;
+        self.prune_manifests()?;
         let live = self.live_bytes();
         let packs = self.shared.read().pack_sizes.clone();
         let live_of = |pack: &u64| live.get(pack).copied().unwrap_or(0);
@@ -47,7 +47,7 @@ impl Checkpoints {
     }
 
     /// Durably removes all but the newest two manifests.
-    fn retire_old(&mut self) -> Result<(), StoreError> {
+    fn prune_manifests(&mut self) -> Result<(), StoreError> {
         let checkpoints = self.shared.read().checkpoints.clone();
         let surplus = checkpoints.len().saturating_sub(CHECKPOINTS_RETAINED);
         for checkpoint in &checkpoints[..surplus] {

@@ -13,7 +13,7 @@ use std::time::Duration;
 /// The key under which the [`IndexedPosition`] is stored. All other keys are prefixed with
 /// [`KEY_PREFIX`]. The mark and the data share one sled tree, because sled's batches are atomic
 /// only within a tree.
-const MARK_KEY: [u8; 1] = [0];
+const POSITION_KEY: [u8; 1] = [0];
 const KEY_PREFIX: u8 = 1;
 
 /// An index stored in its own directory.
@@ -72,7 +72,7 @@ impl Index for SledIndex {
                 Change::Remove { key } => batch.remove(stored_key(key)),
             }
         }
-        batch.insert(&MARK_KEY, mark.encode().as_slice());
+        batch.insert(&POSITION_KEY, mark.encode().as_slice());
         self.database.apply_batch(batch).map_err(unusable)
     }
 
@@ -105,7 +105,7 @@ impl Index for SledIndex {
     }
 
     fn mark(&self) -> Result<IndexedPosition, IndexError> {
-        let entry = self.database.get(MARK_KEY).map_err(unusable)?;
+        let entry = self.database.get(POSITION_KEY).map_err(unusable)?;
         // The mark is written when the index is created, so an index without one has lost its data.
         let bytes = entry.ok_or_else(|| IndexError::Unusable {
             reason: "it is unexpectedly empty".to_owned(),
@@ -130,7 +130,7 @@ fn create(path: &Path) -> Result<(), IndexError> {
     let index = open_database(&building)?;
     index
         .database
-        .insert(MARK_KEY, IndexedPosition::GENESIS.encode().as_slice())
+        .insert(POSITION_KEY, IndexedPosition::GENESIS.encode().as_slice())
         .map_err(unusable)?;
     index.flush()?;
     drop(index);

@@ -40,7 +40,7 @@ impl Journal {
             }
             let gap = numbers.windows(2).rposition(|pair| pair[1] != pair[0] + 1);
             let first = numbers[gap.map_or(0, |gap| gap + 1)];
-            if !begin_at(&**disk, &stream, first)? {
+            if !set_start(&**disk, &stream, first)? {
                 // The journal already starts at this run of segments and still fails to open, so
                 // the corruption is in the last segment.
                 disk.remove(&stream.file(*last))?;
@@ -50,7 +50,7 @@ impl Journal {
 }
 
 /// Makes the journal start at segment `first`. Returns whether anything changed.
-fn begin_at(disk: &dyn Disk, stream: &Stream, first: u64) -> Result<bool, StoreError> {
+fn set_start(disk: &dyn Disk, stream: &Stream, first: u64) -> Result<bool, StoreError> {
     let header = match read_header(disk, stream, first) {
         Err(StoreError::Corrupt { .. }) => {
             disk.remove(&stream.file(first))?;

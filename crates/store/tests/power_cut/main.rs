@@ -83,7 +83,7 @@ fn run<S: Subject>(seed: u64, fake_syncs: bool) -> Result<(), String> {
             S::check(Arc::new(recovery.clone()), &guarantee)
                 .map_err(|error| format!("recovery in round {round}: {error}"))?;
             let cut = rng.below(recovery.step_count() as u64 + 1) as usize;
-            image = cut_at(&recovery, cut, &mut rng)?;
+            image = crash_after(&recovery, cut, &mut rng)?;
         }
         S::check(Arc::new(image.fork(seed)), &guarantee)
             .map_err(|error| format!("recovery after recovery in round {round}: {error}"))?;
@@ -95,7 +95,7 @@ fn run<S: Subject>(seed: u64, fake_syncs: bool) -> Result<(), String> {
 /// Returns the disk as a crash after `cut` changes would leave it. The crash is usually a power
 /// cut. One time in four, only the process is killed, which leaves unsynced data exposed to the
 /// next power cut.
-fn cut_at(disk: &RecordingDisk, cut: usize, rng: &mut Random) -> Result<MemoryDisk, String> {
+fn crash_after(disk: &RecordingDisk, cut: usize, rng: &mut Random) -> Result<MemoryDisk, String> {
     let (kill, seed) = (rng.below(4) == 0, rng.below(u64::MAX));
     let image = if kill { disk.image_after_kill(cut, seed) } else { disk.crash_image(cut, seed) };
     image.map_err(|error| error.to_string())

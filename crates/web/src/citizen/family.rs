@@ -19,7 +19,7 @@ const OWN_ACCOUNT_PAGES: [&str; 6] =
 
 /// Pages about consents and history. A representative of the kind `Helper`, who may only book,
 /// cannot open them.
-const NO_HELPER_PAGES: [&str; 4] = ["permissions", "seen", "receipt", "verify"];
+const HELPER_DENIED_PAGES: [&str; 4] = ["permissions", "seen", "receipt", "verify"];
 /// Pages that need a verified account.
 const VERIFIED_PAGES: [&str; 6] =
     ["subscription", "credential", "family", "permissions", "seen", "receipt"];
@@ -43,7 +43,7 @@ pub fn act_for(context: &mut RequestContext<'_>) -> Result<bool, PageError> {
     context.caller.verified = representation.kind() != RepresentationKind::Helper;
     context.caller.person = representation.person;
     context.caller.represents.clear();
-    if !context.caller.verified && NO_HELPER_PAGES.contains(&context.page.as_str()) {
+    if !context.caller.verified && HELPER_DENIED_PAGES.contains(&context.page.as_str()) {
         return Err(PageError::InvalidInput(t!(context, "web-citizen-only-patient").to_owned()));
     }
     Ok(!OWN_ACCOUNT_PAGES.contains(&context.page.as_str()))
@@ -55,7 +55,7 @@ pub fn is_page_available(context: &RequestContext<'_>, page: &str) -> bool {
         None => context.caller.verified || !VERIFIED_PAGES.contains(&page),
         Some(_) => {
             !OWN_ACCOUNT_PAGES.contains(&page)
-                && (context.caller.verified || !NO_HELPER_PAGES.contains(&page))
+                && (context.caller.verified || !HELPER_DENIED_PAGES.contains(&page))
         }
     }
 }

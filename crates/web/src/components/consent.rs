@@ -41,7 +41,7 @@ pub fn is_staff_recorded(consent: &v1::Consent) -> bool {
 
 /// Whether the consent's only evidence is the statement of a single staff member, with no
 /// countersignature.
-pub fn is_lone_statement(consent: &v1::Consent) -> bool {
+pub fn is_sole_attestation(consent: &v1::Consent) -> bool {
     consent.evidence() == v1::Evidence::StaffStatement && consent.countersigned_by.is_none()
 }
 
@@ -94,7 +94,7 @@ pub fn summary(
             @if consent.countersigned_by.is_some() {
                 (t!(context, "web-consent-second-staff-member"))
             }
-            @if is_lone_statement(consent) { (t!(context, "web-consent-covers-booking-only")) }
+            @if is_sole_attestation(consent) { (t!(context, "web-consent-covers-booking-only")) }
         } }
         @if consent.dispute_time.is_some() {
             p {

@@ -65,7 +65,7 @@ pub fn quota_suffix(context: &RequestContext<'_>, quota: i32) -> String {
 
 /// Returns a suffix that gives `time` in the local time of the user's own facility, `here`. It is
 /// empty if the clocks there and in `zone` agree.
-pub fn own_time_suffix(
+pub fn local_time_suffix(
     context: &RequestContext<'_>,
     time: Option<prost_types::Timestamp>,
     zone: &str,

@@ -34,7 +34,9 @@ pub async fn open(context: &RequestContext<'_>) -> PageResult {
             case.with("need", need).save(context);
             layout::redirect(&case.query().with("need", need).to_url("case"))
         }
-        Err(failure) => Box::pin(super::first_page(context, Some(&failure.message(context)))).await,
+        Err(failure) => {
+            Box::pin(super::render_home(context, Some(&failure.message(context)))).await
+        }
     }
 }
 
@@ -178,7 +180,7 @@ pub async fn submit_need(context: &RequestContext<'_>) -> PageResult {
 /// Renders the patient's coverage, and the need input or its search results.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let Some(case) = Case::from_request(context) else {
-        return Box::pin(super::first_page(
+        return Box::pin(super::render_home(
             context,
             Some(t!(context, "web-desk-patient-record-no-longer")),
         ))
@@ -349,7 +351,7 @@ fn row(
             " · "
             @if place.start_time.is_some() {
                 strong { (context.date_time(place.start_time, &place.time_zone)) }
-                (hours::own_time_suffix(context, place.start_time, &place.time_zone, facility))
+                (hours::local_time_suffix(context, place.start_time, &place.time_zone, facility))
                 (hours::quota_suffix(context, place.quota)) " · "
                 @let to = case_query(context).with("service", &place.service);
                 a href=(to.to_url("hours")) { (t!(context, "web-desk-another-day-time")) } " · "

@@ -125,9 +125,9 @@ pub async fn show(context: &RequestContext<'_>) -> PageResult {
         (super::reservation::patient_label(context, &record.person))
         div.card { (consent::summary(context, &record, &directory)) }
         @if consent::is_in_force(context, &record) {
-            @if consent::is_lone_statement(&record) && is_mine {
+            @if consent::is_sole_attestation(&record) && is_mine {
                 p { (t!(context, "web-desk-open-bookings-documents", id = record.id)) }
-            } @else if consent::is_lone_statement(&record) {
+            } @else if consent::is_sole_attestation(&record) {
                 p { (t!(context, "web-desk-countersign-only-also-know")) }
                 (forms::main_button("countersign", id.clone(), t!(context, "web-desk-countersign")))
             }

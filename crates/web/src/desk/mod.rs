@@ -83,11 +83,11 @@ async fn stream(context: &RequestContext<'_>) -> PageResult {
 }
 
 async fn home(context: &RequestContext<'_>) -> PageResult {
-    first_page(context, None).await
+    render_home(context, None).await
 }
 
 /// Renders the credential input, with any error, above the worklists.
-async fn first_page(context: &RequestContext<'_>, error: Option<&str>) -> PageResult {
+async fn render_home(context: &RequestContext<'_>, error: Option<&str>) -> PageResult {
     let facility = context.facility(&context.caller.facility).await?;
     let demo_person = card::demo_person(context).await;
     let lists = worklists(context, &facility).await?;

@@ -202,7 +202,7 @@ mod tests {
                 };
                 let (read, _) =
                     wire::convert::capacity::parse_ward_count(&ward_count).unwrap().unwrap();
-                assert_eq!((read.failed_check(available), read.physical_total()), (None, 8));
+                assert_eq!((read.first_failed_check(available), read.physical_total()), (None, 8));
                 assert_eq!(
                     BedCounts::from_report(&ward(beds, available), &[]).by_state,
                     count.by_state

@@ -6,7 +6,7 @@ use ledger::model::{
     AgendaId, CalendarOwner, CommitmentId, Ending, ExportKind, Moment, Place, ServiceId, Status,
 };
 use ledger::{Crossing, Event, EventKind, ReadEvent, ScheduleEvent, View};
-use v1::event::Happening as Said;
+use v1::event::Happening as EventPayload;
 use v1::{agenda_change, capacity_change, catalogue_change, cluster_change, commitment_change};
 
 /// Converts an event to a message with resource names. The view may be newer than the event; it
@@ -29,15 +29,15 @@ pub fn message(view: &View, event: &Event) -> v1::Event {
     }
 }
 
-fn kind_message(view: &View, event: &EventKind) -> Said {
+fn kind_message(view: &View, event: &EventKind) -> EventPayload {
     to_catalogue_change(view, event)
-        .map(Said::Catalogue)
-        .or_else(|| to_cluster_change(view, event).map(Said::Cluster))
-        .or_else(|| to_capacity_change(view, event).map(Said::Capacity))
-        .or_else(|| to_agenda_change(view, event).map(Said::Agenda))
-        .or_else(|| person_change::message(event).map(Said::Person))
-        .or_else(|| referral_change::message(view, event).map(Said::Referral))
-        .unwrap_or_else(|| Said::Commitment(commitment_change(view, event)))
+        .map(EventPayload::Catalogue)
+        .or_else(|| to_cluster_change(view, event).map(EventPayload::Cluster))
+        .or_else(|| to_capacity_change(view, event).map(EventPayload::Capacity))
+        .or_else(|| to_agenda_change(view, event).map(EventPayload::Agenda))
+        .or_else(|| person_change::message(event).map(EventPayload::Person))
+        .or_else(|| referral_change::message(view, event).map(EventPayload::Referral))
+        .unwrap_or_else(|| EventPayload::Commitment(commitment_change(view, event)))
 }
 
 fn to_cluster_change(view: &View, event: &EventKind) -> Option<v1::ClusterChange> {

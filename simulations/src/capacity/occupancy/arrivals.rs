@@ -118,8 +118,8 @@ impl Arrivals {
 /// `UNCENSORED_DAYS` non-full days, with that mean capped at `FULL_ARRIVAL_RATIO_MAX` times its
 /// discharges.
 fn arrivals(percent: &[Option<u8>], beds: u32, stay_days: u32) -> Vec<u32> {
-    const THOUSANDTHS: i64 = 1_000;
-    let taken = |percent: u8| i64::from(beds) * i64::from(percent) * THOUSANDTHS / 100;
+    const SCALE: i64 = 1_000;
+    let taken = |percent: u8| i64::from(beds) * i64::from(percent) * SCALE / 100;
     let (mut carried, mut uncensored) = (0, Vec::<i64>::new());
     let mut arrivals = Vec::with_capacity(percent.len());
     for (day, today) in percent.iter().enumerate() {
@@ -141,9 +141,9 @@ fn arrivals(percent: &[Option<u8>], beds: u32, stay_days: u32) -> Vec<u32> {
             (None, _) => 0,
         };
         carried += arrive;
-        let whole = carried.max(0) / THOUSANDTHS;
+        let whole = carried.max(0) / SCALE;
         arrivals.push(u32::try_from(whole).unwrap_or(0));
-        carried -= whole * THOUSANDTHS;
+        carried -= whole * SCALE;
     }
     arrivals
 }

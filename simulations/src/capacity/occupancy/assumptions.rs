@@ -64,7 +64,7 @@ fn data_assumptions(options: &Options) -> Vec<Assumption> {
                 "values are clamped to 0–100; a missing day repeats the last value for at \
                  most {} days, after which the hospital counts as not reporting; hospitals \
                  with fewer than {} values, or only zeros, are excluded",
-                series::CARRIED_DAYS,
+                series::GAP_DAYS_MAX,
                 series::REPORTS_MIN
             ),
             "assumed",

@@ -2,7 +2,7 @@
 
 /// Maximum number of consecutive days without a report that are filled in with the last reported
 /// value.
-pub const CARRIED_DAYS: usize = 14;
+pub const GAP_DAYS_MAX: usize = 14;
 
 /// Minimum number of days on which a hospital must have reported to be included in the simulation.
 pub const REPORTS_MIN: usize = 30;
@@ -39,10 +39,10 @@ impl Series {
         let mut last: Option<(usize, u8)> = None;
         for (day, percent) in self.0.iter().enumerate() {
             last = percent.map(|percent| (day, percent)).or(last);
-            filled.push(last.filter(|(then, _)| day - then <= CARRIED_DAYS).map(|(_, p)| p));
+            filled.push(last.filter(|(then, _)| day - then <= GAP_DAYS_MAX).map(|(_, p)| p));
         }
         if let Some(first) = self.0.iter().position(Option::is_some) {
-            let from = first.saturating_sub(CARRIED_DAYS);
+            let from = first.saturating_sub(GAP_DAYS_MAX);
             filled[from..first].fill(self.0[first]);
         }
         filled

@@ -12,7 +12,7 @@ const HEIGHT: u32 = 480;
 /// The height, in pixels, of each state's row in the bar chart.
 const STATE_HEIGHT: u32 = 30;
 const FONT: &str = "sans-serif";
-const INK: RGBColor = RGBColor(40, 40, 40);
+const TEXT_COLOUR: RGBColor = RGBColor(40, 40, 40);
 const GRID: RGBColor = RGBColor(225, 225, 225);
 
 type Area<'a> = DrawingArea<SVGBackend<'a>, Shift>;
@@ -75,7 +75,7 @@ pub fn plot_days(scenario: &Scenario, results: &[ModeResult]) -> Result<String, 
     render_svg(HEIGHT, |area| {
         let title = format!("Without a timely, nearby place, by day: {}", category_label(category));
         let mut chart = ChartBuilder::on(area)
-            .caption(title, (FONT, 20, &INK))
+            .caption(title, (FONT, 20, &TEXT_COLOUR))
             .margin(14)
             .x_label_area_size(44)
             .y_label_area_size(64)
@@ -85,8 +85,8 @@ pub fn plot_days(scenario: &Scenario, results: &[ModeResult]) -> Result<String, 
             .configure_mesh()
             .x_desc("day")
             .y_desc("patients per day")
-            .axis_desc_style((FONT, 15, &INK))
-            .label_style((FONT, 13, &INK))
+            .axis_desc_style((FONT, 15, &TEXT_COLOUR))
+            .label_style((FONT, 13, &TEXT_COLOUR))
             .light_line_style(WHITE)
             .bold_line_style(GRID)
             .draw()
@@ -109,7 +109,7 @@ pub fn plot_days(scenario: &Scenario, results: &[ModeResult]) -> Result<String, 
             .position(SeriesLabelPosition::UpperLeft)
             .background_style(WHITE.mix(0.85))
             .border_style(GRID)
-            .label_font((FONT, 14, &INK))
+            .label_font((FONT, 14, &TEXT_COLOUR))
             .draw()
             .map_err(plot_error_message)
     })
@@ -140,11 +140,12 @@ pub fn plot_states(results: &[ModeResult]) -> Result<String, String> {
     render_svg(110 + STATE_HEIGHT * count, |area| {
         let title =
             format!("Without a timely, nearby place, by state: {}", category_label(category));
-        let area =
-            area.titled(&title, (FONT, 20).into_font().color(&INK)).map_err(plot_error_message)?;
+        let area = area
+            .titled(&title, (FONT, 20).into_font().color(&TEXT_COLOUR))
+            .map_err(plot_error_message)?;
         let (legend, area) = area.split_vertically(26);
         let bar_end = |percent: f64| 200 + (percent * (f64::from(WIDTH) - 290.0) / 100.0) as i32;
-        let text = (FONT, 14, &INK).into_text_style(&area);
+        let text = (FONT, 14, &TEXT_COLOUR).into_text_style(&area);
         for (index, result) in shown.iter().enumerate() {
             let x = 200 + 150 * index as i32;
             let ink = colour(result.exchange).filled();
@@ -165,7 +166,7 @@ pub fn plot_states(results: &[ModeResult]) -> Result<String, String> {
                 let ink = colour(result.exchange).filled();
                 let bar = [(200, y), (bar_end(percent), y + 10)];
                 area.draw(&Rectangle::new(bar, ink)).map_err(plot_error_message)?;
-                let small = (FONT, 11, &INK).into_text_style(&area);
+                let small = (FONT, 11, &TEXT_COLOUR).into_text_style(&area);
                 let label = Text::new(format!("{percent:.1} %"), (bar_end(percent) + 5, y), small);
                 area.draw(&label).map_err(plot_error_message)?;
             }
@@ -176,23 +177,23 @@ pub fn plot_states(results: &[ModeResult]) -> Result<String, String> {
 
 /// Plots the cumulative distribution of distances to the place.
 pub fn plot_distances(results: &[ModeResult]) -> Result<String, String> {
-    const FARTHEST: u32 = 500;
+    const DISTANCE_KM_MAX: u32 = 500;
     let category = category_to_plot(results);
     render_svg(HEIGHT, |area| {
         let title = format!("Straight-line distance to the place: {}", category_label(category));
         let mut chart = ChartBuilder::on(area)
-            .caption(title, (FONT, 20, &INK))
+            .caption(title, (FONT, 20, &TEXT_COLOUR))
             .margin(14)
             .x_label_area_size(44)
             .y_label_area_size(64)
-            .build_cartesian_2d(0..FARTHEST, 0.0..100.0)
+            .build_cartesian_2d(0..DISTANCE_KM_MAX, 0.0..100.0)
             .map_err(plot_error_message)?;
         chart
             .configure_mesh()
             .x_desc("kilometres")
             .y_desc("% of requests within this distance")
-            .axis_desc_style((FONT, 15, &INK))
-            .label_style((FONT, 13, &INK))
+            .axis_desc_style((FONT, 15, &TEXT_COLOUR))
+            .label_style((FONT, 13, &TEXT_COLOUR))
             .light_line_style(WHITE)
             .bold_line_style(GRID)
             .draw()
@@ -204,7 +205,7 @@ pub fn plot_distances(results: &[ModeResult]) -> Result<String, String> {
             let points: Vec<(u32, f64)> = counts
                 .kilometres
                 .cumulative()
-                .filter(|(km, _)| *km <= FARTHEST)
+                .filter(|(km, _)| *km <= DISTANCE_KM_MAX)
                 .map(|(km, seen)| (km, 100.0 * seen as f64 / requests))
                 .collect();
             chart
@@ -218,7 +219,7 @@ pub fn plot_distances(results: &[ModeResult]) -> Result<String, String> {
             .position(SeriesLabelPosition::LowerRight)
             .background_style(WHITE.mix(0.85))
             .border_style(GRID)
-            .label_font((FONT, 14, &INK))
+            .label_font((FONT, 14, &TEXT_COLOUR))
             .draw()
             .map_err(plot_error_message)
     })

@@ -6,7 +6,7 @@ use store::limits::CHECKPOINTS_RETAINED;
 
 /// Extra log entries tolerated beyond the checkpoint interval. Some entries do not count towards
 /// that interval: elections, membership changes, and entries written while a checkpoint is taken.
-const UNCOVERED_SLACK: u64 = 60;
+const LOG_ENTRIES_SLACK: u64 = 60;
 /// How many log entries a node may keep beyond its configured `retained_entries`, because purging
 /// can lag.
 const PURGE_SLACK: u64 = 2;
@@ -18,7 +18,7 @@ pub fn check(evidence: &Evidence) -> Vec<String> {
         // Skip a node that never became idle, because the `Healing` checker already reports it.
         let Some(idle) = evidence.idle_logs.get(&node).copied() else { continue };
         let uncovered = idle.last.saturating_sub(idle.checkpointed);
-        if uncovered > policy.log_entries + UNCOVERED_SLACK {
+        if uncovered > policy.log_entries + LOG_ENTRIES_SLACK {
             let interval = policy.log_entries;
             violations.push(format!(
                 "node {node} should take a checkpoint every {interval} entries, but {uncovered} \

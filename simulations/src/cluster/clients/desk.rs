@@ -70,7 +70,7 @@ pub struct Desk {
     rng: ChaCha8Rng,
     request_count: u64,
     owned: Vec<OwnedCommitment>,
-    /// Commitments that the desk recently stopped tracking. `send_outdated` sends operations for
+    /// Commitments that the desk recently stopped tracking. `send_stale` sends operations for
     /// them, as a user with an outdated page would.
     given_up: Vec<OwnedCommitment>,
     /// The highest revision in any response.
@@ -157,7 +157,7 @@ impl Desk {
     /// Sends one random write request.
     async fn random_write(&mut self) {
         if self.rng.random_ratio(1, 16) {
-            return self.send_outdated().await;
+            return self.send_stale().await;
         }
         let index = (!self.owned.is_empty()).then(|| self.rng.random_range(0..self.owned.len()));
         let chosen = index.map(|index| self.owned[index]).filter(|_| self.rng.random_ratio(3, 5));
@@ -203,7 +203,7 @@ impl Desk {
 
     /// Sends an operation for a commitment that the desk no longer tracks, like a user with an
     /// outdated page.
-    async fn send_outdated(&mut self) {
+    async fn send_stale(&mut self) {
         let Some(OwnedCommitment { commitment, fencing, principal, .. }) =
             self.given_up.choose(&mut self.rng).copied()
         else {

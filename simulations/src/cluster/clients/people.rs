@@ -21,7 +21,7 @@ pub const PEOPLE: u32 = 24;
 /// Each policy version has a start time of its version number times this many microseconds into the
 /// run. In every third version, consent is a valid legal basis only from that time, which may fall
 /// before or after the version is installed.
-const STEP_MICROS: u64 = 3_000_000;
+const POLICY_STEP_MICROS: u64 = 3_000_000;
 
 /// Returns one of the two institutions, by the parity of `number`. Even-numbered people and
 /// facilities belong to the first institution, and odd-numbered ones to the second.
@@ -111,7 +111,7 @@ pub const OVERCAPACITY_MAX: u32 = 2;
 /// and consent requests are valid bases only in some versions.
 pub fn policy(version: PolicyVersion) -> Policy {
     let number = version.0;
-    let start_time = true_time(u64::from(number) * STEP_MICROS);
+    let start_time = true_time(u64::from(number) * POLICY_STEP_MICROS);
     let in_person = Actions(Action::Hold as u8 | Action::Book as u8 | Action::Receive as u8);
     let rule = |basis, actions| Rule {
         basis,

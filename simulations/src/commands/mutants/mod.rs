@@ -107,7 +107,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     }
     let Totals { mutants, missed } = totals;
     outln!("{mutants} mutants, {missed} not caught, {:.0} s", started.elapsed().as_secs_f64());
-    exit_code(bounds.are_met(mutants, "bugs") && missed == 0)
+    exit_code(bounds.check_minimum(mutants, "bugs") && missed == 0)
 }
 
 struct Totals {

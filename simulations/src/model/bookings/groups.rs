@@ -7,7 +7,7 @@ use ledger::operations::Transfer;
 use ledger::{Done, Granted, Rejection};
 
 impl Model {
-    pub(crate) fn move_together(&mut self, operation: &Transfer) -> Result<Done, Rejection> {
+    pub(crate) fn move_booking_group(&mut self, operation: &Transfer) -> Result<Done, Rejection> {
         let own = self.commitments[&operation.commitment].clone();
         let all = own.group(operation.commitment);
         let time_span = |place| {

@@ -95,7 +95,8 @@ impl Model {
         // referral's triage, or else of this command.
         let declared = referral.map(|id| &self.referrals[&id]);
         let declarer = declared.and_then(|member| member.triaged_by.0).or(self.author);
-        let answer_by = self.settle_bases(operation, (patient, declarer), &places, &mut bases)?;
+        let answer_by =
+            self.finalize_legal_bases(operation, (patient, declarer), &places, &mut bases)?;
 
         let (first, fencing) = (CommitmentId(self.next_commitment), self.revision);
         let items = places.len() as u8;
@@ -147,7 +148,7 @@ impl Model {
     /// Acts on the legal bases found for a hold's places: checks the limit of commitments per
     /// basis, opens a consent request if one is needed, and requires a justification for an
     /// emergency. Returns the deadline of the new consent request, if any.
-    fn settle_bases(
+    fn finalize_legal_bases(
         &mut self,
         operation: &Hold,
         (patient, declarer): (Option<PersonId>, Option<Author>),
@@ -324,7 +325,7 @@ impl Model {
     pub(super) fn transfer(&mut self, operation: &Transfer) -> Result<Done, Rejection> {
         let booking = match self.transferable_booking(operation) {
             Err(Rejection::GrantedTogether) if self.level.0 >= 7 => {
-                return self.move_together(operation);
+                return self.move_booking_group(operation);
             }
             moving => moving?,
         };

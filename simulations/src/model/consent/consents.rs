@@ -1,6 +1,6 @@
 //! Consents and consent requests.
 
-use super::evidence::lone_statement;
+use super::evidence::sole_attestation;
 use super::legal_basis::AccessRequest;
 use crate::model::Model;
 use ledger::limits::{
@@ -59,7 +59,7 @@ impl Model {
                 dispute.is_none_or(|dispute| dispute.closed.is_some())
                     && self.dependants_of(BasisKind::Consent, id.0).is_empty()
             });
-            let statement = |id: &ConsentId| lone_statement(&self.consents[id]);
+            let statement = |id: &ConsentId| sole_attestation(&self.consents[id]);
             let is_spent = |id: &&ConsentId| {
                 let existing = &self.consents[*id];
                 let ended = existing.revoked != Moment::ZERO || existing.scope.until <= self.moment;

@@ -12,7 +12,7 @@ use ledger::{Done, Rejection};
 
 /// Returns the consent's attestation (the record of its evidence) if the only evidence is one staff
 /// member's statement that the patient consented, which no second person has countersigned.
-pub(crate) fn lone_statement(consent: &Consent) -> Option<Attestation> {
+pub(crate) fn sole_attestation(consent: &Consent) -> Option<Attestation> {
     let statement = consent.attestation.0.filter(|item| item.evidence == Evidence::StaffStatement);
     statement.filter(|statement| statement.countersigned_by.is_none())
 }
@@ -46,7 +46,7 @@ impl Model {
         let rules = self.policies.last().and_then(|policy| policy.evidence.0);
         let books = matches!(access.purpose, Purpose::Booking | Purpose::Teleconsultation);
         let alone = rules.map_or(books, |rules| rules.staff_statement.has(access.purpose));
-        let Some(statement) = lone_statement(consent) else {
+        let Some(statement) = sole_attestation(consent) else {
             return alone || rules.is_none_or(|rules| rules.countersigned.has(access.purpose));
         };
         let dependents = self.dependants_of(BasisKind::Consent, id.0);
@@ -64,7 +64,7 @@ impl Model {
         let basis = basis.filter(|basis| is_over && basis.kind == BasisKind::Consent);
         let consent = basis.and_then(|basis| self.consents.get_mut(&ConsentId(basis.reference)));
         if let Some(consent) = consent
-            && let Some(statement) = lone_statement(consent)
+            && let Some(statement) = sole_attestation(consent)
         {
             consent.attestation.0 = Some(Attestation { used: true, ..statement });
         }
@@ -80,7 +80,7 @@ impl Model {
         if consent.revoked != Moment::ZERO || self.moment >= consent.scope.until {
             return Err(Rejection::ConsentOver);
         }
-        if let Some(statement) = lone_statement(consent) {
+        if let Some(statement) = sole_attestation(consent) {
             if signer.principal == statement.recorded_by.principal {
                 return Err(Rejection::SameOfficer);
             }

@@ -1,6 +1,6 @@
 //! The legal basis for cross-institution care, found by evaluating each policy rule in order.
 
-use super::evidence::{already_relies_on, lone_statement};
+use super::evidence::{already_relies_on, sole_attestation};
 use crate::model::{Model, ModelMutant};
 use ledger::limits::{COMMITMENTS_PER_BASIS_MAX, EMERGENCY_SECONDS_MAX};
 use ledger::model::{
@@ -208,7 +208,7 @@ impl Model {
         // statement. 1: a consent with only such a statement that this commitment already depends
         // on. 2: any other consent with only such a statement.
         let rank = |id, consent| {
-            lone_statement(consent).map_or(0, |_| 2 - u8::from(already_relies_on(access, id)))
+            sole_attestation(consent).map_or(0, |_| 2 - u8::from(already_relies_on(access, id)))
         };
         let up_to = |last| {
             let ranked = usable.iter().filter(|(id, consent)| rank(**id, consent) <= last);

@@ -1,6 +1,6 @@
 //! Answers to offers, and their effect on a service's reliability.
 
-use crate::model::places::is_unlawful;
+use crate::model::places::lacks_legal_basis;
 use crate::model::{Model, ModelMutant};
 use ledger::limits::{
     HOLD_SECONDS_MAX, HOLD_SECONDS_MIN, REASON_BYTES_MAX, SKIPPED_SERVICES_MAX,
@@ -107,7 +107,7 @@ impl Model {
             }
             Err(rejection) => rejection,
         };
-        if !is_unlawful(&rejection) {
+        if !lacks_legal_basis(&rejection) {
             return Err(rejection);
         }
         let seconds = self.policies.last().map_or(0, |policy| policy.answer_seconds);

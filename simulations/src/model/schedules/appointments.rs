@@ -1,7 +1,7 @@
 //! Appointments: attendance confirmation, waiting lists and series.
 
 use super::agendas::slot_span;
-use crate::model::places::is_unlawful;
+use crate::model::places::lacks_legal_basis;
 use crate::model::{Commitment, Model};
 use ledger::limits::{
     SERIES_VISITS_MAX, WAITING_ENTRIES_MAX, WAITING_ENTRIES_TRIED_MAX, WAITING_HOLD_SECONDS,
@@ -121,10 +121,9 @@ impl Model {
         let access = self.access_request(Place::Bed(operation.service), Action::Book, 0);
         let patient = self.patient_to_check(Some(entry.person)).ok().flatten();
         let denial = patient.and_then(|patient| self.authorise(patient, &access).err());
-        let lawful = self.level.0 < 6 || !denial.as_ref().is_some_and(is_unlawful);
+        let lawful = self.level.0 < 6 || !denial.as_ref().is_some_and(lacks_legal_basis);
         let wants = !entry.is_exhausted(self.moment)
-            && entry.earliest_offer(self.moment)
-                < self.useful_start_limit(operation.service, entry);
+            && entry.earliest_offer(self.moment) < self.offer_start_limit(operation.service, entry);
         if hold.is_some() || (is_active && lawful && service.open && wants) {
             self.check_entry_owner(operation.service, entry)?;
         }
@@ -142,7 +141,7 @@ impl Model {
             self.waiting_position(service, operation.person).ok_or(Rejection::NotWaiting)?;
         let entry = &self.services[&service].waiting_list[position];
         if begins < entry.earliest_offer(self.moment)
-            || begins >= self.useful_start_limit(service, entry)
+            || begins >= self.offer_start_limit(service, entry)
             || entry.is_exhausted(self.moment)
             || entry.offered.contains(&operation.place)
             || self.offered_hold(entry).is_some()

@@ -245,7 +245,7 @@ impl Model {
                         .find(|item| (item.start, item.end) == (slot.start, slot.end));
                     let Some(item) = same.filter(|_| !retained.contains_key(id)) else { continue };
                     let is_free =
-                        item.capacity > 0 && !(booked && self.works_elsewhere(*owner, *id, &[]));
+                        item.capacity > 0 && !(booked && self.is_busy_elsewhere(*owner, *id, &[]));
                     if (booked || item.capacity == slot.capacity) && (is_own || is_free) {
                         item.capacity = item.capacity.saturating_sub(slot.capacity);
                         retained.insert(*id, *owner);

@@ -19,7 +19,7 @@ impl Model {
     pub fn is_practitioner_busy(&self, place: Place, ignored: &[CommitmentId]) -> bool {
         let Place::Slot(slot) = place else { return false };
         !self.has_mutant(ModelMutant::PractitionerIgnored)
-            && self.works_elsewhere(self.practitioner(place), slot, ignored)
+            && self.is_busy_elsewhere(self.practitioner(place), slot, ignored)
     }
 
     /// Checks that the booking `moving` can move to a place. That booking is ignored when checking
@@ -39,7 +39,7 @@ impl Model {
     }
 
     /// Returns whether a practitioner has a patient in another service at the time of a slot.
-    pub(crate) fn works_elsewhere(
+    pub(crate) fn is_busy_elsewhere(
         &self,
         practitioner: Option<u32>,
         slot: SlotId,

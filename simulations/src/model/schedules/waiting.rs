@@ -34,7 +34,7 @@ impl Model {
 
     /// Returns the time before which a slot must start to be offered to a waiting patient: the
     /// entry's latest time, or the start of the patient's next booked visit if that is earlier.
-    pub(crate) fn useful_start_limit(&self, service: ServiceId, entry: &WaitingEntry) -> Moment {
+    pub(crate) fn offer_start_limit(&self, service: ServiceId, entry: &WaitingEntry) -> Moment {
         let mut visits = self.visits_satisfying(service, entry).into_iter();
         let next = visits.find(|(.., place)| !self.is_blocked(*place));
         let next = next.filter(|_| !self.has_mutant(ModelMutant::EntryNotNarrowed));

@@ -7,7 +7,7 @@ mod referrals;
 use crate::model::{CachedRequest, Commitment, Model, Service, Ward};
 use ledger::model::{
     AgendaId, Commitment as Kept, CommitmentExtras, CommitmentId, FacilityId, FacilityStatus,
-    Place, ServiceId, ServiceStatus, Ward as KeptWard,
+    Place, ServiceId, ServiceStatus, Ward as LedgerWard,
 };
 use ledger::{CachedOutcome, Ledger};
 use std::collections::BTreeSet;
@@ -149,7 +149,7 @@ fn compare_services(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     Ok(())
 }
 
-fn compare_ward(subject: &str, ward: &KeptWard, expected: &Ward) -> Result<(), Difference> {
+fn compare_ward(subject: &str, ward: &LedgerWard, expected: &Ward) -> Result<(), Difference> {
     expect_equal(subject, &ward.registered, &expected.registered)?;
     expect_equal(subject, &ward.claim, &expected.excess_claim)?;
     expect_equal(subject, &ward.last_heard, &expected.reported_at)?;

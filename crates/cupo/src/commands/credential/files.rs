@@ -13,7 +13,7 @@ use identity::limits::{
     CREDENTIAL_TEXT_CHARACTERS_MAX, KEY_BYTES, KEY_FILE_BYTES_MAX, REVOCATION_LIST_BYTES_MAX,
 };
 use identity::{
-    Bilingual, Credential, Day, ExpiryMidnight, Issuer, PresentationTime, PublishedKey,
+    Bilingual, Credential, Day, ExpiryTimeZone, Issuer, PresentationTime, PublishedKey,
     PublishedKeys, PublishedKeysError, RandomBytes, RevocationList, RevocationStatus,
     SignedCredential, VerifiedCredential, Verifier,
 };
@@ -193,7 +193,7 @@ pub(crate) async fn sign(context: &Context, args: &CredentialSign) -> Result<Exi
         issued: day_or_today(args.from)?,
         expires: expires.ok_or(LocalError::NoCredential)?,
     };
-    let midnight = if args.for_others { ExpiryMidnight::Mexico } else { ExpiryMidnight::Utc };
+    let midnight = if args.for_others { ExpiryTimeZone::Mexico } else { ExpiryTimeZone::Utc };
     let signed = issuer.issue_until(credential, midnight);
     let signed = signed.map_err(|error| LocalError::impossible(error.texts()))?;
     writeln!(std::io::stdout(), "{}", signed.to_text())?;

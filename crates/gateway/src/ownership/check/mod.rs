@@ -214,17 +214,17 @@ impl CallerIdentity {
                 return Err(wrong_role(author, "desk, facility, operator"));
             }
             Resource::Patient(person) | Resource::Record(person) => {
-                self.is_or_attends(view, *person)
+                self.is_self_or_patient(view, *person)
             }
             Resource::Representation(one, other) => {
-                self.is_or_attends(view, *one) || self.is_or_attends(view, *other)
+                self.is_self_or_patient(view, *one) || self.is_self_or_patient(view, *other)
             }
             // A booking without a patient belongs to its author.
             Resource::CareParties(CareParties { person: None, author: creator, .. }) => {
                 creator.is_some_and(|theirs| theirs == author)
             }
             Resource::CareParties(CareParties { person: Some(person), .. }) => {
-                self.is_or_attends(view, *person)
+                self.is_self_or_patient(view, *person)
             }
             _ => false,
         };
@@ -268,7 +268,7 @@ impl CallerIdentity {
                 let is_author = care.author == Some(author);
                 let covers = |person| self.check_coverage(view, author, person).is_ok();
                 let is_attending = care.person.is_some_and(|person| {
-                    self.is_or_attends(view, person)
+                    self.is_self_or_patient(view, person)
                         && (self.credential_presented || covers(person))
                 });
                 let requested = care.requested_by_patient
@@ -328,7 +328,7 @@ impl CallerIdentity {
     }
 
     /// Returns whether this person is the caller, or the patient being attended.
-    fn is_or_attends(&self, view: &View, person: PersonId) -> bool {
+    fn is_self_or_patient(&self, view: &View, person: PersonId) -> bool {
         let resolve = |id| view.person(id).map_or(id, |(resolve, _)| resolve);
         self.person.is_some_and(|own| resolve(own) == resolve(person))
     }

@@ -3,7 +3,7 @@
 
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::limits::{ALTERNATIVE_SLOTS_TRIED, ALTERNATIVES_MAX, PAGE_SIZE_MAX, STRANDED_MAX};
+use crate::limits::{ALTERNATIVE_SLOTS_MAX, ALTERNATIVES_MAX, PAGE_SIZE_MAX, STRANDED_MAX};
 use crate::live::live_commitments;
 use crate::ownership::check::{CareParties, Resource};
 use crate::ownership::resources;
@@ -159,11 +159,12 @@ pub(crate) async fn list(
         };
         let own = view.service_of(booking_record.place).map(|(service, _)| service);
         let mut places: Vec<_> =
-            own.into_iter().flat_map(|own| rescheduling.slots_at(own)).collect();
+            own.into_iter().flat_map(|own| rescheduling.suitable_slots(own)).collect();
         if places.len() < ALTERNATIVES_MAX {
             let others =
                 other_services(gateway, &view, booking_record, caller, start).await.into_iter();
-            let firsts = others.filter_map(|other| rescheduling.slots_at(other).into_iter().next());
+            let firsts =
+                others.filter_map(|other| rescheduling.suitable_slots(other).into_iter().next());
             places.extend(firsts.take(ALTERNATIVES_MAX - places.len()));
         }
         suggested.extend(places.first().map(|slot| (*slot, id)));
@@ -223,7 +224,7 @@ struct Rescheduling<'a> {
 
 impl Rescheduling<'_> {
     /// Returns the next suitable slots of a service.
-    fn slots_at(&self, service: ServiceId) -> Vec<SlotId> {
+    fn suitable_slots(&self, service: ServiceId) -> Vec<SlotId> {
         let Self { view, id, booking_record, caller, now, suggested } = *self;
         let Place::Slot(own) = booking_record.place else { return Vec::new() };
         let Some(agenda) = view.agenda(own.agenda) else { return Vec::new() };
@@ -238,7 +239,7 @@ impl Rescheduling<'_> {
         let free = self.free_days(service).into_iter().flat_map(|(earliest, latest)| {
             let window =
                 SlotFilter { hours, earliest, latest, start_key: [0; 2], show_full, booker, now };
-            window.slots(view, service, ALTERNATIVE_SLOTS_TRIED + suggested.len())
+            window.slots(view, service, ALTERNATIVE_SLOTS_MAX + suggested.len())
         });
         let free = free.map(|(_, slot)| slot).filter(|slot| *slot != own);
         let open = free.filter(|slot| has_capacity(view, *slot, suggested));

@@ -13,7 +13,7 @@ use ledger::model::Decision;
 use ledger::{Event, EventKind, ReferralEvent, View};
 use replica::history::PAGE_ENTRIES_MAX;
 use std::sync::Arc;
-use v1::event::Happening as Said;
+use v1::event::Happening as EventPayload;
 use wire::convert::event;
 use wire::v1::ErrorReason;
 use wire::{names, v1};
@@ -60,7 +60,7 @@ pub(crate) async fn page(
 fn event_message(view: &View, record_event: &Event) -> v1::Event {
     let mut message = event::message(view, record_event);
     if let Some(routing) = decision(record_event)
-        && let Some(Said::Referral(change)) = &mut message.happening
+        && let Some(EventPayload::Referral(change)) = &mut message.happening
         && let Some(decision_message) = &mut change.decision
     {
         explain::add_recomputed_costs(view, routing, decision_message);

@@ -5,7 +5,7 @@ use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::{EXPORT_CHUNK_BYTES, JOURNAL_BATCHES_PER_STEP};
 use crate::state::GatewayState;
-use crate::streams::{ResponseStream, parse_export_destination, until_closing};
+use crate::streams::{ResponseStream, parse_export_destination, until_shutdown};
 use crate::tree_head::{TreeResult, head_at, revision_not_reached};
 use audit::SignedHead;
 use audit::export::{self, BaseState, Header};
@@ -48,7 +48,7 @@ pub(crate) async fn open(
     };
     let language = call.language;
     let leaves = gateway.replica.journal_leaves(Revision(header.base.revision + 1));
-    let (unsent_bytes, batches) = (export::opening_bytes(&header), 0);
+    let (unsent_bytes, batches) = (export::encode_preamble(&header), 0);
     let exporter = Exporter {
         gateway: Arc::clone(gateway),
         header,
@@ -68,7 +68,7 @@ pub(crate) async fn open(
         let content = chunk.map_err(|error: ApiError| error.status(language))?;
         Ok(v1::ExportResponse { content: content.into() })
     });
-    Ok(until_closing(gateway, call, chunks))
+    Ok(until_shutdown(gateway, call, chunks))
 }
 
 /// Returns the tree state before the export's first batch and after its last.

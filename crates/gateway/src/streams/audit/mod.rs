@@ -5,7 +5,7 @@ mod export;
 
 pub(crate) use export::{Export, open as export};
 
-use super::{ResponseStream, is_operator_or_auditor, until_closing};
+use super::{ResponseStream, is_operator_or_auditor, until_shutdown};
 use crate::admission::CallContext;
 use crate::disclosure::Reader;
 use crate::errors::ApiError;
@@ -74,7 +74,7 @@ pub(crate) async fn open_event_stream(
         let _permit = &permit;
         message.map_err(|error| error.status(language))
     });
-    Ok(until_closing(gateway, call, messages))
+    Ok(until_shutdown(gateway, call, messages))
 }
 
 /// Returns whether an event is a patient's death that ends a booking at this facility. The

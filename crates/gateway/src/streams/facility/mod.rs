@@ -5,11 +5,11 @@ mod item;
 
 use super::batch::Batch;
 use super::events::{self, EventFilter, WatchUpdate};
-use super::{ResponseStream, receive_error, until_closing};
+use super::{ResponseStream, receive_error, until_shutdown};
 use crate::admission::{CallContext, CallerIdentity, RateLimitKey};
 use crate::errors::ApiError;
 use crate::limits::{
-    BATCH_MAX, BULK_TIMEOUT_DEFAULT, CAPACITY_BYTES_MAX, STATE_PER_MESSAGE_MAX,
+    BATCH_MAX, BULK_TIMEOUT_DEFAULT, CAPACITY_BYTES_MAX, INITIAL_STATE_BATCH_MAX,
     STREAM_MESSAGES_IN_FLIGHT_MAX,
 };
 use crate::live::live_commitments;
@@ -54,7 +54,7 @@ pub(crate) fn open(
         let _permit = &permit;
         Ok(v1::StreamCapacityResponse { message: Some(message?) })
     });
-    Ok(until_closing(gateway, &call, responses))
+    Ok(until_shutdown(gateway, &call, responses))
 }
 
 /// The identity and parameters of the client that sends on a facility stream, taken from the
@@ -236,7 +236,7 @@ fn live_commitment_messages(view: &View, facility: FacilityId) -> Vec<v1::LiveCo
         revision: view.revision().0,
         complete: false,
     };
-    let mut parts: Vec<_> = ids.chunks(STATE_PER_MESSAGE_MAX).map(part).collect();
+    let mut parts: Vec<_> = ids.chunks(INITIAL_STATE_BATCH_MAX).map(part).collect();
     if parts.is_empty() {
         parts.push(part(&[]));
     }

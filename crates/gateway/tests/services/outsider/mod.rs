@@ -23,7 +23,7 @@ use wire::v1::{self, Purpose};
 
 /// The CLUES code of a hospital of IMS, the institution that covers the test patient Ana. The
 /// outsiders work at [`HOSPITAL`], which belongs to IMB.
-const HER_HOSPITAL: &str = "OCIMS000010";
+const PATIENT_HOSPITAL: &str = "OCIMS000010";
 /// The CURP of a sample person, without its check digit.
 const ANA: &str = "XEXA400413MOCXXXA";
 
@@ -92,9 +92,9 @@ impl Scenario {
         let world = &node.world;
         world.put_institution("IMS").await;
         world.put_institution("IST").await;
-        let hospital = crate::world::hospital(HER_HOSPITAL, 4);
+        let hospital = crate::world::hospital(PATIENT_HOSPITAL, 4);
         world.import(vec![v1::FacilityRecord { institution_code: "IMS".into(), ..hospital }]).await;
-        world.report(HER_HOSPITAL, 1, 4).await;
+        world.report(PATIENT_HOSPITAL, 1, 4).await;
         let (ana, own) = citizen(&node, 8, ANA).await;
         let scenario = Self { node, ana, own };
         scenario.put_policy(None, Vec::new()).await;
@@ -108,7 +108,7 @@ impl Scenario {
         register.change_credential(issue).await.expect("her first credential");
 
         Bookings::new(scenario.own.clone())
-            .book(book(&ward(HER_HOSPITAL)))
+            .book(book(&ward(PATIENT_HOSPITAL)))
             .await
             .expect("book a bed");
         let in_app = Some(v1::Utterance { channel: v1::Channel::App.into(), witness: None });
@@ -151,7 +151,7 @@ impl Scenario {
     }
 
     /// Wraps a message in a request whose `x-cupo-person` header claims that Ana is at the counter.
-    fn with_ana<T>(&self, message: T) -> Request<T> {
+    fn with_patient<T>(&self, message: T) -> Request<T> {
         let mut request = Request::new(message);
         let ana = self.ana.to_string().parse().expect("plain text");
         request.metadata_mut().insert("x-cupo-person", ana);
@@ -168,7 +168,9 @@ impl Scenario {
     async fn history(&self, caller: &Connection) -> String {
         let by = Some(v1::list_booking_history_request::By::Person(self.number()));
         let request = v1::ListBookingHistoryRequest { by, ..Default::default() };
-        outcome(Bookings::new(caller.clone()).list_booking_history(self.with_ana(request)).await)
+        outcome(
+            Bookings::new(caller.clone()).list_booking_history(self.with_patient(request)).await,
+        )
     }
 
     fn bed(&self, triage: v1::Triage) -> v1::BookRequest {
@@ -179,7 +181,7 @@ impl Scenario {
     async fn death(&self, caller: &Connection) -> String {
         let (person, request_id) = (by_curp(&curp(ANA)), request_id());
         let request = v1::RecordDeathRequest { person, request_id, ..Default::default() };
-        outcome(People::new(caller.clone()).record_death(self.with_ana(request)).await)
+        outcome(People::new(caller.clone()).record_death(self.with_patient(request)).await)
     }
 
     async fn record_statement(&self) -> u64 {
@@ -251,7 +253,10 @@ async fn outsider_revokes_only_what_their_facility_recorded() {
             ..Default::default()
         };
         let mut colleague = Consents::new(scenario.staff(19, Role::Desk, HOSPITAL));
-        assert_eq!(outcome(colleague.revoke_consent(scenario.with_ana(request)).await), expected);
+        assert_eq!(
+            outcome(colleague.revoke_consent(scenario.with_patient(request)).await),
+            expected
+        );
     }
 }
 
@@ -262,7 +267,7 @@ async fn dispute_reaches_the_auditor_with_the_clerk_who_recorded_it() {
     let dispute =
         || v1::DisputeConsentRequest { id, request_id: request_id(), ..Default::default() };
     let by_outsider =
-        Consents::new(scenario.outsider()).dispute_consent(scenario.with_ana(dispute())).await;
+        Consents::new(scenario.outsider()).dispute_consent(scenario.with_patient(dispute())).await;
     assert_eq!(outcome(by_outsider), "NOT_YOUR_INSTITUTION");
     assert_eq!(outcome(Consents::new(scenario.own.clone()).dispute_consent(dispute()).await), "");
 
@@ -310,7 +315,7 @@ async fn outsider_cannot_keep_a_booking_whose_consent_was_disputed() {
             expected
         );
     }
-    let mut covering = Consents::new(scenario.staff(20, Role::Desk, HER_HOSPITAL));
+    let mut covering = Consents::new(scenario.staff(20, Role::Desk, PATIENT_HOSPITAL));
     assert_eq!(outcome(covering.get_consent(v1::GetConsentRequest { id }).await), "");
 }
 
@@ -363,11 +368,11 @@ async fn citizen_cannot_set_triage() {
 async fn citizens_referral_is_visible_to_covering_desks_only() {
     let scenario = Scenario::new().await;
     for (desk, expected) in
-        [(scenario.outsider(), "NOT_YOURS"), (scenario.staff(20, Role::Desk, HER_HOSPITAL), "")]
+        [(scenario.outsider(), "NOT_YOURS"), (scenario.staff(20, Role::Desk, PATIENT_HOSPITAL), "")]
     {
         let get = v1::GetReferralRequest { name: "referrals/0".into(), ..Default::default() };
         assert_eq!(
-            outcome(Referrals::new(desk).get_referral(scenario.with_ana(get)).await),
+            outcome(Referrals::new(desk).get_referral(scenario.with_patient(get)).await),
             expected
         );
     }

@@ -4,7 +4,7 @@
 //!
 //! `CUPO_SEED=N` adds another seed.
 
-use super::random_request::Filler;
+use super::random_request::RequestGenerator;
 use super::{ANA, Bookings, Consents, HOSPITAL, People, Referrals, Scenario, outcome};
 use crate::callers::Connection;
 use crate::people::registry::{by_curp, curp};
@@ -74,19 +74,22 @@ fn protected(view: &View, ana: PersonId) -> String {
 async fn readable(scenario: &Scenario, caller: &Connection) -> Vec<&'static str> {
     let person = || by_curp(&curp(ANA));
     let (mut people, mut consents) = (People::new(caller.clone()), Consents::new(caller.clone()));
-    let record = scenario.with_ana(v1::GetPersonRequest { person: person(), ..Default::default() });
+    let record =
+        scenario.with_patient(v1::GetPersonRequest { person: person(), ..Default::default() });
     let permissions =
-        scenario.with_ana(v1::GetPermissionsRequest { person: person(), ..Default::default() });
+        scenario.with_patient(v1::GetPermissionsRequest { person: person(), ..Default::default() });
     let booking = scenario
-        .with_ana(v1::GetBookingRequest { name: "bookings/0".into(), ..Default::default() });
+        .with_patient(v1::GetBookingRequest { name: "bookings/0".into(), ..Default::default() });
     let referral = scenario
-        .with_ana(v1::GetReferralRequest { name: "referrals/0".into(), ..Default::default() });
+        .with_patient(v1::GetReferralRequest { name: "referrals/0".into(), ..Default::default() });
     let reads = [
         ("record", outcome(people.get_person(record).await)),
         ("permissions", outcome(consents.get_permissions(permissions).await)),
         (
             "consent",
-            outcome(consents.get_consent(scenario.with_ana(v1::GetConsentRequest { id: 0 })).await),
+            outcome(
+                consents.get_consent(scenario.with_patient(v1::GetConsentRequest { id: 0 })).await,
+            ),
         ),
         ("booking", outcome(Bookings::new(caller.clone()).get_booking(booking).await)),
         ("referral", outcome(Referrals::new(caller.clone()).get_referral(referral).await)),
@@ -101,7 +104,7 @@ async fn readable(scenario: &Scenario, caller: &Connection) -> Vec<&'static str>
 
 /// Checks that each of Ana's commitments at the outsider's hospital has a recorded legal basis that
 /// an outsider may use. Returns whether she has arrived at that hospital.
-fn check_bases(view: &View, ana: PersonId, justified: bool) -> bool {
+fn assert_legal_bases(view: &View, ana: PersonId, justified: bool) -> bool {
     let hospital = view.resolve_clues(&ledger::model::Clues::parse(HOSPITAL).expect("a CLUES"));
     let places = view.live_commitments_of_person(ana).filter_map(|id| view.commitment(id));
     let at_hospital = places
@@ -157,7 +160,7 @@ async fn run(seed: u64, role: Role) -> BTreeSet<String> {
     }
     for _ in 0..CALLS_PER_SEED {
         let method = methods.choose(&mut rng).expect("there are methods");
-        let request = Filler::request(method, &*view().await, &people, &mut rng);
+        let request = RequestGenerator::request(method, &*view().await, &people, &mut rng);
         let present = rng.random_ratio(3, 4).then(|| scenario.ana.to_string());
         let Some(response) = call(&outsider, method, &request, present).await else { continue };
         if method.name() == "RegisterPerson" {
@@ -172,7 +175,7 @@ async fn run(seed: u64, role: Role) -> BTreeSet<String> {
         let context = format!("seed {seed}, {role:?}, after {} {request:?}", method.name());
         assert_eq!(protected(&view, ana), before, "{context}");
         assert_eq!(readable(&scenario, &outsider).await, [""; 0], "{context}");
-        has_arrived = check_bases(&view, ana, succeeded.contains("Justify"));
+        has_arrived = assert_legal_bases(&view, ana, succeeded.contains("Justify"));
     }
     succeeded
 }

@@ -1,7 +1,7 @@
 //! Builds a plausible random request for any method from its descriptor, so that new methods and
 //! fields are covered without a change here.
 
-use super::{ANA, HER_HOSPITAL, need};
+use super::{ANA, PATIENT_HOSPITAL, need};
 use crate::callers::HOSPITAL;
 use crate::people::consent::later;
 use crate::people::registry::{by_curp, curp};
@@ -20,7 +20,7 @@ use wire::v1::person_reference::Person;
 use wire::{names, v1};
 
 /// The values that one request is filled with.
-pub struct Filler<'a> {
+pub struct RequestGenerator<'a> {
     rng: &'a mut StdRng,
     /// The patient's id, then those of people that the caller covers or has registered.
     people: &'a [Bytes],
@@ -29,7 +29,7 @@ pub struct Filler<'a> {
     fencing: u64,
 }
 
-impl<'a> Filler<'a> {
+impl<'a> RequestGenerator<'a> {
     pub fn request(
         method: &MethodDescriptor,
         view: &View,
@@ -93,7 +93,7 @@ impl<'a> Filler<'a> {
             "Need" => need().encode_to_vec(),
             "PersonReference" => self.reference().encode_to_vec(),
             "Place" => {
-                let name = ward([HOSPITAL, HOSPITAL, HER_HOSPITAL].choose(self.rng)?);
+                let name = ward([HOSPITAL, HOSPITAL, PATIENT_HOSPITAL].choose(self.rng)?);
                 v1::Place { place: Some(v1::place::Place::Name(name)) }.encode_to_vec()
             }
             _ => return Some(self.message(descriptor)),

@@ -5,7 +5,7 @@ mod series;
 
 use crate::world::{World, book, hospital, reason, request_id};
 use calendar::Zone;
-use calendar::schedule::lay_out;
+use calendar::schedule::expand_schedule;
 use gateway::Settings;
 use ledger::model::Moment;
 use ledger::operations::PutSchedule;
@@ -17,7 +17,7 @@ use wire::v1;
 const CLINIC: &str = "BCIMB000010";
 pub const ROOM: &str = "facilities/BCIMB000010/services/room";
 
-async fn put_in(world: &World, zone: &str) {
+async fn put_clinic(world: &World, zone: &str) {
     let record = v1::FacilityRecord { time_zone: zone.to_owned(), ..hospital(CLINIC, 1) };
     assert_eq!(world.import(vec![record]).await[0].reason(), v1::ErrorReason::Unspecified);
 }
@@ -28,7 +28,7 @@ pub async fn clinic(zone: &str, horizon_days: u32) -> (World, v1::PublishSchedul
     crate::world::clock::fix();
     let world = World::with_settings(1, Settings::default()).await;
     world.newest_level().await;
-    put_in(&world, zone).await;
+    put_clinic(&world, zone).await;
     let today = Zone::MEXICO_CITY.to_local(world.nodes[0].replica.view().moment()).date;
     let shift = v1::Shift {
         weekdays: (1..=7).collect(),
@@ -162,7 +162,7 @@ async fn zone_change_reports_old_and_new_appointment_times() {
         world.booking().await.book(book(&slot.name)).await.expect("book the slot");
     }
     let zone = "America/Cancun";
-    put_in(&world, zone).await;
+    put_clinic(&world, zone).await;
     let mut capacity = world.capacity().await;
     let request =
         v1::GetSchedulesRequest { parent: format!("facilities/{CLINIC}"), consistency: None };
@@ -205,8 +205,8 @@ async fn leader_opens_days_that_are_due() {
     let mut late = timetable_before.clone();
     late.schedule.shifts[0].last.0 += 20;
     let (calendar, last) = (Zone::MEXICO_CITY.into(), timetable_before.horizon.until);
-    let (_, shapes) =
-        lay_out(&late.schedule, calendar, view.moment(), last).expect("lay out the schedule");
+    let (_, shapes) = expand_schedule(&late.schedule, calendar, view.moment(), last)
+        .expect("lay out the schedule");
     let open: usize = shapes.iter().map(|shape| shape.slot_count() as usize).sum();
     late.schedule.horizon_days += 20;
     late.horizon.next = Moment::ZERO;

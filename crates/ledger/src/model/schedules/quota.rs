@@ -1,7 +1,7 @@
 //! Slot quotas: which slots of a session are reserved for which kind of booking.
 
 use crate::limits::{
-    COUNTER_LATE_SECONDS_MAX, COUNTER_LEAD_SECONDS, SESSION_PAUSE_SECONDS, WEEK_SECONDS,
+    COUNTER_LATE_SECONDS_MAX, COUNTER_LEAD_SECONDS, SESSION_GAP_SECONDS, WEEK_SECONDS,
 };
 use crate::model::{AddedField, Agenda, FacilityId, Moment};
 use alloc::vec::Vec;
@@ -216,7 +216,7 @@ impl Agenda {
         let pause = shape.step_seconds.saturating_sub(shape.length_seconds);
         let end = match self.session(index) {
             Some((session, _)) => session.until,
-            None if pause >= SESSION_PAUSE_SECONDS => shape.slot_end(index),
+            None if pause >= SESSION_GAP_SECONDS => shape.slot_end(index),
             None => shape.slot_end(index - index % shape.columns + shape.columns - 1),
         };
         end.min(shape.slot_end(index).plus_seconds(COUNTER_LATE_SECONDS_MAX))

@@ -88,7 +88,7 @@ impl Report {
     /// Checks that the report is self-consistent, and returns its total number of beds.
     pub(crate) fn validate_counts(&self) -> Result<u32, Rejection> {
         let total = self.beds.physical_total();
-        let bound = if let Some(bound) = self.beds.failed_check(self.available) {
+        let bound = if let Some(bound) = self.beds.first_failed_check(self.available) {
             bound
         } else if self.exceptions.len() > REPORT_EXCEPTIONS_MAX
             || self.exceptions.iter().any(|n| *n == 0 || *n > self.accounted_through)
@@ -208,7 +208,7 @@ impl BedCount {
     /// Returns the first consistency check that these counts fail, or `None` if they pass.
     /// `available` is the reported number of beds that are both free and usable.
     #[must_use]
-    pub fn failed_check(&self, available: u32) -> Option<Limit> {
+    pub fn first_failed_check(&self, available: u32) -> Option<Limit> {
         let total = self.physical_total();
         if total != self.usable_total() {
             Some(Limit::BedTotals)

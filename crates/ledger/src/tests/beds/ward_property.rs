@@ -29,7 +29,7 @@ enum Step {
     /// The ward receives its next notification.
     Notify,
     /// A commitment's patient turns up, perhaps before the ward was notified.
-    TurnUp { which: usize },
+    AdmitPatient { which: usize },
     /// A patient unknown to cupo occupies or leaves a bed.
     Outsider { comes: bool },
     /// The ward opens one more bed or closes a free one, without informing an operator.
@@ -137,9 +137,9 @@ impl Scenario {
     fn step(&mut self, step: Step) {
         match step {
             Step::Take { seconds } => self.take(seconds),
-            Step::Move { which, how } => self.move_on(which, how),
+            Step::Move { which, how } => self.advance_commitment(which, how),
             Step::Notify => self.deliver_notification(),
-            Step::TurnUp { which } => self.turn_up(which),
+            Step::AdmitPatient { which } => self.admit_patient(which),
             Step::Outsider { comes } => {
                 let (from, to) =
                     if comes { (Bed::Free, Bed::Outsider) } else { (Bed::Outsider, Bed::Free) };
@@ -190,7 +190,7 @@ impl Scenario {
         }
     }
 
-    fn move_on(&mut self, which: usize, how: u8) {
+    fn advance_commitment(&mut self, which: usize, how: u8) {
         let live: Vec<_> = self.live().into_values().collect();
         if live.is_empty() {
             return;
@@ -236,7 +236,7 @@ impl Scenario {
         }
     }
 
-    fn turn_up(&mut self, which: usize) {
+    fn admit_patient(&mut self, which: usize) {
         let live: Vec<_> = self.live().into_keys().collect();
         if live.is_empty() {
             return;
@@ -335,7 +335,7 @@ fn step(outsiders: bool) -> impl Strategy<Value = Step> {
         6 => (5_u32..300).prop_map(|seconds| Step::Take { seconds }),
         5 => (any::<usize>(), any::<u8>()).prop_map(|(which, how)| Step::Move { which, how }),
         5 => Just(Step::Notify),
-        1 => any::<usize>().prop_map(|which| Step::TurnUp { which }),
+        1 => any::<usize>().prop_map(|which| Step::AdmitPatient { which }),
         2 * outsider => any::<bool>().prop_map(|comes| Step::Outsider { comes }),
         1 => any::<bool>().prop_map(|opens| Step::Resize { opens }),
         3 => Just(Step::Count),

@@ -188,7 +188,7 @@ impl Scenario {
             Step::Wait { seconds } => {
                 model.now += seconds;
                 self.run("- tick");
-                self.sync_kept();
+                self.sync_kept_bookings();
             }
             Step::Grant { person, place, until } => {
                 let until = model.now + until;
@@ -208,7 +208,7 @@ impl Scenario {
                 model.consents[at].ended = true;
                 let disposition = ["", "bookings=keep", "bookings=release"][disposition];
                 self.run(&format!("c1 revoke {at} {disposition}"));
-                self.sync_kept();
+                self.sync_kept_bookings();
             }
             Step::Order { person, place, until } => {
                 let until = model.now + until;
@@ -230,7 +230,7 @@ impl Scenario {
                 // An expired order cannot be ended; its bookings are rejected on arrival.
                 model.orders[at].ended |= model.now < model.orders[at].until;
                 self.run(&format!("o1 end-order {at}"));
-                self.sync_kept();
+                self.sync_kept_bookings();
             }
             Step::Affiliate { person, place, active } => {
                 model.feeds[place] += 1;
@@ -311,21 +311,21 @@ impl Scenario {
                     assert!(!lawful || outcome == "ok", "{outcome}");
                     // The arrival may have changed the booking's legal basis, so update the model's
                     // `kept` flags.
-                    self.sync_kept();
+                    self.sync_kept_bookings();
                 }
             }
             Step::Decide { which, keep } => {
                 let Some(at) = which.checked_rem(model.taken.len()) else { return };
                 let how = if keep { "keep" } else { "release" };
                 self.run(&format!("c1 decide {at} {how}"));
-                self.sync_kept();
+                self.sync_kept_bookings();
             }
         }
     }
 
     /// Copies from the ledger which bookings are marked as kept, and checks that this happens only
     /// after a revocation.
-    fn sync_kept(&mut self) {
+    fn sync_kept_bookings(&mut self) {
         let withdrawn = self
             .model
             .consents

@@ -87,8 +87,8 @@ impl Scenario {
             return;
         }
         let Some((id, referral)) = self.pick(next.target) else { return };
-        let kind = if next.kind == USUAL_NEXT {
-            usual_next(referral.stage, next.variant)
+        let kind = if next.kind == USUAL_NEXT_STEP {
+            usual_next_step(referral.stage, next.variant)
         } else {
             next.kind
         };
@@ -133,9 +133,9 @@ impl Scenario {
 }
 
 /// The step kind that selects the usual next step for the referral's stage.
-const USUAL_NEXT: u8 = 32;
+const USUAL_NEXT_STEP: u8 = 32;
 
-const fn usual_next(stage: Stage, variant: usize) -> u8 {
+const fn usual_next_step(stage: Stage, variant: usize) -> u8 {
     let choices: [u8; 2] = match stage {
         Stage::Requested => [1, 1],
         Stage::Searching => [2, 4],
@@ -215,7 +215,7 @@ fn steps() -> impl Strategy<Value = Vec<Step>> {
     let delay = prop_oneof![60 => 0_u64..3, 30 => 10_u64..100, 3 => 1_000_u64..9_000];
     // Steps of kind 0, which request a referral, must be frequent enough that the other steps have
     // referrals to act on.
-    let kind = prop_oneof![1 => Just(0_u8), 3 => 0_u8..USUAL_NEXT, 4 => Just(USUAL_NEXT)];
+    let kind = prop_oneof![1 => Just(0_u8), 3 => 0_u8..USUAL_NEXT_STEP, 4 => Just(USUAL_NEXT_STEP)];
     let next = (kind, any::<usize>(), 0_usize..10_000, delay);
     let next =
         next.prop_map(|(kind, target, variant, delay)| Step { kind, target, variant, delay });

@@ -2,7 +2,7 @@
 //! re-encode identically. They are stored in snapshots. `INSTA_UPDATE=always` adds bytes for fields
 //! that are not covered yet, and never changes existing ones.
 
-use super::{Generator, TestFields, TestValue, chunk, is_known, message_of, records};
+use super::{Generator, TestFields, TestValue, chunk, descriptor_of, is_known, records};
 use crate::codec::message::Message;
 use crate::codec::record::{Record, decode_meta, encode_meta};
 use crate::codec::{
@@ -34,7 +34,7 @@ fn message(messages: &[&'static str], name: &str) -> &'static str {
 }
 
 /// Fields that no version writes yet.
-const UNWRITTEN: [&str; 1] = ["Command.format"];
+const UNUSED_FIELDS: [&str; 1] = ["Command.format"];
 
 /// Decodes bytes and encodes the result again.
 fn reencode(message: &str, bytes: &[u8]) -> Result<Vec<u8>, DecodeError> {
@@ -56,11 +56,11 @@ fn reencode(message: &str, bytes: &[u8]) -> Result<Vec<u8>, DecodeError> {
 /// Encodes a random message of this type.
 fn encode_random(message: &str, generator: &mut Generator) -> Vec<u8> {
     match message {
-        "Refusal" => fields(&Rejection::draw_fields(generator)),
+        "Refusal" => fields(&Rejection::random_fields(generator)),
         "Answers" => encode_applied(&[Applied::draw(generator)]).into(),
         "Command" => encode_command(&Command::draw(generator)).into(),
-        "Events" => encode_events(&[(); 2].map(|()| Event::draw_fields(generator))).into(),
-        "Chunk" => chunk(&[Record::draw_fields(generator)]),
+        "Events" => encode_events(&[(); 2].map(|()| Event::random_fields(generator))).into(),
+        "Chunk" => chunk(&[Record::random_fields(generator)]),
         "CheckpointMeta" => encode_meta(&Meta::draw(generator)),
         _ => unreachable!("{message} has no goldens"),
     }
@@ -119,7 +119,7 @@ fn name(full: &str) -> String {
 /// that the schema declares.
 #[track_caller]
 pub fn decode_with_schema(name: &str, bytes: &[u8]) -> DynamicMessage {
-    let message = DynamicMessage::decode(message_of(name), bytes)
+    let message = DynamicMessage::decode(descriptor_of(name), bytes)
         .expect("the published schema decodes the codec's output");
     // Print the bytes, because the message's `Debug` output repeats its whole descriptor.
     assert!(is_known(&Value::Message(message.clone())), "{name}: {}", hexadecimal(bytes));
@@ -142,7 +142,7 @@ fn hexadecimal(bytes: &[u8]) -> String {
 /// Checks that every golden round-trips, and returns the expected snapshot contents: the existing
 /// goldens, plus new ones for uncovered fields.
 pub fn round_trip_goldens() -> Vec<(&'static str, String)> {
-    let mut seen = BTreeSet::from(UNWRITTEN.map(ToOwned::to_owned));
+    let mut seen = BTreeSet::from(UNUSED_FIELDS.map(ToOwned::to_owned));
     let mut goldens =
         SNAPSHOTS.map(|(snapshot, messages)| (snapshot, messages, load_goldens(snapshot)));
     for (_, messages, entries) in &goldens {
@@ -154,7 +154,7 @@ pub fn round_trip_goldens() -> Vec<(&'static str, String)> {
         }
     }
     for (_, messages, entries) in &mut goldens {
-        messages.iter().for_each(|message| add_unseen(message, &mut seen, entries));
+        messages.iter().for_each(|message| add_goldens(message, &mut seen, entries));
     }
     let text = goldens.into_iter().map(|(snapshot, messages, entries)| {
         let lines = entries.iter().map(|(name, bytes)| {
@@ -168,9 +168,9 @@ pub fn round_trip_goldens() -> Vec<(&'static str, String)> {
 
 /// Adds random golden examples of a message type to `entries` until each of its fields is set in at
 /// least one example.
-fn add_unseen(message: &str, seen: &mut BTreeSet<String>, entries: &mut Vec<(String, Vec<u8>)>) {
+fn add_goldens(message: &str, seen: &mut BTreeSet<String>, entries: &mut Vec<(String, Vec<u8>)>) {
     let mut all = BTreeSet::new();
-    all_fields(&message_of(message), &mut all);
+    all_fields(&descriptor_of(message), &mut all);
     for number in 0..20_000 {
         if all.is_subset(seen) {
             return;

@@ -50,7 +50,7 @@ fn stored() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../proto/cupo/internal/v1/stored.proto")
 }
 
-fn message_of(name: &str) -> MessageDescriptor {
+fn descriptor_of(name: &str) -> MessageDescriptor {
     let name = format!("cupo.internal.v1.{name}");
     PUBLISHED.get_message_by_name(&name).expect("the message is in the schema")
 }
@@ -262,18 +262,18 @@ fn unknown_fields_are_skipped_but_kept_in_the_log() {
 
 /// The operation numbers that existed in the first release. Every operation added since must
 /// declare its feature level.
-const FIRST_ACTS: [RangeInclusive<u32>; 9] =
+const V1_OPERATIONS: [RangeInclusive<u32>; 9] =
     [1..=1, 10..=22, 30..=32, 40..=50, 60..=66, 70..=78, 80..=80, 90..=93, 100..=106];
 
 #[test]
 fn later_operations_declare_a_feature_level() {
     for nth in 0..4_000 {
-        let operation = Operation::draw_fields(&mut Generator::nth(nth));
+        let operation = Operation::random_fields(&mut Generator::nth(nth));
         let mut out = Vec::new();
         operation.put(&mut out);
         let (number, _) =
             prost::encoding::decode_key(&mut &*out).expect("the bytes start with a field key");
-        let first = FIRST_ACTS.iter().any(|range| range.contains(&number));
+        let first = V1_OPERATIONS.iter().any(|range| range.contains(&number));
         let named = operation.level() > FeatureLevel::FIRST
             || matches!(operation, Operation::RaiseLevel(_));
         assert!(first || named, "{operation:?}: see `Act::level`");
@@ -307,7 +307,7 @@ proptest! {
     }
 
     #[test]
-    fn events_round_trip_and_match_the_schema(events in vec(any_of(Event::draw_fields), 0..4)) {
+    fn events_round_trip_and_match_the_schema(events in vec(any_of(Event::random_fields), 0..4)) {
         let bytes = encode_events(&events);
         decode_with_schema("Events", &bytes);
         prop_assert_eq!(decode_events(&bytes), Ok(events));
@@ -315,7 +315,7 @@ proptest! {
 
     #[test]
     fn records_round_trip_and_match_the_schema(
-        record in any_of(Record::draw_fields),
+        record in any_of(Record::random_fields),
         meta in any_of(Meta::draw),
     ) {
         let bytes = chunk(&[record.clone(), record.clone()]);
@@ -340,8 +340,8 @@ proptest! {
     #[test]
     fn mutated_bytes_round_trip_or_are_rejected(
         command in any_of(Command::draw),
-        event in any_of(Event::draw_fields),
-        record in any_of(Record::draw_fields),
+        event in any_of(Event::random_fields),
+        record in any_of(Record::random_fields),
         place in any::<proptest::sample::Index>(),
         byte in any::<u8>(),
     ) {

@@ -104,11 +104,11 @@ pub mod inline {
         _: &str,
         _: Field<T, F>,
     ) {
-        F::publish_fields(fields);
+        F::declare_fields(fields);
     }
 
     pub fn draw<F: TestFields>(draw: &mut Generator) -> F {
-        F::draw_fields(draw)
+        F::random_fields(draw)
     }
 }
 

@@ -43,7 +43,7 @@ const PUBLISHED_NAMES: &str = include_str!("published_names.txt");
 
 /// By default, a oneof in the schema is named after the last word of its type's name. These are the
 /// exceptions, as (type, oneof name).
-const CHOICES: [(&str, &str); 5] = [
+const ONEOF_NAMES: [(&str, &str); 5] = [
     ("Done", "outcome"),
     ("Refusal", "reason"),
     ("Referred", "step"),
@@ -173,7 +173,7 @@ impl MessageBuilder<'_> {
         let MessageBuilder { fields, inner, .. } = choice;
         let of = published_name(of);
         let last = of.rfind(char::is_uppercase).map_or(of, |last| &of[last..]);
-        match CHOICES.iter().find(|(name, _)| *name == of).map_or(last, |(_, oneof)| *oneof) {
+        match ONEOF_NAMES.iter().find(|(name, _)| *name == of).map_or(last, |(_, oneof)| *oneof) {
             "" => self.fields += &fields,
             name => {
                 let name = snake(name);

@@ -29,10 +29,10 @@ pub trait TestValue: Sized {
 /// Schema and random-value support for the fields of a message.
 pub trait TestFields: Sized {
     /// Adds the fields to the schema.
-    fn publish_fields(fields: &mut MessageBuilder<'_>);
+    fn declare_fields(fields: &mut MessageBuilder<'_>);
 
     /// Generates a message with random fields.
-    fn draw_fields(draw: &mut Generator) -> Self;
+    fn random_fields(draw: &mut Generator) -> Self;
 }
 
 /// Returns the protobuf type of an integer, based on the range that `accept` accepts.
@@ -86,28 +86,28 @@ known! {
 }
 
 impl TestFields for ByTriage {
-    fn publish_fields(fields: &mut MessageBuilder<'_>) {
-        Levels::publish_fields(fields);
+    fn declare_fields(fields: &mut MessageBuilder<'_>) {
+        Levels::declare_fields(fields);
     }
 
-    fn draw_fields(draw: &mut Generator) -> Self {
+    fn random_fields(draw: &mut Generator) -> Self {
         Self([(); 5].map(|()| TestValue::draw(draw)))
     }
 }
 
 impl TestFields for (ServiceCode, ServiceId) {
-    fn publish_fields(fields: &mut MessageBuilder<'_>) {
-        FacilityService::publish_fields(fields);
+    fn declare_fields(fields: &mut MessageBuilder<'_>) {
+        FacilityService::declare_fields(fields);
     }
 
-    fn draw_fields(draw: &mut Generator) -> Self {
+    fn random_fields(draw: &mut Generator) -> Self {
         (TestValue::draw(draw), TestValue::draw(draw))
     }
 }
 
 impl TestFields for Command {
-    fn publish_fields(fields: &mut MessageBuilder<'_>) {
-        Operation::publish_fields(fields);
+    fn declare_fields(fields: &mut MessageBuilder<'_>) {
+        Operation::declare_fields(fields);
         fields.field_with_comment(
             2,
             "format",
@@ -135,7 +135,7 @@ impl TestFields for Command {
         );
     }
 
-    fn draw_fields(draw: &mut Generator) -> Self {
+    fn random_fields(draw: &mut Generator) -> Self {
         let request = match draw.below(3) {
             0 => RequestId::Natural,
             1 => RequestId::Unique(TestValue::draw(draw)),
@@ -149,14 +149,14 @@ impl TestFields for Command {
             author: maybe::draw(draw),
             caller: TestValue::draw(draw),
             policy: maybe::draw(draw),
-            operation: Operation::draw_fields(draw),
+            operation: Operation::random_fields(draw),
         }
     }
 }
 
 impl TestFields for Outcome {
-    fn publish_fields(fields: &mut MessageBuilder<'_>) {
-        Done::publish_fields(fields);
+    fn declare_fields(fields: &mut MessageBuilder<'_>) {
+        Done::declare_fields(fields);
         let rejection = Rejection::publish(fields.types);
         fields.field_with_comment(
             15,
@@ -166,17 +166,17 @@ impl TestFields for Outcome {
         );
     }
 
-    fn draw_fields(draw: &mut Generator) -> Self {
+    fn random_fields(draw: &mut Generator) -> Self {
         match draw.below(2) {
-            0 => Self::Done(Done::draw_fields(draw)),
-            _ => Self::Rejected(Rejection::draw_fields(draw)),
+            0 => Self::Done(Done::random_fields(draw)),
+            _ => Self::Rejected(Rejection::random_fields(draw)),
         }
     }
 }
 
 impl TestFields for Event {
-    fn publish_fields(fields: &mut MessageBuilder<'_>) {
-        EventKind::publish_fields(fields);
+    fn declare_fields(fields: &mut MessageBuilder<'_>) {
+        EventKind::declare_fields(fields);
         fields.field_with_comment(
             10,
             "revision",
@@ -195,7 +195,7 @@ impl TestFields for Event {
         added::publish(fields, 15, "Event.caller_facility", |of: &Self| Some(&of.caller_facility));
     }
 
-    fn draw_fields(draw: &mut Generator) -> Self {
+    fn random_fields(draw: &mut Generator) -> Self {
         Self {
             revision: TestValue::draw(draw),
             moment: TestValue::draw(draw),
@@ -203,7 +203,7 @@ impl TestFields for Event {
             author: maybe::draw(draw),
             caller_facility: added::draw(draw),
             policy: maybe::draw(draw),
-            kind: EventKind::draw_fields(draw),
+            kind: EventKind::random_fields(draw),
         }
     }
 }
@@ -227,7 +227,7 @@ pub fn publish(types: &mut Schema) {
         fields.field_with_comment(1, "format", "uint32", FORMAT);
         fields.field_with_comment(2, "revision", "uint64", "The first event's revision.");
         fields.field_with_comment(3, "moment", "fixed64", "The first event's timestamp.");
-        let event = fields.types.message("Event", Event::publish_fields);
+        let event = fields.types.message("Event", Event::declare_fields);
         fields.field_with_comment(
             4,
             "events",
@@ -247,7 +247,7 @@ pub fn publish(types: &mut Schema) {
     });
     types.message("Chunk", |fields| {
         fields.field_with_comment(1, "format", "uint32", FORMAT);
-        Record::publish_fields(fields);
+        Record::declare_fields(fields);
     });
-    types.message("Meta", Meta::publish_fields);
+    types.message("Meta", Meta::declare_fields);
 }

@@ -128,7 +128,7 @@ fn trails_are_newest_first_and_backfilled_if_missing() {
         let keys =
             index.range(&key::trail_prefix(at), None, 500).unwrap().into_iter().map(|pair| pair.0);
         let removals: Vec<_> =
-            keys.chain([key::trails_complete_key()]).map(|key| Change::Remove { key }).collect();
+            keys.chain([key::trail_watermark_key()]).map(|key| Change::Remove { key }).collect();
         index.apply_batch(&removals, index.mark().unwrap()).unwrap();
     }
     world.merge();

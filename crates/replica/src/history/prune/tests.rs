@@ -67,8 +67,7 @@ impl InspectableIndex {
     }
 }
 
-const EVERYTHING_OLD: Retention =
-    Retention { from: Moment::MAX, after_revision: Revision(u64::MAX) };
+const EXPIRE_ALL: Retention = Retention { from: Moment::MAX, after_revision: Revision(u64::MAX) };
 
 /// Prunes the oldest segment from the index. Returns `None` if it is retained.
 fn prune_oldest(
@@ -98,11 +97,11 @@ fn pruned_index_equals_one_rebuilt_from_pruned_journal() {
     let newest = *all.last().expect("there are batches");
     for _ in 0..2 {
         let last = world.reader().sealed_segments()[0].last;
-        let (through, note) = prune_oldest(&mut follower, &world, &EVERYTHING_OLD)
+        let (through, note) = prune_oldest(&mut follower, &world, &EXPIRE_ALL)
             .expect("the oldest segment has expired");
         assert_eq!(through, last);
         assert_eq!(
-            prune_oldest(&mut follower, &world, &EVERYTHING_OLD),
+            prune_oldest(&mut follower, &world, &EXPIRE_ALL),
             Some((through, note.clone())),
             "the result repeats until the journal deletes the segment"
         );
@@ -199,8 +198,8 @@ fn stale_or_empty_index_restarts_at_the_journal_start() {
         history.with_merkle_tree(|tree| tree.head_at(tree.size())).expect("the index is readable")
     };
     let before = newest(&history);
-    let (through, note) = prune_oldest(&mut follower, &world, &EVERYTHING_OLD)
-        .expect("the oldest segment has expired");
+    let (through, note) =
+        prune_oldest(&mut follower, &world, &EXPIRE_ALL).expect("the oldest segment has expired");
     world.prune(through, note);
     for (history, follower) in [(&history, &mut follower), (&stale_history, &mut stale_follower)] {
         catch_up(follower, &world.reader());
@@ -210,8 +209,8 @@ fn stale_or_empty_index_restarts_at_the_journal_start() {
             .expect("the index is readable");
         assert_eq!(first, through + 1);
     }
-    let (through, _) = prune_oldest(&mut follower, &world, &EVERYTHING_OLD)
-        .expect("the oldest segment has expired");
+    let (through, _) =
+        prune_oldest(&mut follower, &world, &EXPIRE_ALL).expect("the oldest segment has expired");
     world.prune(through, Vec::new());
     catch_up(&mut follower, &world.reader());
     assert_eq!(newest(&history), before);

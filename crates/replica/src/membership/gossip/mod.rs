@@ -103,7 +103,7 @@ pub(crate) struct PeerStatus {
 
 /// The number of gossip intervals without a status after which a member counts as silent, and is no
 /// longer considered for taking over leadership.
-const SILENT_INTERVALS: u32 = 4;
+const MISSED_GOSSIPS_MAX: u32 = 4;
 
 impl Gossip {
     /// Gossips with all members until this node stops. Also gossips immediately when the leader
@@ -125,7 +125,7 @@ impl Gossip {
                     });
                 }
             }
-            self.check_fitness();
+            self.check_eligibility();
             let next = tokio::time::sleep(self.interval);
             tokio::pin!(next);
             loop {
@@ -148,7 +148,7 @@ impl Gossip {
 
     /// Returns whether this status was received recently.
     pub fn is_recent(&self, status: &PeerStatus) -> bool {
-        status.received_at.elapsed() < self.interval * SILENT_INTERVALS
+        status.received_at.elapsed() < self.interval * MISSED_GOSSIPS_MAX
     }
 
     /// Returns this node's status.
@@ -356,7 +356,7 @@ impl Gossip {
     /// Keeps an unfit node from leading. A node with a skewed clock neither campaigns nor stays
     /// leader. A node with a nearly full disk leaves the leadership to nodes with free space, if
     /// there are any.
-    fn check_fitness(&self) {
+    fn check_eligibility(&self) {
         let voters = members::voters(&self.core.metrics.borrow());
         let (skewed, full) = (self.core.clocks.is_skewed(&voters), self.core.gate.is_disk_full());
         let defers = skewed
@@ -364,7 +364,7 @@ impl Gossip {
             || (full && self.leadership_transfer.has_recent_leader());
         self.core.raft.runtime_config().elect(!defers);
         self.core.gate.set_clock_skewed(skewed);
-        let successors = if skewed { voters } else { self.fit_to_lead(voters) };
+        let successors = if skewed { voters } else { self.eligible_leaders(voters) };
         let steps_down = skewed || full && !successors.is_empty();
         if steps_down && self.core.is_leader() && !self.core.gate.is_transferring_leadership() {
             let leadership_transfer = self.leadership_transfer.clone();
@@ -375,7 +375,7 @@ impl Gossip {
     }
 
     /// Returns the nodes that recently reported being fit to lead.
-    fn fit_to_lead(&self, mut nodes: Vec<NodeId>) -> Vec<NodeId> {
+    fn eligible_leaders(&self, mut nodes: Vec<NodeId>) -> Vec<NodeId> {
         let peers = self.peers.lock().unwrap_or_else(PoisonError::into_inner);
         nodes.retain(|id| {
             peers.get(id).is_some_and(|entry| !entry.unfit_to_lead && self.is_recent(entry))

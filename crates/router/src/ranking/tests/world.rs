@@ -136,7 +136,7 @@ impl World {
 
     /// Installs the policy of [`World::policy`] with the default weights and the given search
     /// radius for referrals.
-    pub fn policy_with_reach(&mut self, reach: SearchRadius) {
+    pub fn policy_with_radius(&mut self, reach: SearchRadius) {
         let times =
             ReferralTimes { search_radius: AddedField(Some(reach)), ..ReferralTimes::standard() };
         self.put_policy(None, Routing::standard(), times);

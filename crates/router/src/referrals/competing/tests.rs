@@ -29,7 +29,7 @@ fn request(triage: Triage, kilometres: i32, sex: Sex) -> RequestReferral {
 fn check(waiting: &[RequestReferral], expected: bool) {
     let mut world = World::new();
     let levels = |seconds| ByTriage([seconds; 5]);
-    world.policy_with_reach(SearchRadius {
+    world.policy_with_radius(SearchRadius {
         radius: levels(3_600),
         widen_after: levels(3_600),
         growth: 2,

@@ -85,12 +85,18 @@ impl World {
 fn offer_mode_depends_on_triage_level() {
     #[track_caller]
     fn check(triage: Triage, mode: OfferMode, places: usize, stage: Stage) {
-        check_under(true, triage, mode, places, stage);
+        check_with_policy(true, triage, mode, places, stage);
         // Without a policy, the default timeouts and counts apply.
-        check_under(false, triage, mode, places, stage);
+        check_with_policy(false, triage, mode, places, stage);
     }
     #[track_caller]
-    fn check_under(policy: bool, triage: Triage, mode: OfferMode, places: usize, stage: Stage) {
+    fn check_with_policy(
+        policy: bool,
+        triage: Triage,
+        mode: OfferMode,
+        places: usize,
+        stage: Stage,
+    ) {
         let mut world = World::new();
         if policy {
             world.policy(Routing::standard());
@@ -128,7 +134,7 @@ fn bed_with_higher_priority_invitation_is_not_offered() {
 }
 
 #[test]
-fn advice_equals_the_plan_made_right_afterwards() {
+fn initial_offers_match_the_plan_made_after_commit() {
     #[track_caller]
     fn check(triage: Option<Triage>) {
         let mut world = World::new();
