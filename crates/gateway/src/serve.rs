@@ -14,7 +14,8 @@ use crate::limits::{
 };
 use crate::read_audit::ReadAudit;
 use crate::services::{
-    Access, Audit, Booking, Capacity, Catalogue, Cluster, Consents, People, Policies, Referrals,
+    Access, Audit, Booking, Capacity, Catalogue, Cluster, Consents, Details, Messages, Occupancy,
+    People, Policies, Referrals, Staff,
 };
 use crate::settings::Settings;
 use crate::site::Site;
@@ -40,9 +41,13 @@ use wire::v1::capacity_service_server::CapacityServiceServer;
 use wire::v1::catalogue_service_server::CatalogueServiceServer;
 use wire::v1::cluster_service_server::ClusterServiceServer;
 use wire::v1::consent_service_server::ConsentServiceServer;
+use wire::v1::details_service_server::DetailsServiceServer;
+use wire::v1::message_service_server::MessageServiceServer;
+use wire::v1::occupancy_service_server::OccupancyServiceServer;
 use wire::v1::people_service_server::PeopleServiceServer;
 use wire::v1::policy_service_server::PolicyServiceServer;
 use wire::v1::referral_service_server::ReferralServiceServer;
+use wire::v1::staff_service_server::StaffServiceServer;
 use workers::{Executor, SearchIndex};
 
 /// An error that prevents or ends serving.
@@ -118,31 +123,16 @@ impl Gateway {
         if let Some(method) = crate::admission::roles::method_without_rule() {
             return Err(ServeError::MissingAccessRule { method });
         }
-        let gateway = || Arc::clone(&self.gateway);
-        let access = AccessServiceServer::new(Access(gateway()))
-            .max_decoding_message_size(CLUSTER_BYTES_MAX);
-        let catalogue = CatalogueServiceServer::new(Catalogue(gateway()))
-            .max_decoding_message_size(CATALOGUE_BYTES_MAX);
-        let capacity = CapacityServiceServer::new(Capacity(gateway()))
-            .max_decoding_message_size(CAPACITY_BYTES_MAX);
-        let booking = BookingServiceServer::new(Booking(gateway()))
-            .max_decoding_message_size(BOOKING_BYTES_MAX);
-        let cluster = ClusterServiceServer::new(Cluster(gateway()))
-            .max_decoding_message_size(CLUSTER_BYTES_MAX);
-        let people =
-            PeopleServiceServer::new(People(gateway())).max_decoding_message_size(PEOPLE_BYTES_MAX);
-        let consents = ConsentServiceServer::new(Consents(gateway()))
-            .max_decoding_message_size(PERMISSION_BYTES_MAX);
-        let policies = PolicyServiceServer::new(Policies(gateway()))
-            .max_decoding_message_size(PERMISSION_BYTES_MAX);
-        let referrals = ReferralServiceServer::new(Referrals(gateway()))
-            .max_decoding_message_size(REFERRAL_BYTES_MAX);
-        let audit =
-            AuditServiceServer::new(Audit(gateway())).max_decoding_message_size(CLUSTER_BYTES_MAX);
-        let admitted = |bytes_max| {
-            let admission = Arc::clone(&self.gateway.admission);
-            ServiceBuilder::new().layer(AdmissionLayer { admission, bytes_max })
-        };
+        // Puts a service behind admission control, with a size limit for its requests.
+        macro_rules! admitted {
+            ($server:ident($service:ident), $bytes_max:ident) => {{
+                let server = $server::new($service(Arc::clone(&self.gateway)));
+                let admission = Arc::clone(&self.gateway.admission);
+                ServiceBuilder::new()
+                    .layer(AdmissionLayer { admission, bytes_max: $bytes_max })
+                    .named_layer(server.max_decoding_message_size($bytes_max))
+            }};
+        }
         let (reporter, health) = tonic_health::server::health_reporter();
         let reflection = || {
             tonic_reflection::server::Builder::configure()
@@ -150,16 +140,20 @@ impl Gateway {
                 .register_encoded_file_descriptor_set(tonic_health::pb::FILE_DESCRIPTOR_SET)
         };
         let routes = Routes::default()
-            .add_service(admitted(CATALOGUE_BYTES_MAX).named_layer(catalogue))
-            .add_service(admitted(CAPACITY_BYTES_MAX).named_layer(capacity))
-            .add_service(admitted(BOOKING_BYTES_MAX).named_layer(booking))
-            .add_service(admitted(CLUSTER_BYTES_MAX).named_layer(cluster))
-            .add_service(admitted(PEOPLE_BYTES_MAX).named_layer(people))
-            .add_service(admitted(PERMISSION_BYTES_MAX).named_layer(consents))
-            .add_service(admitted(PERMISSION_BYTES_MAX).named_layer(policies))
-            .add_service(admitted(REFERRAL_BYTES_MAX).named_layer(referrals))
-            .add_service(admitted(CLUSTER_BYTES_MAX).named_layer(audit))
-            .add_service(admitted(CLUSTER_BYTES_MAX).named_layer(access))
+            .add_service(admitted!(AccessServiceServer(Access), CLUSTER_BYTES_MAX))
+            .add_service(admitted!(AuditServiceServer(Audit), CLUSTER_BYTES_MAX))
+            .add_service(admitted!(BookingServiceServer(Booking), BOOKING_BYTES_MAX))
+            .add_service(admitted!(CapacityServiceServer(Capacity), CAPACITY_BYTES_MAX))
+            .add_service(admitted!(CatalogueServiceServer(Catalogue), CATALOGUE_BYTES_MAX))
+            .add_service(admitted!(ClusterServiceServer(Cluster), CLUSTER_BYTES_MAX))
+            .add_service(admitted!(ConsentServiceServer(Consents), PERMISSION_BYTES_MAX))
+            .add_service(admitted!(DetailsServiceServer(Details), PEOPLE_BYTES_MAX))
+            .add_service(admitted!(MessageServiceServer(Messages), PERMISSION_BYTES_MAX))
+            .add_service(admitted!(OccupancyServiceServer(Occupancy), CLUSTER_BYTES_MAX))
+            .add_service(admitted!(PeopleServiceServer(People), PEOPLE_BYTES_MAX))
+            .add_service(admitted!(PolicyServiceServer(Policies), PERMISSION_BYTES_MAX))
+            .add_service(admitted!(ReferralServiceServer(Referrals), REFERRAL_BYTES_MAX))
+            .add_service(admitted!(StaffServiceServer(Staff), PEOPLE_BYTES_MAX))
             .add_service(health)
             .add_service(reflection().build_v1()?)
             // Also serve `v1alpha` reflection, because the Python gRPC client still requests that

@@ -134,7 +134,7 @@ const TABLE: &[(&str, &[Row])] = &[
         (OPERATORS, &["ImportFacilities", "CloseFacility", "MergeFacility", "ReopenFacility"]),
         (OPERATORS, &["CloseFacilityService", "ReopenFacilityService", "ConfirmCapacity"]),
         (OPERATORS, &["PutInstitution"]),
-        (FACILITY, &["PublishEnvelopeKey"]),
+        (FACILITY, &["PublishEnvelopeKey", "AddFacilityService"]),
     ]),
     ("ClusterService", &[
         (AUTHENTICATED, &["GetStatus", "ListMembers"]),
@@ -157,6 +157,21 @@ const TABLE: &[(&str, &[Row])] = &[
         (BULK_EXPORT, &["ListConsentDisputes"]),
         (row([N, N, N, N, N, A]), &["CloseConsentDispute"]),
     ]),
+    ("DetailsService", &[
+        (VERIFIED_PATIENTS, &["PutPersonDetails"]),
+        (STAFF, &["PutCaseSummary"]),
+        // Operators and auditors do not treat patients, so they see no details.
+        (AccessRule { needs_verified: true, ..row([N, O, O, O, N, N]) }, &["GetPersonDetails"]),
+        (row([N, O, O, N, N, N]), &["GetPatients", "SearchPatients"]),
+    ]),
+    ("MessageService", &[
+        (STAFF_READS, &["ListDeliveries"]),
+        (STAFF, &["RecordCall"]),
+        // No authentication is needed, because the request carries the link's signature.
+        (PUBLIC, &["GetLinkedBooking", "AnswerLink"]),
+        (VERIFIED_PATIENTS, &["SendCode", "ConfirmPhone"]),
+    ]),
+    ("OccupancyService", &[(PUBLIC, &["GetOccupancy", "GetOccupancyHistory"])]),
     ("PeopleService", &[
         (AUTHENTICATED, &["GetFeeds"]),
         (row([N, A, A, N, A, A]), &["ListVoidCredentials"]),
@@ -191,6 +206,10 @@ const TABLE: &[(&str, &[Row])] = &[
         (READ_RECORDS, &["GetReferral", "ListReferrals"]),
         (HISTORY, &["ListReferralHistory"]),
         (STAFF_READS, &["ListOffers", "ListReturns"]),
+    ]),
+    ("StaffService", &[
+        (row([N, O, O, N, A, O]), &["PutDisplayName"]),
+        (AUTHENTICATED, &["GetDisplayNames"]),
     ]),
 ];
 

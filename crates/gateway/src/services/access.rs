@@ -84,6 +84,7 @@ fn caller(gateway: &GatewayState, call: &CallContext) -> v1::GetCallerResponse {
             .map(wire::convert::person::representation)
             .collect(),
         proof: proof.into(),
+        display_name: String::new(),
         verified: credentials.is_some_and(|credentials| credentials.verified),
         issue_time: credentials
             .filter(|credentials| credentials.issued_at > 0)

@@ -22,12 +22,17 @@ use v1::catalogue_service_server::CatalogueService;
 use wire::convert::{catalogue, request};
 use wire::{FieldError, MutatingRequest, Problem, names, outcome, v1};
 
+async fn scaffold<I, O: Default>(_: &GatewayState, _: &CallContext, _: &I) -> Result<O, ApiError> {
+    Ok(O::default())
+}
+
 /// The catalogue service.
 pub(crate) struct Catalogue(pub Arc<GatewayState>);
 
 impl CatalogueService for Catalogue {
     unary! {
         import_facilities(&ImportFacilitiesRequest) -> ImportFacilitiesResponse = import;
+        add_facility_service(&AddFacilityServiceRequest) -> ChangeResponse = scaffold;
         list_facilities(ListFacilitiesRequest) -> ListFacilitiesResponse = list_facilities;
         list_institutions(ListInstitutionsRequest) -> ListInstitutionsResponse = list_institutions;
     }
