@@ -2,9 +2,9 @@
 // cluster.
 
 import assert from "node:assert/strict";
-import { cancelBooking, getBooking } from "./tasks.js";
+import { cancelBooking, getBooking } from "./steps.js";
 
-/** @typedef {import("./tasks.js").Visitor} Visitor @typedef {import("./tasks.js").Fixture} Fixture */
+/** @typedef {import("./steps.js").Visitor} Visitor @typedef {import("./steps.js").Fixture} Fixture */
 
 const SUNDAYS = { days: "domingo", from: "03:00", to: "04:00", minutes: "20" };
 

@@ -1,9 +1,9 @@
 // A patient of another institution returns to the desk in every state of their consent.
 
 import assert from "node:assert/strict";
-import { cancelBooking } from "./tasks.js";
+import { cancelBooking } from "./steps.js";
 
-/** @typedef {import("./tasks.js").Fixture} Fixture */
+/** @typedef {import("./steps.js").Fixture} Fixture */
 
 /** The demo patient, who is not covered by the institution of the desk. */
 const CURP = "XEXA400101HDFBBB01";

@@ -1,21 +1,27 @@
 // Runs every role's tasks in a real browser, with and without JavaScript, and the security checks.
+// To run only some tasks, with JavaScript, set TASKS to a pattern that their names match.
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
+import { auditorTasks } from "./auditor.js";
+import { citizenTasks } from "./citizen.js";
 import { clinicTasks } from "./clinics.js";
 import { consentTasks } from "./consents.js";
 import { startBrowser, startDemo } from "./demo.js";
+import { deskTasks } from "./desk.js";
 import { guards } from "./guards.js";
+import { operatorTasks } from "./operator.js";
 import { serviceTasks } from "./services.js";
-import { tasks } from "./tasks.js";
 import { auditResults, createVisitor, DESKTOP, PHONE } from "./visitor.js";
+import { wardTasks } from "./ward.js";
 
+const only = process.env.TASKS;
 const browser = await startBrowser();
 const demo = await startDemo();
 demo.pause();
 after(() => Promise.all([browser.close(), demo.stop()]));
 
-for (const script of [true, false]) {
+for (const script of only ? [true] : [true, false]) {
   test(script ? "with JavaScript" : "without JavaScript", async (context) => {
     /** @param {string} portal */
     async function signIn(portal, viewport = DESKTOP) {
@@ -34,17 +40,29 @@ for (const script of [true, false]) {
       operator: await signIn("Sala de situación"),
       auditor: await signIn("Auditoría"),
     };
-    const allTasks = { ...tasks, ...clinicTasks, ...consentTasks, ...serviceTasks };
+    const allTasks = {
+      ...citizenTasks,
+      ...deskTasks,
+      ...wardTasks,
+      ...operatorTasks,
+      ...auditorTasks,
+      ...clinicTasks,
+      ...consentTasks,
+      ...serviceTasks,
+    };
     for (const [name, task] of Object.entries(allTasks)) {
+      if (only && !name.match(only)) continue;
       await context.test(name, () => task({ ...fixture, demo, script }));
     }
   });
 }
 
-for (const [name, guard] of Object.entries(guards)) test(name, () => guard(demo, browser));
+for (const [name, guard] of Object.entries(guards)) {
+  if (!only || name.match(only)) test(name, () => guard(demo, browser));
+}
 
 test("every page is valid, accessible, small, and fits a phone", () => {
   const { pages, problems } = auditResults();
   assert.deepEqual(problems, []);
-  assert.ok(pages >= 40, `only ${pages} pages were audited`);
+  assert.ok(only || pages >= 40, `only ${pages} pages were audited`);
 });

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 
-/** @typedef {import("./tasks.js").Visitor} Visitor @typedef {import("./tasks.js").Fixture} Fixture */
+/** @typedef {import("./steps.js").Visitor} Visitor @typedef {import("./steps.js").Fixture} Fixture */
 
 /**
  * Fills in one of the two forms and submits it from its code field.

@@ -1,0 +1,206 @@
+// A citizen's tasks.
+
+import assert from "node:assert/strict";
+import { cancelBooking, getBooking, HOUR, LAST_DAY, OWN_INSTITUTION } from "./steps.js";
+
+/** @typedef {import("./steps.js").Visitor} Visitor */
+
+/** @param {Visitor} citizen @param {string} card */
+async function pickSlot(citizen, card, patient = "Para mí") {
+  await citizen.open("/web/citizen/");
+  await citizen.activate("Agendar una cita");
+  await citizen.expectText("¿Para quién", "citizen-whom");
+  await citizen.activate(patient);
+  await citizen.expectText("¿Para qué", "citizen-what");
+  await citizen.activate("Pediatría");
+  await citizen.expectText("¿Dónde buscamos?", "citizen-near");
+  await citizen.tabTo("Elige una");
+  await citizen.page.selectOption("select", { label: "Iztapalapa" });
+  await citizen.activate("Continuar");
+  await citizen.expectText("¿Cuándo puedes asistir?", "citizen-when");
+  await citizen.activate("Lo antes posible");
+  await citizen.expectText("de camino", "citizen-places");
+  await citizen.activate(/lugar/, `${card} ${LAST_DAY}`);
+  await citizen.expectText("¿A qué hora?", "citizen-hours");
+  await citizen.activate(HOUR, ".hours li:nth-child(2)");
+  await citizen.expectText("Revisa tu cita", "citizen-check");
+}
+
+/** @param {Visitor} citizen @param {string} card @param {string} [patient] */
+export async function bookSlot(citizen, card, patient) {
+  await pickSlot(citizen, card, patient);
+  await citizen.activate("Agendar esta cita");
+}
+
+/** @param {Visitor} citizen */
+async function revokeConsent(citizen, home = "/web/citizen/") {
+  await citizen.open(`${home}permissions`);
+  await citizen.expectText("Reservas que dependen de él: 1", "citizen-permissions");
+  await citizen.activate("Revocar este consentimiento");
+  await citizen.expectText("Requiere tu respuesta", "citizen-home");
+  await citizen.activate(/./, ".card");
+  await citizen.expectText("Terminó el consentimiento", "citizen-undecided");
+  await citizen.activate("Liberarla");
+  await citizen.expectText("negado o revocado");
+}
+
+/** @type {Record<string, (fixture: import("./steps.js").Fixture) => Promise<void>>} */
+export const citizenTasks = {
+  async "a citizen books, downloads a receipt, reschedules and cancels"({ citizen, demo }) {
+    await bookSlot(citizen, OWN_INSTITUTION);
+    await citizen.expectText("Cita confirmada", "citizen-booked");
+    const id = citizen.id();
+    const { slotStartTime, timeZone } = await getBooking(demo, id);
+    const start = new Date(slotStartTime);
+    await citizen.expectText(start.toLocaleTimeString("en-GB", { timeZone, timeStyle: "short" }));
+    await citizen.expectText(
+      start.toLocaleDateString("es-MX", { timeZone, day: "numeric", month: "long" }),
+    );
+    await citizen.page.goBack();
+    await citizen.expectText("Cita confirmada");
+    assert.equal(citizen.id(), id, "Back books nothing");
+    const entry = await citizen.download("Agregar a mi calendario");
+    assert.ok(
+      entry.includes(`DTSTART:${start.toISOString().replace(/[-:]|\.000/g, "")}\r\n`),
+      entry,
+    );
+    const receipt = await citizen.download("comprobante firmado");
+
+    await citizen.activate("Confirmar mi asistencia");
+    await citizen.expectText("Ya confirmaste");
+    await citizen.activate("Reprogramar la cita");
+    await citizen.activate("Lo antes posible");
+    await citizen.activate("Ver más días en esta unidad");
+    await citizen.expectText("¿Qué día?", "citizen-days");
+    await citizen.activate(/lugar/, LAST_DAY);
+    await citizen.activate(HOUR, ".hours li:nth-child(4)");
+    await citizen.expectText("Sustituye a tu cita");
+    await citizen.activate("Agendar esta cita");
+    assert.equal((await getBooking(demo, citizen.id())).transferredFrom, `bookings/${id}`);
+    const moved = citizen.id();
+    await citizen.open(`/web/citizen/booking?id=${id}`);
+    await citizen.activate("Ver la cita nueva");
+    assert.equal(citizen.id(), moved);
+    await cancelBooking(citizen);
+
+    const changed = receipt.replace(
+      /(proof=.{20})(.)/,
+      (_, before, char) => before + (char === "A" ? "B" : "A"),
+    );
+    for (const [text, expected] of [
+      [receipt, `sin cambios. Folio ${id},`],
+      [changed, "NO es válido"],
+      [receipt.replace(`id=${id}`, `id=${moved}`), "NO es válido"],
+      ["</textarea><script>", "no es un comprobante"],
+    ]) {
+      await citizen.open("/web/citizen/verify");
+      await citizen.page.fill("textarea", text);
+      await citizen.activate("Verificar");
+      await citizen.expectText(expected, "verify");
+    }
+  },
+
+  async "a citizen grants and revokes consent for another institution"({ citizen, demo }) {
+    await bookSlot(citizen, '.card:has-text("otra institución")');
+    await citizen.expectText("Necesitamos tu consentimiento", "citizen-asked");
+    await citizen.activate("Sí, autorizo");
+    await citizen.expectText("Cita confirmada");
+    assert.equal((await getBooking(demo, citizen.id())).basis.kind, "BASIS_KIND_CONSENT");
+    await revokeConsent(citizen);
+  },
+
+  async "a parent books and consents for their child"({ citizen, demo }) {
+    await bookSlot(citizen, '.card:has-text("otra institución")', "Tu hija o hijo");
+    await citizen.activate("Sí, autorizo");
+    await citizen.expectText(/hasta 20\d8.*Cita confirmada/, "citizen-child");
+    const { represents } = await demo.call("citizen", "caller");
+    assert.equal((await getBooking(demo, citizen.id())).person, represents[0].person);
+    const childHome = new URL(".", citizen.page.url()).pathname;
+    await citizen.open(`${childHome}credential`);
+    assert.ok(!citizen.page.url().includes("for-"), "only the holder can see a credential");
+    await revokeConsent(citizen, childHome);
+  },
+
+  async "a citizen books two same-day visits and looks for earlier slots"({ citizen, demo }) {
+    await citizen.open("/web/citizen/book?for=1&near=19.36,-99.09&part=0");
+    await citizen.activate("otra consulta el mismo día");
+    await citizen.activate("Estomatología");
+    await citizen.expectText("Elegir estas dos", "citizen-same-day");
+    await citizen.activate("Elegir estas dos");
+    await citizen.activate("Agendar esta cita");
+    await citizen.expectText("Tu primera cita ya está");
+    await citizen.activate("Agendar esta cita");
+    const visits = [];
+    while (visits.length < 2) {
+      await citizen.activate(/./, ".card");
+      visits.push(await getBooking(demo, citizen.id()));
+      await citizen.activate("fecha más próxima");
+      await citizen.expectText("¿Dónde y qué día?");
+      await citizen.page.goBack();
+      await cancelBooking(citizen);
+      await citizen.open("/web/citizen/");
+    }
+    const minutes =
+      (Date.parse(visits[1].slotStartTime) - Date.parse(visits[0].slotEndTime)) / 60_000;
+    assert.ok(minutes >= 15 && minutes < 12 * 60, `${minutes} minutes between the visits`);
+  },
+
+  async "an empty search offers other cities and waiting lists"({ citizen }) {
+    await citizen.open("/web/citizen/book?for=48&near=17.06,-96.72&part=3&lang=en");
+    await citizen.expectText("No appointments are available", "citizen-nothing");
+    await citizen.activate("Español");
+    await citizen.expectText("Buscar cerca de otra ciudad");
+    assert.doesNotMatch(
+      await citizen.page.innerText("main"),
+      /lista de espera/,
+      "no facility offers the specialty",
+    );
+    await citizen.open("/web/citizen/wait?for=48&near=17.06,-96.72");
+    await citizen.expectText("Ninguna unidad");
+    await citizen.open("/web/citizen/wait?for=4&near=19.36,-99.09");
+    await citizen.expectText("Anotarme aquí", "citizen-wait");
+    await citizen.activate("Anotarme aquí");
+    await citizen.open("/web/citizen/waiting");
+    await citizen.expectText("Tu lugar en la lista: 1", "citizen-waiting");
+    await citizen.activate("Salir de la lista");
+    await citizen.expectText("No estás en ninguna");
+  },
+
+  async "an empty weekend search shows other days"({ citizen }) {
+    await citizen.open("/web/citizen/book?for=7&near=19.36,-99.09&part=3");
+    await citizen.expectText("No hay citas en ese horario", "citizen-other-hours");
+    await citizen.activate(/lugar/, `.card ${LAST_DAY}`);
+    await citizen.activate(HOUR, ".hours");
+    await citizen.expectText("Revisa tu cita");
+  },
+
+  async "a slot that was just taken leads to the day's other slots"({ citizen, demo }) {
+    await pickSlot(citizen, OWN_INSTITUTION);
+    const page = citizen.page.url();
+    const legs = [{ candidates: [{ name: await citizen.page.inputValue("[name=place]") }] }];
+    const taken = [];
+    for (const _ of Array(200)) {
+      const response = await demo.call("operator", "bookings", { legs }).catch(() => undefined);
+      if (!response) break;
+      taken.push(response.grants[0].name);
+    }
+    await citizen.activate("Agendar esta cita");
+    await citizen.expectText(/¿A qué hora\?.*ya no está disponible/, "citizen-taken");
+    await citizen.open(page);
+    await citizen.expectText("ya no está disponible");
+    for (const name of taken) await demo.call("operator", `${name}:cancel`, {});
+  },
+
+  async "a calendar subscription works until its link is deactivated"({ citizen }) {
+    await citizen.open("/web/citizen/");
+    await citizen.activate("Las citas en tu calendario");
+    await citizen.activate("Crear un enlace");
+    await citizen.expectText("Agregar a mi calendario", "citizen-subscribed");
+    const address = (await citizen.page.textContent("pre")) ?? "";
+    assert.match(await (await fetch(address)).text(), /^BEGIN:VCALENDAR\r\n/);
+    await citizen.open("/web/citizen/subscription");
+    await citizen.activate("Desactivar el enlace");
+    await citizen.expectText("quedó desactivado", "citizen-subscription");
+    assert.equal((await fetch(address)).status, 404);
+  },
+};

@@ -1,0 +1,152 @@
+// A referral desk's tasks.
+
+import assert from "node:assert/strict";
+import { bookSlot } from "./citizen.js";
+import {
+  CURP,
+  cancelBooking,
+  getBooking,
+  HOUR,
+  LAST_DAY,
+  MOTHER,
+  OWN_INSTITUTION,
+} from "./steps.js";
+
+/** @type {Record<string, (fixture: import("./steps.js").Fixture) => Promise<void>>} */
+export const deskTasks = {
+  async "a desk registers a helper and reschedules their booking"({ desk, citizen, demo }) {
+    const { institutionCode } = await demo.call("desk", "caller");
+    await demo.call("operator", `institutions/${institutionCode}/affiliations:feed`, {
+      sequence: 1,
+      lines: [{ person: { curp: MOTHER }, coverage: "COVERAGE_ACTIVE", fromDate: "2020-01-01" }],
+    });
+    await desk.open("/web/desk/");
+    await desk.submit(MOTHER);
+    const motherUrl = desk.page.url();
+    await desk.activate("Sus representantes");
+    await desk.page.selectOption("#kind", { index: 1 });
+    await desk.page.fill("#card", CURP);
+    await desk.page.fill("#curp", MOTHER);
+    await desk.submit();
+    await desk.expectText("18 años");
+    await desk.page.selectOption("#kind", { index: 3 });
+    await desk.activate("Registrar");
+    await desk.expectText("Persona de apoyo (clave", "desk-representatives");
+    await bookSlot(citizen, OWN_INSTITUTION, "a la que apoyas");
+    await citizen.expectText("Cita confirmada");
+    const booked = citizen.page.url();
+    await desk.open(motherUrl);
+    await desk.activate("Sus reservas");
+    await desk.activate("Cita confirmada");
+    const before = desk.id();
+    await desk.activate("Cambiar el día");
+    await desk.activate(/lugar/, LAST_DAY);
+    await desk.activate(HOUR, ".hours li:last-child");
+    assert.equal((await getBooking(demo, desk.id())).transferredFrom, `bookings/${before}`);
+    await cancelBooking(desk);
+    await citizen.open("/web/citizen/family");
+    await citizen.expand("Terminar", '.card:has-text("apoyas")');
+    await citizen.expectText("Personas a las que representas", "citizen-family");
+    await citizen.activate("Sí, terminarla");
+    await citizen.open(booked);
+    await citizen.expectText("No representas a esa persona");
+  },
+
+  async "a desk books an emergency with Enter and justifies it"({ desk, auditor, demo }) {
+    await desk.open("/web/desk/");
+    await desk.submit("XEXA400101HDFBBB02");
+    await desk.expectText("dígito", "desk-wrong-card");
+    await desk.activate("Paciente sin identificar");
+    await desk.expectText("¿Qué necesita el paciente?", "desk-need");
+    await desk.submit("UCI adulto con ventilador, rojo");
+    await desk.expectText("Reservar ahora", "desk-emergency");
+    await desk.submit();
+    await desk.expectText(/Cama reservada.*Hospital.*Calle del Ejemplo.*Teléfono/, "desk-booked");
+    const id = desk.id();
+    assert.equal((await getBooking(demo, id)).basis.kind, "BASIS_KIND_EMERGENCY");
+    await auditor.open("/web/auditor/owed");
+    await auditor.expectText(`Folio ${id}`, "auditor-owed");
+    await desk.submit();
+    await desk.activate(`Folio ${id}: justificar`);
+    await desk.expectText("¿por qué no se pidió el consentimiento?", "desk-justify");
+    await desk.activate("La vida del paciente estaba en peligro");
+    await desk.expectUpdate("Urgencias por justificar 0");
+    await desk.activate("UCI adulto");
+    await cancelBooking(desk);
+  },
+
+  async "a desk scans a credential and the patient consents by phone"({ desk, citizen, script }) {
+    await citizen.open("/web/citizen/credential");
+    await citizen.expectText("Muestra este código", "citizen-credential");
+    const code = (await citizen.page.textContent("pre")) ?? "";
+    await desk.open("/web/desk/");
+    await desk.submit(code);
+    if (script) {
+      await desk.page.keyboard.type("cama adulto");
+      await desk.open(desk.page.url());
+      assert.equal(await desk.page.inputValue("#need"), "cama adulto", "nothing typed is lost");
+    }
+    await desk.page.fill("#need", "cama adulto amarillo");
+    await desk.submit();
+    await desk.expectText("requiere su consentimiento", "desk-places");
+    if (script) {
+      const places = desk.page.url();
+      await desk.page.keyboard.type("XEXA40");
+      await desk.submit();
+      await desk.expectText("No se reconoce");
+      await desk.open(places);
+    }
+    await desk.activate("Apartar y pedir consentimiento");
+    await desk.expectText("Pregúntale al paciente", "desk-asks");
+    await desk.page.keyboard.press("Enter");
+    await citizen.open("/web/citizen/");
+    await citizen.activate(`Folio ${desk.id()}`);
+    await citizen.activate("Sí, autorizo");
+    await desk.expectUpdate(/Fundamento\s*Consentimiento/i);
+    await desk.submit();
+    await desk.expectText("Cama reservada");
+    await revokeConsent(citizen);
+    await citizen.open("/web/citizen/seen");
+    await citizen.expectText("Mesa de referencia, Hospital", "citizen-seen");
+  },
+
+  async "a desk books a teleconsultation with a room, falls back, and books a series"({
+    desk,
+    demo,
+  }) {
+    await desk.open("/web/desk/");
+    await desk.activate("Paciente sin identificar");
+    await desk.submit("teleconsulta medicina general");
+    await desk.activate("con consultorio aquí");
+    const params = new URL(desk.page.url()).searchParams;
+    const { facility } = await demo.call("desk", (await demo.call("desk", "caller")).facility);
+    const room = facility.services.findLast((/** @type {any} */ item) => item.kind.outpatient).name;
+    const days = "MON TUES WEDNES THURS FRI SATUR SUN".split(" ");
+    const weekdays = days.map((day) => `WEEKDAY_${day}DAY`);
+    const shifts = [{ weekdays, slotMinutes: 5, capacity: 2, onHolidays: true }];
+    const schedule = { shifts, horizonDays: 14, strand: true };
+    const contact = { videoLink: "https://video.example/{room}", telephone: "951 555 0100" };
+    await demo.call("ward", `${room}/schedule:publish`, schedule);
+    const remote = `${params.get("service")}/schedule:publish`;
+    await demo.call("operator", remote, { ...schedule, ...contact });
+    /** Opens the slot that starts this many slots from now. @param {number} slots */
+    const openSlot = (slots) =>
+      desk.open(`/web/desk/several?${params}&start=${(Math.ceil(Date.now() / 3e5) + slots) * 3e8}`);
+
+    await openSlot(1);
+    await desk.expectText("Desde esta unidad", "desk-several");
+    await desk.page.selectOption("#room", { index: 1 });
+    await desk.activate("Apartar todo junto");
+    await desk.activate("El paciente acepta");
+    await desk.expectText("Entrar a la videollamada", "desk-remote");
+    await desk.activate("Cambiar a consulta por teléfono");
+    await desk.expectText(/La consulta es por teléfono.*951 555 0100/);
+    assert.equal((await getBooking(demo, desk.id())).jointCount, 2);
+
+    await openSlot(24);
+    await desk.page.fill("[name=days]", "lun-dom");
+    await desk.page.fill("[name=count]", "3");
+    await desk.submit();
+    await desk.expectText("Citas reservadas: 3 de 3", "desk-series");
+  },
+};
