@@ -1,17 +1,17 @@
-// Progressive enhancement: every page works without this script. It adds live updates, running
-// timers, arrow-key navigation and drafts.
+// Progressive enhancement: every page works without this script. It adds live updates and
+// running timers. It dispatches `refresh` on the window after a live update, and `shift` when one
+// adds or removes rows.
 
 /** @type {(selector: string, within?: ParentNode) => HTMLElement[]} */
 const all = (selector, within = document) => Array.from(within.querySelectorAll(selector));
 const [main] = all("main");
-/** The time at which rows last shifted. */
-let shiftedAt = Date.now();
 
 // Compute ages from the cluster's time, regardless of the local clock.
 const skew = Number(main.dataset.now) - Date.now() / 1000;
 function updateAges() {
-  for (const el of all("[data-since]")) {
-    const s = Math.max(0, Date.now() / 1000 + skew - Number(el.dataset.since));
+  for (const el of all("[data-since], [data-until]")) {
+    const elapsed = Date.now() / 1000 + skew - Number(el.dataset.since ?? el.dataset.until);
+    const s = Math.max(0, el.dataset.since ? elapsed : -elapsed);
     const [by, unit] =
       s < 120 ? [1, "s"] : s < 7200 ? [60, "min"] : s < 172800 ? [3600, "h"] : [86400, "d"];
     el.textContent = `${Math.floor(s / by)} ${unit}`;
@@ -20,7 +20,7 @@ function updateAges() {
 
 /** Strips request IDs and timers from markup, for comparison. @param {string} html */
 const normalize = (html) =>
-  html.replace(/name="request" value="[^"]*"|(data-since="\d+">)[^<]*/g, "$1");
+  html.replace(/name="request" value="[^"]*"|(data-(?:since|until)="\d+">)[^<]*/g, "$1");
 
 /** Identifies a control, so that focus never moves to another patient. @param {Element} el */
 const identify = (el) =>
@@ -37,7 +37,7 @@ function replace(part, next) {
   const active = document.activeElement;
   const focused = active && part.contains(active) && identify(active);
   const scrolled = all(".table", part).map((el) => el.scrollLeft);
-  if (all("li", part).length !== all("li", next).length) shiftedAt = Date.now();
+  if (all("li", part).length !== all("li", next).length) dispatchEvent(new Event("shift"));
   part.replaceChildren(...next.childNodes);
   for (const [nth, el] of all(".table", part).entries()) el.scrollLeft = scrolled[nth];
   if (!focused) return;
@@ -60,8 +60,11 @@ function live(address) {
       failed = !response.ok;
       // Do not update the page while the user is tapping.
       if (Date.now() - pressedAt < 700) due = true;
-      else if (!failed)
+      else if (!failed) {
         for (const el of all("[data-live]")) replace(el, page.getElementById(el.id) ?? el);
+        document.title = page.title;
+        dispatchEvent(new Event("refresh"));
+      }
     } catch {
       failed = true;
     }
@@ -103,40 +106,11 @@ function live(address) {
 addEventListener("keydown", (event) => {
   // Ignore auto-repeat, so that holding Enter does not submit the next step too.
   if (event.key === "Enter" && event.repeat) event.preventDefault();
-  if (!document.body.matches(".desk")) return;
-  // A scanner types and then presses Enter. Move focus to the input, so that Enter never activates
-  // a button of the previous patient.
-  const { target, key, ctrlKey, metaKey } = event;
-  if (
-    /^\w$/.test(key) &&
-    !ctrlKey &&
-    !metaKey &&
-    target instanceof HTMLElement &&
-    !target.matches("input")
-  ) {
-    target.blur();
-    const [line] = all(".line input");
-    line?.focus();
-    if (line instanceof HTMLInputElement) line.select();
-  }
-  // From an empty input or from a row, → moves to the worklists.
-  if (key === "ArrowRight" && !(target instanceof HTMLInputElement && target.value))
-    all("#lists a")[0]?.focus();
-  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-  if (!step) return;
-  const stops = all(".line, .rows > li");
-  const next = stops[stops.findIndex((el) => el.contains(document.activeElement)) + step];
-  if (!next) return;
-  event.preventDefault();
-  (all("[required], button", next)[0] ?? all("a", next)[0])?.focus();
 });
 
 addEventListener("click", (event) => {
-  const { target, detail } = event;
+  const { target } = event;
   if (!(target instanceof HTMLElement)) return;
-  // The second tap of a double tap would hit the row that has just replaced the first one.
-  if (detail && target.matches(".ward main button") && Date.now() - shiftedAt < 700)
-    event.preventDefault();
   if ("print" in target.dataset) print();
   const { locate } = target.dataset;
   if (!locate) return;
@@ -157,11 +131,6 @@ for (const input of document.querySelectorAll("input")) {
       const text = await input.files?.[0]?.slice(0, 16384).text();
       for (const area of document.querySelectorAll("textarea")) area.value = text ?? "";
     };
-  } else if (input.id === "need") {
-    // Save the typed need as a draft that survives an interruption. Credentials are never stored.
-    const key = `need ${new FormData(input.form ?? undefined).get("case")}`;
-    input.value ||= sessionStorage.getItem(key) ?? "";
-    input.oninput = () => sessionStorage.setItem(key, input.value);
   } else if (input.autofocus) {
     if (input.defaultValue && input.value === input.defaultValue) input.select();
   }

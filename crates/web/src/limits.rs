@@ -46,3 +46,6 @@ pub const LIVE_STREAM_LIFETIME: Duration = Duration::from_secs(300);
 
 /// Maximum number of concurrent calls to identity providers. Each occupies a thread.
 pub const PROVIDER_CALLS_MAX: usize = 16;
+
+/// The most patients or staff that one call may ask for, as the services limit it.
+pub const NAMES_PER_CALL_MAX: usize = 256;

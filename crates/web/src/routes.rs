@@ -5,7 +5,8 @@ use crate::login::{self, providers};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::portal::{Portal, ROOT};
-use crate::state::{ICON, SCRIPT, WebUi};
+use crate::state::WebUi;
+use crate::state::assets::Asset;
 use crate::{auditor, citizen, desk, operator, ward};
 use futures::future::BoxFuture;
 use http::{HeaderValue, Request, Response, header};
@@ -63,13 +64,12 @@ impl WebUi {
 
     async fn route(&self, context: &mut RequestContext<'_>) -> PageResult {
         let Some(portal) = context.portal else {
-            let logo = self.settings.logo.as_deref().unwrap_or(ICON);
+            if let Some(asset) = self.assets.get(&context.page) {
+                return Ok(self.asset(context, asset));
+            }
             return match context.page.as_str() {
                 "" => login::front_page(context).await,
                 "calendar.ics" => Box::pin(crate::components::subscription::feed(context)).await,
-                "cupo.css" => Ok(self.asset(context, "text/css; charset=utf-8", &self.style)),
-                "cupo.js" => Ok(self.asset(context, "text/javascript; charset=utf-8", SCRIPT)),
-                "logo.svg" => Ok(self.asset(context, "image/svg+xml", logo)),
                 page if page.starts_with("back") => Box::pin(providers::callback(context)).await,
                 page => {
                     layout::redirect(&Portal::from_code(page).ok_or(PageError::NotFound)?.path())
@@ -107,14 +107,9 @@ impl WebUi {
     /// server's asset version. During an upgrade, a page from one server may request its assets
     /// from a server of another version, and those must not be cached under the page's URL for
     /// them.
-    fn asset(
-        &self,
-        context: &RequestContext<'_>,
-        kind: &'static str,
-        text: &str,
-    ) -> Response<Body> {
-        let mut response = layout::content_response(kind, text.to_owned());
-        if context.fields.text("v") == self.assets_hash {
+    fn asset(&self, context: &RequestContext<'_>, asset: &Asset) -> Response<Body> {
+        let mut response = layout::content_response(asset.media_type, asset.text.clone());
+        if context.fields.text("v") == self.assets.hash {
             let cache_control = HeaderValue::from_static("max-age=31536000, immutable");
             response.headers_mut().insert(header::CACHE_CONTROL, cache_control);
         }

@@ -49,7 +49,7 @@ impl Default for SettingsFile {
     fn default() -> Self {
         Self {
             name: "cupo".to_owned(),
-            colour: "#1f3a4d".to_owned(),
+            colour: "#075e6e".to_owned(),
             telephone: String::new(),
             logo: None,
             translations: Vec::new(),

@@ -97,4 +97,10 @@ impl RequestContext<'_> {
             (before) span data-since=(then) { (self.cell_text(Cell::Age { seconds })) } (after)
         }
     }
+
+    /// Renders the time left until `time`, which the page's script counts down to zero.
+    pub fn render_countdown(&self, time: Option<Timestamp>) -> Markup {
+        let (then, seconds) = (moment(time).seconds(), moment(time).seconds_since(self.now));
+        html! { span data-until=(then) { (self.cell_text(Cell::Age { seconds })) } }
+    }
 }

@@ -1,6 +1,7 @@
 //! Describes an error to the user and offers the next step.
 
 use crate::components::forms;
+use crate::components::layout::Layout;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::translation::capitalize;
@@ -74,7 +75,7 @@ pub fn page(context: &RequestContext<'_>, failure: &PageError) -> Response<Body>
     } else {
         t!("web-request-could-not")
     };
-    let mut response = context.render_layout(context.translate(title), None, &body);
+    let mut response = context.render_layout(context.translate(title), &Layout::default(), &body);
     *response.status_mut() = failure.status();
     response
 }

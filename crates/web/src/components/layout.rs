@@ -5,32 +5,43 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::Fields;
 use crate::request::portal::{Portal, ROOT};
+use crate::state::assets;
 use http::{HeaderValue, Response, StatusCode, header};
 use i18n::{Language, t};
 use maud::{DOCTYPE, Markup, html};
 use tonic::body::Body;
 
+/// How a page differs from the default layout.
+#[derive(Default)]
+pub struct Layout<'a> {
+    /// The URL of an event stream. The page's `data-live` parts refresh when it signals a change.
+    pub stream: Option<&'a str>,
+    /// Further classes of the `body` element.
+    pub class: &'a str,
+    /// The portal's navigation or search box, shown in the page header.
+    pub header: Markup,
+    /// Whether the title is only for screen readers, because the body shows its own.
+    pub hides_title: bool,
+}
+
 impl RequestContext<'_> {
     /// Renders a page.
     pub fn page(&self, title: &str, body: Markup) -> PageResult {
-        Ok(self.render_layout(title, None, &body))
+        Ok(self.render_layout(title, &Layout::default(), &body))
     }
 
     /// Renders a page whose `data-live` parts refresh when the event stream at this URL signals a
     /// change.
     pub fn live_page(&self, title: &str, stream: &str, body: Markup) -> PageResult {
-        Ok(self.render_layout(title, Some(stream), &body))
+        Ok(self.render_layout(title, &Layout { stream: Some(stream), ..Layout::default() }, &body))
     }
 
-    /// Wraps a body in the page layout, with an optional event stream.
-    pub fn render_layout(
-        &self,
-        title: &str,
-        stream: Option<&str>,
-        body: &Markup,
-    ) -> Response<Body> {
-        let config = &self.site.settings.config;
-        let asset = |name| format!("{ROOT}{name}?v={}", self.site.assets_hash);
+    /// Wraps a body in the page layout.
+    pub fn render_layout(&self, title: &str, layout: &Layout<'_>, body: &Markup) -> Response<Body> {
+        let (config, stream) = (&self.site.settings.config, layout.stream);
+        let portal = self.portal.map_or("public", Portal::code);
+        let own_script = format!("{portal}.js");
+        let asset = |name: &str| format!("{ROOT}{name}?v={}", self.site.assets.hash);
         let page = html! {
             (DOCTYPE)
             html lang=(self.language_tag()) {
@@ -38,12 +49,15 @@ impl RequestContext<'_> {
                     meta charset="utf-8";
                     meta name="viewport" content="width=device-width, initial-scale=1";
                     title { (title) " · " (config.name) }
-                    link rel="stylesheet" href=(asset("cupo.css"));
+                    link rel="stylesheet" href=(asset(&assets::stylesheet(self.portal)));
                     link rel="icon" href=(asset("logo.svg"));
                     script type="module" src=(asset("cupo.js")) {}
+                    @if self.site.assets.get(&own_script).is_some() {
+                        script type="module" src=(asset(&own_script)) {}
+                    }
                 }
-                body class=[self.portal.map(Portal::code)] {
-                    (self.page_heading(&asset("logo.svg")))
+                body class={ (portal) " " (layout.class) } {
+                    (self.page_heading(&asset("logo.svg"), &layout.header))
                     main id="main" data-stream=[stream] data-now=(self.now.seconds()) {
                         @if let Some(acting) = &self.acting_for {
                             p.done {
@@ -54,7 +68,7 @@ impl RequestContext<'_> {
                                 }
                             }
                         }
-                        h1 id="title" data-live { (title) }
+                        h1.unseen[layout.hides_title] id="title" data-live { (title) }
                         @if stream.is_some() {
                             @let refresh = html! { a href="" { (t!(self, "web-refresh")) } };
                             p.alarm id="stale" role="alert" hidden {
@@ -79,7 +93,7 @@ impl RequestContext<'_> {
         content_response("text/html; charset=utf-8", page.into_string())
     }
 
-    fn page_heading(&self, logo: &str) -> Markup {
+    fn page_heading(&self, logo: &str, navigation: &Markup) -> Markup {
         // Submitted form data may identify a person, so it must never go into a URL.
         let (here, fields) = match self.is_post() {
             true => (self.home_path(), Fields::default()),
@@ -91,13 +105,17 @@ impl RequestContext<'_> {
         let others =
             built_in.into_iter().chain(added).filter(|(tag, _)| *tag != self.language_tag());
         html! {
-            header {
+            header.top {
                 a.skip href="#main" { (t!(self, "web-skip-content")) }
                 a.name href=(ROOT) { img src=(logo) alt=""; (self.site.settings.config.name) }
                 @if let Some(workplace) = self.portal {
                     a href=(self.home_path()) { (self.translate(workplace)) }
                 }
-                div {
+                (navigation)
+                div.account {
+                    @if !self.caller.display_name.is_empty() {
+                        strong { (self.caller.display_name) }
+                    }
                     @for (tag, name) in others {
                         a href=(fields.clone().with("lang", tag).to_url(&here)) lang=(tag) {
                             (name)

@@ -1,6 +1,7 @@
 //! The desk's pages for a hold or booking, and for justifying an emergency.
 
 use crate::components::booking::{self, BookingView};
+use crate::components::layout::Layout;
 use crate::components::{consent, datetime, forms, hours, layout, teleconsultation};
 use crate::request::calls::{facility_of, reference_by_id};
 use crate::request::cases::Case;
@@ -73,7 +74,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     // Refresh the page live only while a consent request is pending, because each refresh is a read
     // that goes into the patient's access log.
     let stream = booking.pending_consent_request().map(|_| stream);
-    Ok(context.render_layout(&booking.title(context), stream.as_deref(), &body))
+    let layout = Layout { stream: stream.as_deref(), ..Layout::default() };
+    Ok(context.render_layout(&booking.title(context), &layout, &body))
 }
 
 /// Renders a short label for the patient: the one saved in this browser when they came to the desk,

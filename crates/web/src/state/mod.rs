@@ -1,16 +1,12 @@
 //! State that all requests to one server share.
 
+pub(crate) mod assets;
 pub(crate) mod beds;
 pub(crate) mod providers;
 
 use crate::settings::Settings;
 use futures::stream::BoxStream;
 use ledger::model::Moment;
-use sha2::{Digest, Sha256};
-
-pub(crate) const STYLE: &str = include_str!("../../assets/cupo.css");
-pub(crate) const SCRIPT: &str = include_str!("../../assets/cupo.js");
-pub(crate) const ICON: &str = include_str!("../../assets/icon.svg");
 
 pub(crate) type WatchChangesFn = dyn Fn(String) -> Option<BoxStream<'static, ()>> + Send + Sync;
 
@@ -21,10 +17,7 @@ pub struct WebUi {
     pub(crate) watch_changes: Box<WatchChangesFn>,
     pub(crate) providers: providers::ProviderCache,
     pub(crate) snapshot_cache: beds::SnapshotCache,
-    /// A hash of the stylesheet, script and logo. Asset URLs include it and so change with the
-    /// content, which lets browsers cache the assets indefinitely.
-    pub(crate) assets_hash: String,
-    pub(crate) style: String,
+    pub(crate) assets: assets::Assets,
 }
 
 impl WebUi {
@@ -35,18 +28,13 @@ impl WebUi {
         clock: impl Fn() -> Moment + Send + Sync + 'static,
         changes: impl Fn(String) -> Option<BoxStream<'static, ()>> + Send + Sync + 'static,
     ) -> Self {
-        let style: String = STYLE.lines().map(str::trim).collect();
-        let style = format!("{style}:root{{--own:{}}}", settings.config.colour);
-        let logo = settings.logo.as_deref().unwrap_or(ICON);
-        let digest = Sha256::digest([style.as_str(), SCRIPT, logo].concat());
         Self {
-            assets_hash: digest[..4].iter().map(|byte| format!("{byte:02x}")).collect(),
+            assets: assets::Assets::new(&settings.config.colour, settings.logo.as_deref()),
             providers: providers::ProviderCache::new(settings.config.provider.len()),
             snapshot_cache: beds::SnapshotCache::default(),
             clock: Box::new(clock),
             watch_changes: Box::new(changes),
             settings,
-            style,
         }
     }
 }

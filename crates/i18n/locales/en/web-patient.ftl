@@ -1,0 +1,11 @@
+web-patient-age = { $years } years
+web-patient-age-one = 1 year
+web-patient-age-infant = under 1 year
+web-patient-female = female
+web-patient-male = male
+web-patient-no-name = Patient with no name on record
+web-patient-delivery-pending = Message pending
+web-patient-delivery-delivered = Message delivered
+web-patient-delivery-failed = Message not delivered
+web-patient-delivery-no-contact = No phone or e-mail
+web-patient-delivery-called = Reached by phone

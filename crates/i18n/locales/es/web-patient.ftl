@@ -1,0 +1,11 @@
+web-patient-age = { $years } años
+web-patient-age-one = 1 año
+web-patient-age-infant = menor de 1 año
+web-patient-female = mujer
+web-patient-male = hombre
+web-patient-no-name = Paciente sin nombre registrado
+web-patient-delivery-pending = Aviso por enviar
+web-patient-delivery-delivered = Aviso entregado
+web-patient-delivery-failed = Aviso no entregado
+web-patient-delivery-no-contact = Sin teléfono ni correo
+web-patient-delivery-called = Se le llamó

@@ -1,0 +1,27 @@
+//! The occupancy scale and its bar. The content security policy forbids inline styles, so sizes
+//! are SVG attributes and colours are classes.
+
+use maud::{Markup, html};
+
+/// The percentages at which the colour of an occupancy changes.
+pub const STEPS: [u32; 4] = [60, 70, 80, 90];
+
+/// Returns `part` as a rounded percentage of `total`, or `None` if the total is zero.
+pub fn percent(part: u32, total: u32) -> Option<u32> {
+    let (part, total) = (u64::from(part), u64::from(total));
+    u32::try_from((part * 100 + total / 2).checked_div(total)?).ok()
+}
+
+/// Returns the class that colours an occupancy, from `o1` to `o5`.
+pub fn colour_class(percent: u32) -> &'static str {
+    ["o1", "o2", "o3", "o4", "o5"][STEPS.iter().filter(|step| percent >= **step).count()]
+}
+
+/// Renders a bar. It is hidden from screen readers, so put the figure beside it.
+pub fn bar(percent: u32) -> Markup {
+    html! {
+        svg class={ "bar " (colour_class(percent)) } aria-hidden="true" {
+            rect width={ (percent.min(100)) "%" } height="100%" {}
+        }
+    }
+}

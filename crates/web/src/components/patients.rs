@@ -1,0 +1,82 @@
+//! Fetches and displays the names and summaries of the patients on a page.
+
+use crate::limits::NAMES_PER_CALL_MAX;
+use crate::request::context::RequestContext;
+use crate::request::error::PageError;
+use i18n::t;
+use maud::{Markup, html};
+use std::collections::{BTreeMap, BTreeSet};
+use wire::v1::{self, DeliveryStatus, Sex};
+
+/// The patients that a staff user may see, by the name of their hold, booking or referral.
+#[derive(Default)]
+pub struct Patients(BTreeMap<String, v1::Patient>);
+
+impl Patients {
+    /// Returns the details of a case's patient.
+    pub fn details(&self, case: &str) -> Option<&v1::PersonDetails> {
+        self.0.get(case)?.details.as_ref()
+    }
+
+    /// Returns the full name of a case's patient.
+    pub fn name(&self, case: &str) -> Option<&str> {
+        self.details(case).map(|details| &*details.full_name).filter(|name| !name.is_empty())
+    }
+
+    /// Returns the age, sex and reason of a case.
+    pub fn summary(&self, case: &str) -> Option<&v1::CaseSummary> {
+        self.0.get(case)?.summary.as_ref()
+    }
+}
+
+impl RequestContext<'_> {
+    /// Fetches the patients of these holds, bookings and referrals. The read is audited, so pass
+    /// only the cases that the page shows. If a call fails, as it does without a quorum, the page
+    /// is shown without those names.
+    pub async fn fetch_patients(&self, cases: Vec<&String>) -> Patients {
+        let cases: BTreeSet<_> = cases.into_iter().filter(|case| !case.is_empty()).collect();
+        let cases: Vec<String> = cases.into_iter().cloned().collect();
+        let mut patients = Patients::default();
+        for names in cases.chunks(NAMES_PER_CALL_MAX) {
+            let (names, consistency) = (names.to_vec(), self.read_consistency());
+            match rpc!(self, Details.get_patients(GetPatientsRequest { names, consistency })) {
+                Ok(response) => patients.0.extend(response.patients),
+                Err::<_, PageError>(_) => break,
+            }
+        }
+        patients
+    }
+
+    /// Returns a patient's name, or says that there is none.
+    pub fn patient_name<'a>(&self, patients: &'a Patients, case: &str) -> &'a str {
+        patients.name(case).unwrap_or(t!(self, "web-patient-no-name"))
+    }
+
+    /// Formats an age and sex as `70 años · mujer`, omitting what is unknown.
+    pub fn age_and_sex(&self, summary: &v1::CaseSummary) -> String {
+        let age = summary.age_years.map(|years| match years {
+            0 => t!(self, "web-patient-age-infant").to_owned(),
+            1 => t!(self, "web-patient-age-one").to_owned(),
+            _ => t!(self, "web-patient-age", years),
+        });
+        let sex = match summary.sex() {
+            Sex::Female => Some(t!(self, "web-patient-female")),
+            Sex::Male => Some(t!(self, "web-patient-male")),
+            Sex::Unspecified => None,
+        };
+        age.as_deref().into_iter().chain(sex).collect::<Vec<_>>().join(" · ")
+    }
+
+    /// Renders how far the latest message to a patient got.
+    pub fn delivery_tag(&self, status: DeliveryStatus) -> Markup {
+        let (class, text) = match status {
+            DeliveryStatus::Unspecified => return html! {},
+            DeliveryStatus::Pending => ("plain", t!(self, "web-patient-delivery-pending")),
+            DeliveryStatus::Delivered => ("plain", t!(self, "web-patient-delivery-delivered")),
+            DeliveryStatus::Called => ("plain", t!(self, "web-patient-delivery-called")),
+            DeliveryStatus::Failed => ("warn", t!(self, "web-patient-delivery-failed")),
+            DeliveryStatus::NoContact => ("warn", t!(self, "web-patient-delivery-no-contact")),
+        };
+        html! { span class={ "tag " (class) } { (text) } }
+    }
+}

@@ -1,0 +1,51 @@
+//! Fetches the display names of the staff and practitioners on a page.
+
+use crate::limits::NAMES_PER_CALL_MAX;
+use crate::request::calls::facility_of;
+use crate::request::context::RequestContext;
+use std::collections::{BTreeMap, BTreeSet};
+use wire::v1;
+
+/// Display names, by the resource name of a login or practitioner.
+#[derive(Default)]
+pub struct StaffNames(BTreeMap<String, v1::DisplayName>);
+
+impl StaffNames {
+    /// Returns the display name of a login or practitioner.
+    pub fn get(&self, name: &str) -> Option<&v1::DisplayName> {
+        self.0.get(name)
+    }
+
+    /// Returns the display name of a practitioner of the facility that `place` belongs to.
+    pub fn practitioner(&self, place: &str, number: u32) -> Option<&v1::DisplayName> {
+        self.get(&practitioner_resource(place, number))
+    }
+}
+
+/// Returns the resource name of a practitioner of the facility that `place` belongs to.
+pub fn practitioner_resource(place: &str, number: u32) -> String {
+    format!("{}/practitioners/{number}", facility_of(place))
+}
+
+/// Returns the resource name of a login, such as `staff/desk:17`.
+pub fn login_resource(author: &v1::Author) -> String {
+    let author = wire::convert::request::author(Some(author)).ok().flatten();
+    author.map_or_else(String::new, |author| format!("staff/{author}"))
+}
+
+impl RequestContext<'_> {
+    /// Fetches the display names of these logins and practitioners. A facility's name stands for
+    /// all of its practitioners. If a call fails, the page is shown without those names.
+    pub async fn fetch_staff_names(&self, names: Vec<String>) -> StaffNames {
+        let names: BTreeSet<_> = names.into_iter().filter(|name| !name.is_empty()).collect();
+        let names: Vec<String> = names.into_iter().collect();
+        let mut fetched = StaffNames::default();
+        for names in names.chunks(NAMES_PER_CALL_MAX) {
+            let (names, consistency) = (names.to_vec(), self.read_consistency());
+            let response =
+                rpc!(self, Staff.get_display_names(GetDisplayNamesRequest { names, consistency }));
+            fetched.0.extend(response.unwrap_or_default().display_names);
+        }
+        fetched
+    }
+}
