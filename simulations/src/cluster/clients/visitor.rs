@@ -15,8 +15,9 @@ use std::time::Duration;
 
 /// The client number under which visitors' requests appear in the recorded history.
 const CLIENT: u32 = 1_000;
-/// Timeout of one request.
-const REQUEST_TIMEOUT: Duration = Duration::from_millis(800);
+/// Timeouts of a request. The long one outlasts an election, so that a follower could wrongly
+/// forward the request again, to the new leader.
+const REQUEST_TIMEOUTS: [Duration; 2] = [Duration::from_millis(800), Duration::from_secs(3)];
 
 /// Until the time `until`, sends one hold request after another, each from a new visitor (a one-off
 /// client that never retries) and to a random node.
@@ -27,7 +28,7 @@ pub async fn run_visitors(context: ClientContext, rng: ChaCha8Rng, until: Instan
         tokio::time::sleep(Duration::from_millis(pause)).await;
         let node = visitor.context.mesh.random_node(&mut visitor.rng);
         if let Some((_, replica)) = node {
-            visitor.send(&replica, REQUEST_TIMEOUT).await;
+            visitor.send(&replica, REQUEST_TIMEOUTS[usize::from(pause % 4 > 0)]).await;
         }
     }
 }
