@@ -87,8 +87,8 @@ pub struct SlotLayout {
 }
 
 impl SlotLayout {
-    /// Like [`expand_schedule`]. With `by_practitioner`, each practitioner gets their own slots, which may
-    /// overlap those of the others.
+    /// Like [`expand_schedule`]. With `by_practitioner`, each practitioner gets their own slots,
+    /// which may overlap those of the others.
     ///
     /// # Errors
     /// Same as [`expand_schedule`].
