@@ -14,10 +14,11 @@ export const binary = resolve(process.env.CUPO ?? join(root, "target/debug/cupo"
 
 /** @typedef {Awaited<ReturnType<typeof startDemo>>} Demo */
 
-/** @param {{facilities?: number, rate?: number}} size */
-export async function startDemo({ facilities = 600, rate = 1 } = {}) {
+/** @param {{facilities?: number, rate?: number, sampleCases?: boolean}} options */
+export async function startDemo({ facilities = 600, rate = 1, sampleCases = false } = {}) {
   const data = mkdtempSync(join(tmpdir(), "cupo-pages-"));
   const flags = `--lang en demo --facilities ${facilities} --rate ${rate} --for 1800s`.split(" ");
+  if (!sampleCases) flags.push("--no-sample-cases");
   const child = spawn(binary, [...flags, "--data", data], {
     stdio: ["ignore", "pipe", "inherit"],
   });

@@ -32,6 +32,9 @@ pub struct Demo {
     #[arg(long = "for", value_parser = values::duration, value_name = "60s",
         help = localize(t!("help-demo-exit-after-duration")))]
     pub duration: Option<Duration>,
+    /// Start without sample appointments and referrals.
+    #[arg(long, help = localize(t!("help-demo-no-sample-cases")))]
+    pub no_sample_cases: bool,
     /// Kill and restart the leader repeatedly, then verify that no booking was lost.
     #[arg(long, help = localize(t!("help-demo-run-non-interactively")))]
     pub check: bool,

@@ -5,6 +5,7 @@ use super::connections::Connections;
 use super::error::DemoError;
 use super::feed::Feed;
 use super::people::OPERATOR;
+use calendar::{LocalDate, official_holiday_on};
 use client::{ClientError, Session};
 use input::import::{BATCH_ROWS, import_batch, put_institutions};
 use ledger::model::{AddedField, AgendaShape, Moment, ServiceKind, Text};
@@ -140,6 +141,26 @@ pub async fn bootstrap_cluster(
     Ok(())
 }
 
+/// Generates a country's facilities, with sample addresses and telephone numbers.
+pub(crate) fn establishments(country: SyntheticCountry) -> Vec<Establishment> {
+    let mut establishments: Vec<Establishment> = country.establishments().collect();
+    for (establishment, number) in establishments.iter_mut().zip(1..) {
+        let profile = &mut establishment.record.profile;
+        // No real area code begins with a zero.
+        profile.telephone = AddedField(Text::new(&format!("000 {number:07}")).ok());
+        profile.address = AddedField(Text::new(&format!("Calle del Ejemplo {number}")).ok());
+    }
+    establishments
+}
+
+/// Splits `days` days from `first` at the official holidays. Returns the first day and the length
+/// of each part.
+fn days_between_holidays(first: LocalDate, days: u16) -> Vec<(LocalDate, u16)> {
+    let dates: Vec<_> = (0..days).filter_map(|day| first.plus_days(day)).collect();
+    let parts = dates.split(|date| official_holiday_on(*date).is_some());
+    parts.filter_map(|part| Some((*part.first()?, u16::try_from(part.len()).ok()?))).collect()
+}
+
 /// Registers a synthetic country, publishes its agendas from the day after `now`, and reports its
 /// wards.
 ///
@@ -151,14 +172,7 @@ pub async fn load_country(
     country: SyntheticCountry,
     now: Moment,
 ) -> Result<LoadedCountry, DemoError> {
-    let mut establishments: Vec<Establishment> = country.establishments().collect();
-    for (establishment, number) in establishments.iter_mut().zip(1..) {
-        // Use a fictitious telephone number: no real area code begins with a zero.
-        establishment.record.profile.telephone =
-            AddedField(Text::new(&format!("000 {number:07}")).ok());
-        establishment.record.profile.address =
-            AddedField(Text::new(&format!("Calle del Ejemplo {number}")).ok());
-    }
+    let establishments = establishments(country);
     let codes = establishments
         .iter()
         .map(|establishment| establishment.record.profile.institution)
@@ -208,7 +222,11 @@ async fn publish_agendas(
         for pattern in &establishment.patterns {
             let service =
                 format!("facilities/{}/services/{}", establishment.record.clues, pattern.service);
-            for shape in pattern.weekly.agendas(establishment.zone, first, AGENDA_DAYS)? {
+            let mut open = Vec::new();
+            for (first, days) in days_between_holidays(first, AGENDA_DAYS) {
+                open.extend(pattern.weekly.agendas(establishment.zone, first, days)?);
+            }
+            for shape in open {
                 let shape_message = Some(wire::convert::agenda::shape_message(&shape));
                 items.push(Item::Publication(AgendaPublication {
                     service: service.clone(),
@@ -240,13 +258,14 @@ async fn report_wards(
     let incarnation = feed.incarnation().await?;
     let mut items = Vec::new();
     for establishment in batch {
+        let occupancy = synthetic::usual_occupancy(establishment.record.clues.state());
         for service in &establishment.record.services {
             let (ServiceKind::Bed(_), Some(beds)) = (service.profile.kind, service.beds) else {
                 continue;
             };
             let name =
                 format!("facilities/{}/services/{}", establishment.record.clues, service.code);
-            let mut simulated = SimulatedWard::new(beds, rng);
+            let mut simulated = SimulatedWard::with_occupancy(beds, occupancy, rng);
             // Use the current time in seconds as the report's sequence number, so that it is higher
             // than those sent by an earlier demo run in the same data directory.
             simulated.resume(now.seconds(), 0);
@@ -279,7 +298,10 @@ pub fn report_message(service: &str, incarnation: u64, census: &Census) -> Repor
 }
 
 /// Fails if any outcome has an error reason that is not in `expected`.
-fn check_outcomes(outcomes: &[Outcome], expected: &[ErrorReason]) -> Result<(), DemoError> {
+pub(crate) fn check_outcomes(
+    outcomes: &[Outcome],
+    expected: &[ErrorReason],
+) -> Result<(), DemoError> {
     let unexpected = outcomes
         .iter()
         .map(Outcome::reason)
@@ -296,4 +318,17 @@ fn check_outcomes(outcomes: &[Outcome], expected: &[ErrorReason]) -> Result<(), 
 /// Fails if an address is invalid.
 pub fn new_session(addresses: &[String]) -> Result<Session, ClientError> {
     Session::from_addresses(addresses.to_vec(), Duration::from_secs(30), uuid::Uuid::now_v7())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn agendas_skip_official_holidays() {
+        let date = |text| LocalDate::parse(text).expect("a date");
+        let parts = days_between_holidays(date("2026-12-24"), 14);
+        let expected = [("2026-12-24", 1), ("2026-12-26", 6), ("2027-01-02", 5)];
+        assert_eq!(parts, expected.map(|(first, days)| (date(first), days)));
+    }
 }

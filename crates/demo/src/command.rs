@@ -1,6 +1,8 @@
 //! Runs `cupo demo`.
 
-use super::bootstrap::{LoadedCountry, bootstrap_cluster, fetch_status, load_country, new_session};
+use super::bootstrap::{
+    LoadedCountry, bootstrap_cluster, establishments, fetch_status, load_country, new_session,
+};
 use super::check::{Capacities, Violation, find_violations, read_commitments};
 use super::connections::Connections;
 use super::counters::Counters;
@@ -10,12 +12,14 @@ use super::history::{History, Outcome};
 use super::layout::Layout;
 use super::logins::Logins;
 use super::people::{install_immediate_policy, register_citizen, register_with_consent};
+use super::samples;
 use super::screen::{Dashboard, Screen};
 use super::servers::{ServerEvent, Servers};
 use super::wards::Hospital;
 use crate::arguments::Demo;
 use client::Session;
 use errors::Exit;
+use futures::FutureExt;
 use i18n::{Language, Texts, t};
 use ledger::model::{Clues, Moment, PersonId};
 use std::collections::{BTreeMap, BTreeSet};
@@ -141,6 +145,14 @@ impl DemoRun<'_> {
         install_immediate_policy(&self.connections).await?;
         let visitor = register_with_consent(&desk_session).await?;
         let manual_facility = self.issue_logins(&desk_session, &loaded).await?;
+        let mut others = establishments(country);
+        others.retain(|other| other.record.services.iter().any(|service| service.beds.is_some()));
+        let own =
+            others.extract_if(.., |own| samples::facility_name(own) == manual_facility).next();
+        if let Some(own) = &own {
+            samples::open_clinic(&desk_session, own).await?;
+            samples::name_logins(&desk_session, &manual_facility).await?;
+        }
         screen.print(self.welcome_text(&loaded, Uuid::from_bytes(visitor)));
         let counters = Arc::new(Counters::default());
         let history = Arc::new(History::default());
@@ -162,7 +174,12 @@ impl DemoRun<'_> {
             stop.clone(),
         ));
         let (rate, seed) = (self.demo.rate, self.demo.seed);
-        let desks = Desks::new(desk_session, Arc::clone(&counters), Arc::clone(&history), rate);
+        if let Some(own) = own.filter(|_| !self.demo.check && !self.demo.no_sample_cases) {
+            let cases = samples::run_cases(Arc::clone(&desk_session), own, others, seed);
+            tasks.spawn(stop.clone().run_until_cancelled_owned(cases).map(drop));
+        }
+        let desks = Desks::new(desk_session, Arc::clone(&counters), Arc::clone(&history), rate)
+            .naming_patients_of(&manual_facility);
         let booking_stop = stop.clone();
         tasks.spawn(async move { desks.run(rate, seed, booking_stop).await });
         self.monitor(&mut screen, &mut events, &counters).await?;

@@ -51,6 +51,8 @@ pub struct Desks {
     history: Arc<History>,
     live_bookings: Arc<Mutex<VecDeque<LiveBooking>>>,
     live_max: usize,
+    /// The facility whose patients get sample names.
+    named_facility: Option<Arc<str>>,
 }
 
 /// A live booking that will be cancelled later.
@@ -71,7 +73,13 @@ impl Desks {
     ) -> Self {
         let live_max = usize::try_from(rate * LIVE_SECONDS).unwrap_or(usize::MAX);
         let live_bookings = Arc::new(Mutex::new(VecDeque::new()));
-        Self { session, counters, history, live_bookings, live_max }
+        Self { session, counters, history, live_bookings, live_max, named_facility: None }
+    }
+
+    /// Gives sample names to the patients who are booked at this facility.
+    #[must_use]
+    pub fn naming_patients_of(self, facility: &str) -> Self {
+        Self { named_facility: Some(facility.into()), ..self }
     }
 
     /// Sends `rate` requests per second until `stop` is cancelled, then waits for those in flight.
@@ -111,6 +119,7 @@ impl Desks {
             history: Arc::clone(&self.history),
             live_bookings: Arc::clone(&self.live_bookings),
             live_max: self.live_max,
+            named_facility: self.named_facility.clone(),
         }
     }
 }
@@ -163,6 +172,8 @@ struct Desk {
     history: Arc<History>,
     live_bookings: Arc<Mutex<VecDeque<LiveBooking>>>,
     live_max: usize,
+    /// The facility whose patients get sample names.
+    named_facility: Option<Arc<str>>,
 }
 
 impl Desk {
@@ -183,6 +194,11 @@ impl Desk {
                 self.counters.booked(started.elapsed());
                 let outcome = Outcome::Booked { id: grant.id, place: grant.place_number };
                 self.history.record(person, outcome);
+                if self.named_facility.as_deref().is_some_and(|name| grant.place.starts_with(name))
+                {
+                    // The booking stands even if the patient stays without a name.
+                    drop(super::samples::name_patient(&self.session, person).await);
+                }
                 self.track(LiveBooking { id: grant.id, person }).await;
             }
             Err(error) if is_final_error(&error) => {

@@ -3,7 +3,8 @@
 //! lost.
 //!
 //! Start at [`run`]. [`Servers`] keeps the processes running; [`bootstrap`] bootstraps the cluster
-//! and loads the country; `wards`, [`desk`] and [`people`] simulate its users; [`history`] and
+//! and loads the country; `wards`, [`desk`] and [`people`] simulate its users, and `samples`
+//! adds named people and their cases; [`history`] and
 //! [`check`] record and verify what clients observed.
 
 mod arguments;
@@ -20,6 +21,7 @@ mod layout;
 mod lock;
 mod logins;
 pub mod people;
+mod samples;
 pub mod schedules;
 mod screen;
 mod servers;

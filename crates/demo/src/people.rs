@@ -96,11 +96,11 @@ async fn register(
 }
 
 /// The fictitious CURP of the demo's signed-in citizen.
-const CITIZEN_CURP: &str = "XEXA400101HDFBBB01";
+pub(crate) const CITIZEN_CURP: &str = "XEXA400101HDFBBB01";
 
 /// Returns a sample CURP for the citizen's child, who is 6 to 15 years old on `today`. The CURP
 /// changes only once a decade, so a demo restarted on existing data finds the same child.
-fn child_curp(today: LocalDate) -> String {
+pub(crate) fn child_curp(today: LocalDate) -> String {
     let year: u32 = today.to_string()[..4].parse().expect("a date starts with its year");
     let born = (year - 6) / 10 * 10 % 100;
     let mut candidates = (0..10).map(|check| format!("XEXA{born:02}0101MDFBBBA{check}"));

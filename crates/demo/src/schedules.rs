@@ -112,8 +112,6 @@ fn shift(weekly: &WeeklyPattern, first_date: String) -> Shift {
         buffer_minutes: (weekly.step_seconds - weekly.length_seconds) / 60,
         capacity: weekly.capacity.into(),
         first_date,
-        // Open on holidays too, so that the manual's examples work on any day.
-        on_holidays: true,
         ..Default::default()
     }
 }

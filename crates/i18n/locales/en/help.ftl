@@ -52,6 +52,7 @@ help-declare-overcapacity-no = Declare overcapacity if there is no free place, w
 help-demo-number-facilities = Number of facilities
 help-demo-seed-synthetic-data = Seed for the synthetic data
 help-demo-data-directory = Data directory
+help-demo-no-sample-cases = Start without sample appointments and referrals
 help-demo-keep-data-exit = Keep the data on exit
 help-demo-exit-after-duration = Exit after this duration
 help-demo-run-non-interactively = Run non-interactively: kill the leader with kill -9 and check that nothing is lost

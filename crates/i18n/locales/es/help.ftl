@@ -52,6 +52,7 @@ help-declare-overcapacity-no = Declara sobrecupo si no hay lugar, con este motiv
 help-demo-number-facilities = Número de unidades médicas
 help-demo-seed-synthetic-data = Semilla para generar los datos sintéticos
 help-demo-data-directory = Directorio de datos
+help-demo-no-sample-cases = Inicia sin citas ni referencias de ejemplo
 help-demo-keep-data-exit = Conserva los datos al terminar
 help-demo-exit-after-duration = Termina después de este tiempo
 help-demo-run-non-interactively = Modo no interactivo: detiene al líder con kill -9 y verifica que no se pierda nada

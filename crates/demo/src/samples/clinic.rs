@@ -1,0 +1,103 @@
+//! The family medicine clinic of the demo's hospital: named doctors, and their patients.
+
+use super::patients::{new_patient, put_display_name};
+use super::{facility_name, request_id};
+use crate::bootstrap::{AGENDA_DAYS, check_outcomes};
+use crate::error::DemoError;
+use crate::people::DESK_AUTHOR;
+use client::{ClientError, Session, call};
+use input::import::import_batch;
+use ledger::model::{ServiceKind, Specialty};
+use ledger::operations::PutService;
+use synthetic::{Establishment, SeededRng};
+use wire::v1;
+use wire::v1::booking_service_client::BookingServiceClient;
+use wire::v1::capacity_service_client::CapacityServiceClient;
+
+const SERVICE_CODE: &str = "family-medicine";
+
+/// Each doctor's staff number and name, and the hours at which their weekday shift starts and ends.
+const DOCTORS: [(u32, &str, [u32; 2]); 4] = [
+    (101, "Dra. Ana Ejemplo", [8, 12]),
+    (102, "Dr. Luis Muestra", [9, 13]),
+    (103, "Dra. Sofía Prueba", [14, 18]),
+    (104, "Dr. Pablo Ejemplo", [16, 20]),
+];
+
+/// The share of slots to book, in per cent, in each group of 32 slots (about a day), nearest first.
+const BOOKED_PERCENT: [u32; 5] = [80, 65, 50, 35, 20];
+
+/// Adds the clinic to a hospital, and publishes its doctors' hours.
+pub(crate) async fn open_clinic(
+    session: &Session,
+    hospital: &Establishment,
+) -> Result<(), DemoError> {
+    let (mut record, facility) = (hospital.record.clone(), facility_name(hospital));
+    let specialty = Specialty(v1::Specialty::FamilyMedicine as u16);
+    record.services.push(PutService::new(SERVICE_CODE, ServiceKind::Outpatient(specialty)));
+    check_outcomes(&import_batch(session, &[&record], false).await?, &[])?;
+    let request = v1::GetSchedulesRequest { parent: facility.clone(), consistency: None };
+    let existing = session.read(call!(CapacityServiceClient::get_schedules, request)).await?;
+    let service = format!("{facility}/services/{SERVICE_CODE}");
+    // Keep the hours and names of an earlier demo on the same data, which the user may have
+    // changed.
+    if existing.schedules.iter().any(|schedule| schedule.service == service) {
+        return Ok(());
+    }
+    let shifts = DOCTORS.map(|(practitioner, _, [from, until])| v1::Shift {
+        weekdays: (v1::Weekday::Monday as i32..=v1::Weekday::Friday as i32).collect(),
+        from_minute: from * 60,
+        until_minute: until * 60,
+        slot_minutes: 30,
+        practitioner,
+        ..Default::default()
+    });
+    let request = v1::PublishScheduleRequest {
+        service,
+        shifts: shifts.to_vec(),
+        horizon_days: Some(AGENDA_DAYS.into()),
+        request_id: request_id(),
+        ..Default::default()
+    };
+    session.send(call!(CapacityServiceClient::publish_schedule, request)).await?;
+    for ((number, name, _), room) in DOCTORS.into_iter().zip(1..) {
+        let practitioner = format!("{facility}/practitioners/{number}");
+        put_display_name(session, practitioner, name, format!("Consultorio {room}")).await?;
+    }
+    Ok(())
+}
+
+/// Books sample patients into some of the clinic's next free slots.
+pub(super) async fn book_appointments(
+    session: &Session,
+    facility: &str,
+    seed: u64,
+) -> Result<(), ClientError> {
+    let request = v1::ListSlotsRequest {
+        parent: format!("{facility}/services/{SERVICE_CODE}"),
+        page_size: 32 * BOOKED_PERCENT.len() as i32,
+        ..Default::default()
+    };
+    let slots = session.read(call!(CapacityServiceClient::list_slots, request)).await?.slots;
+    let mut rng = SeededRng::new(seed, 1 << 42);
+    for (day, percent) in slots.chunks(32).zip(BOOKED_PERCENT) {
+        let chosen: Vec<_> = day.iter().filter(|_| rng.percent_chance(percent)).collect();
+        let bookings = chosen.into_iter().map(|slot| book(session, slot.number));
+        futures::future::try_join_all(bookings).await?;
+    }
+    Ok(())
+}
+
+async fn book(session: &Session, slot: u64) -> Result<(), ClientError> {
+    let candidates = vec![v1::Place { place: Some(v1::place::Place::Number(slot)) }];
+    let request = v1::BookRequest {
+        legs: vec![v1::Leg { candidates }],
+        person: new_patient(session).await?,
+        author: Some(DESK_AUTHOR),
+        request_id: request_id(),
+        ..Default::default()
+    };
+    // A simulated desk may have taken the slot since it was listed.
+    drop(session.send(call!(BookingServiceClient::book, request)).await);
+    Ok(())
+}

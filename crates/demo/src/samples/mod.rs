@@ -1,0 +1,38 @@
+//! Sample people and cases, so that a visitor sees a country at work. They centre on one hospital,
+//! the one that the demo's staff tokens belong to.
+
+mod clinic;
+mod patients;
+mod referrals;
+
+pub(crate) use clinic::open_clinic;
+pub(crate) use patients::{name_logins, name_patient};
+
+use client::Session;
+use std::sync::Arc;
+use synthetic::Establishment;
+
+/// Books the hospital's clinic, and keeps referring patients between it and the other hospitals.
+pub(crate) async fn run_cases(
+    session: Arc<Session>,
+    hospital: Establishment,
+    others: Vec<Establishment>,
+    seed: u64,
+) {
+    let appointments = async {
+        let facility = facility_name(&hospital);
+        if let Err(error) = clinic::book_appointments(&session, &facility, seed).await {
+            output::print_stderr(&format!("cupo booking create: {error}"));
+        }
+    };
+    tokio::join!(appointments, referrals::refer_patients(&session, &hospital, &others, seed));
+}
+
+/// Returns a facility's resource name.
+pub(crate) fn facility_name(establishment: &Establishment) -> String {
+    format!("facilities/{}", establishment.record.clues)
+}
+
+fn request_id() -> String {
+    uuid::Uuid::now_v7().to_string()
+}

@@ -1,0 +1,112 @@
+//! Gives sample names to patients and staff.
+
+use super::request_id;
+use crate::history::Person;
+use crate::people::{CITIZEN_CURP, DESK_AUTHOR, OPERATOR, child_curp, register_with_consent};
+use bytes::Bytes;
+use calendar::{LocalDate, Zone};
+use client::{ClientError, Session, call};
+use identity::Curp;
+use synthetic::{SeededRng, sample_person};
+use wire::v1::details_service_client::DetailsServiceClient;
+use wire::v1::person_reference::Person as Identifier;
+use wire::v1::staff_service_client::StaffServiceClient;
+use wire::v1::{self, Sex};
+
+/// The display names of the demo's staff tokens.
+const STAFF: [(&str, &str); 4] = [
+    ("staff/desk:1", "Dra. Elena Muestra"),
+    ("staff/facility:2", "Enf. Tomás Ejemplo"),
+    ("staff/operator:4", "Ing. Lucía Prueba"),
+    ("staff/auditor:5", "Lic. Andrés Muestra"),
+];
+
+fn today() -> LocalDate {
+    Zone::MEXICO_CITY.to_local(output::tables::now()).date
+}
+
+/// Returns a phone number that cannot exist, because no area code begins with a zero.
+fn sample_phone(number: u32) -> String {
+    format!("000{number:07}")
+}
+
+/// Names the staff who sign in with the demo's tokens, the citizen and the citizen's child.
+pub(crate) async fn name_logins(session: &Session, home_facility: &str) -> Result<(), ClientError> {
+    for (login, text) in STAFF {
+        put_display_name(session, login.to_owned(), text, String::new()).await?;
+    }
+    let family = [
+        (CITIZEN_CURP.to_owned(), "José Ejemplo López", Sex::Male),
+        (child_curp(today()), "Ximena Ejemplo Ríos", Sex::Female),
+    ];
+    for (curp, name, sex) in family {
+        let born = Curp::parse(&curp).map(|curp| curp.birth_date().to_string());
+        let details = v1::PersonDetails {
+            full_name: name.to_owned(),
+            birth_date: born.unwrap_or_default(),
+            sex: sex.into(),
+            phone: sample_phone(1),
+            home_facility: home_facility.to_owned(),
+            ..Default::default()
+        };
+        put_details(session, Identifier::Curp(curp), details).await?;
+    }
+    Ok(())
+}
+
+/// Sets the display name of a login or practitioner.
+pub(super) async fn put_display_name(
+    session: &Session,
+    name: String,
+    text: &str,
+    room: String,
+) -> Result<(), ClientError> {
+    let request = v1::PutDisplayNameRequest {
+        name,
+        display_name: Some(v1::DisplayName { text: text.to_owned(), room }),
+        author: Some(OPERATOR),
+        request_id: request_id(),
+        ..Default::default()
+    };
+    session.send(call!(StaffServiceClient::put_display_name, request)).await.map(drop)
+}
+
+/// Registers an adult patient with consent and sample details.
+pub(super) async fn new_patient(session: &Session) -> Result<Bytes, ClientError> {
+    let person = register_with_consent(session).await?;
+    name_patient(session, person).await?;
+    Ok(Bytes::copy_from_slice(&person))
+}
+
+/// Gives a patient the details of a sample adult. One in six has no phone, and so appears on the
+/// clinic's call list.
+pub(crate) async fn name_patient(session: &Session, person: Person) -> Result<(), ClientError> {
+    let mut rng = SeededRng::new(u128::from_be_bytes(person) as u64, 0);
+    let sample = sample_person(&mut rng);
+    let age_days = rng.between(20 * 365, 85 * 365) as i32;
+    let born = identity::Day(identity::Day::from(today().day_number()).0 - age_days);
+    let phone = (rng.below(6) > 0).then(|| sample_phone(rng.between(100, 9_999_999)));
+    let details = v1::PersonDetails {
+        full_name: sample.name,
+        birth_date: born.to_string(),
+        sex: if sample.is_female { Sex::Female } else { Sex::Male }.into(),
+        phone: phone.unwrap_or_default(),
+        ..Default::default()
+    };
+    put_details(session, Identifier::Number(Bytes::copy_from_slice(&person)), details).await
+}
+
+async fn put_details(
+    session: &Session,
+    person: Identifier,
+    details: v1::PersonDetails,
+) -> Result<(), ClientError> {
+    let request = v1::PutPersonDetailsRequest {
+        person: Some(v1::PersonReference { person: Some(person), ..Default::default() }),
+        details: Some(details),
+        author: Some(DESK_AUTHOR),
+        request_id: request_id(),
+        ..Default::default()
+    };
+    session.send(call!(DetailsServiceClient::put_person_details, request)).await.map(drop)
+}
