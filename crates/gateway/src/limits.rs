@@ -231,6 +231,30 @@ pub const PENDING_READS_MAX: usize = 1 << 16;
 /// The queued read records proposed per batch.
 pub const READ_AUDIT_BATCH: usize = 256;
 
+/// The logins, practitioners and facilities in one request for display names: those of a page.
+pub const DISPLAY_NAMES_PER_CALL_MAX: usize = 256;
+
+/// The display names in one response, so that it stays within a gRPC client's default limit.
+pub const DISPLAY_NAMES_RETURNED_MAX: usize = 16_384;
+
+/// The index pages of a citizen's access log that are searched for a login whose name they ask for.
+pub const ACCESS_LOG_PAGES_MAX: usize = 20;
+
+/// The events that one report of accesses scans. It bounds the report's time and memory.
+pub const ACCESSES_SCANNED_MAX: usize = 200_000;
+
+/// The days in a report of accesses that specifies no first day.
+pub const ACCESS_DAYS_DEFAULT: u16 = 7;
+
+/// The logins in a summary, or the events in a page of accesses, so that an export needs one call.
+pub const ACCESS_ROWS_MAX: usize = 5_000;
+
+/// The findings in one response: more than auditors can review in a day.
+pub const FINDINGS_MAX: usize = 1_000;
+
+/// The reviews returned with each finding, so that the response stays small.
+pub const REVIEWS_PER_FINDING_MAX: usize = 10;
+
 /// The maximum appointments in a calendar feed. It is limited because phones fetch the whole feed
 /// on every refresh.
 pub const CALENDAR_ENTRIES_MAX: usize = 1_000;

@@ -44,6 +44,7 @@ pub use digest::{Digest, Digester, Digestible, record_hash};
 pub use events::read::ReadEvent;
 pub use events::referral::ReferralEvent;
 pub use events::schedule::ScheduleEvent;
+pub use events::staff::StaffEvent;
 pub use events::{Crossing, Event, EventKind};
 pub use invariants::Violation;
 pub use limit_kind::Limit;

@@ -115,6 +115,8 @@ pub enum Limit {
     ReportSequence = 49,
     /// The number of callers whose tokens were revoked within a day.
     LoginsEnded = 50,
+    /// The number of display names, in all or at one facility.
+    DisplayNames = 160,
     /// The number or order of a schedule's shifts, exceptions or slots.
     Schedule = 51,
     /// The number of entries on a service's waiting list.
@@ -129,7 +131,7 @@ numbered!(Limit:
     Institutions, Facilities, Services, Aliases, Position, Municipality, Beds, Exceptions,
     BedTotals, Available, Slots, SlotLength, RowLength, AgendaTime, SlotCapacity, Agendas, Legs,
     Candidates, HoldSeconds, ArrivalSeconds, WardCommitments, People, Affiliations, Links, Merges,
-    Representatives, RepresentationDays,
+    Representatives, RepresentationDays, DisplayNames,
     FeedLines, Days, Consents, Purposes, ScopeInstitutions, ScopeTime, Orders, ConsentRequests,
     PerBasis, Policies, Rules, Cohorts, PolicySeconds, CredentialDays, Generations, Envelopes,
     Weights, ReferralTimes, Need, Referrals, Decision, Invitations, JournalDays, ReportSequence,

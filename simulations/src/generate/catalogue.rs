@@ -104,7 +104,7 @@ impl Draft<'_> {
         (0..self.rng.below(4)).map(|_| self.put_service()).collect()
     }
 
-    fn put_service(&mut self) -> PutService {
+    pub fn put_service(&mut self) -> PutService {
         let (code, kind) = self.rng.one_of(SERVICES);
         let other = ServiceKind::Outpatient(Specialty(9));
         let kind = if self.rng.once_in(20) { other } else { kind };

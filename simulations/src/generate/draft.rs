@@ -177,11 +177,12 @@ const fn authorised_role(operation: &Operation) -> Option<Role> {
     match operation {
         Operation::PutPolicy(_)
         | Operation::RaiseLevel(_)
+        | Operation::PutDisplayName(_)
         | Operation::PutCalendar(_)
         | Operation::EnterOrder(_)
         | Operation::CountersignOrder(_)
         | Operation::EndOrder(_) => Some(Role::Operator),
-        Operation::CloseConsentDispute(_) => Some(Role::Auditor),
+        Operation::CloseConsentDispute(_) | Operation::ReviewFinding(_) => Some(Role::Auditor),
         Operation::GrantConsent(_)
         | Operation::DisputeConsent(_)
         | Operation::RevokeConsent(_)

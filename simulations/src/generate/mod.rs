@@ -19,6 +19,7 @@ mod requests;
 mod rng;
 mod scenes;
 mod schedules;
+mod staff;
 mod stress;
 mod stress_people;
 mod stress_referrals;
@@ -74,7 +75,7 @@ pub struct Generator {
 type GenerateFn = fn(&mut Draft<'_>) -> Operation;
 
 /// Each operation's weight and generator.
-const OPERATIONS: [(u32, GenerateFn); 82] = [
+const OPERATIONS: &[(u32, GenerateFn)] = &[
     (12, |_| Operation::Tick),
     (10, |draft| draft.put_institution()),
     (28, |draft| draft.put_facility()),
@@ -83,6 +84,9 @@ const OPERATIONS: [(u32, GenerateFn); 82] = [
     (10, |draft| draft.close_service()),
     (8, |draft| draft.reopen_facility()),
     (16, |draft| draft.reopen_service()),
+    (14, |draft| draft.add_service()),
+    (14, |draft| draft.put_display_name()),
+    (8, |draft| draft.review_finding()),
     (14, |draft| draft.confirm_capacity()),
     (90, |draft| draft.report()),
     (30, |draft| draft.heartbeat()),

@@ -13,6 +13,7 @@ mod records;
 mod referrals;
 mod requests;
 mod schedules;
+mod staff;
 mod time;
 mod wards;
 
@@ -31,6 +32,7 @@ use ledger::model::{
     FeatureLevel, Institution, InstitutionCode, Justification, JustificationId, Moment, Order,
     OrderId, PersonId, Policy, Referral, ReferralId, Representation, Revision, Role, ServiceId,
 };
+use ledger::model::{DisplayName, StaffMember};
 use ledger::{Command, Done, Operation, Outcome, Rejection};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -56,6 +58,8 @@ pub struct Model {
     pub facility_by_clues: BTreeMap<Clues, FacilityId>,
     /// Facilities by ID.
     pub facilities: BTreeMap<FacilityId, Facility>,
+    /// The display names of logins and practitioners.
+    pub display_names: BTreeMap<StaffMember, DisplayName>,
     /// Services by ID.
     pub services: BTreeMap<ServiceId, Service>,
     /// Agendas by ID.
@@ -192,6 +196,7 @@ impl Model {
             PutInstitution put_institution, PutFacility put_facility, CloseFacility close_facility,
             MergeFacility merge_facility, CloseService close_service,
             ReopenFacility reopen_facility, ReopenService reopen_service,
+            AddService add_service, PutDisplayName put_display_name, ReviewFinding review_finding,
             ConfirmCapacity confirm_capacity, Report report, Heartbeat heartbeat,
             Acknowledge acknowledge, CountBeds count_beds, PublishAgenda publish_agenda,
             BlockSlots block_slots, WithdrawAgenda withdraw_agenda, Hold hold, Confirm confirm,
@@ -297,6 +302,8 @@ const fn required_level(operation: &Operation) -> u16 {
         Operation::RollSchedule(operation) if operation.practitioners.0.is_some() => 9,
         Operation::Report(operation) if operation.counted.0.is_some() => 3,
         Operation::Represent(_) | Operation::EndRepresentation(_) => 6,
+        Operation::AddService(_) | Operation::PutDisplayName(_) | Operation::ReviewFinding(_) => 9,
+        Operation::RecordExport(operation) if matches!(operation.kind, ExportKind::Report) => 9,
         Operation::CountBeds(_) => 3,
         Operation::CountersignConsent(_)
         | Operation::DisputeConsent(_)

@@ -54,6 +54,9 @@ fn restore_people(ledger: &Ledger, restorer: &mut Restorer) -> Result<(), Restor
     for (until, person, generation) in ledger.revoked_credentials() {
         restorer.load_revoked_credential(until, person, generation);
     }
+    for (member, name) in ledger.display_names() {
+        restorer.load_display_name(member, name.clone());
+    }
     for (author, at) in ledger.token_revocations() {
         restorer.load_revocation(author, at);
     }

@@ -76,6 +76,12 @@ const OPERATIONS: &[(&str, &[&str])] = &[
             "KindFixed CatalogueFull:Aliases CatalogueFull:Services",
         ],
     ),
+    (
+        "AddService",
+        &["Plain UpgradeUnfinished OutOfBounds:Beds UnknownFacility FacilityClosed ServiceExists"],
+    ),
+    ("PutDisplayName", &["Plain UpgradeUnfinished RoleMissing UnknownFacility FacilityClosed"]),
+    ("ReviewFinding", &["Plain UpgradeUnfinished RoleMissing"]),
     ("CloseFacility", &["Plain UnknownFacility FacilityClosed HasCommitments"]),
     (
         "MergeFacility",
@@ -350,6 +356,7 @@ pub const UNREACHABLE_OUTCOMES: [(&str, &str, &str); 14] = [
         "few operations and fields need more than the first feature level",
     ),
     ("PutFacility", "CatalogueFull Facilities", "needs 131,072 facilities, which takes minutes"),
+    ("PutDisplayName", "CatalogueFull DisplayNames", "needs 2,048 names at one facility"),
     ("Hold", "TooManyCommitments", "needs fifty million commitments"),
     ("Hold", "Taken at 20,000 in a ward", "has the same outcome as a full ward"),
     ("(each)", "CatalogueFull People, Consents, Orders", "needs a million records or more"),

@@ -38,6 +38,7 @@ mod remind;
 mod schedule;
 mod server;
 mod snapshot;
+mod staff;
 pub(crate) mod table_files;
 mod token;
 mod verify;
@@ -132,6 +133,8 @@ pub enum OnlineCommand {
     Whoami,
     #[command(subcommand, about = localize(t!("help-access-about")))]
     Access(AccessCommand),
+    #[command(subcommand, about = localize(t!("staff-help-about")))]
+    Staff(staff::StaffCommand),
     #[command(subcommand, about = localize(t!("help-cluster-about")))]
     Cluster(ClusterCommand),
     #[command(subcommand, about = localize(t!("help-facility-about")))]
@@ -238,6 +241,7 @@ async fn run_online(context: &Context, command: OnlineCommand) -> Result<Exit, C
     match command {
         OnlineCommand::Whoami => whoami::whoami(context).await,
         OnlineCommand::Access(subcommand) => whoami::run(context, subcommand).await,
+        OnlineCommand::Staff(subcommand) => staff::run(context, subcommand).await,
         OnlineCommand::Cluster(subcommand) => cluster::run(context, subcommand).await,
         OnlineCommand::Facility(subcommand) => facility::run(context, subcommand).await,
         OnlineCommand::Ward(subcommand) => ward::run(context, subcommand).await,

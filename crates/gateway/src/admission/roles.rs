@@ -103,6 +103,8 @@ const TABLE: &[(&str, &[Row])] = &[
     ("AuditService", &[
         (PUBLIC, &["GetHead", "Prove"]),
         (BULK_EXPORT, &["Export", "SearchEvents"]),
+        (BULK_EXPORT, &["GetAccessSummary", "ListAccesses", "GetFindings"]),
+        (row([N, N, N, N, N, A]), &["ReviewFinding"]),
         (HISTORY, &["TailEvents", "WhoSaw"]),
     ]),
     ("BookingService", &[

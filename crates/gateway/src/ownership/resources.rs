@@ -5,7 +5,7 @@ use crate::ownership::check::{CareParties, Resource};
 use calendar::Zone;
 use ledger::model::{
     AgendaId, BasisKind, CalendarOwner, CommitmentId, ConsentId, ConsentRequestId, Disposition,
-    FacilityId, JustificationId, PersonId, Place, ReferralId, ServiceId,
+    FacilityId, JustificationId, PersonId, Place, ReferralId, ServiceId, StaffMember,
 };
 use ledger::operations::{
     ChangeCredential, CloseReferral, DecideBooking, Disclose, EarlyCloseReason, ErasePerson, Hold,
@@ -42,7 +42,7 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         referral referral: TriageReferral AdvanceReferral ReturnReferral;
         consent consent: RevokeConsent CountersignConsent;
         owed justification: Justify;
-        facility facility: Heartbeat PublishEnvelopeKey ReadList;
+        facility facility: Heartbeat PublishEnvelopeKey ReadList AddService;
         calendar owner: PutCalendar;
     }
         Operation::AnswerOffer(op) => vec![read.offer(op.referral, op.offer)?],
@@ -86,6 +86,8 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         }
         Operation::FeedAffiliations(op) => vec![Resource::Feed(op.institution)],
         Operation::EndLogins(op) => vec![Resource::Login(op.author)],
+        Operation::PutDisplayName(op) => vec![staff_member(op.member)],
+        Operation::ReviewFinding(_) => vec![Resource::AllPeople],
 
         // Judicial orders need no ownership check, because the ledger checks that the policy allows
         // the caller's role to sign them.
@@ -98,6 +100,13 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         | Operation::RecordRead(_) | Operation::OfferPlace(_) | Operation::CloseConsentDispute(_)
         | Operation::Tick => vec![Resource::AllPeople],
     ))
+}
+
+const fn staff_member(member: StaffMember) -> Resource {
+    match member {
+        StaffMember::Login { author } => Resource::Login(author),
+        StaffMember::Practitioner { facility, .. } => Resource::Facility(facility),
+    }
 }
 
 fn referral_request(origin: Option<FacilityId>, person: Option<PersonId>) -> Vec<Resource> {

@@ -25,6 +25,7 @@ macro_rules! unary {
 }
 
 mod access;
+mod accesses;
 mod appointments;
 mod audit;
 mod booking;

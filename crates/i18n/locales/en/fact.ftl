@@ -73,6 +73,7 @@ fact-bound-credential-days = a validity of 1 to 65,535 days
 fact-bound-generations = at most 65,535 credentials per person
 fact-bound-envelopes = at most 262,144 envelopes and 1 GiB in total
 fact-bound-weights = factors of 1000 to 10000 thousandths, increasing speeds of 1 to 200 km/h, sorted states, and weights of at most a day
+fact-bound-display-names = at most 2,048 named practitioners per facility, and 2,097,152 names in all; remove those who have left
 fact-bound-logins-ended = session revocations for at most 1,048,576 users a day; try again in an hour
 fact-bound-journal-days = a journal retention of 1,827 days (5 years) or more, or 0 for no limit
 fact-bound-schedule = at most 64 shifts, 256 exceptions and 65,536 open slots per service

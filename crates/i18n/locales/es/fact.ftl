@@ -73,6 +73,7 @@ fact-bound-credential-days = una vigencia de 1 a 65,535 días
 fact-bound-generations = 65,535 credenciales por persona como máximo
 fact-bound-envelopes = 262,144 sobres y 1 GiB en total
 fact-bound-weights = factores de 1000 a 10000 milésimas, velocidades crecientes de 1 a 200 km/h, estados en orden y pesos de un día como máximo
+fact-bound-display-names = 2,048 profesionales con nombre por unidad médica y 2,097,152 nombres en total como máximo; quita a quienes ya no trabajan ahí
 fact-bound-logins-ended = cierres de sesión de 1,048,576 usuarios al día como máximo; inténtalo de nuevo en una hora
 fact-bound-journal-days = un plazo de conservación de la bitácora de 1,827 días (5 años) o más, o 0 para no fijar límite
 fact-bound-schedule = 64 turnos, 256 excepciones y 65,536 citas abiertas por servicio como máximo

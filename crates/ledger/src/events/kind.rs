@@ -2,7 +2,7 @@
 
 use crate::limits::REASON_BYTES_MAX;
 use crate::model::*;
-use crate::{Crossing, Denial, ReadEvent, ReferralEvent, ScheduleEvent};
+use crate::{Crossing, Denial, ReadEvent, ReferralEvent, ScheduleEvent, StaffEvent};
 
 /// The kind and data of an event. The discriminants are part of the journal format and are never
 /// reused.
@@ -107,10 +107,10 @@ pub enum EventKind {
         clues: Clues,
     } = 24,
     /// A closed service was opened again.
-    ServiceReopened {
-        /// The service.
-        service: ServiceId,
-    } = 25,
+    #[allow(missing_docs, reason = "the only field names the subject")]
+    ServiceReopened { service: ServiceId } = 25,
+    /// A display name changed, a service was added, or a finding was reviewed.
+    Staff(StaffEvent) = 160,
     /// A facility published a new key for encrypting its envelopes.
     EnvelopeKeyPublished {
         /// The facility code (CLUES) that was published with the key.

@@ -4,6 +4,7 @@ pub(crate) mod kind;
 pub(crate) mod read;
 pub(crate) mod referral;
 pub(crate) mod schedule;
+pub(crate) mod staff;
 pub(crate) mod subject;
 
 pub use crate::events::kind::EventKind;

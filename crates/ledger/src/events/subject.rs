@@ -32,6 +32,7 @@ impl EventKind {
             | Self::ServiceClosed { .. }
             | Self::FacilityReopened { .. }
             | Self::ServiceReopened { .. }
+            | Self::Staff(_)
             | Self::CapacityProposed { .. }
             | Self::CapacityConfirmed { .. }
             | Self::ClaimHeld { .. }
@@ -125,6 +126,7 @@ impl EventKind {
             | Self::ServiceClosed { .. }
             | Self::FacilityReopened { .. }
             | Self::ServiceReopened { .. }
+            | Self::Staff(_)
             | Self::CapacityProposed { .. }
             | Self::CapacityConfirmed { .. }
             | Self::ClaimHeld { .. }

@@ -13,6 +13,7 @@ pub(crate) mod numbered;
 pub(crate) mod people;
 pub(crate) mod referrals;
 pub(crate) mod schedules;
+mod staff;
 mod text;
 
 pub use added_field::AddedField;
@@ -72,4 +73,5 @@ pub use schedules::quota::{Booker, Quota, Quotas, Session, Sessions, Weekly};
 pub use schedules::schedule::{Closure, Horizon, Offset, Schedule, Shift, Timetable};
 pub use schedules::staffing::{Assignment, Practitioners, Staffing};
 pub use schedules::waiting::{WaitingEntry, WaitingList};
+pub use staff::{DisplayName, FindingId, FindingRule, StaffMember};
 pub use text::{Text, TextError};

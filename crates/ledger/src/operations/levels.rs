@@ -3,7 +3,7 @@
 //! a different state than the other nodes.
 
 use super::PutSchedule;
-use crate::model::{Ending, Feature, FeatureLevel};
+use crate::model::{Ending, ExportKind, Feature, FeatureLevel};
 use crate::operations::command::Operation;
 
 impl Operation {
@@ -29,6 +29,9 @@ impl Operation {
             }
             Self::PutPolicy(operation) if operation.policy.feeders.0.is_some() => {
                 Feature::AffiliationFeeders.level()
+            }
+            Self::RecordExport(operation) if operation.kind == ExportKind::Report => {
+                Feature::AccessReviews.level()
             }
             Self::Report(operation) if operation.counted.0.is_some() => Feature::BedCounts.level(),
             Self::Hold(operation) if operation.allow_conflict.0.is_some() => {

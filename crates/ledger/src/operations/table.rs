@@ -122,6 +122,12 @@ macro_rules! each_operation {
     81 RaiseLevel: OPERATORS, Base;
     /// Revoke a caller's existing tokens.
     82 EndLogins: IDENTIFIED, TokenRevocation;
+    /// Set or remove a display name.
+    160 PutDisplayName: IDENTIFIED, DisplayNames;
+    /// Add a service to a facility.
+    161 AddService: ANY, AddedServices;
+    /// Review or reopen a finding of unusual access.
+    162 ReviewFinding: AUDITORS, AccessReviews;
     /// Attach a patient's encrypted identity to a booking.
     90 AttachEnvelope: ANY, Base;
     /// Release an envelope to its facility.

@@ -3,3 +3,4 @@
 pub(crate) mod people;
 pub(crate) mod places;
 pub(crate) mod referrals;
+pub(crate) mod staff;

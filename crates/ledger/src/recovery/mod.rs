@@ -2,3 +2,4 @@
 
 pub(crate) mod incarnation;
 pub(crate) mod replay;
+mod replay_staff;

@@ -164,6 +164,7 @@ impl ApplyContext<'_> {
                 self.state.calendars.put(*owner, *calendar);
                 true
             }
+            EventKind::Staff(staff_event) => self.replay_staff_event(staff_event),
             EventKind::ConsentReviewed { consent, review, .. } => {
                 self.record_consent_review(*consent, *review)
             }

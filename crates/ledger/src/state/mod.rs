@@ -4,6 +4,7 @@ mod availability;
 pub(crate) mod bookings;
 mod catalogue;
 pub(crate) mod consent;
+mod display_names;
 mod expiry;
 mod people;
 mod places;
@@ -55,6 +56,7 @@ pub(crate) struct State {
     pub institutions: OrdMap<InstitutionCode, Institution>,
     /// Maps every current and former code to its facility.
     pub directory: OrdMap<Clues, FacilityId>,
+    pub display_names: display_names::DisplayNames,
     pub facilities: PersistentArray<Facility>,
     pub services: PersistentArray<Service, 1>,
     pub agendas: PersistentArray<Agenda, 1>,
@@ -142,6 +144,7 @@ impl State {
             self.legal_bases.digest(),
             self.referrals.records.digest(),
         ])
+        .plus_if_nonempty(self.display_names.digest())
         .plus_if_nonempty(self.revocations.digest())
         .plus_if_nonempty(self.calendars.digest())
     }
@@ -160,6 +163,7 @@ impl State {
             self.legal_bases.recomputed_digest(),
             self.referrals.records.recomputed_digest(),
         ])
+        .plus_if_nonempty(self.display_names.recomputed_digest())
         .plus_if_nonempty(self.revocations.recomputed_digest())
         .plus_if_nonempty(self.calendars.recomputed_digest())
     }

@@ -11,6 +11,7 @@ use crate::model::{
     OrderId, Person, PersonId, Place, Policy, PolicyVersion, Referral, ReferralId, Restoration,
     Revision, Service, ServiceId, Status,
 };
+use crate::model::{DisplayName, StaffMember};
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -339,6 +340,11 @@ impl Restorer {
         ensure_valid("policies", number, policies.len() + 1 == number)?;
         policies.insert(number, policy);
         Ok(())
+    }
+
+    /// Loads a display name.
+    pub fn load_display_name(&mut self, member: StaffMember, name: DisplayName) {
+        self.state.display_names.put(member, Some(name));
     }
 
     /// Loads a token revocation.

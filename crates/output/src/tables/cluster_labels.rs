@@ -14,6 +14,11 @@ enum_labels! {
         EventsListed: "events_listed", t!("word-cluster-change-events-listed");
         SnapshotCopied: "snapshot_copied", t!("word-cluster-change-snapshot-copied");
         LoginsEnded: "logins_ended", t!("word-cluster-change-logins-ended");
+        DisplayNamePut: "display_name_put", t!("staff-event-name-put");
+        DisplayNameRemoved: "display_name_removed", t!("staff-event-name-removed");
+        FindingReviewed: "finding_reviewed", t!("staff-event-finding-reviewed");
+        FindingReopened: "finding_reopened", t!("staff-event-finding-reopened");
+        ReportExported: "report_exported", t!("staff-event-report-exported");
         ListRead: "list_read", t!("word-cluster-change-list-read");
         CalendarShared: "calendar_shared", t!("word-cluster-change-calendar-shared");
         CalendarEnded: "calendar_ended", t!("word-cluster-change-calendar-ended");

@@ -72,6 +72,7 @@ pub(super) fn event_cells(event_kind: Option<&Happening>) -> EventCells {
                 (0, None) => format!("revisions/{}-{}", change.first, change.last),
                 (level, None) => format!("levels/{level}"),
             }),
+            reason: Cell::text(&change.text),
             ..EventCells::default()
         },
         Some(Happening::Agenda(change)) => EventCells {

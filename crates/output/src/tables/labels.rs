@@ -206,6 +206,7 @@ enum_labels! {
         ServiceClosed: "service_closed", t!("word-catalogue-change-service-closed");
         FacilityReopened: "facility_reopened", t!("word-catalogue-change-facility-reopened");
         ServiceReopened: "service_reopened", t!("word-catalogue-change-service-reopened");
+        ServiceAdded: "service_added", t!("staff-event-service-added");
         IntakeSet: "intake_set", t!("word-catalogue-change-intake-set");
         EnvelopeKeyPublished: "envelope_key_published",
             t!("word-catalogue-change-envelope-key-published");

@@ -19,6 +19,7 @@ use crate::codec::limits::CHUNK_BYTES_TARGET;
 use crate::codec::{
     ChunkWriter, DecodeError, Record, StreamReceipt, decode_meta, encode_meta, read_chunk,
 };
+use ledger::model::StaffMember;
 use ledger::model::{
     AgendaId, CalendarOwner, CommitmentId, ConsentId, ConsentRequestId, FacilityId,
     JustificationId, OrderId, ReferralId, ServiceId,
@@ -239,6 +240,7 @@ const fn table_of(record: &Record) -> &'static str {
         Record::Justification { .. } => "justifications",
         Record::Envelope { .. } => "envelopes",
         Record::Referral { .. } => "referrals",
+        Record::DisplayName { .. } => "names",
         Record::LoginsEnded { .. } => "logins",
         Record::Calendar { .. } => "calendars",
     }
@@ -256,6 +258,14 @@ fn name_of(record: &Record) -> String {
         Record::Voided { until, person, generation } => {
             format!("{table}-{:05}-{:032x}-{generation:05}", until.0, person.key())
         }
+        Record::DisplayName { member, .. } => match member {
+            StaffMember::Login { author } => {
+                format!("{table}-{}-{:020}", author.role as u8, author.principal)
+            }
+            StaffMember::Practitioner { facility, number } => {
+                format!("{table}-p{:010}-{number:010}", facility.0)
+            }
+        },
         Record::LoginsEnded { author, .. } => {
             format!("{table}-{}-{:020}", author.role as u8, author.principal)
         }
@@ -366,6 +376,7 @@ impl Restoration {
             }
             Record::Envelope { number, envelope } => restorer.load_envelope(number, envelope)?,
             Record::Referral { number, referral } => restorer.load_referral(number, referral)?,
+            Record::DisplayName { member, name } => restorer.load_display_name(member, name),
             Record::LoginsEnded { author, at } => restorer.load_revocation(author, at),
             Record::Calendar { owner, calendar } => restorer.load_calendar(owner, calendar),
         }

@@ -141,6 +141,7 @@ choices! {
         25 ServiceReopened { 1 one service },
         26 EnvelopeKeyPublished { 1 one clues, 2 one fingerprint },
         27 Schedule(what),
+        160 Staff(what),
         30 Granted {
             1 one commitment, 2 one place, 3 one service, 4 one number, 5 one start, 6 one group,
             7 one booked, 8 one deadline, 9 maybe person, 10 maybe basis,

@@ -26,6 +26,7 @@ mod read_event;
 mod record;
 mod referral;
 mod schedule;
+mod staff;
 mod value;
 mod wire;
 

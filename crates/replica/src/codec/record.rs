@@ -13,6 +13,7 @@ use ledger::model::{
     JustificationId, Moment, Order, OrderId, Person, PersonId, Policy, PolicyVersion, Referral,
     ReferralId, Restoration, Service, ServiceCode, ServiceId, Unreliability, Ward, WardReport,
 };
+use ledger::model::{DisplayName, StaffMember};
 use ledger::{CachedOutcome, Feed, Journal, Meta};
 use std::ops::RangeInclusive;
 
@@ -42,6 +43,7 @@ pub(crate) enum Record {
     Justification { number: JustificationId, owed: Justification },
     Envelope { number: CommitmentId, envelope: Envelope },
     Referral { number: ReferralId, referral: Referral },
+    DisplayName { member: StaffMember, name: DisplayName },
     LoginsEnded { author: Author, at: Moment },
     Calendar { owner: CalendarOwner, calendar: Calendar },
 }
@@ -74,6 +76,7 @@ choices! {
         18 Justification { 1 one number, 2 one owed },
         19 Envelope { 1 one number, 2 one envelope },
         20 Referral { 1 one number, 2 one referral },
+        60 DisplayName { 1 one member, 2 one name },
         21 LoginsEnded { 1 one author, 2 one at },
         40 Calendar { 1 one owner, 2 one calendar },
     }

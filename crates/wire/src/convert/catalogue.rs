@@ -119,7 +119,11 @@ fn read_alias(input: &v1::Alias) -> Result<Alias, FieldError> {
     Ok(Alias { clues: clues("clues", &input.clues)?, since })
 }
 
-fn read_service(input: &v1::ServiceRecord) -> Result<PutService, FieldError> {
+/// Parses a service to register.
+///
+/// # Errors
+/// Fails if a field is invalid.
+pub fn read_service(input: &v1::ServiceRecord) -> Result<PutService, FieldError> {
     let code = ServiceCode::parse(&input.code);
     Ok(PutService {
         code: code.ok_or_else(|| FieldError::new("code", Problem::InvalidServiceCode))?,

@@ -1,11 +1,11 @@
 //! Conversion of events to messages.
 
-use crate::convert::{agenda, commitment, person_change, referral_change, request};
+use crate::convert::{agenda, commitment, person_change, referral_change, request, staff};
 use crate::{names, time, v1};
 use ledger::model::{
     AgendaId, CalendarOwner, CommitmentId, Ending, ExportKind, Moment, Place, ServiceId, Status,
 };
-use ledger::{Crossing, Event, EventKind, ReadEvent, ScheduleEvent, View};
+use ledger::{Crossing, Event, EventKind, ReadEvent, ScheduleEvent, StaffEvent, View};
 use v1::event::Happening as EventPayload;
 use v1::{agenda_change, capacity_change, catalogue_change, cluster_change, commitment_change};
 
@@ -47,6 +47,7 @@ fn to_cluster_change(view: &View, event: &EventKind) -> Option<v1::ClusterChange
         EventKind::LevelRaised { level } => {
             v1::ClusterChange { level: level.0.into(), ..change(Kind::LevelRaised) }
         }
+        EventKind::Staff(event) => staff::cluster_change(view, event)?,
         EventKind::TokensRevoked { of } => v1::ClusterChange {
             logins_of: Some(request::author_message(*of)),
             ..change(Kind::LoginsEnded)
@@ -72,6 +73,7 @@ fn to_cluster_change(view: &View, event: &EventKind) -> Option<v1::ClusterChange
                 ExportKind::Events => Kind::EventsListed,
                 ExportKind::Backup => Kind::SnapshotCopied,
                 ExportKind::Watch => Kind::Watched,
+                ExportKind::Report => Kind::ReportExported,
             })
         },
         _ => return None,
@@ -101,6 +103,9 @@ fn to_catalogue_change(view: &View, event: &EventKind) -> Option<v1::CatalogueCh
         }
         EventKind::ServiceReopened { service } => {
             (Kind::ServiceReopened, names::service_name(view, *service))
+        }
+        EventKind::Staff(StaffEvent::ServiceAdded { service, .. }) => {
+            (Kind::ServiceAdded, names::service_name(view, *service))
         }
         EventKind::IntakeSet { service, intake: new_intake } => {
             intake = Some(crate::convert::service::intake_message(*new_intake));

@@ -20,3 +20,4 @@ pub(crate) mod referral_times;
 pub mod request;
 pub mod schedule;
 pub mod service;
+pub mod staff;

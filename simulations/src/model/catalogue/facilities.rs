@@ -130,7 +130,7 @@ impl Model {
         }
     }
 
-    fn put_service(&mut self, facility: FacilityId, put: &PutService) {
+    pub(crate) fn put_service(&mut self, facility: FacilityId, put: &PutService) {
         let next = ServiceId(u32::try_from(self.services.len()).unwrap_or(u32::MAX));
         let Some(record) = self.facilities.get_mut(&facility) else { return };
         let id = *record.services.entry(put.code.clone()).or_insert(next);

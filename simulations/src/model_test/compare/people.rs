@@ -91,6 +91,8 @@ fn link_set<'a>(links: impl Iterator<Item = &'a Link>) -> BTreeSet<(u8, [u8; 16]
 }
 
 fn compare_legal_records(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
+    let names = ledger.display_names().map(|(member, name)| (member, name.clone())).collect();
+    expect_equal("display names", &names, &model.display_names)?;
     let logins = ledger.token_revocations().collect();
     expect_equal("token revocations", &logins, &model.logins_ended_at)?;
     expect_equal("calendars", &ledger.calendars().collect(), &model.calendars)?;

@@ -104,6 +104,8 @@ phrases! {
         t!("fact-bound-envelopes");
     "bound" "weights":
         t!("fact-bound-weights");
+    "bound" "displayNames":
+        t!("fact-bound-display-names");
     "bound" "loginsEnded":
         t!("fact-bound-logins-ended");
     "bound" "journalDays":

@@ -32,6 +32,9 @@ rows! {
     27 KIND_FIXED: FailedPrecondition, Conflict,
         t!("reason-kind-fixed"),
         t!("reason-kind-fixed-hint");
+    160 SERVICE_EXISTS: FailedPrecondition, Conflict,
+        t!("reason-service-exists"),
+        t!("reason-service-exists-hint");
     28 CATALOGUE_FULL: ResourceExhausted, Conflict,
         t!("reason-catalogue-full"),
         t!("reason-catalogue-full-hint");

@@ -96,6 +96,12 @@ features! {
     ConsentEvidence = 9,
     /// The policy lists the staff logins that may send affiliation feeds.
     AffiliationFeeders = 9,
+    /// Staff logins and practitioners have display names.
+    DisplayNames = 9,
+    /// A facility's staff add its services.
+    AddedServices = 9,
+    /// The journal records auditors' reviews of unusual access, and their exported reports.
+    AccessReviews = 9,
     /// Slots name their practitioner, so that a practitioner cannot be booked in two services at
     /// the same time.
     PractitionerResources = 9,

@@ -124,9 +124,11 @@ pub enum ExportKind {
     Backup = 3,
     /// A stream of future events.
     Watch = 4,
+    /// A report of accesses, saved as a file.
+    Report = 5,
 }
 
-numbered!(ExportKind: Journal, Events, Backup, Watch);
+numbered!(ExportKind: Journal, Events, Backup, Watch, Report);
 
 impl ExportKind {
     /// Whether this export is consumed by unattended clients, which may be anonymous.

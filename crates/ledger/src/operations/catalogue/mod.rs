@@ -1,5 +1,6 @@
 //! Operations on institutions, facilities and services.
 
+pub(crate) mod add_service;
 pub(crate) mod close_facility;
 pub(crate) mod close_service;
 pub(crate) mod merge_facility;

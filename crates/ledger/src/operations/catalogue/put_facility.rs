@@ -234,14 +234,14 @@ impl PutService {
         Self { beds: Some(beds), confirmed: true, ..self }
     }
 
-    fn has_valid_beds(&self) -> bool {
+    pub(super) fn has_valid_beds(&self) -> bool {
         match (self.profile.kind.is_bed(), self.beds) {
             (true, beds) => beds.is_none_or(|n| n > 0 && n <= BEDS_PER_SERVICE_MAX),
             (false, beds) => beds.is_none(),
         }
     }
 
-    fn write(&self, context: &mut ApplyContext<'_>, facility: FacilityId) {
+    pub(super) fn write(&self, context: &mut ApplyContext<'_>, facility: FacilityId) {
         let existing =
             context.state.facilities.get(u64::from(facility.0)).and_then(|f| f.service(&self.code));
         let id = existing.unwrap_or_else(|| self.insert(context.state, facility));
@@ -273,7 +273,7 @@ impl PutService {
         }
     }
 
-    fn insert(&self, state: &mut State, facility: FacilityId) -> ServiceId {
+    pub(super) fn insert(&self, state: &mut State, facility: FacilityId) -> ServiceId {
         let number = state.services.len();
         let id = ServiceId(u32::try_from(number).unwrap_or(u32::MAX));
         state.services.insert(
