@@ -70,7 +70,7 @@ pub enum Rejection {
     /// The kind of an existing service cannot change.
     27 KindFixed,
     /// The facility already has a service with this code.
-    160 ServiceExists,
+    196 ServiceExists,
     /// A size limit of the catalogue was reached.
     28 CatalogueFull {
         /// The limit that was reached.

@@ -32,7 +32,7 @@ rows! {
     27 KIND_FIXED: FailedPrecondition, Conflict,
         t!("reason-kind-fixed"),
         t!("reason-kind-fixed-hint");
-    160 SERVICE_EXISTS: FailedPrecondition, Conflict,
+    196 SERVICE_EXISTS: FailedPrecondition, Conflict,
         t!("reason-service-exists"),
         t!("reason-service-exists-hint");
     28 CATALOGUE_FULL: ResourceExhausted, Conflict,
