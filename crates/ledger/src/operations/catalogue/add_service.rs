@@ -1,0 +1,45 @@
+//! Add one service to a facility.
+
+use super::put_facility::PutService;
+use crate::limits::SERVICES_PER_FACILITY_MAX;
+use crate::model::{FacilityId, Role};
+use crate::state::ApplyContext;
+use crate::{Done, EventKind, Limit, Rejection, StaffEvent};
+
+/// Adds a service to a facility. From then on it is like an imported service: an import that omits
+/// it leaves it open. Only an operator confirms a number of beds; that of other staff is a
+/// proposal.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible)]
+pub struct AddService {
+    /// The facility.
+    pub facility: FacilityId,
+    /// The new service.
+    pub service: PutService,
+}
+
+impl AddService {
+    /// Rejections, in order: [`Rejection::OutOfBounds`], [`Rejection::UnknownFacility`],
+    /// [`Rejection::FacilityClosed`], [`Rejection::ServiceExists`], [`Rejection::CatalogueFull`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        if !self.service.has_valid_beds() {
+            return Err(Rejection::OutOfBounds { bound: Limit::Beds });
+        }
+        let record = context.state.require_open_facility(self.facility)?;
+        if record.service(&self.service.code).is_some() {
+            return Err(Rejection::ServiceExists);
+        }
+        if record.services.len() >= SERVICES_PER_FACILITY_MAX {
+            return Err(Rejection::CatalogueFull { bound: Limit::Services });
+        }
+
+        let (facility, mut put) = (self.facility, self.service.clone());
+        put.confirmed &= context.author.is_none_or(|author| author.role == Role::Operator);
+        let service = put.insert(context.state, facility);
+        context.state.catalogue_revision = context.revision;
+        let (code, profile) = (put.code.clone(), put.profile.clone());
+        let added = StaffEvent::ServiceAdded { facility, service, code, profile };
+        context.emit(Some(facility), EventKind::Staff(added));
+        put.write(context, facility);
+        Ok(Done::Plain)
+    }
+}

@@ -1,0 +1,31 @@
+//! Review or reopen a finding of unusual access.
+
+use crate::limits::REASON_BYTES_MAX;
+use crate::model::{FindingId, Text};
+use crate::state::ApplyContext;
+use crate::{Done, EventKind, Rejection, StaffEvent};
+
+/// Journals an auditor's review of a finding. Findings are computed from the journal, so their
+/// reviews are kept only there too.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible)]
+pub struct ReviewFinding {
+    /// The finding.
+    pub finding: FindingId,
+    /// The auditor's note.
+    pub note: Text<REASON_BYTES_MAX>,
+    /// Whether to reopen the finding instead of marking it as reviewed.
+    pub reopen: bool,
+}
+
+impl ReviewFinding {
+    /// Rejects with [`Rejection::RoleMissing`] if the finding is about the caller.
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let Self { finding, note, reopen } = self.clone();
+        if context.author == Some(finding.login) {
+            return Err(Rejection::RoleMissing);
+        }
+        let event = StaffEvent::FindingReviewed { finding, note, reopened: reopen };
+        context.emit(None, EventKind::Staff(event));
+        Ok(Done::Plain)
+    }
+}

@@ -1,0 +1,139 @@
+//! Conversions for display names and findings.
+
+use crate::input::{FieldError, InputError, Problem};
+use crate::{free_text, names, time, v1};
+use i18n::t;
+use ledger::model::{Author, Day, DisplayName, FindingId, FindingRule, Role, StaffMember, Text};
+use ledger::{StaffEvent, View};
+use v1::cluster_change::Kind;
+
+const MEMBER_PATTERN: &str = "staff/{role}:{number} | facilities/{clues}/practitioners/{number}";
+const FINDING_PATTERN: &str = "findings/{date}/{role}:{number}/{rule}";
+
+/// Returns the resource name of a login, such as `staff/desk:17`.
+#[must_use]
+pub fn login_name(author: impl std::fmt::Display) -> String {
+    format!("staff/{author}")
+}
+
+/// Returns the resource name of a login or practitioner.
+#[must_use]
+pub fn member_name(view: &View, member: StaffMember) -> String {
+    match member {
+        StaffMember::Login { author } => login_name(author),
+        StaffMember::Practitioner { facility, number } => {
+            format!("{}/practitioners/{number}", names::facility_name(view, facility))
+        }
+    }
+}
+
+/// Resolves the resource name of a login or practitioner.
+///
+/// # Errors
+/// Fails if the name is malformed, or its facility does not exist.
+pub fn member(view: &View, field: &str, name: &str) -> Result<StaffMember, InputError> {
+    let malformed = || FieldError::new(field, Problem::MalformedName { pattern: MEMBER_PATTERN });
+    if let Some(login) = name.strip_prefix("staff/") {
+        return Ok(StaffMember::Login { author: Author::parse(login).ok_or_else(malformed)? });
+    }
+    let (facility, number) = name.split_once("/practitioners/").ok_or_else(malformed)?;
+    let number = number.parse().map_err(|_| malformed())?;
+    Ok(StaffMember::Practitioner { facility: names::facility(view, field, facility)?, number })
+}
+
+/// Parses the display name of `member`; `None` if it is empty.
+///
+/// # Errors
+/// Fails if a text is invalid, if a login is given a room, or if the login is a citizen's.
+pub fn display_name(
+    member: StaffMember,
+    input: &v1::DisplayName,
+) -> Result<Option<DisplayName>, FieldError> {
+    let text = visible_text("display_name.text", &input.text)?;
+    let room = visible_text("display_name.room", &input.room)?;
+    let inconsistent = |field, texts| Err(FieldError::new(field, Problem::Inconsistent(texts)));
+    match member {
+        StaffMember::Login { author } if author.role == Role::Citizen => {
+            inconsistent("name", t!("staff-citizen-has-no-name").into())
+        }
+        StaffMember::Login { .. } if !room.is_empty() => {
+            inconsistent("display_name.room", t!("staff-login-has-no-room").into())
+        }
+        _ if text.is_empty() && room.is_empty() => Ok(None),
+        _ => Ok(Some(DisplayName { text, room })),
+    }
+}
+
+/// Parses trimmed text without invisible characters, which could blank a name or reorder the login
+/// that is shown beside it.
+fn visible_text<const MAX: usize>(field: &str, input: &str) -> Result<Text<MAX>, FieldError> {
+    let is_invisible = |letter| {
+        matches!(letter,
+            '\u{61c}' | '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}'
+            | '\u{2060}'..='\u{206f}' | '\u{feff}')
+    };
+    if input.chars().any(is_invisible) {
+        let problem = Problem::MalformedValue(t!("staff-invisible-character").into());
+        return Err(FieldError::new(field, problem));
+    }
+    free_text::read(field, input.trim())
+}
+
+/// Converts a display name to a message.
+#[must_use]
+pub fn display_name_message(name: &DisplayName) -> v1::DisplayName {
+    v1::DisplayName { text: name.text.to_string(), room: name.room.to_string() }
+}
+
+const fn rule_code(rule: FindingRule) -> &'static str {
+    match rule {
+        FindingRule::ManyPeople => "many-people",
+        FindingRule::Rejections => "rejections",
+        FindingRule::Emergencies => "emergencies",
+        FindingRule::StaffStatements => "staff-statements",
+        FindingRule::Night => "night",
+    }
+}
+
+/// Returns the resource name of a finding, such as `findings/2027-01-05/desk:17/night`.
+#[must_use]
+pub fn finding_name(FindingId { day, login, rule }: FindingId) -> String {
+    format!("findings/{}/{login}/{}", time::day_text(day), rule_code(rule))
+}
+
+/// Parses the resource name of a finding.
+///
+/// # Errors
+/// Fails if the name is malformed.
+pub fn finding(field: &str, name: &str) -> Result<FindingId, FieldError> {
+    let parse = || {
+        let (day, rest) = name.strip_prefix("findings/")?.split_once('/')?;
+        let (login, rule) = rest.split_once('/')?;
+        Some(FindingId {
+            day: time::parse_day(field, day).ok().filter(|day| *day != Day::MAX)?,
+            login: Author::parse(login).filter(|login| login.role != Role::Citizen)?,
+            rule: FindingRule::ALL.into_iter().find(|known| rule_code(*known) == rule)?,
+        })
+    };
+    parse()
+        .ok_or_else(|| FieldError::new(field, Problem::MalformedName { pattern: FINDING_PATTERN }))
+}
+
+/// Converts an event about a display name or a finding to a message.
+pub(super) fn cluster_change(view: &View, event: &StaffEvent) -> Option<v1::ClusterChange> {
+    let (kind, name, text) = match event {
+        StaffEvent::NamePut { member, name: Some(DisplayName { text, room }) } => {
+            let parts = [&**text, &**room].into_iter().filter(|part| !part.is_empty());
+            (Kind::DisplayNamePut, member_name(view, *member), Vec::from_iter(parts).join(", "))
+        }
+        StaffEvent::NamePut { member, name: None } => {
+            (Kind::DisplayNameRemoved, member_name(view, *member), String::new())
+        }
+        StaffEvent::FindingReviewed { finding, note, reopened } => {
+            let kind = if *reopened { Kind::FindingReopened } else { Kind::FindingReviewed };
+            (kind, finding_name(*finding), note.to_string())
+        }
+        StaffEvent::ServiceAdded { .. } => return None,
+    };
+    Some(v1::ClusterChange { kind: kind.into(), name, text, ..Default::default() })
+}

@@ -1,0 +1,36 @@
+//! Generates display names, added services and reviews of findings.
+
+use super::draft::Draft;
+use ledger::Operation;
+use ledger::model::{Author, Day, DisplayName, FindingId, FindingRule, Role, StaffMember};
+use ledger::operations::{AddService, PutDisplayName, ReviewFinding};
+
+impl Draft<'_> {
+    pub fn put_display_name(&mut self) -> Operation {
+        let member = if self.rng.once_in(2) {
+            StaffMember::Login { author: self.login() }
+        } else {
+            StaffMember::Practitioner { facility: self.pick_facility(), number: self.rng.below(3) }
+        };
+        let name = DisplayName { text: self.reason(), room: self.reason() };
+        let name = Some(name).filter(|_| !self.rng.once_in(4));
+        let keep_existing = self.rng.once_in(4);
+        Operation::PutDisplayName(PutDisplayName { member, name, keep_existing })
+    }
+
+    pub fn add_service(&mut self) -> Operation {
+        let (facility, service) = (self.pick_facility(), self.put_service());
+        Operation::AddService(AddService { facility, service })
+    }
+
+    pub fn review_finding(&mut self) -> Operation {
+        let (day, rule) = (Day::of(self.now), self.rng.one_of(FindingRule::ALL));
+        let finding = FindingId { day, login: self.login(), rule };
+        let (note, reopen) = (self.reason(), self.rng.once_in(3));
+        Operation::ReviewFinding(ReviewFinding { finding, note, reopen })
+    }
+
+    fn login(&mut self) -> Author {
+        Author { role: self.rng.one_of(Role::ALL), principal: self.rng.below(3).into() }
+    }
+}
