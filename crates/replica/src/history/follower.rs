@@ -157,9 +157,8 @@ impl JournalFollower {
         let Some(mut pending) = self.read_batches(journal, mark, tree)? else {
             return Ok(None);
         };
-        pending
-            .changes
-            .extend((backfill_lag == 0).then(|| trail::put_watermark(pending.mark.revision)));
+        let watermarks = trail::advance_watermarks(index, mark.revision, pending.mark.revision)?;
+        pending.changes.extend(watermarks);
         index.apply_batch(&pending.changes, pending.mark)?;
         pending.changes.clear();
         self.changes = pending.changes;

@@ -28,6 +28,8 @@ const PERSON_EVENT: u8 = b's';
 const TRAIL: u8 = b'a';
 /// The key that stores the revision up to which audit trails are complete.
 const TRAIL_WATERMARK: u8 = b'A';
+/// The key that stores the same for the trail of accesses, which older versions did not write.
+const ACCESS_WATERMARK: u8 = b'B';
 /// The key prefix for the Merkle tree's leaves, one per journal batch. It is followed by the leaf
 /// number.
 const LEAF: u8 = b't';
@@ -137,6 +139,8 @@ pub(super) fn trail_prefix(trail: AuditTrailKey) -> Vec<u8> {
         }
         AuditTrailKey::Facility(at) => concat(&[&[TRAIL, b'f'], &at.0.to_be_bytes()]),
         AuditTrailKey::Withdrawals => vec![TRAIL, b'w'],
+        AuditTrailKey::Accesses => vec![TRAIL, b'p'],
+        AuditTrailKey::Reviews => vec![TRAIL, b'r'],
         AuditTrailKey::Agenda(agenda) => concat(&[&[TRAIL, b'g'], &agenda.0.to_be_bytes()]),
         AuditTrailKey::Schedule(service) => concat(&[&[TRAIL, b's'], &service.0.to_be_bytes()]),
     }
@@ -156,6 +160,11 @@ pub(super) fn trail_event_key(trail: AuditTrailKey, revision: Revision, ordinal:
 /// Returns the key that stores the revision up to which trails are complete.
 pub(super) fn trail_watermark_key() -> Vec<u8> {
     vec![TRAIL_WATERMARK]
+}
+
+/// Returns the key that stores the revision up to which the trail of accesses is complete.
+pub(super) fn access_watermark_key() -> Vec<u8> {
+    vec![ACCESS_WATERMARK]
 }
 
 /// Returns the key of a tree leaf, counting from 0.

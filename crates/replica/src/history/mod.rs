@@ -17,6 +17,7 @@
 //! Not covered here: clocks and threads (see `maintenance::indexer`), local dates (callers convert
 //! them to timestamps), and authorisation.
 
+mod access;
 mod error;
 mod events;
 mod follower;
@@ -28,6 +29,7 @@ mod storage;
 mod trail;
 mod tree;
 
+pub use access::{Access, AccessKind};
 pub use error::HistoryError;
 pub use events::EventPage;
 pub use follower::{IndexingRate, JournalFollower, StepResult};

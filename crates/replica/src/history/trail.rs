@@ -1,4 +1,5 @@
-//! Audit trails: the events of a staff member, of a facility, or of revoked consents.
+//! Audit trails: the events of a staff member, of a facility or of revoked consents, and all
+//! accesses to personal data.
 //!
 //! An index built by an older version of cupo lacks the trail entries for the events that it
 //! indexed. Such an index stays in use while the missing entries are added from the journal
@@ -6,10 +7,10 @@
 
 use super::follower::{encode_index_value, with_ordinals};
 use super::pruned_prefix::PrunedPrefix;
-use super::{EventPage, History, HistoryError, HistoryToken, key};
+use super::{Access, EventPage, History, HistoryError, HistoryToken, key};
 use crate::codec::decode_events;
 use ledger::model::{AgendaId, Author, FacilityId, Revision, Role, ServiceId};
-use ledger::{Event, EventKind, ScheduleEvent};
+use ledger::{Event, EventKind, ScheduleEvent, StaffEvent};
 use store::index::{Change, Index};
 use store::journal::JournalReader;
 
@@ -24,6 +25,10 @@ pub enum AuditTrailKey {
     Facility(FacilityId),
     /// Revoked consents.
     Withdrawals,
+    /// Every [`Access`] to personal data.
+    Accesses,
+    /// Auditors' reviews of findings.
+    Reviews,
     /// The events that publish, block, unblock or drop an agenda's slots. This trail and
     /// [`AuditTrailKey::Schedule`] may be incomplete: they lack the events that were indexed by
     /// older versions of cupo, which did not support calendar sequence numbers.
@@ -51,6 +56,9 @@ impl AuditTrailKey {
                 .filter(|office| Some(*office) != event.facility)
                 .map(Self::Facility),
             matches!(event.kind, EventKind::ConsentRevoked { .. }).then_some(Self::Withdrawals),
+            Access::of(event).map(|_| Self::Accesses),
+            matches!(event.kind, EventKind::Staff(StaffEvent::FindingReviewed { .. }))
+                .then_some(Self::Reviews),
         ];
         let calendar = match event.kind {
             EventKind::AgendaPublished { agenda, .. }
@@ -82,7 +90,11 @@ impl History {
         limit: usize,
     ) -> Result<EventPage, HistoryError> {
         let requested = self.revision()?.min(last).0;
-        let revision = complete_through(self.index().as_deref().ok_or(HistoryError::NotReady)?)?;
+        let key = match trail {
+            AuditTrailKey::Accesses => key::access_watermark_key(),
+            _ => key::trail_watermark_key(),
+        };
+        let revision = watermark(self.index().as_deref().ok_or(HistoryError::NotReady)?, &key)?;
         if revision < requested {
             return Err(HistoryError::IndexBehind { revision, requested });
         }
@@ -96,15 +108,31 @@ impl History {
     }
 }
 
-/// Returns the revision up to which an index's trails are complete.
-pub(super) fn complete_through(index: &dyn Index) -> Result<u64, HistoryError> {
-    let stored = index.get(&key::trail_watermark_key())?.and_then(|bytes| bytes.try_into().ok());
+fn watermark(index: &dyn Index, key: &[u8]) -> Result<u64, HistoryError> {
+    let stored = index.get(key)?.and_then(|bytes| bytes.try_into().ok());
     Ok(stored.map_or(0, u64::from_be_bytes).max(PrunedPrefix::read(index)?.mark.revision))
 }
 
-/// Returns the change that marks trails as complete up to `revision`.
-pub(super) fn put_watermark(revision: u64) -> Change {
-    Change::Put { key: key::trail_watermark_key(), value: revision.to_be_bytes().to_vec() }
+/// Returns the revision up to which all of an index's trails are complete.
+pub(super) fn complete_through(index: &dyn Index) -> Result<u64, HistoryError> {
+    let accesses = watermark(index, &key::access_watermark_key())?;
+    Ok(watermark(index, &key::trail_watermark_key())?.min(accesses))
+}
+
+/// Returns the changes that record that the revisions after `from`, up to `to`, were indexed. A
+/// watermark before `from` stays, because its trails still have a gap.
+pub(super) fn advance_watermarks(
+    index: &dyn Index,
+    from: u64,
+    to: u64,
+) -> Result<Vec<Change>, HistoryError> {
+    let mut changes = Vec::new();
+    for key in [key::trail_watermark_key(), key::access_watermark_key()] {
+        if (from..to).contains(&watermark(index, &key)?) {
+            changes.push(Change::Put { key, value: to.to_be_bytes().to_vec() });
+        }
+    }
+    Ok(changes)
 }
 
 /// Adds the missing trail keys for about `max_events` events that are already indexed. Returns the
@@ -118,7 +146,7 @@ pub(super) fn backfill(
     if through >= mark.revision.min(journal.end().revision) {
         return Ok(0);
     }
-    let (mut changes, mut count) = (Vec::new(), 0);
+    let (from, mut changes, mut count) = (through, Vec::new(), 0);
     for batch in journal.read_from(through + 1) {
         let batch = batch?;
         let events = decode_events(&batch.payload)
@@ -133,7 +161,7 @@ pub(super) fn backfill(
             break;
         }
     }
-    changes.push(put_watermark(through));
+    changes.extend(advance_watermarks(index, from, through)?);
     index.apply_batch(&changes, mark)?;
     Ok(count)
 }

@@ -1,0 +1,60 @@
+//! Classifies the events in which staff accessed personal data.
+
+use ledger::model::{Author, BasisKind, Evidence, PersonId, Role};
+use ledger::{Event, EventKind, ReadEvent};
+
+/// A staff login's access to personal data.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Access {
+    /// The login.
+    pub viewer: Author,
+    /// The kind of access.
+    pub kind: AccessKind,
+    /// The person concerned; `None` for a list or an export.
+    pub person: Option<PersonId>,
+    /// The legal basis, if one was needed and found.
+    pub basis: Option<BasisKind>,
+}
+
+/// The kinds of access, numbered as in the public API.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum AccessKind {
+    /// A person's data or documents were read.
+    Read = 1,
+    /// A facility's list of bookings was read.
+    ListRead = 2,
+    /// A place was granted at an institution that does not cover the person.
+    Booking = 3,
+    /// A request was rejected for lack of a legal basis.
+    Rejected = 4,
+    /// A consent was recorded on a staff member's statement.
+    StaffStatement = 5,
+    /// Data about all people was searched, watched or exported.
+    Bulk = 6,
+}
+
+impl Access {
+    /// Returns the access that an event records. Citizens reach only their own data and that of
+    /// the people they represent, so their events are not accesses.
+    #[must_use]
+    pub fn of(event: &Event) -> Option<Self> {
+        let viewer = event.author.filter(|author| author.role != Role::Citizen)?;
+        let (kind, basis) = match &event.kind {
+            EventKind::Disclosed { basis, .. } | EventKind::EnvelopeReleased { basis, .. } => {
+                (AccessKind::Read, *basis)
+            }
+            EventKind::Read(ReadEvent::ListRead { .. }) => (AccessKind::ListRead, None),
+            EventKind::Granted { basis: Some(basis), .. } => (AccessKind::Booking, Some(*basis)),
+            EventKind::Denied { .. } => (AccessKind::Rejected, None),
+            EventKind::ConsentGranted { evidence, .. }
+                if evidence.0 == Some(Evidence::StaffStatement) =>
+            {
+                (AccessKind::StaffStatement, None)
+            }
+            EventKind::Exported { .. } => (AccessKind::Bulk, None),
+            _ => return None,
+        };
+        let (person, basis) = (event.kind.person(), basis.map(|basis| basis.kind));
+        Some(Self { viewer, kind, person, basis })
+    }
+}
