@@ -1,6 +1,6 @@
 //! The access service: caller identity, sign-in and token revocation.
 
-use super::{calendars, sign_in};
+use super::{calendars, sign_in, staff};
 use crate::admission::{Authentication, CallContext};
 use crate::state::GatewayState;
 use ledger::model::Moment;
@@ -28,8 +28,11 @@ impl AccessService for Access {
         &self,
         request: Request<v1::GetCallerRequest>,
     ) -> Result<Response<v1::GetCallerResponse>, Status> {
+        let authorization = request.metadata().get("authorization").cloned();
         let (call, _) = self.0.begin(request)?;
-        call.respond(Ok(caller(&self.0, &call)))
+        let authorization = authorization.as_ref().and_then(|value| value.to_str().ok());
+        let display_name = staff::caller_name(&self.0, &call, authorization).unwrap_or_default();
+        call.respond(Ok(caller(&self.0, &call, display_name)))
     }
 
     async fn get_sign_in_page(
@@ -56,7 +59,11 @@ impl AccessService for Access {
     }
 }
 
-fn caller(gateway: &GatewayState, call: &CallContext) -> v1::GetCallerResponse {
+fn caller(
+    gateway: &GatewayState,
+    call: &CallContext,
+    display_name: String,
+) -> v1::GetCallerResponse {
     let context = &call.caller;
     let proof = match context.authentication {
         Authentication::TrustedLoopback => v1::CallerProof::Word,
@@ -84,7 +91,7 @@ fn caller(gateway: &GatewayState, call: &CallContext) -> v1::GetCallerResponse {
             .map(wire::convert::person::representation)
             .collect(),
         proof: proof.into(),
-        display_name: String::new(),
+        display_name,
         verified: credentials.is_some_and(|credentials| credentials.verified),
         issue_time: credentials
             .filter(|credentials| credentials.issued_at > 0)

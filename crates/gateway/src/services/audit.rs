@@ -1,5 +1,6 @@
 //! The audit service: signed journal heads, Merkle proofs and access logs.
 
+use super::accesses::{findings, list, summary};
 use super::booking::history;
 use crate::admission::CallContext;
 use crate::disclosure::Reader;
@@ -31,6 +32,10 @@ impl AuditService for Audit {
     unary! {
         who_saw(&WhoSawRequest) -> WhoSawResponse = who_saw;
         search_events(&SearchEventsRequest) -> SearchEventsResponse = search;
+        get_access_summary(&GetAccessSummaryRequest) -> GetAccessSummaryResponse = summary::get;
+        list_accesses(&ListAccessesRequest) -> ListAccessesResponse = list::list;
+        get_findings(&GetFindingsRequest) -> GetFindingsResponse = findings::get;
+        review_finding(&ReviewFindingRequest) -> ChangeResponse = findings::review;
     }
 
     async fn get_head(

@@ -11,8 +11,8 @@ use ledger::model::{
     Facility, FacilityId, FacilityStatus, Feature, InstitutionCode, RequestId, ServiceKind,
 };
 use ledger::operations::{
-    CloseFacility, CloseService, ConfirmCapacity, MergeFacility, PutFacility, ReopenFacility,
-    ReopenService,
+    AddService, CloseFacility, CloseService, ConfirmCapacity, MergeFacility, PutFacility,
+    ReopenFacility, ReopenService,
 };
 use ledger::{Command, Operation, View};
 use replica::Consistency;
@@ -22,17 +22,13 @@ use v1::catalogue_service_server::CatalogueService;
 use wire::convert::{catalogue, request};
 use wire::{FieldError, MutatingRequest, Problem, names, outcome, v1};
 
-async fn scaffold<I, O: Default>(_: &GatewayState, _: &CallContext, _: &I) -> Result<O, ApiError> {
-    Ok(O::default())
-}
-
 /// The catalogue service.
 pub(crate) struct Catalogue(pub Arc<GatewayState>);
 
 impl CatalogueService for Catalogue {
     unary! {
         import_facilities(&ImportFacilitiesRequest) -> ImportFacilitiesResponse = import;
-        add_facility_service(&AddFacilityServiceRequest) -> ChangeResponse = scaffold;
+        add_facility_service(&AddFacilityServiceRequest) -> ChangeResponse = add_service;
         list_facilities(ListFacilitiesRequest) -> ListFacilitiesResponse = list_facilities;
         list_institutions(ListInstitutionsRequest) -> ListInstitutionsResponse = list_institutions;
     }
@@ -191,6 +187,20 @@ async fn import(
         }
     }
     Ok(v1::ImportFacilitiesResponse { outcomes, revision })
+}
+
+async fn add_service(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::AddFacilityServiceRequest,
+) -> Result<v1::ChangeResponse, ApiError> {
+    let operation = |view: &View, input: &v1::AddFacilityServiceRequest| {
+        let record = input.service.as_ref().ok_or(FieldError::new("service", Problem::Missing))?;
+        let service = catalogue::read_service(record).map_err(|error| error.within("service"))?;
+        let facility = names::facility(view, "parent", &input.parent)?;
+        Ok(Operation::AddService(AddService { facility, service }))
+    };
+    gateway.change_without_result(call, input, operation).await
 }
 
 fn read_row(row: &v1::FacilityRecord) -> Result<PutFacility, FieldError> {

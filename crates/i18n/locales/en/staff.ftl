@@ -1,0 +1,82 @@
+### Display names of staff, and reports of their access to personal data.
+
+## Errors and notices.
+
+staff-citizen-has-no-name = a citizen's login has no display name; name a staff login, such as staff/desk:17
+staff-login-has-no-room = only a practitioner has a room; leave it empty
+staff-invisible-character = contains an invisible character; type the text instead of pasting it
+staff-specify-member = Sign in, or say whose name it is with --login, or with --facility and --practitioner.
+staff-beds-await-confirmation = The beds cannot be booked until an operator confirms them: { $confirm }
+staff-period-reversed = the first day is after the last day; swap them
+staff-findings-filter = findings can be filtered only by period, role and facility
+staff-own-finding = this finding is about your own access; ask a colleague to review it
+staff-unknown-finding = there is no such finding; copy its name from the list of findings
+staff-report-incomplete = This report is incomplete: accesses up to { $until } may be missing. Choose a facility or an earlier last day to reach further back.
+staff-rows-omitted = There are more results than can be shown. Choose a shorter period, a role or a facility.
+
+## Labels.
+
+staff-event-service-added = service added
+staff-event-name-put = name changed
+staff-event-name-removed = name removed
+staff-event-finding-reviewed = finding reviewed
+staff-event-finding-reopened = finding reopened
+staff-event-report-exported = report exported
+staff-kind-any = all
+staff-kind-read = read of a person's data
+staff-kind-list-read = read of a list
+staff-kind-booking = booking at another institution
+staff-kind-rejected = rejected attempt
+staff-kind-staff-statement = consent stated by staff
+staff-kind-bulk = search or export
+staff-basis-duties = duties
+staff-rule-unspecified = unusual access
+staff-rule-many-people = far more people than peers
+staff-rule-rejections = many rejected attempts
+staff-rule-emergencies = repeated emergencies
+staff-rule-staff-statements = repeated staff statements
+staff-rule-night = access at night
+
+## Columns.
+
+staff-column-member = login or practitioner
+staff-column-display-name = display name
+staff-column-room = room
+staff-column-people = people
+staff-column-accesses = accesses
+staff-column-reads = reads
+staff-column-rejected = rejected
+staff-column-last-time = last access
+staff-column-finding = finding
+staff-column-rule = rule
+staff-column-count = count
+staff-column-threshold = threshold
+staff-column-open = open
+staff-column-auditor = auditor
+staff-column-note = note
+
+## Help.
+
+staff-help-about = Display names of staff and practitioners
+staff-help-name = Set your display name, or that of a login or practitioner
+staff-help-unname = Remove your display name, or that of a login or practitioner
+staff-help-list = Show the names of logins, or of a facility's practitioners
+staff-help-text = The name, at most 120 bytes
+staff-help-room = The practitioner's consulting room; by default it is kept
+staff-help-login = Another login, such as desk:17; only for operators
+staff-help-logins = Logins, such as desk:17
+staff-help-facility = The practitioners' facility
+staff-help-practitioner = The practitioner's number in the facility's schedules
+staff-help-summary = Summarise a period's access to personal data by staff member
+staff-help-accesses = List a period's accesses to personal data, newest first
+staff-help-findings = List the unusual access that awaits review
+staff-help-all = Include reviewed findings
+staff-help-review = Mark a finding as reviewed, or reopen it
+staff-help-finding = The finding's name, from cupo audit findings
+staff-help-note = The conclusion, at most 200 bytes, without patients' data
+staff-help-reopen = Reopen the finding
+staff-help-from = The first day; by default, six days before the last
+staff-help-until = The last day; by default, today
+staff-help-role = Only staff with this role
+staff-help-basis = Only accesses with this legal basis, such as consent, emergency or duties
+staff-help-kind = Only this kind of access, such as read, rejected or staff-statement

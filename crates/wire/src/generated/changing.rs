@@ -24,6 +24,7 @@ changing! {
     CancelSeriesRequest,
     TransferSeriesRequest,
     SetModalityRequest,
+    ReviewFindingRequest,
     CreateHoldRequest,
     BookRequest,
     ConfirmHoldRequest,

@@ -1235,6 +1235,7 @@ pub enum ErrorReason {
     CodesDisagree = 25,
     HasCommitments = 26,
     KindFixed = 27,
+    ServiceExists = 196,
     CatalogueFull = 28,
     OutOfBounds = 29,
     SameFacility = 30,
@@ -1403,6 +1404,7 @@ impl ErrorReason {
             Self::CodesDisagree => "ERROR_REASON_CODES_DISAGREE",
             Self::HasCommitments => "ERROR_REASON_HAS_COMMITMENTS",
             Self::KindFixed => "ERROR_REASON_KIND_FIXED",
+            Self::ServiceExists => "ERROR_REASON_SERVICE_EXISTS",
             Self::CatalogueFull => "ERROR_REASON_CATALOGUE_FULL",
             Self::OutOfBounds => "ERROR_REASON_OUT_OF_BOUNDS",
             Self::SameFacility => "ERROR_REASON_SAME_FACILITY",
@@ -1568,6 +1570,7 @@ impl ErrorReason {
             "ERROR_REASON_CODES_DISAGREE" => Some(Self::CodesDisagree),
             "ERROR_REASON_HAS_COMMITMENTS" => Some(Self::HasCommitments),
             "ERROR_REASON_KIND_FIXED" => Some(Self::KindFixed),
+            "ERROR_REASON_SERVICE_EXISTS" => Some(Self::ServiceExists),
             "ERROR_REASON_CATALOGUE_FULL" => Some(Self::CatalogueFull),
             "ERROR_REASON_OUT_OF_BOUNDS" => Some(Self::OutOfBounds),
             "ERROR_REASON_SAME_FACILITY" => Some(Self::SameFacility),
@@ -6348,6 +6351,8 @@ pub struct ClusterChange {
     pub name: ::prost::alloc::string::String,
     #[prost(message, optional, tag = "8")]
     pub read_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(string, tag = "160")]
+    pub text: ::prost::alloc::string::String,
 }
 /// Nested message and enum types in `ClusterChange`.
 pub mod cluster_change {
@@ -6374,6 +6379,11 @@ pub mod cluster_change {
         ListRead = 7,
         CalendarShared = 8,
         CalendarEnded = 9,
+        DisplayNamePut = 160,
+        DisplayNameRemoved = 161,
+        FindingReviewed = 162,
+        FindingReopened = 163,
+        ReportExported = 164,
     }
     impl Kind {
         /// String value of the enum field names used in the ProtoBuf definition.
@@ -6392,6 +6402,11 @@ pub mod cluster_change {
                 Self::ListRead => "KIND_LIST_READ",
                 Self::CalendarShared => "KIND_CALENDAR_SHARED",
                 Self::CalendarEnded => "KIND_CALENDAR_ENDED",
+                Self::DisplayNamePut => "KIND_DISPLAY_NAME_PUT",
+                Self::DisplayNameRemoved => "KIND_DISPLAY_NAME_REMOVED",
+                Self::FindingReviewed => "KIND_FINDING_REVIEWED",
+                Self::FindingReopened => "KIND_FINDING_REOPENED",
+                Self::ReportExported => "KIND_REPORT_EXPORTED",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
@@ -6407,6 +6422,11 @@ pub mod cluster_change {
                 "KIND_LIST_READ" => Some(Self::ListRead),
                 "KIND_CALENDAR_SHARED" => Some(Self::CalendarShared),
                 "KIND_CALENDAR_ENDED" => Some(Self::CalendarEnded),
+                "KIND_DISPLAY_NAME_PUT" => Some(Self::DisplayNamePut),
+                "KIND_DISPLAY_NAME_REMOVED" => Some(Self::DisplayNameRemoved),
+                "KIND_FINDING_REVIEWED" => Some(Self::FindingReviewed),
+                "KIND_FINDING_REOPENED" => Some(Self::FindingReopened),
+                "KIND_REPORT_EXPORTED" => Some(Self::ReportExported),
                 _ => None,
             }
         }
@@ -6450,6 +6470,7 @@ pub mod catalogue_change {
         FacilityReopened = 7,
         ServiceReopened = 8,
         EnvelopeKeyPublished = 9,
+        ServiceAdded = 160,
     }
     impl Kind {
         /// String value of the enum field names used in the ProtoBuf definition.
@@ -6468,6 +6489,7 @@ pub mod catalogue_change {
                 Self::FacilityReopened => "KIND_FACILITY_REOPENED",
                 Self::ServiceReopened => "KIND_SERVICE_REOPENED",
                 Self::EnvelopeKeyPublished => "KIND_ENVELOPE_KEY_PUBLISHED",
+                Self::ServiceAdded => "KIND_SERVICE_ADDED",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
@@ -6483,6 +6505,7 @@ pub mod catalogue_change {
                 "KIND_FACILITY_REOPENED" => Some(Self::FacilityReopened),
                 "KIND_SERVICE_REOPENED" => Some(Self::ServiceReopened),
                 "KIND_ENVELOPE_KEY_PUBLISHED" => Some(Self::EnvelopeKeyPublished),
+                "KIND_SERVICE_ADDED" => Some(Self::ServiceAdded),
                 _ => None,
             }
         }
@@ -7117,6 +7140,326 @@ pub struct SearchEventsResponse {
     #[prost(uint64, tag = "4")]
     pub first_revision: u64,
 }
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct AccessFilter {
+    #[prost(string, tag = "1")]
+    pub first_day: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub last_day: ::prost::alloc::string::String,
+    #[prost(enumeration = "Role", tag = "3")]
+    pub role: i32,
+    #[prost(string, tag = "4")]
+    pub facility: ::prost::alloc::string::String,
+    #[prost(enumeration = "AccessBasis", tag = "5")]
+    pub basis: i32,
+    #[prost(enumeration = "AccessKind", tag = "6")]
+    pub kind: i32,
+    #[prost(message, optional, tag = "7")]
+    pub viewer: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct AccessCoverage {
+    #[prost(string, tag = "1")]
+    pub first_day: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub last_day: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "3")]
+    pub incomplete_until_time: ::core::option::Option<::prost_types::Timestamp>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetAccessSummaryRequest {
+    #[prost(message, optional, tag = "1")]
+    pub filter: ::core::option::Option<AccessFilter>,
+    #[prost(bool, tag = "2")]
+    pub export: bool,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct GetAccessSummaryResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub viewers: ::prost::alloc::vec::Vec<ViewerSummary>,
+    #[prost(message, optional, tag = "2")]
+    pub coverage: ::core::option::Option<AccessCoverage>,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+    #[prost(uint32, tag = "4")]
+    pub viewer_count: u32,
+    #[prost(uint32, tag = "5")]
+    pub people: u32,
+    #[prost(uint32, tag = "6")]
+    pub reads: u32,
+    #[prost(uint32, tag = "7")]
+    pub rejected: u32,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Viewer {
+    #[prost(message, optional, tag = "1")]
+    pub login: ::core::option::Option<Author>,
+    #[prost(string, tag = "2")]
+    pub display_name: ::prost::alloc::string::String,
+    #[prost(string, tag = "3")]
+    pub facility: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ViewerSummary {
+    #[prost(message, optional, tag = "1")]
+    pub viewer: ::core::option::Option<Viewer>,
+    #[prost(uint32, tag = "2")]
+    pub people: u32,
+    #[prost(uint32, tag = "3")]
+    pub accesses: u32,
+    #[prost(uint32, tag = "4")]
+    pub reads: u32,
+    #[prost(uint32, tag = "5")]
+    pub rejected: u32,
+    #[prost(message, repeated, tag = "6")]
+    pub bases: ::prost::alloc::vec::Vec<BasisCount>,
+    #[prost(message, optional, tag = "7")]
+    pub last_time: ::core::option::Option<::prost_types::Timestamp>,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct BasisCount {
+    #[prost(enumeration = "AccessBasis", tag = "1")]
+    pub basis: i32,
+    #[prost(uint32, tag = "2")]
+    pub count: u32,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ListAccessesRequest {
+    #[prost(message, optional, tag = "1")]
+    pub filter: ::core::option::Option<AccessFilter>,
+    #[prost(bool, tag = "2")]
+    pub export: bool,
+    #[prost(int32, tag = "3")]
+    pub page_size: i32,
+    #[prost(string, tag = "4")]
+    pub page_token: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ListAccessesResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub events: ::prost::alloc::vec::Vec<Event>,
+    #[prost(string, tag = "2")]
+    pub next_page_token: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+    #[prost(message, optional, tag = "4")]
+    pub coverage: ::core::option::Option<AccessCoverage>,
+    #[prost(btree_map = "string, string", tag = "5")]
+    pub display_names: ::prost::alloc::collections::BTreeMap<
+        ::prost::alloc::string::String,
+        ::prost::alloc::string::String,
+    >,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetFindingsRequest {
+    #[prost(message, optional, tag = "1")]
+    pub filter: ::core::option::Option<AccessFilter>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct GetFindingsResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub findings: ::prost::alloc::vec::Vec<Finding>,
+    #[prost(message, optional, tag = "2")]
+    pub coverage: ::core::option::Option<AccessCoverage>,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+    #[prost(message, optional, tag = "4")]
+    pub thresholds: ::core::option::Option<FindingThresholds>,
+    #[prost(uint32, tag = "5")]
+    pub open_count: u32,
+    #[prost(uint32, tag = "6")]
+    pub reviewed_count: u32,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct FindingThresholds {
+    #[prost(uint32, tag = "1")]
+    pub people: u32,
+    #[prost(uint32, tag = "2")]
+    pub peer_factor: u32,
+    #[prost(uint32, tag = "3")]
+    pub rejections: u32,
+    #[prost(uint32, tag = "4")]
+    pub emergencies: u32,
+    #[prost(uint32, tag = "5")]
+    pub staff_statements: u32,
+    #[prost(uint32, tag = "6")]
+    pub night_people: u32,
+    #[prost(uint32, tag = "7")]
+    pub night_end_hour: u32,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct Finding {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub day: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "3")]
+    pub viewer: ::core::option::Option<Viewer>,
+    #[prost(enumeration = "FindingRule", tag = "4")]
+    pub rule: i32,
+    #[prost(uint32, tag = "5")]
+    pub count: u32,
+    #[prost(uint32, tag = "6")]
+    pub threshold: u32,
+    #[prost(uint32, optional, tag = "7")]
+    pub peer_median: ::core::option::Option<u32>,
+    #[prost(bool, tag = "8")]
+    pub open: bool,
+    #[prost(message, repeated, tag = "9")]
+    pub reviews: ::prost::alloc::vec::Vec<FindingReview>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct FindingReview {
+    #[prost(message, optional, tag = "1")]
+    pub auditor: ::core::option::Option<Viewer>,
+    #[prost(message, optional, tag = "2")]
+    pub time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(string, tag = "3")]
+    pub note: ::prost::alloc::string::String,
+    #[prost(bool, tag = "4")]
+    pub reopened: bool,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ReviewFindingRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub note: ::prost::alloc::string::String,
+    #[prost(bool, tag = "3")]
+    pub reopen: bool,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum AccessKind {
+    Unspecified = 0,
+    Read = 1,
+    ListRead = 2,
+    Booking = 3,
+    Rejected = 4,
+    StaffStatement = 5,
+    Bulk = 6,
+}
+impl AccessKind {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "ACCESS_KIND_UNSPECIFIED",
+            Self::Read => "ACCESS_KIND_READ",
+            Self::ListRead => "ACCESS_KIND_LIST_READ",
+            Self::Booking => "ACCESS_KIND_BOOKING",
+            Self::Rejected => "ACCESS_KIND_REJECTED",
+            Self::StaffStatement => "ACCESS_KIND_STAFF_STATEMENT",
+            Self::Bulk => "ACCESS_KIND_BULK",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "ACCESS_KIND_UNSPECIFIED" => Some(Self::Unspecified),
+            "ACCESS_KIND_READ" => Some(Self::Read),
+            "ACCESS_KIND_LIST_READ" => Some(Self::ListRead),
+            "ACCESS_KIND_BOOKING" => Some(Self::Booking),
+            "ACCESS_KIND_REJECTED" => Some(Self::Rejected),
+            "ACCESS_KIND_STAFF_STATEMENT" => Some(Self::StaffStatement),
+            "ACCESS_KIND_BULK" => Some(Self::Bulk),
+            _ => None,
+        }
+    }
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum AccessBasis {
+    Unspecified = 0,
+    Consent = 1,
+    JudicialOrder = 2,
+    Emergency = 3,
+    ConsentRequest = 4,
+    Kept = 5,
+    Duties = 100,
+}
+impl AccessBasis {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "ACCESS_BASIS_UNSPECIFIED",
+            Self::Consent => "ACCESS_BASIS_CONSENT",
+            Self::JudicialOrder => "ACCESS_BASIS_JUDICIAL_ORDER",
+            Self::Emergency => "ACCESS_BASIS_EMERGENCY",
+            Self::ConsentRequest => "ACCESS_BASIS_CONSENT_REQUEST",
+            Self::Kept => "ACCESS_BASIS_KEPT",
+            Self::Duties => "ACCESS_BASIS_DUTIES",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "ACCESS_BASIS_UNSPECIFIED" => Some(Self::Unspecified),
+            "ACCESS_BASIS_CONSENT" => Some(Self::Consent),
+            "ACCESS_BASIS_JUDICIAL_ORDER" => Some(Self::JudicialOrder),
+            "ACCESS_BASIS_EMERGENCY" => Some(Self::Emergency),
+            "ACCESS_BASIS_CONSENT_REQUEST" => Some(Self::ConsentRequest),
+            "ACCESS_BASIS_KEPT" => Some(Self::Kept),
+            "ACCESS_BASIS_DUTIES" => Some(Self::Duties),
+            _ => None,
+        }
+    }
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum FindingRule {
+    Unspecified = 0,
+    ManyPeople = 1,
+    Rejections = 2,
+    Emergencies = 3,
+    StaffStatements = 4,
+    Night = 5,
+}
+impl FindingRule {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "FINDING_RULE_UNSPECIFIED",
+            Self::ManyPeople => "FINDING_RULE_MANY_PEOPLE",
+            Self::Rejections => "FINDING_RULE_REJECTIONS",
+            Self::Emergencies => "FINDING_RULE_EMERGENCIES",
+            Self::StaffStatements => "FINDING_RULE_STAFF_STATEMENTS",
+            Self::Night => "FINDING_RULE_NIGHT",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "FINDING_RULE_UNSPECIFIED" => Some(Self::Unspecified),
+            "FINDING_RULE_MANY_PEOPLE" => Some(Self::ManyPeople),
+            "FINDING_RULE_REJECTIONS" => Some(Self::Rejections),
+            "FINDING_RULE_EMERGENCIES" => Some(Self::Emergencies),
+            "FINDING_RULE_STAFF_STATEMENTS" => Some(Self::StaffStatements),
+            "FINDING_RULE_NIGHT" => Some(Self::Night),
+            _ => None,
+        }
+    }
+}
 /// Generated client implementations.
 pub mod audit_service_client {
     #![allow(
@@ -7346,6 +7689,99 @@ pub mod audit_service_client {
                 .insert(GrpcMethod::new("cupo.v1.AuditService", "SearchEvents"));
             crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
+        pub async fn get_access_summary(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetAccessSummaryRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetAccessSummaryResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.AuditService/GetAccessSummary",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.AuditService", "GetAccessSummary"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn list_accesses(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ListAccessesRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ListAccessesResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.AuditService/ListAccesses",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.AuditService", "ListAccesses"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn get_findings(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetFindingsRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetFindingsResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.AuditService/GetFindings",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.AuditService", "GetFindings"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn review_finding(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ReviewFindingRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.AuditService/ReviewFinding",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.AuditService", "ReviewFinding"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
     }
 }
 /// Generated server implementations.
@@ -7399,6 +7835,31 @@ pub mod audit_service_server {
             tonic::Response<super::SearchEventsResponse>,
             tonic::Status,
         >> + Send;
+        fn get_access_summary(
+            &self,
+            request: tonic::Request<super::GetAccessSummaryRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::GetAccessSummaryResponse>,
+            tonic::Status,
+        >> + Send;
+        fn list_accesses(
+            &self,
+            request: tonic::Request<super::ListAccessesRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ListAccessesResponse>,
+            tonic::Status,
+        >> + Send;
+        fn get_findings(
+            &self,
+            request: tonic::Request<super::GetFindingsRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::GetFindingsResponse>,
+            tonic::Status,
+        >> + Send;
+        fn review_finding(
+            &self,
+            request: tonic::Request<super::ReviewFindingRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
     }
     #[derive(Debug)]
     pub struct AuditServiceServer<T> {
@@ -7732,6 +8193,187 @@ pub mod audit_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = SearchEventsSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.AuditService/GetAccessSummary" => {
+                    #[allow(non_camel_case_types)]
+                    struct GetAccessSummarySvc<T: AuditService>(pub Arc<T>);
+                    impl<
+                        T: AuditService,
+                    > tonic::server::UnaryService<super::GetAccessSummaryRequest>
+                    for GetAccessSummarySvc<T> {
+                        type Response = super::GetAccessSummaryResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::GetAccessSummaryRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as AuditService>::get_access_summary(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = GetAccessSummarySvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.AuditService/ListAccesses" => {
+                    #[allow(non_camel_case_types)]
+                    struct ListAccessesSvc<T: AuditService>(pub Arc<T>);
+                    impl<
+                        T: AuditService,
+                    > tonic::server::UnaryService<super::ListAccessesRequest>
+                    for ListAccessesSvc<T> {
+                        type Response = super::ListAccessesResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ListAccessesRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as AuditService>::list_accesses(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ListAccessesSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.AuditService/GetFindings" => {
+                    #[allow(non_camel_case_types)]
+                    struct GetFindingsSvc<T: AuditService>(pub Arc<T>);
+                    impl<
+                        T: AuditService,
+                    > tonic::server::UnaryService<super::GetFindingsRequest>
+                    for GetFindingsSvc<T> {
+                        type Response = super::GetFindingsResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::GetFindingsRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as AuditService>::get_findings(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = GetFindingsSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.AuditService/ReviewFinding" => {
+                    #[allow(non_camel_case_types)]
+                    struct ReviewFindingSvc<T: AuditService>(pub Arc<T>);
+                    impl<
+                        T: AuditService,
+                    > tonic::server::UnaryService<super::ReviewFindingRequest>
+                    for ReviewFindingSvc<T> {
+                        type Response = super::ChangeResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ReviewFindingRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as AuditService>::review_finding(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ReviewFindingSvc(inner);
                         let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(

@@ -1,0 +1,150 @@
+//! The worklist of unusual access, and its reviews.
+
+use super::filter::Filter;
+use super::rules::{self, Counts, Finding, THRESHOLDS};
+use super::scan::{self, Collector, Range, Scanned};
+use super::{count, viewer_message};
+use crate::admission::CallContext;
+use crate::errors::ApiError;
+use crate::limits::{FINDINGS_MAX, REVIEWS_PER_FINDING_MAX};
+use crate::state::GatewayState;
+use i18n::t;
+use ledger::model::FindingId;
+use ledger::operations::ReviewFinding;
+use ledger::{Event, EventKind, Operation, StaffEvent, View};
+use replica::Consistency;
+use replica::history::AuditTrailKey;
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use wire::convert::staff;
+use wire::{FieldError, Problem, free_text, time, v1};
+
+struct Counter {
+    view: Arc<View>,
+    filter: Filter,
+    counts: Counts,
+}
+
+impl Collector for Counter {
+    fn add(&mut self, event: &Event) {
+        if let Some(access) = self.filter.select(event) {
+            self.counts.add(event, &access, || rules::is_at_night(&self.view, event));
+        }
+    }
+}
+
+/// The newest reviews of each finding, newest first.
+struct Reviews(BTreeMap<FindingId, Vec<Event>>);
+
+impl Collector for Reviews {
+    fn add(&mut self, event: &Event) {
+        if let EventKind::Staff(StaffEvent::FindingReviewed { finding, .. }) = &event.kind
+            && let Some(reviews) = self.0.get_mut(finding)
+            && reviews.len() < REVIEWS_PER_FINDING_MAX
+        {
+            reviews.push(event.clone());
+        }
+    }
+}
+
+async fn find(
+    gateway: &GatewayState,
+    filter: Filter,
+    range: Range,
+) -> Result<(Vec<Finding>, Scanned), ApiError> {
+    let counter = Counter { view: gateway.replica.view(), filter, counts: Counts::default() };
+    let (counter, scanned) = scan::scan(gateway, filter.trail(), range, counter).await?;
+    Ok((counter.counts.findings(), scanned))
+}
+
+/// Answers `GetFindings`.
+pub(crate) async fn get(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::GetFindingsRequest,
+) -> Result<v1::GetFindingsResponse, ApiError> {
+    // A colleague may just have reviewed a finding through another node.
+    let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
+    let filter = Filter::parse(&view, gateway.now(&view), input.filter.as_ref())?;
+    if filter.basis != 0 || filter.kind != 0 || filter.viewer.is_some() {
+        let problem = Problem::Inconsistent(t!("staff-findings-filter").into());
+        return Err(FieldError::new("filter", problem).into());
+    }
+    let range = scan::range_of(gateway, &filter).await?;
+    scan::record_report(gateway, call, input.author.as_ref(), &range, false).await?;
+    let (findings, scanned) = find(gateway, filter, range).await?;
+    let reviews = Reviews(findings.iter().map(|finding| (finding.id, Vec::new())).collect());
+    let until_now = Range { last: view.revision(), ..range };
+    let (reviews, of_reviews) =
+        scan::scan(gateway, AuditTrailKey::Reviews, until_now, reviews).await?;
+    let message = |finding: &Finding| finding_message(&view, finding, &reviews.0[&finding.id]);
+    let mut findings: Vec<_> = findings.iter().map(message).collect();
+    findings.sort_by_cached_key(|it| Reverse((it.open, it.day.clone(), it.count / it.threshold)));
+    let open = findings.iter().filter(|finding| finding.open).count();
+    let (open_count, reviewed_count) = (count(open), count(findings.len() - open));
+    findings.truncate(FINDINGS_MAX);
+    Ok(v1::GetFindingsResponse {
+        findings,
+        coverage: Some(range.coverage(&filter, scanned.cut_at().max(of_reviews.cut_at()))),
+        revision: scanned.revision.min(view.revision()).0,
+        thresholds: Some(THRESHOLDS),
+        open_count,
+        reviewed_count,
+    })
+}
+
+fn finding_message(view: &View, finding: &Finding, events: &[Event]) -> v1::Finding {
+    let review = |event: &Event| match &event.kind {
+        EventKind::Staff(StaffEvent::FindingReviewed { note, reopened, .. }) => {
+            Some(v1::FindingReview {
+                auditor: event.author.map(|login| viewer_message(view, login, None)),
+                time: time::timestamp(event.moment),
+                note: note.to_string(),
+                reopened: *reopened,
+            })
+        }
+        _ => None,
+    };
+    let reviews: Vec<_> = events.iter().filter_map(review).collect();
+    let newest = events.first().zip(reviews.first());
+    v1::Finding {
+        name: staff::finding_name(finding.id),
+        day: time::day_text(finding.id.day),
+        viewer: Some(viewer_message(view, finding.id.login, finding.facility)),
+        rule: finding.id.rule as i32,
+        count: finding.count,
+        threshold: finding.threshold,
+        peer_median: finding.peer_median,
+        open: newest
+            .is_none_or(|(event, review)| review.reopened || event.revision < finding.rose_at),
+        reviews,
+    }
+}
+
+/// Answers `ReviewFinding`.
+pub(crate) async fn review(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::ReviewFindingRequest,
+) -> Result<v1::ChangeResponse, ApiError> {
+    let finding = staff::finding("name", &input.name)?;
+    let note = free_text::read("note", input.note.trim())?;
+    if note.is_empty() && !input.reopen {
+        return Err(FieldError::new("note", Problem::Missing).into());
+    }
+    let invalid = |texts| Err(FieldError::new("name", Problem::Inconsistent(texts)).into());
+    if call.caller.resolve_author(input.author.as_ref())? == Some(finding.login) {
+        return invalid(t!("staff-own-finding").into());
+    }
+    // Without peers, every rule has its lowest threshold, so this finds whatever any filter does.
+    let FindingId { day, login, .. } = finding;
+    let filter = Filter { first_day: day, last_day: day, viewer: Some(login), ..Filter::default() };
+    let (found, scanned) = find(gateway, filter, scan::range_of(gateway, &filter).await?).await?;
+    if scanned.stopped_at.is_none() && found.iter().all(|other| other.id != finding) {
+        return invalid(t!("staff-unknown-finding").into());
+    }
+    let review = ReviewFinding { finding, note, reopen: input.reopen };
+    let operation = |_: &View, _: &_| Ok(Operation::ReviewFinding(review.clone()));
+    gateway.change_without_result(call, input, operation).await
+}

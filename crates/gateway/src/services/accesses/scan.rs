@@ -1,0 +1,196 @@
+//! Bounded scans of an audit trail, newest first.
+
+use super::filter::Filter;
+use crate::admission::CallContext;
+use crate::errors::ApiError;
+use crate::limits::ACCESSES_SCANNED_MAX;
+use crate::services::booking::history;
+use crate::state::GatewayState;
+use ledger::Event;
+use ledger::model::{ExportKind, Feature, Moment, Revision, Text};
+use ledger::operations::RecordExport;
+use replica::history::{
+    AuditTrailKey, EventPage, HistoryError, HistoryToken, PAGE_ENTRIES_MAX, Tree,
+};
+use wire::v1::ErrorReason;
+use wire::{time, v1};
+
+/// Builds a report from events.
+pub(super) trait Collector: Send + 'static {
+    /// Adds the next older event.
+    fn add(&mut self, event: &Event);
+
+    /// Whether the scan can stop.
+    fn is_full(&self) -> bool {
+        false
+    }
+}
+
+/// The part of the journal that a report reads.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Range {
+    /// The time of the oldest event to read.
+    pub start: Moment,
+    /// The newest revision to read.
+    pub last: Revision,
+    /// The time of the newest deleted event, if that is in the range.
+    pub deleted_until: Option<Moment>,
+}
+
+/// How far a scan got.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Scanned {
+    /// The revision up to which the index was complete.
+    pub revision: Revision,
+    /// The revision and time of the first event that was not read, if the scan stopped early.
+    pub stopped_at: Option<(Revision, Moment)>,
+}
+
+impl Range {
+    /// Describes what a report covers, given the time at which its scan was cut short.
+    pub fn coverage(&self, filter: &Filter, cut_at: Option<Moment>) -> v1::AccessCoverage {
+        v1::AccessCoverage {
+            first_day: time::day_text(filter.first_day),
+            last_day: time::day_text(filter.last_day),
+            incomplete_until_time: cut_at.or(self.deleted_until).and_then(time::timestamp),
+        }
+    }
+}
+
+impl Scanned {
+    /// Returns the time up to which events were not read.
+    pub fn cut_at(&self) -> Option<Moment> {
+        self.stopped_at.map(|(_, moment)| moment)
+    }
+}
+
+/// Returns the range of a filter's period, once the index has caught up.
+pub(super) async fn range_of(gateway: &GatewayState, filter: &Filter) -> Result<Range, ApiError> {
+    let newest = gateway.replica.view().revision();
+    history::wait_for_index(gateway, newest).await;
+    let (start, end) = (filter.first_day.start(), filter.end());
+    gateway.read_tree(move |tree| find_range(tree, start, end, newest)).await
+}
+
+fn find_range(
+    tree: &Tree<'_>,
+    start: Moment,
+    end: Moment,
+    newest: Revision,
+) -> Result<Range, HistoryError> {
+    let oldest = tree.leaf_of(tree.first_retained())?.map_or(tree.size(), |leaf| leaf.number);
+    let deleted_until = tree.head_at(oldest)?.map(|head| head.moment).filter(|at| *at >= start);
+    let (mut low, mut high) = (oldest, tree.size());
+    while low < high {
+        let middle = low + (high - low) / 2;
+        match tree.leaf(middle)? {
+            Some(leaf) if leaf.moment < end => low = middle + 1,
+            _ => high = middle,
+        }
+    }
+    let last = tree.leaf(low)?.map_or(newest, |leaf| leaf.last.min(newest));
+    Ok(Range { start, last, deleted_until })
+}
+
+/// Journals that the caller receives a report, or saves it as a file.
+pub(super) async fn record_report(
+    gateway: &GatewayState,
+    call: &CallContext,
+    author: Option<&v1::Author>,
+    range: &Range,
+    is_export: bool,
+) -> Result<(), ApiError> {
+    let has_kind = gateway.replica.view().level().supports(Feature::AccessReviews);
+    let kind = if is_export && has_kind { ExportKind::Report } else { ExportKind::Events };
+    let export =
+        RecordExport { kind, first: Revision::ZERO, last: range.last, to: Text::default() };
+    gateway.record_export(call, author, export).await
+}
+
+/// Passes a trail's events in `range` to a collector, on a blocking thread.
+pub(super) async fn scan<C: Collector>(
+    gateway: &GatewayState,
+    trail: AuditTrailKey,
+    range: Range,
+    mut collector: C,
+) -> Result<(C, Scanned), ApiError> {
+    let replica = gateway.replica.clone();
+    let run = move || {
+        let mut page = |after: Option<&HistoryToken>| {
+            replica.audit_trail_events(trail, range.last, after, PAGE_ENTRIES_MAX)
+        };
+        let scanned = read_pages(&mut page, range.start, ACCESSES_SCANNED_MAX, &mut collector);
+        scanned.map(|scanned| (collector, scanned))
+    };
+    Ok(tokio::task::spawn_blocking(run).await.map_err(|_| ErrorReason::Stopping)??)
+}
+
+/// Reads events back to `start`. It stops early only between revisions, so that a later scan can
+/// resume at one.
+fn read_pages(
+    read_page: &mut dyn FnMut(Option<&HistoryToken>) -> Result<EventPage, HistoryError>,
+    start: Moment,
+    mut budget: usize,
+    collector: &mut dyn Collector,
+) -> Result<Scanned, HistoryError> {
+    let (mut after, mut previous) = (None, None);
+    loop {
+        let EventPage { events, next, revision, .. } = read_page(after.as_ref())?;
+        for event in &events {
+            if event.moment < start {
+                return Ok(Scanned { revision, stopped_at: None });
+            }
+            if previous != Some(event.revision) && (budget == 0 || collector.is_full()) {
+                return Ok(Scanned { revision, stopped_at: Some((event.revision, event.moment)) });
+            }
+            collector.add(event);
+            (previous, budget) = (Some(event.revision), budget.saturating_sub(1));
+        }
+        if next.is_none() {
+            return Ok(Scanned { revision, stopped_at: None });
+        }
+        after = next;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use ledger::EventKind;
+    use ledger::model::{AddedField, FeatureLevel};
+
+    impl Collector for Vec<u64> {
+        fn add(&mut self, event: &Event) {
+            self.push(event.revision.0);
+        }
+    }
+
+    #[test]
+    fn scan_stops_between_revisions_and_says_where() {
+        let event = |revision| Event {
+            revision: Revision(revision),
+            moment: Moment::from_seconds(revision),
+            facility: None,
+            author: None,
+            caller_facility: AddedField(None),
+            policy: None,
+            kind: EventKind::LevelRaised { level: FeatureLevel::FIRST },
+        };
+        let mut page = |after: Option<&HistoryToken>| {
+            let (revisions, next) = match after {
+                None => ([9, 8], HistoryToken::from_bytes(&[0; 8])),
+                Some(_) => ([8, 5], None),
+            };
+            let (events, first_retained) = (revisions.map(event).into(), Revision(1));
+            Ok(EventPage { events, next, revision: Revision(9), first_retained })
+        };
+        for (start, budget, expected, stop) in
+            [(0, 2, &[9, 8, 8][..], Some(5)), (0, 4, &[9, 8, 8, 5], None), (6, 3, &[9, 8, 8], None)]
+        {
+            let mut read = Vec::new();
+            let scanned = read_pages(&mut page, Moment::from_seconds(start), budget, &mut read);
+            let cut_at = scanned.expect("the pages are readable").cut_at();
+            assert_eq!((&read[..], cut_at), (expected, stop.map(Moment::from_seconds)));
+        }
+    }
+}

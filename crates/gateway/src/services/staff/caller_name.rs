@@ -1,0 +1,44 @@
+//! The caller's own display name, which an identity provider's token can supply.
+
+use crate::admission::{Authentication, CallContext};
+use crate::state::GatewayState;
+use auth::UnverifiedClaims;
+use ledger::model::{Feature, StaffMember};
+use ledger::operations::PutDisplayName;
+use ledger::{Command, Operation, View};
+use replica::Instant;
+use wire::convert::staff;
+use wire::v1;
+
+/// Returns the caller's display name. A staff login without one gets the `name` claim of the token
+/// in `authorization`. It is stored in the background, so that signing in needs no quorum.
+pub(crate) fn caller_name(
+    gateway: &GatewayState,
+    call: &CallContext,
+    authorization: Option<&str>,
+) -> Option<String> {
+    let member = StaffMember::Login { author: call.caller.author? };
+    let read = |view: &View| (view.display_name(member).cloned(), view.level());
+    let (stored, level) = gateway.replica.with_latest_view(read);
+    if let Some(stored) = stored {
+        return Some(stored.text.to_string());
+    }
+    // Admission has verified this very token, so its claims need no second check.
+    let Authentication::Token(caller) = call.caller.authentication else { return None };
+    let claims = UnverifiedClaims::read(authorization?.split_once(' ')?.1.trim())?;
+    let claimed = v1::DisplayName { text: claims.text("name")?.to_owned(), room: String::new() };
+    let name = staff::display_name(member, &claimed).ok()??;
+    let text = name.text.to_string();
+    // Try once per interval, so that a failing write is not repeated on every page.
+    if level.supports(Feature::DisplayNames)
+        && gateway.read_audit.is_new(("display name", caller.author), Instant::now())
+    {
+        let put = PutDisplayName { member, name: Some(name), keep_existing: true };
+        let operation = Operation::PutDisplayName(put);
+        let command =
+            Command { author: Some(caller.author), ..Command::without_request_id(operation) };
+        let (replica, deadline) = (gateway.replica.clone(), call.deadline);
+        tokio::spawn(async move { replica.propose(vec![command], deadline).await.map(drop) });
+    }
+    Some(text)
+}
