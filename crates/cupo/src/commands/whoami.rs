@@ -40,6 +40,7 @@ sheet! {
             let all = response.represents.iter();
             Cell::List(all.map(|entry| tables::person_number(&entry.person)).collect())
         };
+        "display_name" t!("staff-column-display-name") => optional_text(&response.display_name);
     }
 }
 

@@ -1,5 +1,6 @@
 //! `cupo audit`.
 
+mod accesses;
 pub(crate) mod file;
 pub(crate) mod tail;
 
@@ -54,6 +55,9 @@ pub enum AuditCommand {
         #[command(flatten)]
         page: PageArgs,
     },
+    /// Reports of staff's access to personal data.
+    #[command(flatten)]
+    Report(accesses::ReportCommand),
     #[command(about = localize(t!("help-audit-prove")))]
     Prove {
         #[arg(value_name = "N", value_parser = clap::value_parser!(u64).range(1..),
@@ -99,6 +103,7 @@ pub async fn run(context: &Context, args: AuditCommand) -> Result<Exit, CommandE
         AuditCommand::Tail(args) => tail::run(context, &args).await,
         AuditCommand::Search { of, to, page } => search(context, &of, to, &page).await,
         AuditCommand::WhoSaw { person, page } => who_saw(context, person, &page).await,
+        AuditCommand::Report(command) => accesses::run(context, command).await,
         AuditCommand::Prove { revision, since } => prove(context, revision, since).await,
         AuditCommand::Export(args) => file::export(context, &args).await,
         AuditCommand::Verify { file, keys } => file::verify(context, &file, &keys),

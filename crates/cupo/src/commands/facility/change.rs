@@ -9,13 +9,15 @@ use input::values;
 use ledger::limits::BEDS_PER_SERVICE_MAX;
 use ledger::model::Clues;
 use output::tables;
+use wire::v1::access_service_client::AccessServiceClient;
 use wire::v1::catalogue_service_client::CatalogueServiceClient;
 use wire::v1::consistency::Want;
 use wire::v1::referral_service_client::ReferralServiceClient;
 use wire::v1::{
-    BedArea, BedType, CloseFacilityRequest, CloseFacilityServiceRequest, ConfirmCapacityRequest,
-    Consistency, GetFacilityRequest, ImportFacilitiesRequest, Intake, MergeFacilityRequest,
-    ReopenFacilityRequest, ReopenFacilityServiceRequest, ServiceRecord, SetIntakeRequest,
+    AddFacilityServiceRequest, BedArea, BedType, CloseFacilityRequest, CloseFacilityServiceRequest,
+    ConfirmCapacityRequest, Consistency, ErrorReason, Facility, GetCallerRequest,
+    GetFacilityRequest, ImportFacilitiesRequest, Intake, MergeFacilityRequest,
+    ReopenFacilityRequest, ReopenFacilityServiceRequest, Role, ServiceRecord, SetIntakeRequest,
 };
 
 /// Arguments that identify a facility or one of its services.
@@ -82,21 +84,63 @@ impl NewService {
     }
 }
 
-/// Adds a service to a facility by re-importing the facility's record with that service.
+/// Adds a service to a facility. Adding the same appointment service again changes nothing.
 ///
 /// # Errors
 /// Fails if a call fails or is rejected.
 pub async fn add(context: &Context, new: &NewService) -> Result<Exit, CommandError> {
     let consistency = Some(Consistency { want: Some(Want::Linearizable(true)) });
     let request = GetFacilityRequest { name: format!("facilities/{}", new.clues), consistency };
-    let facility = request!(context, read, CatalogueServiceClient::get_facility, request)?;
-    let facility = facility.facility.unwrap_or_default();
+    let current = request!(context, read, CatalogueServiceClient::get_facility, request)?;
+    let facility = current.facility.unwrap_or_default();
     if let Some(conflict) = catalogue::service_conflict(&facility, &new.service, new.beds.is_some())
     {
         context.print_notice(conflict);
         return Ok(Exit::Conflict);
     }
-    let record = catalogue::with_service(&facility, new.to_record());
+    let (name, record) = (format!("{}/services/{}", facility.name, new.service), new.to_record());
+    if facility.services.iter().any(|other| other.name == name && other.kind == record.kind) {
+        return context.print_changed(&name, current.revision);
+    }
+    let (parent, service) = (facility.name.clone(), Some(record.clone()));
+    let (author, request_id) = context.author_and_request_id();
+    let request =
+        AddFacilityServiceRequest { parent, service, author, request_id, policy_version: None };
+    let added = match request!(context, send, CatalogueServiceClient::add_facility_service, request)
+    {
+        Err(error) if is_unsupported(&error) => {
+            return add_by_import(context, &facility, record).await;
+        }
+        added => added?,
+    };
+    if new.beds.is_some() && !confirms_beds(context).await {
+        let confirm = format!("cupo facility confirm {} {} --beds N", new.clues, new.service);
+        context.print_notice(t!("staff-beds-await-confirmation", confirm));
+    }
+    context.print_changed(&name, added.revision)
+}
+
+/// Whether the cluster's feature level, or the server's release, lacks `AddFacilityService`.
+fn is_unsupported(error: &ClientError) -> bool {
+    error.reason() == Some(ErrorReason::UpgradeUnfinished)
+        || matches!(error, ClientError::Rejected { status, .. } if status.code() == tonic::Code::Unimplemented)
+}
+
+/// Whether the beds that this caller adds are confirmed at once.
+async fn confirms_beds(context: &Context) -> bool {
+    let caller = request!(context, read, AccessServiceClient::get_caller, GetCallerRequest {});
+    let author = caller.ok().and_then(|caller| caller.author).or(context.session.author());
+    author.is_none_or(|author| author.role() == Role::Operator)
+}
+
+/// Adds a service by importing the facility's record with it, which only an operator may do.
+async fn add_by_import(
+    context: &Context,
+    facility: &Facility,
+    service: ServiceRecord,
+) -> Result<Exit, CommandError> {
+    let name = format!("{}/services/{}", facility.name, service.code);
+    let record = catalogue::with_service(facility, service);
     let (facilities, (author, request_id)) = (vec![record], context.author_and_request_id());
     let request = ImportFacilitiesRequest { facilities, author, request_id, ..Default::default() };
     let response = request!(context, send, CatalogueServiceClient::import_facilities, request)?;
@@ -106,7 +150,7 @@ pub async fn add(context: &Context, new: &NewService) -> Result<Exit, CommandErr
         context.print_notice(rejection);
         return Ok(wire::reason::catalogue_entry(outcome.reason()).exit);
     }
-    context.print_changed(&format!("{}/services/{}", facility.name, new.service), response.revision)
+    context.print_changed(&name, response.revision)
 }
 
 /// Merges a duplicate facility, so that its codes resolve to the surviving record.
