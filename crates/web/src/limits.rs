@@ -30,6 +30,15 @@ pub const PLACES_SHOWN: i32 = 6;
 /// How far ahead appointments are searched, in days.
 pub const SEARCH_AHEAD_DAYS: u64 = 180;
 
+/// The viewers and findings on the auditor's first page, so that it fits one screen.
+pub const AUDIT_OVERVIEW_ROWS: usize = 5;
+
+/// The findings on a page. Reviewing them brings up the next ones.
+pub const FINDINGS_SHOWN: usize = 50;
+
+/// The accesses in a CSV file: the largest page of `ListAccesses`.
+pub const ACCESSES_EXPORTED_MAX: i32 = 5_000;
+
 /// The number of events per page.
 pub const EVENTS_SHOWN: usize = 50;
 

@@ -18,6 +18,7 @@ mod referrals;
 mod retention;
 mod schedules;
 mod serving;
+mod staff;
 mod tokens;
 mod triage;
 mod watching;

@@ -12,5 +12,6 @@ pub(crate) mod referrals;
 mod requests;
 pub(crate) mod schedules;
 mod script;
+mod staff;
 
 use script::check;
