@@ -224,6 +224,10 @@ pub const READ_DEDUP_INTERVAL: Duration = Duration::from_secs(10 * 60);
 /// journalled again.
 pub const RECENT_READS_MAX: usize = 1 << 18;
 
+/// The maximum matches of a search by name. A longer list would let staff browse their patients,
+/// and the search needs only a few more letters.
+pub const PATIENT_MATCHES_MAX: usize = 20;
+
 /// The maximum read records queued while there is no quorum. Further ones are only counted in the
 /// node's log.
 pub const PENDING_READS_MAX: usize = 1 << 16;

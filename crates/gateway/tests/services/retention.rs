@@ -85,6 +85,7 @@ async fn set_retention_policy(replica: &Replica) {
         overdue_seconds: AddedField(None),
         evidence: AddedField(None),
         feeders: AddedField(None),
+        details_days: AddedField(None),
         routing: Routing::standard(),
         referral: ReferralTimes::standard().into(),
     };

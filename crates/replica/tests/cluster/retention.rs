@@ -41,6 +41,7 @@ async fn set_retention(world: &mut World, days: u16, replaces: Option<u32>) {
         overdue_seconds: AddedField(None),
         evidence: AddedField(None),
         feeders: AddedField(None),
+        details_days: AddedField(None),
         routing: Routing::standard(),
         referral: ReferralTimes::standard().into(),
     };

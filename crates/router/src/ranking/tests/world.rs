@@ -192,6 +192,7 @@ impl World {
             overdue_seconds: AddedField(None),
             evidence: AddedField(None),
             feeders: AddedField(None),
+            details_days: AddedField(None),
             routing,
             referral: referral.into(),
         };
