@@ -14,7 +14,7 @@ mod tls;
 mod tokens;
 
 pub use caller::{Caller, derive_principal};
-pub use oidc::llave_mx::{Account, CitizenSignInError};
+pub use oidc::llave_mx::{Account, CitizenSignInError, Profile};
 pub use oidc::pkce::Pkce;
 pub use oidc::sign_in::{DeviceAuthorization, Provider, SignInError, Tokens};
 pub use secret::Secret;

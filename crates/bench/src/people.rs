@@ -28,6 +28,7 @@ pub async fn register_people(
             coverage: v1::Coverage::Active.into(),
             from_date: "2020-01-01".to_owned(),
             until_date: String::new(),
+            details: None,
         };
         let request = v1::FeedAffiliationsRequest {
             institution_code: INSTITUTION.to_owned(),

@@ -115,6 +115,7 @@ async fn staff_read_for_their_own_institution_by_default() {
             coverage: v1::Coverage::Active.into(),
             from_date: "2020-01-01".into(),
             until_date: String::new(),
+            details: None,
         }],
         request_id: request_id(),
         ..Default::default()

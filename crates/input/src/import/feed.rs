@@ -119,7 +119,8 @@ impl FeedParser {
             }
         }
         let until_date = until.map_or(String::new(), |[day, _]| day.to_string());
-        Ok(AffiliationLine { person, coverage, from_date: from[0].to_string(), until_date })
+        let (from_date, details) = (from[0].to_string(), None);
+        Ok(AffiliationLine { person, coverage, from_date, until_date, details })
     }
 
     /// Returns the day-first and month-first interpretations of a date, which are equal if the date

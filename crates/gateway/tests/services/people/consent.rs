@@ -86,6 +86,7 @@ pub async fn scenario() -> Scenario {
             coverage: v1::Coverage::Active.into(),
             from_date: "2020-01-01".into(),
             until_date: String::new(),
+            details: None,
         }],
         author: Some(OPERATOR),
         request_id: request_id(),

@@ -66,6 +66,7 @@ fn line(curp: &str) -> v1::AffiliationLine {
         coverage: v1::Coverage::Active.into(),
         from_date: "2020-01-01".into(),
         until_date: String::new(),
+        details: None,
     }
 }
 

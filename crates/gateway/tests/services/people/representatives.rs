@@ -52,6 +52,7 @@ async fn helper_can_book_only_while_the_representation_lasts() {
             coverage: v1::Coverage::Active.into(),
             from_date: "2020-01-01".into(),
             until_date: String::new(),
+            details: None,
         }],
         request_id: request_id(),
         ..Default::default()

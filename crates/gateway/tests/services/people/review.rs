@@ -46,6 +46,7 @@ async fn booking_after_coverage_ends_is_flagged_in_advance() {
             coverage: v1::Coverage::Active.into(),
             from_date: "2020-01-01".into(),
             until_date: wire::time::day_text(Day::of(Moment::from_seconds(tomorrow))),
+            details: None,
         }],
         author: Some(OPERATOR),
         request_id: request_id(),
