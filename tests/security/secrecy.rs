@@ -203,6 +203,7 @@ async fn feed_affiliations(channel: &Channel, sequence: u64, batch: &[TestPerson
         coverage: v1::Coverage::Active.into(),
         from_date: "2020-01-01".into(),
         until_date: String::new(),
+        details: None,
     };
     let feed = v1::FeedAffiliationsRequest {
         institution_code: "IMB".into(),

@@ -35,17 +35,30 @@ impl ReadAudit {
     /// Remembers this read, and returns whether it is new: true unless the same read was seen
     /// within `READ_DEDUP_INTERVAL`.
     pub fn is_new(&self, read: impl Hash, now: Instant) -> bool {
-        let State { recent, recent_by_age, .. } = &mut *self.state();
+        let mut state = self.state_at(now);
+        let read = state.recent.hasher().hash_one(read);
+        let is_new = state.recent.insert(read);
+        state.recent_by_age.extend(is_new.then_some((now, read)));
+        is_new
+    }
+
+    /// Returns whether the same read was seen within `READ_DEDUP_INTERVAL`, without remembering it.
+    pub fn is_recent(&self, read: impl Hash, now: Instant) -> bool {
+        let state = self.state_at(now);
+        state.recent.contains(&state.recent.hasher().hash_one(read))
+    }
+
+    /// Returns the state after evicting the reads that are too old or too many.
+    fn state_at(&self, now: Instant) -> MutexGuard<'_, State> {
+        let mut state = self.state();
+        let State { recent, recent_by_age, .. } = &mut *state;
         while let Some(&(time, oldest)) = recent_by_age.front()
             && (time + READ_DEDUP_INTERVAL <= now || recent_by_age.len() >= RECENT_READS_MAX)
         {
             recent_by_age.pop_front();
             recent.remove(&oldest);
         }
-        let read = recent.hasher().hash_one(read);
-        let is_new = recent.insert(read);
-        recent_by_age.extend(is_new.then_some((now, read)));
-        is_new
+        state
     }
 
     /// Queues read records until there is a quorum.

@@ -15,6 +15,7 @@
 mod credential;
 mod curp;
 mod day;
+mod details;
 mod envelope;
 mod error;
 mod identifier;
@@ -33,6 +34,7 @@ pub use credential::{
 };
 pub use curp::Curp;
 pub use day::Day;
+pub use details::Binding;
 pub use envelope::{
     Destination, Envelope, FacilityKey, FacilityPublicKey, Fingerprint, open, seal,
 };

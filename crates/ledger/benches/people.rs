@@ -113,6 +113,7 @@ impl Register {
             overdue_seconds: AddedField(None),
             evidence: AddedField(None),
             feeders: AddedField(None),
+            details_days: AddedField(None),
             cohorts: Vec::new(),
             routing: Routing::standard(),
             referral: ReferralTimes::standard().into(),

@@ -41,6 +41,7 @@ pub use collections::derived::Derived;
 pub use collections::persistent_array::PersistentArray;
 pub use collections::persistent_map::PersistentMap;
 pub use digest::{Digest, Digester, Digestible, record_hash};
+pub use events::details::DetailsEvent;
 pub use events::read::ReadEvent;
 pub use events::referral::ReferralEvent;
 pub use events::schedule::ScheduleEvent;

@@ -123,6 +123,10 @@ pub enum Limit {
     WaitingTime = 53,
     /// The number of visits in a series.
     Visits = 54,
+    /// The number of people with details, or of the items in one command about details.
+    Details = 140,
+    /// The retention of details in days.
+    DetailsDays = 141,
 }
 
 numbered!(Limit:
@@ -133,4 +137,4 @@ numbered!(Limit:
     FeedLines, Days, Consents, Purposes, ScopeInstitutions, ScopeTime, Orders, ConsentRequests,
     PerBasis, Policies, Rules, Cohorts, PolicySeconds, CredentialDays, Generations, Envelopes,
     Weights, ReferralTimes, Need, Referrals, Decision, Invitations, JournalDays, ReportSequence,
-    LoginsEnded, Schedule, Waiters, WaitingTime, Visits);
+    LoginsEnded, Schedule, Waiters, WaitingTime, Visits, Details, DetailsDays);

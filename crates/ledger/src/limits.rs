@@ -255,6 +255,24 @@ pub const COMMANDS_PER_ENTRY_MAX: usize = 16_384;
 /// Maximum number of people. Mexico has about 130 million, plus temporary records.
 pub const PEOPLE_MAX: u64 = 200_000_000;
 
+/// Maximum number of people with stored details. Details are kept only for recent patients, and
+/// this limit bounds their memory if the policy's retention period is too long.
+pub const PEOPLE_WITH_DETAILS_MAX: u64 = 30_000_000;
+
+/// The retention of details in the default policy, in days. It spans the usual interval between
+/// two visits of a chronic patient.
+pub const DETAILS_DAYS_DEFAULT: u16 = 90;
+
+/// Maximum retention of details after a person's last activity, in days: two years.
+pub const DETAILS_DAYS_MAX: u16 = 730;
+
+/// Maximum size of an encrypted detail or case summary. The longest value, an e-mail address of
+/// 254 bytes, fits with its padding, nonce and tag.
+pub const ENCRYPTED_BYTES_MAX: usize = 320;
+
+/// Maximum number of people in one audit record of a read: one screen of a facility's lists.
+pub const DISCLOSURES_MAX: usize = 256;
+
 /// Maximum affiliations per person, including past ones: one for each institution that reported
 /// them.
 pub const AFFILIATIONS_PER_PERSON_MAX: usize = 16;

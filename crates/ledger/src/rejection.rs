@@ -281,6 +281,12 @@ pub enum Rejection {
     120 NotRepresented,
     /// A representative requested something that only the person can decide.
     121 OnlyThePerson,
+    /// The policy does not allow storing patient details.
+    300 DetailsDisabled,
+    /// The caller may add this detail, but may not replace, clear or verify it.
+    301 DetailProtected,
+    /// The stored phone is not the one that was to be verified.
+    302 PhoneChanged,
 
     // Legal bases.
     /// The facility belongs to another institution, and there is no legal basis. Request the

@@ -20,7 +20,7 @@ pub mod time;
 mod unary;
 
 pub use input::{FieldError, InputError, Problem};
-pub use limits::DEADLINE_MAX;
+pub use limits::{AGE_YEARS_MAX, DEADLINE_MAX, FULL_NAME_BYTES_MAX};
 pub use mutating::MutatingRequest;
 
 /// The public messages, clients and services of package `cupo.v1`.

@@ -19,4 +19,16 @@ pub const ECHO_BYTES_MAX: usize = 80;
 /// Bytes of a person ID.
 pub const PERSON_BYTES: usize = 16;
 
+/// Maximum bytes of a person's full name: several given names and two long surnames.
+pub const FULL_NAME_BYTES_MAX: usize = 120;
+
+/// Maximum bytes of an e-mail address (RFC 5321, 4.5.3.1.3).
+pub const EMAIL_BYTES_MAX: usize = 254;
+
+/// Maximum bytes of the reason in a case summary. It is a line for the ward, not a clinical note.
+pub const CASE_REASON_BYTES_MAX: usize = 200;
+
+/// The highest age in years, which is above that of any person on record.
+pub const AGE_YEARS_MAX: u32 = 130;
+
 const _: () = assert!(TIMESTAMP_SECONDS_MAX as u64 <= u64::MAX / 1_000_000);

@@ -4,8 +4,8 @@
 use crate::ownership::check::{CareParties, Resource};
 use calendar::Zone;
 use ledger::model::{
-    AgendaId, BasisKind, CalendarOwner, CommitmentId, ConsentId, ConsentRequestId, Disposition,
-    FacilityId, JustificationId, PersonId, Place, ReferralId, ServiceId,
+    AgendaId, BasisKind, CalendarOwner, Case, CommitmentId, ConsentId, ConsentRequestId,
+    Disposition, FacilityId, JustificationId, PersonId, Place, ReferralId, ServiceId,
 };
 use ledger::operations::{
     ChangeCredential, CloseReferral, DecideBooking, Disclose, EarlyCloseReason, ErasePerson, Hold,
@@ -43,6 +43,7 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         consent consent: RevokeConsent CountersignConsent;
         owed justification: Justify;
         facility facility: Heartbeat PublishEnvelopeKey ReadList;
+        case case: PutSummary;
         calendar owner: PutCalendar;
     }
         Operation::AnswerOffer(op) => vec![read.offer(op.referral, op.offer)?],
@@ -61,6 +62,9 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         // so the person need not be covered by the staff's institution.
         Operation::GrantConsent(op) => vec![Resource::Patient(op.person)],
         Operation::RegisterPerson(op) => vec![Resource::Patient(op.person)],
+        // The details service checks the caller's relationship to the person and its legal basis.
+        Operation::PutDetails(_) | Operation::VerifyPhone(_)
+        | Operation::RecordDisclosures(_) => Vec::new(),
         Operation::DisputeConsent(op) => {
             let consent = view.consent(op.consent).ok_or(Rejection::UnknownConsent)?;
             vec![Resource::Record(consent.person)]
@@ -96,7 +100,7 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         | Operation::ReopenService(_) | Operation::ReviewBooking(_) | Operation::MakeOffers(_)
         | Operation::PutPolicy(_) | Operation::RaiseLevel(_) | Operation::RecordExport(_)
         | Operation::RecordRead(_) | Operation::OfferPlace(_) | Operation::CloseConsentDispute(_)
-        | Operation::Tick => vec![Resource::AllPeople],
+        | Operation::RewrapDetail(_) | Operation::Tick => vec![Resource::AllPeople],
     ))
 }
 
@@ -146,6 +150,13 @@ impl Resolver<'_> {
         match owner {
             CalendarOwner::AtService { service } => self.service(service),
             CalendarOwner::OfPerson { person } => Ok(Resource::Record(person)),
+        }
+    }
+
+    fn case(&self, case: Case) -> Result<Resource, Rejection> {
+        match case {
+            Case::OfCommitment { commitment } => self.booking(commitment),
+            Case::OfReferral { referral } => self.referral(referral),
         }
     }
 

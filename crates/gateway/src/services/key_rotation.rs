@@ -1,19 +1,21 @@
 //! Migrates people from an older identity key to the current one.
 
+use super::details::rewrap_operations;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::identify::IdentifierTokens;
 use crate::state::GatewayState;
+use ledger::limits::COMMANDS_PER_ENTRY_MAX;
 use ledger::model::{Author, Link, PersonId, RequestId};
 use ledger::operations::{LinkPerson, UnlinkPerson};
-use ledger::{Applied, Command, Operation, Outcome, Rejection};
+use ledger::{Applied, Command, Operation, Outcome, Rejection, View};
 use wire::v1;
 use wire::v1::ErrorReason;
 
 impl GatewayState {
     /// Replaces people's pseudonymous tokens that were derived from older identity keys with tokens
-    /// derived from the current key. Once everyone is migrated, the old key can be removed, and a
-    /// leaked copy of that key reveals nothing.
+    /// derived from the current key, and encrypts their details with that key. Once everyone is
+    /// migrated, the old key can be removed, and a leaked copy of that key reveals nothing.
     pub(super) async fn migrate_tokens<'a>(
         &self,
         call: &CallContext,
@@ -21,6 +23,8 @@ impl GatewayState {
         identities: impl IntoIterator<Item = &'a IdentifierTokens>,
     ) -> Result<(), ApiError> {
         let view = self.replica.view();
+        let identities: Vec<_> = identities.into_iter().collect();
+        self.rewrap_details(call, author, &view, &identities).await?;
         let outdated = identities.into_iter().filter_map(|identity| {
             let (person, older) = identity.outdated_links(&view)?;
             Some((person, identity.current_link, older))
@@ -33,13 +37,13 @@ impl GatewayState {
         let link = |(person, link, _): &(PersonId, Link, Vec<Link>)| {
             Operation::LinkPerson(LinkPerson { person: *person, link: *link })
         };
-        let linked = self.relink(call, author, outdated.iter().map(link)).await?;
+        let linked = self.apply_idempotent(call, author, outdated.iter().map(link)).await?;
         // Remove an old token only after the new one is linked.
         let migrated = outdated.into_iter().zip(&linked);
         let migrated = migrated.filter(|(_, applied)| matches!(applied.outcome, Outcome::Done(_)));
         let unlink = migrated
             .map(|((person, _, links), _)| Operation::UnlinkPerson(UnlinkPerson { person, links }));
-        let unlinked = self.relink(call, author, unlink).await?;
+        let unlinked = self.apply_idempotent(call, author, unlink).await?;
         let last = linked.iter().chain(&unlinked).map(|applied| applied.revision).max();
         self.view_at_least(call, last.unwrap_or_default())
             .await
@@ -47,19 +51,37 @@ impl GatewayState {
         Ok(())
     }
 
-    /// Proposes operations that link tokens to people or unlink them. These operations are
-    /// idempotent, so they need no request ID.
-    async fn relink(
+    async fn rewrap_details(
+        &self,
+        call: &CallContext,
+        author: Option<&v1::Author>,
+        view: &View,
+        identities: &[&IdentifierTokens],
+    ) -> Result<(), ApiError> {
+        let keys = self.settings.identity_keys.as_deref();
+        let Some(keys) = keys.filter(|keys| keys.versions().len() > 1) else { return Ok(()) };
+        let people = identities.iter().filter_map(|identity| identity.find(view));
+        let operations: Vec<_> = people.flat_map(|id| rewrap_operations(keys, view, id)).collect();
+        for batch in operations.chunks(COMMANDS_PER_ENTRY_MAX) {
+            let author = call.caller.resolve_author(author)?.ok_or(Rejection::RoleMissing)?;
+            self.apply_idempotent(call, author, batch.to_vec()).await?;
+        }
+        Ok(())
+    }
+
+    /// Proposes operations that the gateway derived from an authorised request, without ownership
+    /// checks. They must be idempotent, because they have no request ID.
+    pub(super) async fn apply_idempotent(
         &self,
         call: &CallContext,
         author: Author,
-        operations: impl Iterator<Item = Operation>,
+        operations: impl IntoIterator<Item = Operation>,
     ) -> Result<Vec<Applied>, ApiError> {
         let (request, not_after, author) = (RequestId::Natural, call.not_after, Some(author));
         let caller = self.caller_context(call)?;
         let command =
             |operation| Command { request, not_after, author, caller, policy: None, operation };
-        let commands = operations.map(command);
+        let commands = operations.into_iter().map(command);
         let commands: Vec<Command> = commands.collect();
         if commands.is_empty() {
             return Ok(Vec::new());

@@ -1,6 +1,7 @@
 //! The people service: the patient registry.
 
 use super::catalogue::encode_page_token;
+use super::details::{Values, store_from_feed};
 use super::{representatives, verify};
 use crate::admission::CallContext;
 use crate::disclosure::Reader;
@@ -308,6 +309,21 @@ async fn feed(
         Done::Stale { sequence } => response.newest_sequence = Some(sequence),
         _ => {}
     }
+    // A repeat of the newest batch stores its details again, because the first attempt may have
+    // failed halfway. An older batch has outdated details.
+    let is_newest = response.newest_sequence.is_none_or(|newest| newest == input.sequence);
+    let detailed = lines.iter().filter(|line| is_newest && !line.details.is_empty());
+    let detailed: Vec<&FeedLine> = detailed.collect();
+    if !detailed.is_empty() {
+        let view = gateway.view_at_least(call, changed.revision).await;
+        let view = view.ok_or(ErrorReason::OutcomeUnknown)?;
+        let author = call.caller.resolve_author(input.author.as_ref())?;
+        let sender = (author.ok_or(Rejection::RoleMissing)?, institution);
+        let people = detailed.iter().map(|line| line.subject.find("person", &view).ok());
+        let lines = people.zip(detailed.iter().map(|line| &line.details)).collect();
+        (response.details_stored, response.details_skipped) =
+            store_from_feed(gateway, call, &view, sender, lines).await?;
+    }
     Ok(response)
 }
 
@@ -318,6 +334,7 @@ struct FeedLine {
     coverage: ledger::model::Coverage,
     from: Day,
     until: Day,
+    details: Values,
 }
 
 fn read_line(
@@ -337,7 +354,8 @@ fn read_line(
     let coverage = person::coverage("coverage", value.coverage).map_err(item)?;
     let from = time::parse_day("from_date", &value.from_date).map_err(item)?;
     let until = time::parse_day("until_date", &value.until_date).map_err(item)?;
-    Ok(FeedLine { subject, coverage, from, until })
+    let details = Values::parse(value.details.as_ref(), gateway.clock.now()).map_err(item)?;
+    Ok(FeedLine { subject, coverage, from, until, details })
 }
 
 impl FeedLine {

@@ -7,6 +7,7 @@ use crate::errors::ApiError;
 use crate::limits::{PAGE_SCANNED_MAX, PAGE_SIZE_MAX};
 use crate::pagination;
 use crate::state::GatewayState;
+use ledger::limits::DETAILS_DAYS_DEFAULT;
 use ledger::model::{
     Author, EvidenceRules, Feature, JustificationId, OrderId, PersonId, PolicyVersion, Role,
 };
@@ -30,11 +31,14 @@ impl PolicyService for Policies {
         let put = async {
             let operation = |view: &View, input: &v1::PutPolicyRequest| {
                 let mut policy = policy::read(input.policy.as_ref())?;
-                // The policy file shipped with cupo states the default evidence rules explicitly.
-                // Drop them if the feature level does not support such rules, so that the file
-                // loads at every level.
+                // The policy file shipped with cupo states the default evidence rules and retention
+                // of details. Drop them if the feature level does not support them, so that the
+                // file loads at every level.
                 if !view.level().supports(Feature::ConsentEvidence) {
                     policy.evidence.0.take_if(|rules| *rules == EvidenceRules::DEFAULT);
+                }
+                if !view.level().supports(Feature::PatientDetails) {
+                    policy.details_days.0.take_if(|days| *days == DETAILS_DAYS_DEFAULT);
                 }
                 let replaces = input.policy_version.map(PolicyVersion);
                 Ok(Operation::PutPolicy(PutPolicy { replaces, policy }))

@@ -1,7 +1,9 @@
 //! Citizen sign-in, through Llave MX or at a counter or kiosk.
 //!
-//! Of the Llave MX data only the CURP is used, and only its pseudonymous tokens are retained.
+//! Only the pseudonymous tokens of the CURP are retained. The profile of a verified Llave MX account
+//! is stored as the person's encrypted details.
 
+use super::details::store_from_account;
 use crate::admission::{Authentication, CallContext, CallerIdentity, unauthenticated};
 use crate::errors::ApiError;
 use crate::identify::{IdentifierTokens, PersonRef, parse_reference};
@@ -57,6 +59,11 @@ pub(super) async fn sign_in(
             let account = citizens.fetch_account(code.clone()).await?;
             let (curp, verified) = (account.curp.as_str(), account.verified);
             let person = find_or_register(gateway, call, input, curp, verified).await?;
+            // An unverified account may have been opened with another person's CURP.
+            if verified {
+                let call = call.with_caller(citizen_context(person, verified, call.not_after));
+                store_from_account(gateway, &call, person, &account.profile).await;
+            }
             Ok(sign_in_response(
                 gateway,
                 citizens.issue_online_token(person, &account, key)?,

@@ -144,8 +144,12 @@ impl Keys {
     }
 
     fn current_key(&self) -> &Hmac<Sha256> {
-        let entry = self.keys.iter().find(|(version, _)| *version == self.current);
-        &entry.expect("parse rejects files without the current key").1
+        self.key(self.current).expect("parse rejects files without the current key")
+    }
+
+    /// Returns the key of a version.
+    pub(crate) fn key(&self, version: u8) -> Option<&Hmac<Sha256>> {
+        self.keys.iter().find(|(other, _)| *other == version).map(|(_, key)| key)
     }
 
     /// Returns the version of the key used for new tokens.

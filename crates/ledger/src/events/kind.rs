@@ -2,7 +2,7 @@
 
 use crate::limits::REASON_BYTES_MAX;
 use crate::model::*;
-use crate::{Crossing, Denial, ReadEvent, ReferralEvent, ScheduleEvent};
+use crate::{Crossing, Denial, DetailsEvent, ReadEvent, ReferralEvent, ScheduleEvent};
 
 /// The kind and data of an event. The discriminants are part of the journal format and are never
 /// reused.
@@ -368,12 +368,8 @@ pub enum EventKind {
         person: PersonId,
     } = 66,
     /// An order was ended early.
-    OrderEnded {
-        /// The order.
-        order: OrderId,
-        /// The person that it concerns.
-        person: PersonId,
-    } = 67,
+    #[allow(missing_docs, reason = "the field names are self-explanatory")]
+    OrderEnded { order: OrderId, person: PersonId } = 67,
     /// A commitment's legal basis changed.
     BasisChanged {
         /// The commitment.
@@ -466,12 +462,8 @@ pub enum EventKind {
         basis: Option<Basis>,
     } = 81,
     /// An envelope was destroyed.
-    EnvelopeShredded {
-        /// The booking.
-        commitment: CommitmentId,
-        /// The patient.
-        person: PersonId,
-    } = 82,
+    #[allow(missing_docs, reason = "the field names are self-explanatory")]
+    EnvelopeShredded { commitment: CommitmentId, person: PersonId } = 82,
     /// Personal data was disclosed.
     Disclosed {
         /// The person whose data was disclosed.
@@ -488,6 +480,8 @@ pub enum EventKind {
     Exported { kind: ExportKind, first: Revision, last: Revision, to: Text<2> } = 84,
     /// A list of bookings was read, or a reader was given access to it.
     Read(ReadEvent) = 85,
+    /// A person's details or a case's summary changed.
+    Details(DetailsEvent) = 140,
     /// A referral changed.
     Referral {
         /// The referral.

@@ -46,6 +46,7 @@ impl EventKind {
             | Self::PersonLinked { .. }
             | Self::PersonUnlinked { .. }
             | Self::PersonDied { .. }
+            | Self::Details(_)
             | Self::Represented(_)
             | Self::RepresentationEnded(_)
             | Self::PersonErased { .. }
@@ -83,6 +84,7 @@ impl EventKind {
             | Self::Exchanged { person, .. }
             | Self::Referral { person, .. } => *person,
             Self::Schedule(event) => event.person(),
+            Self::Details(event) => event.person(),
             Self::Represented(representation) | Self::RepresentationEnded(representation) => {
                 Some(representation.person)
             }

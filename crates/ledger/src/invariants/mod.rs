@@ -37,6 +37,8 @@ pub enum Violation {
     BasisIndexMismatch,
     /// The index of envelopes by person, or their total size, is wrong.
     EnvelopeIndexMismatch,
+    /// Details or a summary are indexed incorrectly, or outlived their person or case.
+    DetailsMismatch,
     /// A live cross-institution commitment has no valid legal basis.
     MissingBasis(CommitmentId),
     /// A referral has no timer.
@@ -91,6 +93,7 @@ impl fmt::Display for Violation {
             }
             Self::BasisIndexMismatch => f.write_str("the index of legal bases is inconsistent"),
             Self::EnvelopeIndexMismatch => f.write_str("the index of envelopes is inconsistent"),
+            Self::DetailsMismatch => f.write_str("the tables of patient details are inconsistent"),
             Self::MissingBasis(id) => write!(f, "commitment {id} has no valid legal basis"),
             Self::ReferralWithoutTimer(id) => write!(f, "referral {id} has no timer"),
             Self::InconsistentOffers(id) => {
@@ -123,6 +126,7 @@ pub(crate) fn first_violation(state: &State) -> Option<Violation> {
         .or_else(|| directory::check(state))
         .or_else(|| permissions::check(state))
         .or_else(|| referrals::check(state))
+        .or_else(|| (!state.are_details_consistent()).then_some(Violation::DetailsMismatch))
         .or_else(|| {
             (!state.revocations.is_consistent()).then_some(Violation::RevocationIndexMismatch)
         })

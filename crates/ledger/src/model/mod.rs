@@ -46,6 +46,7 @@ pub use ids::{
     PolicyVersion, ReferralId, ServiceId, SlotId,
 };
 pub use moment::{Moment, Revision};
+pub use people::details::{Case, CaseSummary, Detail, DetailField, Encrypted, PersonDetails};
 pub use people::envelope::{Envelope, EnvelopeKey, EnvelopeKeys, Fingerprint, Sealed};
 pub use people::person::{
     Affiliation, Coverage, Credential, CredentialStatus, Link, Person, PersonExtras, PersonId,

@@ -30,6 +30,9 @@ impl Operation {
             Self::PutPolicy(operation) if operation.policy.feeders.0.is_some() => {
                 Feature::AffiliationFeeders.level()
             }
+            Self::PutPolicy(operation) if operation.policy.details_days.0.is_some() => {
+                Feature::PatientDetails.level()
+            }
             Self::Report(operation) if operation.counted.0.is_some() => Feature::BedCounts.level(),
             Self::Hold(operation) if operation.allow_conflict.0.is_some() => {
                 Feature::PatientConflicts.level()

@@ -92,6 +92,16 @@ macro_rules! each_operation {
     68 Represent: STAFF, Representatives;
     /// End a representation.
     69 EndRepresentation: STAFF_AND_PATIENTS, Representatives;
+    /// Set or clear some of a person's details.
+    140 PutDetails: STAFF_AND_PATIENTS, PatientDetails;
+    /// Mark a person's phone as verified.
+    141 VerifyPhone: STAFF_AND_PATIENTS, PatientDetails;
+    /// Replace a detail with the same value under a newer key.
+    142 RewrapDetail: IDENTIFIED, PatientDetails;
+    /// Set or remove the summary of a case.
+    143 PutSummary: STAFF, PatientDetails;
+    /// Audit a read of several people's details or summaries.
+    144 RecordDisclosures: STAFF_AND_PATIENTS, PatientDetails;
     /// Record a consent.
     70 GrantConsent: STAFF_AND_PATIENTS, Base;
     /// Revoke a consent.

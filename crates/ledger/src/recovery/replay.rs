@@ -164,6 +164,7 @@ impl ApplyContext<'_> {
                 self.state.calendars.put(*owner, *calendar);
                 true
             }
+            EventKind::Details(details_event) => self.replay_details(details_event),
             EventKind::ConsentReviewed { consent, review, .. } => {
                 self.record_consent_review(*consent, *review)
             }

@@ -7,7 +7,7 @@ use crate::limits::{
     EXPIRIES_PER_ENTRY_MAX, HOLD_ITEMS_MAX,
 };
 use crate::model::{
-    Action, AgendaId, CommitmentId, ConsentRequestId, Disposition, Ending, Feature,
+    Action, AgendaId, Case, CommitmentId, ConsentRequestId, Disposition, Ending, Feature,
     JustificationId, Moment, Place, ReferralId, Status,
 };
 
@@ -39,7 +39,7 @@ impl State {
         let needs_deadline = self.overdue_without_deadline().map(|_| self.moment);
         let evicted =
             self.oldest_ended().map(|(_, at)| at.plus_seconds(self.ended_retention_seconds()));
-        [deadline, needs_deadline, evicted].into_iter().flatten().min()
+        [deadline, needs_deadline, evicted, self.next_details_due()].into_iter().flatten().min()
     }
 
     /// Returns a booking that became overdue before the policy set a time limit, and that limit in
@@ -91,6 +91,7 @@ impl ApplyContext<'_> {
                 Timer::Referral(id) => self.on_referral_timer(id),
             }
         }
+        self.expire_details();
         self.evict_ended(EXPIRIES_PER_ENTRY_MAX + 2 * HOLD_ITEMS_MAX * commands);
     }
 
@@ -176,6 +177,7 @@ impl ApplyContext<'_> {
             }
             if let Some(id) = self.state.ended.remove(number) {
                 self.destroy_envelope(id);
+                self.state.details.put_summary(Case::OfCommitment { commitment: id }, None);
                 let evicted = self.state.commitments.remove(id.0);
                 if let Some(series) = evicted.and_then(|visit| visit.series()) {
                     self.state.series.remove(&(series, id));

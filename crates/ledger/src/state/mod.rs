@@ -77,6 +77,7 @@ pub(crate) struct State {
     pub ended: PersistentArray<CommitmentId>,
     pub next_ended: u64,
     pub people: People,
+    pub details: people::details::Details,
     pub legal_bases: LegalBases,
     /// Envelopes by commitment ID.
     pub envelopes: PersistentArray<Envelope, 1>,
@@ -144,6 +145,7 @@ impl State {
         ])
         .plus_if_nonempty(self.revocations.digest())
         .plus_if_nonempty(self.calendars.digest())
+        .plus_if_nonempty(self.details.digest())
     }
 
     /// Recomputes the digest from all records.
@@ -162,6 +164,7 @@ impl State {
         ])
         .plus_if_nonempty(self.revocations.recomputed_digest())
         .plus_if_nonempty(self.calendars.recomputed_digest())
+        .plus_if_nonempty(self.details.recomputed_digest())
     }
 
     fn combine_digests(&self, tables: [Digest; 10]) -> Digest {

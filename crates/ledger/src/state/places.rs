@@ -234,6 +234,10 @@ impl ApplyContext<'_> {
                 self.state.on_slot_changed(service, start, self.moment);
             }
         }
+        let transferred_from = commitment.extras.as_ref().and_then(|rare| rare.transferred_from);
+        if let Some(old) = transferred_from {
+            self.state.details.inherit_summary(old, id);
+        }
         let reason = commitment.extras.as_ref().and_then(|rare| rare.overcapacity.clone());
         self.emit(
             Some(facility),
@@ -248,7 +252,7 @@ impl ApplyContext<'_> {
                 deadline: commitment.deadline,
                 person: commitment.person,
                 basis: commitment.basis().copied(),
-                transferred_from: commitment.extras.as_ref().and_then(|r| r.transferred_from),
+                transferred_from,
                 overcapacity: reason.is_some(),
                 reason,
             },
@@ -317,6 +321,7 @@ impl ApplyContext<'_> {
         }
         self.state.ended.insert(self.state.next_ended, id);
         self.state.next_ended += 1;
+        self.state.details.touch(person, moment);
         let ended = EventKind::Ended { commitment: id, place, number, ending, person, start };
         self.emit(Some(facility), ended);
         if let Some(previous) = &before_end {

@@ -5,11 +5,11 @@ use super::{
 };
 use crate::digest::Digest;
 use crate::model::{
-    Agenda, AgendaId, Author, Calendar, CalendarOwner, Clues, Commitment, CommitmentId, Consent,
-    ConsentId, ConsentRequest, ConsentRequestId, Day, Envelope, Facility, FacilityId, FeatureLevel,
-    Institution, InstitutionCode, Justification, JustificationId, Moment, Occupancy, Order,
-    OrderId, Person, PersonId, Place, Policy, PolicyVersion, Referral, ReferralId, Restoration,
-    Revision, Service, ServiceId, Status,
+    Agenda, AgendaId, Author, Calendar, CalendarOwner, Case, CaseSummary, Clues, Commitment,
+    CommitmentId, Consent, ConsentId, ConsentRequest, ConsentRequestId, Day, Envelope, Facility,
+    FacilityId, FeatureLevel, Institution, InstitutionCode, Justification, JustificationId, Moment,
+    Occupancy, Order, OrderId, Person, PersonDetails, PersonId, Place, Policy, PolicyVersion,
+    Referral, ReferralId, Restoration, Revision, Service, ServiceId, Status,
 };
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::sync::Arc;
@@ -349,6 +349,16 @@ impl Restorer {
     /// Loads a calendar feed.
     pub fn load_calendar(&mut self, owner: CalendarOwner, calendar: Calendar) {
         self.state.calendars.put(owner, Some(calendar));
+    }
+
+    /// Loads a person's details.
+    pub fn load_details(&mut self, person: PersonId, details: PersonDetails) {
+        self.state.details.put(person, details);
+    }
+
+    /// Loads a case's summary.
+    pub fn load_summary(&mut self, case: Case, summary: CaseSummary) {
+        self.state.details.put_summary(case, Some(summary));
     }
 
     /// Loads a consent.

@@ -135,6 +135,7 @@ fn subject(change: &v1::PersonChange) -> String {
         Kind::JustificationOwed | Kind::Justified | Kind::JustificationOverdue => {
             format!("justifications/{number}")
         }
+        Kind::ReferralSummaryChanged => format!("referrals/{number}"),
         Kind::PolicyPut => format!("policies/{number}"),
         Kind::FeedTaken => format!("institutions/{}/parts/{number}", change.institution_code),
         // When staff of the person registry access data, the event names no institution, so there
@@ -145,6 +146,7 @@ fn subject(change: &v1::PersonChange) -> String {
         }
         Kind::BasisChanged
         | Kind::Undecided
+        | Kind::BookingSummaryChanged
         | Kind::EnvelopeAttached
         | Kind::EnvelopeReleased
         | Kind::EnvelopeShredded => format!("bookings/{}", change.commitment_id),
@@ -153,6 +155,9 @@ fn subject(change: &v1::PersonChange) -> String {
         | Kind::PersonLinked
         | Kind::PersonUnlinked
         | Kind::PersonErased
+        | Kind::DetailsChanged
+        | Kind::PhoneVerified
+        | Kind::DetailsDestroyed
         | Kind::CalendarShared
         | Kind::CalendarEnded
         | Kind::PersonsMerged

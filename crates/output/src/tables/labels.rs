@@ -315,6 +315,11 @@ enum_labels! {
         RepresentativeRemoved:
             "representative_removed", t!("word-person-change-representative-removed");
         PersonErased: "person_erased", t!("word-person-change-person-erased");
+        DetailsChanged: "details_changed", t!("details-event-changed");
+        PhoneVerified: "phone_verified", t!("details-event-phone-verified");
+        DetailsDestroyed: "details_destroyed", t!("details-event-destroyed");
+        BookingSummaryChanged: "booking_summary_changed", t!("details-event-booking-summary");
+        ReferralSummaryChanged: "referral_summary_changed", t!("details-event-referral-summary");
         CalendarShared: "calendar_shared", t!("word-person-change-calendar-shared");
         CalendarEnded: "calendar_ended", t!("word-person-change-calendar-ended");
         PersonsMerged: "persons_merged", t!("word-person-change-persons-merged");

@@ -4,7 +4,7 @@
 //! A token stores the version of its key but not the key, so the comparison uses key fingerprints
 //! that were recorded with the data. Only key versions that a registered person still depends on
 //! matter: keys may be added, and a key may be retired once every person has a token from a newer
-//! one.
+//! one. Patient details and case summaries depend on the key that encrypted them.
 
 use ledger::View;
 use ledger::model::Link;
@@ -20,8 +20,8 @@ pub struct KeyCheck {
     /// A key version that some person's token uses, and for which the key being checked differs
     /// from the key recorded with the data. The scan stops at the first such version.
     pub mismatched_version: Option<u32>,
-    /// Set if some people have no token for any of the keys being checked: one key version that
-    /// their tokens need, and the number of such people.
+    /// Set if some people have no token for any of the keys being checked, or have details or a
+    /// summary that those keys cannot decrypt: one key version that they need, and their number.
     pub missing: Option<(u32, u64)>,
     /// Whether any person has a token whose key version is among the keys being checked.
     pub any_key_in_use: bool,
@@ -60,7 +60,22 @@ pub fn compare_fingerprints(
             fit.missing.get_or_insert((version, 0)).1 += 1;
         }
     }
-    fit
+    let details = view.all_details().flat_map(|(person, details)| {
+        details.fields.iter().map(move |detail| (Some(person), &detail.value))
+    });
+    let summaries = view.all_case_summaries().map(|(_, summary)| (summary.person, &summary.value));
+    let mut unreadable = BTreeMap::new();
+    for (person, value) in details.chain(summaries) {
+        let version = u32::from(value.key_version());
+        if differs(&version) {
+            return KeyCheck { mismatched_version: Some(version), ..fit };
+        }
+        if !given.contains_key(&version) && !was_retired(&version) {
+            unreadable.insert(person, version);
+        }
+    }
+    let unreadable = unreadable.values().next().map(|version| (*version, unreadable.len() as u64));
+    KeyCheck { missing: fit.missing.or(unreadable), ..fit }
 }
 
 /// Returns whether a token, made with the key of this version, belongs to a registered person.

@@ -20,7 +20,7 @@ use crate::codec::{
     ChunkWriter, DecodeError, Record, StreamReceipt, decode_meta, encode_meta, read_chunk,
 };
 use ledger::model::{
-    AgendaId, CalendarOwner, CommitmentId, ConsentId, ConsentRequestId, FacilityId,
+    AgendaId, CalendarOwner, Case, CommitmentId, ConsentId, ConsentRequestId, FacilityId,
     JustificationId, OrderId, ReferralId, ServiceId,
 };
 use ledger::{Ledger, Meta, RestoreError, Restorer};
@@ -230,6 +230,8 @@ const fn table_of(record: &Record) -> &'static str {
         Record::Stream { .. } => "streams",
         Record::StreamReceipts { .. } => "receipts",
         Record::Person { .. } => "people",
+        Record::Details { .. } => "details",
+        Record::Summary { .. } => "summaries",
         Record::Feed { .. } => "feeds",
         Record::Voided { .. } => "voided",
         Record::Policy { .. } => "policies",
@@ -252,7 +254,13 @@ fn name_of(record: &Record) -> String {
         Record::Institution { code, .. } | Record::Feed { institution: code, .. } => {
             format!("{table}-{code}")
         }
-        Record::Person { number, .. } => format!("{table}-{:032x}", number.key()),
+        Record::Person { number, .. } | Record::Details { person: number, .. } => {
+            format!("{table}-{:032x}", number.key())
+        }
+        Record::Summary { case, .. } => match case {
+            Case::OfCommitment { commitment } => dense(commitment.0),
+            Case::OfReferral { referral } => format!("{table}-r{:020}", referral.0),
+        },
         Record::Voided { until, person, generation } => {
             format!("{table}-{:05}-{:032x}-{generation:05}", until.0, person.key())
         }
@@ -351,6 +359,8 @@ impl Restoration {
                 }
             }
             Record::Person { number, person } => restorer.load_person(number, person)?,
+            Record::Details { person, details } => restorer.load_details(person, details),
+            Record::Summary { case, summary } => restorer.load_summary(case, summary),
             Record::Feed { institution, feed } => restorer.load_feed(institution, feed),
             Record::Voided { until, person, generation } => {
                 restorer.load_revoked_credential(until, person, generation);

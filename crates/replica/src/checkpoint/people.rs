@@ -3,12 +3,16 @@
 use super::Chunker;
 use crate::codec::Record;
 use ledger::Ledger;
-use ledger::model::{CommitmentId, ConsentId, ConsentRequestId, JustificationId, OrderId};
+use ledger::model::{Case, CommitmentId, ConsentId, ConsentRequestId, JustificationId, OrderId};
 
 /// The average number of people per checkpoint chunk, about 60 bytes each. The few million people
 /// who change between two checkpoints are spread evenly over all chunks, so with smaller chunks
 /// nearly as much data would have to be rewritten.
 const PEOPLE_PER_CHUNK: u32 = 1 << 12;
+/// The average number of people's details per chunk, up to about 500 bytes each.
+const DETAILS_PER_CHUNK: u64 = 512;
+/// The range of case IDs whose summaries share one chunk. Few cases have a summary.
+const SUMMARY_IDS_PER_CHUNK: u64 = 16_384;
 /// The number of expiry days whose revoked credentials share one checkpoint chunk. Each revoked
 /// credential takes about 25 bytes.
 const REVOCATION_DAYS_PER_CHUNK: u16 = 8;
@@ -29,6 +33,7 @@ pub(super) fn write<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     chunker: &mut Chunker<F>,
 ) -> Result<(), E> {
     write_person_records(ledger, chunker)?;
+    write_details(ledger, chunker)?;
     write_legal_bases(ledger, chunker)
 }
 
@@ -56,6 +61,26 @@ fn write_person_records<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     for (until, person, generation) in ledger.revoked_credentials() {
         let region = until.0 / REVOCATION_DAYS_PER_CHUNK;
         chunker.put(region.into(), &Record::Voided { until, person, generation })?;
+    }
+    Ok(())
+}
+
+fn write_details<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
+    ledger: &Ledger,
+    chunker: &mut Chunker<F>,
+) -> Result<(), E> {
+    let region_bits = (ledger.details_count() / DETAILS_PER_CHUNK).max(1).ilog2();
+    for (person, details) in ledger.all_details() {
+        let region = person.key().checked_shr(u128::BITS - region_bits).unwrap_or_default();
+        chunker.put(region, &Record::Details { person, details: details.clone() })?;
+    }
+    for (case, summary) in ledger.all_case_summaries() {
+        let id = match case {
+            Case::OfCommitment { commitment } => commitment.0,
+            Case::OfReferral { referral } => referral.0,
+        };
+        let region = id / SUMMARY_IDS_PER_CHUNK;
+        chunker.put(region.into(), &Record::Summary { case, summary: summary.clone() })?;
     }
     Ok(())
 }

@@ -170,6 +170,7 @@ choices! {
         58 PersonDied { 1 one person, 2 maybe mistake },
         59 Represented(one),
         77 RepresentationEnded(one),
+        140 Details(what),
         60 ConsentGranted {
             1 one consent, 2 one person, 3 one purposes, 4 one institutions, 5 one until,
             6 one channel, 7 added evidence

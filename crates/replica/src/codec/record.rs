@@ -7,11 +7,12 @@ use super::message::{Message, Oneof, choices, messages, nested};
 use super::value::Format;
 use super::wire::{Input, next_key, skip_unknown_field};
 use ledger::model::{
-    Agenda, AgendaId, Author, Calendar, CalendarOwner, Commitment, CommitmentExtras, CommitmentId,
-    Consent, ConsentId, ConsentRequest, ConsentRequestId, Day, Envelope, EnvelopeKey, EnvelopeKeys,
-    ExcessClaim, Facility, FacilityId, Institution, InstitutionCode, Intake, Justification,
-    JustificationId, Moment, Order, OrderId, Person, PersonId, Policy, PolicyVersion, Referral,
-    ReferralId, Restoration, Service, ServiceCode, ServiceId, Unreliability, Ward, WardReport,
+    Agenda, AgendaId, Author, Calendar, CalendarOwner, Case, CaseSummary, Commitment,
+    CommitmentExtras, CommitmentId, Consent, ConsentId, ConsentRequest, ConsentRequestId, Day,
+    Envelope, EnvelopeKey, EnvelopeKeys, ExcessClaim, Facility, FacilityId, Institution,
+    InstitutionCode, Intake, Justification, JustificationId, Moment, Order, OrderId, Person,
+    PersonDetails, PersonId, Policy, PolicyVersion, Referral, ReferralId, Restoration, Service,
+    ServiceCode, ServiceId, Unreliability, Ward, WardReport,
 };
 use ledger::{CachedOutcome, Feed, Journal, Meta};
 use std::ops::RangeInclusive;
@@ -33,6 +34,8 @@ pub(crate) enum Record {
     Stream { stream: u128, first: u64, used: Moment },
     StreamReceipts { stream: u128, receipts: Vec<StreamReceipt> },
     Person { number: PersonId, person: Person },
+    Details { person: PersonId, details: PersonDetails },
+    Summary { case: Case, summary: CaseSummary },
     Feed { institution: InstitutionCode, feed: Feed },
     Voided { until: Day, person: PersonId, generation: u16 },
     Policy { version: PolicyVersion, policy: Policy },
@@ -76,6 +79,8 @@ choices! {
         20 Referral { 1 one number, 2 one referral },
         21 LoginsEnded { 1 one author, 2 one at },
         40 Calendar { 1 one owner, 2 one calendar },
+        50 Details { 1 one person, 2 one details },
+        51 Summary { 1 one case, 2 one summary },
     }
 }
 

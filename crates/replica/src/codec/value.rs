@@ -7,10 +7,10 @@ use super::wire::{
 };
 use ledger::Digest;
 use ledger::model::{
-    Actions, AgendaId, Clues, CommitmentId, ConsentId, ConsentRequestId, Day, FacilityId,
-    FeatureLevel, Fingerprint, InstitutionCode, JournalDays, JustificationId, Moment, OrderId,
-    PersonId, PolicyVersion, Purposes, ReferralId, Revision, Roles, Sealed, ServiceCode, ServiceId,
-    Specialty, Text,
+    Actions, AgendaId, Clues, CommitmentId, ConsentId, ConsentRequestId, Day, Encrypted,
+    FacilityId, FeatureLevel, Fingerprint, InstitutionCode, JournalDays, JustificationId, Moment,
+    OrderId, PersonId, PolicyVersion, Purposes, ReferralId, Revision, Roles, Sealed, ServiceCode,
+    ServiceId, Specialty, Text,
 };
 use prost::encoding::WireType;
 use std::num::{NonZeroU8, NonZeroU128};
@@ -312,6 +312,7 @@ bytes! {
     [u8; 32]: hash => hash, bytes => bytes.try_into().ok();
     [u8; 16]: token => token, bytes => bytes.try_into().ok();
     Sealed: sealed => sealed.bytes(), bytes => Self::new(bytes);
+    Encrypted: value => value.bytes(), bytes => Self::new(bytes);
 }
 
 /// An `Arc<V>` is encoded exactly like the `V` inside it.

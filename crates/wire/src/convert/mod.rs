@@ -6,6 +6,7 @@ pub mod bulk;
 pub mod capacity;
 pub mod catalogue;
 pub mod commitment;
+pub mod details;
 pub mod event;
 pub mod findings;
 pub mod need;

@@ -2,8 +2,8 @@
 
 use crate::convert::{person, request};
 use crate::{time, v1};
-use ledger::model::{ConsentReview, Credential, PersonId};
-use ledger::{Denial, EventKind, ReadEvent};
+use ledger::model::{Case, ConsentReview, Credential, PersonId};
+use ledger::{Denial, DetailsEvent, EventKind, ReadEvent};
 use v1::ErrorReason;
 use v1::person_change::Kind;
 
@@ -31,6 +31,7 @@ pub(crate) fn message(event: &EventKind) -> Option<v1::PersonChange> {
         EventKind::RepresentationEnded(representation) => {
             with_representation(Kind::RepresentativeRemoved, representation)
         }
+        EventKind::Details(details) => details_change(details, base_change),
         EventKind::PersonErased { .. } => base_change(Kind::PersonErased),
         EventKind::Read(ReadEvent::CalendarPut { calendar, .. }) => {
             base_change(calendar.map_or(Kind::CalendarEnded, |_| Kind::CalendarShared))
@@ -83,6 +84,24 @@ fn base_message(event: &EventKind, kind: Kind) -> v1::PersonChange {
         person: request::person_bytes(event.person()),
         commitment_id: event.commitment().map_or(0, |id| id.0),
         ..Default::default()
+    }
+}
+
+fn details_change(
+    event: &DetailsEvent,
+    base_change: impl Fn(Kind) -> v1::PersonChange,
+) -> v1::PersonChange {
+    match event {
+        DetailsEvent::DetailsChanged { .. } => base_change(Kind::DetailsChanged),
+        DetailsEvent::PhoneVerified { .. } => base_change(Kind::PhoneVerified),
+        DetailsEvent::DetailsDestroyed { .. } => base_change(Kind::DetailsDestroyed),
+        DetailsEvent::SummaryChanged { case: Case::OfCommitment { commitment } } => {
+            let change = base_change(Kind::BookingSummaryChanged);
+            v1::PersonChange { commitment_id: commitment.0, ..change }
+        }
+        DetailsEvent::SummaryChanged { case: Case::OfReferral { referral } } => {
+            v1::PersonChange { number: referral.0, ..base_change(Kind::ReferralSummaryChanged) }
+        }
     }
 }
 

@@ -62,6 +62,9 @@ fn policy(input: &v1::Policy) -> Result<Policy, FieldError> {
         }),
         evidence: AddedField(input.evidence.as_ref().map(parse_evidence_rules).transpose()?),
         feeders: parse_feeders(&input.affiliation_feeders)?,
+        details_days: AddedField(
+            Some(narrow("details_days", input.details_days)?).filter(|days| *days > 0),
+        ),
     })
 }
 
@@ -215,6 +218,7 @@ pub fn message(policy: &Policy) -> v1::Policy {
         credential_days: policy.credential_days.into(),
         cohorts: policy.cohorts.iter().map(cohort_message).collect(),
         journal_days: policy.journal_days.0.into(),
+        details_days: policy.details_days.0.map_or(0, u32::from),
         routing: Some(routing_message(&policy.routing)),
         referral: Some(referral_times::message(&policy.referral)),
         overdue_within: policy.overdue_seconds.0.and_then(length),

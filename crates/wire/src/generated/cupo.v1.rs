@@ -1301,6 +1301,10 @@ pub enum ErrorReason {
     PersonDied = 119,
     NotRepresented = 120,
     OnlyThePerson = 121,
+    DetailsDisabled = 300,
+    DetailProtected = 301,
+    PhoneChanged = 302,
+    DetailsKeyMissing = 303,
     NeedsPermission = 130,
     PermissionTooShort = 131,
     NotYetLawful = 132,
@@ -1469,6 +1473,10 @@ impl ErrorReason {
             Self::PersonDied => "ERROR_REASON_PERSON_DIED",
             Self::NotRepresented => "ERROR_REASON_NOT_REPRESENTED",
             Self::OnlyThePerson => "ERROR_REASON_ONLY_THE_PERSON",
+            Self::DetailsDisabled => "ERROR_REASON_DETAILS_DISABLED",
+            Self::DetailProtected => "ERROR_REASON_DETAIL_PROTECTED",
+            Self::PhoneChanged => "ERROR_REASON_PHONE_CHANGED",
+            Self::DetailsKeyMissing => "ERROR_REASON_DETAILS_KEY_MISSING",
             Self::NeedsPermission => "ERROR_REASON_NEEDS_PERMISSION",
             Self::PermissionTooShort => "ERROR_REASON_PERMISSION_TOO_SHORT",
             Self::NotYetLawful => "ERROR_REASON_NOT_YET_LAWFUL",
@@ -1634,6 +1642,10 @@ impl ErrorReason {
             "ERROR_REASON_PERSON_DIED" => Some(Self::PersonDied),
             "ERROR_REASON_NOT_REPRESENTED" => Some(Self::NotRepresented),
             "ERROR_REASON_ONLY_THE_PERSON" => Some(Self::OnlyThePerson),
+            "ERROR_REASON_DETAILS_DISABLED" => Some(Self::DetailsDisabled),
+            "ERROR_REASON_DETAIL_PROTECTED" => Some(Self::DetailProtected),
+            "ERROR_REASON_PHONE_CHANGED" => Some(Self::PhoneChanged),
+            "ERROR_REASON_DETAILS_KEY_MISSING" => Some(Self::DetailsKeyMissing),
             "ERROR_REASON_NEEDS_PERMISSION" => Some(Self::NeedsPermission),
             "ERROR_REASON_PERMISSION_TOO_SHORT" => Some(Self::PermissionTooShort),
             "ERROR_REASON_NOT_YET_LAWFUL" => Some(Self::NotYetLawful),
@@ -6853,6 +6865,11 @@ pub mod person_change {
         PersonLives = 29,
         RepresentativeAdded = 30,
         RepresentativeRemoved = 31,
+        DetailsChanged = 140,
+        PhoneVerified = 141,
+        DetailsDestroyed = 142,
+        BookingSummaryChanged = 143,
+        ReferralSummaryChanged = 144,
         CalendarShared = 40,
         CalendarEnded = 41,
         ConsentCountersigned = 60,
@@ -6898,6 +6915,11 @@ pub mod person_change {
                 Self::PersonLives => "KIND_PERSON_LIVES",
                 Self::RepresentativeAdded => "KIND_REPRESENTATIVE_ADDED",
                 Self::RepresentativeRemoved => "KIND_REPRESENTATIVE_REMOVED",
+                Self::DetailsChanged => "KIND_DETAILS_CHANGED",
+                Self::PhoneVerified => "KIND_PHONE_VERIFIED",
+                Self::DetailsDestroyed => "KIND_DETAILS_DESTROYED",
+                Self::BookingSummaryChanged => "KIND_BOOKING_SUMMARY_CHANGED",
+                Self::ReferralSummaryChanged => "KIND_REFERRAL_SUMMARY_CHANGED",
                 Self::CalendarShared => "KIND_CALENDAR_SHARED",
                 Self::CalendarEnded => "KIND_CALENDAR_ENDED",
                 Self::ConsentCountersigned => "KIND_CONSENT_COUNTERSIGNED",
@@ -6940,6 +6962,11 @@ pub mod person_change {
                 "KIND_PERSON_LIVES" => Some(Self::PersonLives),
                 "KIND_REPRESENTATIVE_ADDED" => Some(Self::RepresentativeAdded),
                 "KIND_REPRESENTATIVE_REMOVED" => Some(Self::RepresentativeRemoved),
+                "KIND_DETAILS_CHANGED" => Some(Self::DetailsChanged),
+                "KIND_PHONE_VERIFIED" => Some(Self::PhoneVerified),
+                "KIND_DETAILS_DESTROYED" => Some(Self::DetailsDestroyed),
+                "KIND_BOOKING_SUMMARY_CHANGED" => Some(Self::BookingSummaryChanged),
+                "KIND_REFERRAL_SUMMARY_CHANGED" => Some(Self::ReferralSummaryChanged),
                 "KIND_CALENDAR_SHARED" => Some(Self::CalendarShared),
                 "KIND_CALENDAR_ENDED" => Some(Self::CalendarEnded),
                 "KIND_CONSENT_COUNTERSIGNED" => Some(Self::ConsentCountersigned),
@@ -15175,6 +15202,29 @@ pub struct AffiliationLine {
     pub from_date: ::prost::alloc::string::String,
     #[prost(string, tag = "4")]
     pub until_date: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "5")]
+    pub details: ::core::option::Option<PersonDetails>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct PersonDetails {
+    #[prost(string, tag = "1")]
+    pub full_name: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub birth_date: ::prost::alloc::string::String,
+    #[prost(enumeration = "Sex", tag = "3")]
+    pub sex: i32,
+    #[prost(string, tag = "4")]
+    pub phone: ::prost::alloc::string::String,
+    #[prost(string, tag = "5")]
+    pub email: ::prost::alloc::string::String,
+    #[prost(string, tag = "6")]
+    pub language: ::prost::alloc::string::String,
+    #[prost(string, tag = "7")]
+    pub home_facility: ::prost::alloc::string::String,
+    #[prost(string, tag = "8")]
+    pub postcode: ::prost::alloc::string::String,
+    #[prost(bool, tag = "9")]
+    pub phone_verified: bool,
 }
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct FeedAffiliationsResponse {
@@ -15186,6 +15236,10 @@ pub struct FeedAffiliationsResponse {
     pub newest_sequence: ::core::option::Option<u64>,
     #[prost(uint64, tag = "4")]
     pub revision: u64,
+    #[prost(uint32, tag = "5")]
+    pub details_stored: u32,
+    #[prost(uint32, tag = "6")]
+    pub details_skipped: u32,
 }
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct GetFeedsRequest {
@@ -16694,27 +16748,6 @@ pub mod people_service_server {
     impl<T> tonic::server::NamedService for PeopleServiceServer<T> {
         const NAME: &'static str = SERVICE_NAME;
     }
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct PersonDetails {
-    #[prost(string, tag = "1")]
-    pub full_name: ::prost::alloc::string::String,
-    #[prost(string, tag = "2")]
-    pub birth_date: ::prost::alloc::string::String,
-    #[prost(enumeration = "Sex", tag = "3")]
-    pub sex: i32,
-    #[prost(string, tag = "4")]
-    pub phone: ::prost::alloc::string::String,
-    #[prost(string, tag = "5")]
-    pub email: ::prost::alloc::string::String,
-    #[prost(string, tag = "6")]
-    pub language: ::prost::alloc::string::String,
-    #[prost(string, tag = "7")]
-    pub home_facility: ::prost::alloc::string::String,
-    #[prost(string, tag = "8")]
-    pub postcode: ::prost::alloc::string::String,
-    #[prost(bool, tag = "9")]
-    pub phone_verified: bool,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct CaseSummary {
@@ -18783,6 +18816,8 @@ pub struct Policy {
     pub evidence: ::core::option::Option<EvidenceRules>,
     #[prost(message, repeated, tag = "18")]
     pub affiliation_feeders: ::prost::alloc::vec::Vec<Author>,
+    #[prost(uint32, tag = "19")]
+    pub details_days: u32,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct EvidenceRules {

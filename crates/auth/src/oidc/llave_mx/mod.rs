@@ -17,6 +17,8 @@ use zeroize::{Zeroize, Zeroizing};
 const RESPONSE_BYTES_MAX: u64 = 64 << 10;
 /// The maximum size of an authorization code in bytes.
 const CODE_BYTES_MAX: usize = 1_024;
+/// The position of the letter that gives the sex in a CURP.
+const CURP_SEX_INDEX: usize = 10;
 
 /// The Llave MX settings file.
 #[derive(Deserialize)]
@@ -62,6 +64,14 @@ pub(crate) struct ResponseFieldNames {
     /// The text in the field named by [`ResponseFieldNames::verified`] that marks an account as
     /// verified.
     pub verified_as: String,
+    /// The names of the response fields that hold the given names and surnames, in order.
+    pub name: Vec<String>,
+    /// The name of the response field that holds the birth date, as DD/MM/YYYY or YYYY-MM-DD.
+    pub birth_date: String,
+    /// The name of the response field that holds the mobile number.
+    pub phone: String,
+    /// The name of the response field that holds the e-mail address.
+    pub email: String,
 }
 
 fn default_login_url() -> String {
@@ -84,6 +94,10 @@ impl Default for ResponseFieldNames {
             curp: "curp".to_owned(),
             verified: String::new(),
             verified_as: String::new(),
+            name: ["nombre", "primerApellido", "segundoApellido"].map(str::to_owned).into(),
+            birth_date: "fechaNacimiento".to_owned(),
+            phone: "telVigente".to_owned(),
+            email: "correo".to_owned(),
         }
     }
 }
@@ -96,6 +110,24 @@ pub struct Account {
     pub curp: Zeroizing<String>,
     /// Whether the holder's identity was verified. Only then may they give consent.
     pub verified: bool,
+    /// The holder's personal details.
+    pub profile: Profile,
+}
+
+/// The personal details of an account, not yet validated. An empty field is unknown.
+#[derive(Default)]
+pub struct Profile {
+    /// The given names and surnames.
+    pub full_name: Zeroizing<String>,
+    /// The birth date, as YYYY-MM-DD.
+    pub birth_date: Zeroizing<String>,
+    /// Whether the holder is a woman, according to the CURP. The profile's own field is not used,
+    /// because its `M` could stand for *mujer* or *masculino*.
+    pub is_female: Option<bool>,
+    /// The mobile number.
+    pub phone: Zeroizing<String>,
+    /// The e-mail address.
+    pub email: Zeroizing<String>,
 }
 
 /// The reason why a sign-in failed.
@@ -181,7 +213,26 @@ impl LlaveMx {
             Some(Value::String(value)) => !value.is_empty() && *value == self.fields.verified_as,
             _ => false,
         };
-        Ok(Account { number: number.to_string(), curp, verified })
+        let profile = self.profile(&fields, &curp);
+        Ok(Account { number: number.to_string(), curp, verified, profile })
+    }
+
+    fn profile(&self, fields: &Map<String, Value>, curp: &str) -> Profile {
+        let text = |name: &String| field_text(fields, name).unwrap_or_default();
+        let names: Vec<_> = self.fields.name.iter().map(text).collect();
+        let names: Vec<&str> = names.iter().flat_map(|name| name.split_whitespace()).collect();
+        let birth_date = text(&self.fields.birth_date);
+        Profile {
+            full_name: names.join(" ").into(),
+            birth_date: birth_date.rsplit('/').collect::<Vec<_>>().join("-").into(),
+            is_female: match curp.as_bytes().get(CURP_SEX_INDEX).map(u8::to_ascii_uppercase) {
+                Some(b'M') => Some(true),
+                Some(b'H') => Some(false),
+                _ => None,
+            },
+            phone: text(&self.fields.phone),
+            email: text(&self.fields.email),
+        }
     }
 
     fn basic_auth(&self) -> String {

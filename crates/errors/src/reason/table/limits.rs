@@ -102,6 +102,10 @@ phrases! {
         t!("fact-bound-generations");
     "bound" "envelopes":
         t!("fact-bound-envelopes");
+    "bound" "details":
+        t!("details-bound-count");
+    "bound" "detailsDays":
+        t!("details-bound-days");
     "bound" "weights":
         t!("fact-bound-weights");
     "bound" "loginsEnded":

@@ -47,6 +47,18 @@ rows! {
     121 ONLY_THE_PERSON: PermissionDenied, Denied,
         t!("reason-only-the-person"),
         t!("reason-only-the-person-hint");
+    300 DETAILS_DISABLED: FailedPrecondition, Conflict,
+        t!("details-disabled"),
+        t!("details-disabled-hint"), "cupo policy show";
+    301 DETAIL_PROTECTED: PermissionDenied, Denied,
+        t!("details-protected"),
+        t!("details-protected-hint");
+    302 PHONE_CHANGED: FailedPrecondition, Conflict,
+        t!("details-phone-changed"),
+        t!("details-phone-changed-hint");
+    303 DETAILS_KEY_MISSING: FailedPrecondition, Conflict,
+        t!("details-key-missing"),
+        t!("details-key-missing-hint");
 
     130 NEEDS_PERMISSION: PermissionDenied, Denied,
         t!("reason-needs-permission"),

@@ -335,7 +335,7 @@ impl CallerIdentity {
 
     /// Returns whether the caller acts for `facility`. A caller who has a facility acts only for
     /// that one; a caller without one acts for every facility of their institution.
-    fn works_at(&self, view: &View, facility: FacilityId) -> bool {
+    pub fn works_at(&self, view: &View, facility: FacilityId) -> bool {
         match self.facility {
             Some(own) => {
                 let own = view.resolve_clues(&own).map(|own| view.surviving_facility(own));

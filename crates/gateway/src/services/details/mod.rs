@@ -1,7 +1,17 @@
-//! The details service.
+//! The details service: patients' names and contact details, and the summaries of their cases.
 
-use crate::admission::CallContext;
-use crate::errors::ApiError;
+mod access;
+mod encryption;
+mod read;
+mod search;
+mod sources;
+mod write;
+
+pub(crate) use encryption::stored_details;
+pub(super) use encryption::{Values, rewrap_operations};
+pub(super) use sources::{store_from_account, store_from_feed};
+pub(crate) use write::mark_phone_verified;
+
 use crate::state::GatewayState;
 use std::sync::Arc;
 use wire::v1::details_service_server::DetailsService;
@@ -11,14 +21,10 @@ pub(crate) struct Details(pub Arc<GatewayState>);
 
 impl DetailsService for Details {
     unary! {
-        put_person_details(&PutPersonDetailsRequest) -> PersonResponse = scaffold;
-        get_person_details(&GetPersonDetailsRequest) -> GetPersonDetailsResponse = scaffold;
-        put_case_summary(&PutCaseSummaryRequest) -> ChangeResponse = scaffold;
-        get_patients(&GetPatientsRequest) -> GetPatientsResponse = scaffold;
-        search_patients(&SearchPatientsRequest) -> SearchPatientsResponse = scaffold;
+        put_person_details(&PutPersonDetailsRequest) -> PersonResponse = write::put_details;
+        get_person_details(&GetPersonDetailsRequest) -> GetPersonDetailsResponse = read::details;
+        put_case_summary(&PutCaseSummaryRequest) -> ChangeResponse = write::put_summary;
+        get_patients(&GetPatientsRequest) -> GetPatientsResponse = read::patients;
+        search_patients(&SearchPatientsRequest) -> SearchPatientsResponse = search::search;
     }
-}
-
-async fn scaffold<I, O: Default>(_: &GatewayState, _: &CallContext, _: &I) -> Result<O, ApiError> {
-    Ok(O::default())
 }

@@ -113,6 +113,8 @@ features! {
     /// A cancellation can be undone. A schedule change does not remove a slot while the status of
     /// one of its bookings can still be corrected.
     CancellationUndo = 9,
+    /// People have encrypted names and contact details, and cases have encrypted summaries.
+    PatientDetails = 9,
 }
 
 impl Default for FeatureLevel {

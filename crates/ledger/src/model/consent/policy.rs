@@ -60,6 +60,9 @@ pub struct Policy {
     /// The staff logins that may send their institution's affiliation feed (the updates on who is
     /// affiliated with it).
     pub feeders: AddedField<Arc<Feeders>>,
+    /// Days for which a person's details are kept after their last write or activity. If unset, no
+    /// details or case summaries are stored.
+    pub details_days: AddedField<u16>,
 }
 
 impl Policy {

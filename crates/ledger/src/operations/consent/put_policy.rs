@@ -3,8 +3,8 @@
 use crate::events::EventKind;
 use crate::limit_kind::Limit;
 use crate::limits::{
-    COHORTS_MAX, FEED_SENDERS_MAX, JOURNAL_DAYS_MIN, POLICIES_MAX, POLICY_SECONDS_MAX,
-    POLICY_SECONDS_MIN, RULES_MAX,
+    COHORTS_MAX, DETAILS_DAYS_MAX, FEED_SENDERS_MAX, JOURNAL_DAYS_MIN, POLICIES_MAX,
+    POLICY_SECONDS_MAX, POLICY_SECONDS_MIN, RULES_MAX,
 };
 use crate::model::{Action, Actions, BasisKind, Policy, PolicyVersion};
 use crate::outcome::Done;
@@ -81,6 +81,8 @@ fn validate(policy: &Policy) -> Result<(), Rejection> {
         Limit::Weights
     } else if (1..JOURNAL_DAYS_MIN).contains(&policy.journal_days.0) {
         Limit::JournalDays
+    } else if policy.details_days.0.is_some_and(|days| !(1..=DETAILS_DAYS_MAX).contains(&days)) {
+        Limit::DetailsDays
     } else if !policy.referral.is_valid() {
         Limit::ReferralTimes
     } else {

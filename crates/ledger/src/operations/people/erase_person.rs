@@ -14,10 +14,10 @@ use alloc::vec::Vec;
 
 /// Implements the right of cancellation in Mexico's data protection law (LGPDPPSO). It removes the
 /// person's identifier tokens and affiliations, revokes their consents and credential, and destroys
-/// their envelopes.
+/// their details, case summaries and envelopes.
 ///
-/// Their bookings stay, because facilities rely on them. Envelopes are destroyed immediately, since
-/// they are the only data attached to a booking that identifies the patient. The court and case
+/// Their bookings stay, because facilities rely on them. Envelopes and summaries are destroyed
+/// immediately, since nothing else attached to a booking describes the patient. The court and case
 /// number of past judicial orders are redacted. An order that is still in force is redacted when an
 /// officer ends it, which is possible even after it has expired. Only an unlinked random ID and the
 /// hashes of the destroyed data remain, in the ledger and in the journal.
@@ -47,6 +47,9 @@ impl ErasePerson {
         context.state.people.unlink(id);
         context.state.people.retain_representations(id, Day::of(context.moment), |_| false);
         context.destroy_envelopes_of(id);
+        for id in context.state.people.ids_of(id) {
+            context.state.details.erase(id);
+        }
         context.state.calendars.put(CalendarOwner::OfPerson { person: id }, None);
         context.revoke_credential(id);
         let permissions = &context.state.legal_bases;

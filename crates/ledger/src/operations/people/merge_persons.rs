@@ -75,6 +75,7 @@ impl MergePersons {
         }
         context.state.legal_bases.reassign(from, into);
         context.state.reassign_referrals(from, into);
+        context.state.details.merge(from, into, context.moment);
         debug_assert_eq!(context.state.people.record(into).and_then(|p| p.credential), credential);
         context.emit(None, EventKind::PersonsMerged { person: from, into });
         Ok(Done::Person(into))

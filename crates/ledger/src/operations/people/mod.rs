@@ -1,4 +1,4 @@
-//! Operations on people, their credentials and their envelopes.
+//! Operations on people, their details, their credentials and their envelopes.
 
 pub(crate) mod attach_envelope;
 pub(crate) mod change_credential;
@@ -9,7 +9,10 @@ pub(crate) mod feed_affiliations;
 pub(crate) mod link_person;
 pub(crate) mod merge_persons;
 pub(crate) mod publish_envelope_key;
+pub(crate) mod put_details;
+pub(crate) mod put_summary;
 pub(crate) mod record_death;
+pub(crate) mod record_disclosures;
 pub(crate) mod record_export;
 pub(crate) mod register_person;
 pub(crate) mod release_envelope;

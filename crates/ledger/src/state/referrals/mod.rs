@@ -9,8 +9,8 @@ use crate::collections::persistent_array::PersistentArray;
 use crate::events::EventKind;
 use crate::events::referral::ReferralEvent;
 use crate::model::{
-    CommitmentId, FacilityId, Moment, PersonId, QueuePriority, Referral, ReferralId, ReferralTimes,
-    ServiceClass, ServiceId, Stage, StageTimeouts, Triage,
+    Case, CommitmentId, FacilityId, Moment, PersonId, QueuePriority, Referral, ReferralId,
+    ReferralTimes, ServiceClass, ServiceId, Stage, StageTimeouts, Triage,
 };
 use crate::rejection::Rejection;
 use alloc::sync::Arc;
@@ -185,6 +185,9 @@ impl State {
         let Some((result, after)) = changed else { unreachable!("the referral was just read") };
         self.deadlines.insert((after.deadline, Timer::Referral(id)));
         self.referrals.set_indexed(id, &after, true);
+        if before.stage.is_open() && !after.stage.is_open() {
+            self.details.touch(after.person, self.moment);
+        }
         result
     }
 
@@ -230,5 +233,6 @@ impl ApplyContext<'_> {
             self.state.deadlines.remove(&(referral.deadline, Timer::Referral(id)));
         }
         self.state.referrals.remove(id);
+        self.state.details.put_summary(Case::OfReferral { referral: id }, None);
     }
 }

@@ -94,6 +94,7 @@ impl ApplyContext<'_> {
                 self.state.waiting.insert((entry.person, *service))
             }
             ScheduleEvent::Left { service, person } => {
+                self.state.details.touch(Some(*person), self.moment);
                 self.state.waiting.remove(&(*person, *service))
             }
             _ => None,

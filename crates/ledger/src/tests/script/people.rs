@@ -338,6 +338,7 @@ fn policy(words: &[&str], options: &Options<'_>) -> Policy {
             countersigned: purposes(options["countersigned"]),
         })),
         feeders: AddedField(None),
+        details_days: AddedField(None),
         referral: Arc::new(referrals::times(options)),
     }
 }

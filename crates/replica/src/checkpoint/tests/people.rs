@@ -189,6 +189,7 @@ fn policy() -> Policy {
         overdue_seconds: AddedField(None),
         evidence: AddedField(None),
         feeders: AddedField(None),
+        details_days: AddedField(None),
         cohorts: vec![Cohort { born_from: 1_900, born_through: 1_945, opens: Moment::ZERO }],
         routing: Routing::standard(),
         referral: ReferralTimes::standard().into(),

@@ -85,6 +85,8 @@ fn record_digest(record: Record) -> Digest {
             digest!(receipts.into_iter().map(|item| item.receipt).collect::<Vec<_>>())
         }
         Record::Person { person, .. } => digest!(person),
+        Record::Details { details, .. } => digest!(details),
+        Record::Summary { case, summary } => digest!((case, summary)),
         Record::Feed { institution, feed } => digest!((institution, feed)),
         Record::Voided { until, person, generation } => digest!((until, person, generation)),
         Record::Policy { policy, .. } => digest!(policy),

@@ -1,0 +1,280 @@
+//! Decides who may read and change a person's details and a case's summary.
+//!
+//! | caller | details | summary |
+//! |---|---|---|
+//! | the person, or a representative | yes | no |
+//! | staff who name the person | if they cover them, or have a legal basis | no |
+//! | staff who made the case | the same, or in the case's emergency | yes |
+//! | staff of the facility that has the booking | the same | as for details |
+//! | staff of a facility with an open offer or a hold | no | with a legal basis |
+//!
+//! One staff member alone can record a consent or declare an emergency. Such a basis opens details
+//! only for the case that it was used for, and never to that staff member.
+
+use crate::admission::{CallContext, CallerIdentity};
+use crate::errors::ApiError;
+use ledger::model::{
+    Action, Author, Basis, BasisKind, Case, Commitment, ConsentId, DetailField, Ending,
+    InstitutionCode, Moment, PersonId, Place, Purpose, Referral, RepresentationKind, Role, Status,
+};
+use ledger::{HoldTarget, Rejection, Requester, View};
+use wire::v1;
+use wire::v1::ErrorReason;
+
+/// The fields that messages are sent to. A code sent to them counts as the person's own consent.
+pub(super) const CONTACT_FIELDS: [DetailField; 2] = [DetailField::Phone, DetailField::Email];
+
+/// A legal basis; `None` if the institution covers the person, or the caller is not staff.
+type Grounds = Option<Basis>;
+
+/// A caller, evaluated against one view.
+#[derive(Clone, Copy)]
+pub(super) struct Viewer<'a> {
+    pub view: &'a View,
+    pub now: Moment,
+    pub author: Author,
+    /// The institution that a staff member works for.
+    pub institution: Option<InstitutionCode>,
+    caller: CallerIdentity,
+}
+
+/// What a caller may see of a case.
+#[derive(Clone, Copy)]
+pub(super) struct CaseAccess {
+    /// The patient's current ID, if the case names one.
+    pub person: Option<PersonId>,
+    pub basis: Grounds,
+    pub scope: Scope,
+}
+
+/// How much of a case a caller may see. Each scope includes the earlier ones.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) enum Scope {
+    /// The summary, as it was written.
+    StoredSummary,
+    /// The summary, completed with the age and sex from the patient's details.
+    Summary,
+    /// The patient's details.
+    Details,
+}
+
+/// A booking, a referral, or both if they belong together.
+#[derive(Clone, Copy)]
+struct CaseRecords<'a> {
+    commitment: Option<&'a Commitment>,
+    referral: Option<&'a Referral>,
+}
+
+impl<'a> Viewer<'a> {
+    /// Identifies the caller, who must have an author.
+    pub fn new(
+        call: &CallContext,
+        author: Option<&v1::Author>,
+        view: &'a View,
+        now: Moment,
+    ) -> Result<Self, ApiError> {
+        let caller = call.caller;
+        let author = caller.resolve_author(author)?.ok_or(Rejection::RoleMissing)?;
+        let is_staff = matches!(author.role, Role::Desk | Role::Facility);
+        let institution = caller.own_institution(view).filter(|_| is_staff);
+        Ok(Self { view, now, author, institution, caller })
+    }
+
+    /// Returns the basis on which the caller reads the details of a person whom they name.
+    pub fn read_basis(&self, person: PersonId) -> Result<Grounds, ApiError> {
+        if self.author.role == Role::Citizen {
+            return self.representation(person).map(|_| None);
+        }
+        let treating = || {
+            let mut cases = self.cases_of(person).filter_map(|case| self.case_access(case));
+            cases.find(|access| access.scope == Scope::Details).map(|access| access.basis)
+        };
+        self.counter_basis(person).or_else(|denied| treating().ok_or(denied.into()))
+    }
+
+    /// Returns the fields that the caller may add to a person's details, but not replace, clear or
+    /// verify. Fails if they may not change the details at all.
+    pub fn add_only_fields(&self, person: PersonId) -> Result<Vec<DetailField>, ApiError> {
+        let is_trusted = match self.author.role {
+            Role::Operator => true,
+            Role::Citizen => self.representation(person)? != Some(RepresentationKind::Helper),
+            _ => match self.read_basis(person) {
+                Ok(basis) => basis.is_none(),
+                // The caller attends the person on their own word, and must not overwrite what they
+                // may not read.
+                Err(_) if self.attends(person) => return Ok(DetailField::ALL.to_vec()),
+                Err(denied) => return Err(denied),
+            },
+        };
+        Ok(if is_trusted { Vec::new() } else { CONTACT_FIELDS.to_vec() })
+    }
+
+    /// Returns what the caller may see of a case, if anything.
+    pub fn case_access(&self, case: Case) -> Option<CaseAccess> {
+        let records = self.records(case)?;
+        let patient = records.commitment.and_then(|booking| booking.person);
+        let patient = patient.or(records.referral.and_then(|referral| referral.person));
+        let person = patient.map(|id| self.view.person(id)).transpose().ok()?.map(|(id, _)| id);
+        let is_maker = self.made(records);
+        let is_treating = is_maker || self.has_booking(records);
+        if !is_treating && !self.has_offer(records) {
+            let person = person.filter(|person| self.is_at_own_counter(*person))?;
+            return Some(CaseAccess { person: Some(person), basis: None, scope: Scope::Details });
+        }
+        let grounds = person.map_or(Some(None), |person| self.case_basis(person, records));
+        let scope = match grounds {
+            Some(basis) if is_treating && !self.asserted(basis, records) => Scope::Details,
+            Some(basis) if !self.asserted(basis, records) => Scope::Summary,
+            None if !is_maker => return None,
+            _ => Scope::StoredSummary,
+        };
+        Some(CaseAccess { person, basis: grounds.flatten(), scope })
+    }
+
+    /// Returns how a citizen represents a person; `None` if they are the person.
+    fn representation(&self, person: PersonId) -> Result<Option<RepresentationKind>, ApiError> {
+        let not_yourself =
+            || ApiError::with_metadata(ErrorReason::NotYourself, &[("login", &self.author)]);
+        let own = self.caller.representative.or(self.caller.person).ok_or_else(not_yourself)?;
+        if self.view.person(own)?.0 == person {
+            return Ok(None);
+        }
+        let record = self.view.representation(person, own, self.now).ok_or_else(not_yourself)?;
+        Ok(Some(record.kind))
+    }
+
+    /// Returns the basis for staff who have a person at the counter. Anyone can claim that, so one
+    /// staff member's statement of consent does not count.
+    fn counter_basis(&self, person: PersonId) -> Result<Grounds, Rejection> {
+        let institution = self.institution.ok_or(Rejection::RoleMissing)?;
+        let basis_for = |purpose| {
+            let basis = self.disclosure_basis(person, purpose)?;
+            match self.lone_witness(basis) {
+                Some(_) => Err(Rejection::NeedsPermission { institution, purpose }),
+                None => Ok(basis),
+            }
+        };
+        basis_for(Purpose::Booking).or_else(|_| basis_for(Purpose::Availability))
+    }
+
+    fn disclosure_basis(&self, person: PersonId, purpose: Purpose) -> Result<Grounds, Rejection> {
+        let institution = self.institution.ok_or(Rejection::RoleMissing)?;
+        self.view.legal_basis(person, institution, Action::Disclose, purpose, self.now)
+    }
+
+    /// Whether the call names this person as being at the counter of an institution that covers
+    /// them.
+    fn is_at_own_counter(&self, person: PersonId) -> bool {
+        let named = self.caller.person.and_then(|id| self.view.person(id).ok());
+        named.is_some_and(|(id, _)| id == person) && self.counter_basis(person) == Ok(None)
+    }
+
+    /// Whether staff may book for a person, or have a case of theirs, on any legal basis.
+    fn attends(&self, person: PersonId) -> bool {
+        let has_case = |records: CaseRecords<'_>| {
+            (self.made(records) || self.has_booking(records))
+                && self.case_basis(person, records).is_some()
+        };
+        self.disclosure_basis(person, Purpose::Booking).is_ok()
+            || self.cases_of(person).filter_map(|case| self.records(case)).any(has_case)
+    }
+
+    /// Returns a person's live commitments and open referrals.
+    fn cases_of(&self, person: PersonId) -> impl Iterator<Item = Case> + use<'a> {
+        let commitments = self.view.live_commitments_of_person(person);
+        let referrals = self.view.referrals_of(person);
+        (commitments.map(|commitment| Case::OfCommitment { commitment }))
+            .chain(referrals.map(|(referral, _)| Case::OfReferral { referral }))
+    }
+
+    fn records(&self, case: Case) -> Option<CaseRecords<'a>> {
+        Some(match case {
+            Case::OfCommitment { commitment } => {
+                let commitment = self.view.commitment(commitment)?;
+                let referral = commitment.referral().and_then(|id| self.view.referral(id));
+                CaseRecords { commitment: Some(commitment), referral }
+            }
+            Case::OfReferral { referral } => {
+                let referral = self.view.referral(referral)?;
+                let commitment = referral.commitment.and_then(|id| self.view.commitment(id));
+                CaseRecords { commitment, referral: Some(referral) }
+            }
+        })
+    }
+
+    /// Whether the caller or their facility made the case.
+    fn made(&self, case: CaseRecords<'_>) -> bool {
+        let referred = |referral: &Referral| {
+            referral.author == self.author
+                || referral.origin.is_some_and(|origin| self.caller.works_at(self.view, origin))
+        };
+        case.commitment.is_some_and(|booking| booking.author == Some(self.author))
+            || case.referral.is_some_and(referred)
+    }
+
+    /// Whether the caller's facility has the case's booking, or had it until recently.
+    fn has_booking(&self, case: CaseRecords<'_>) -> bool {
+        case.commitment.is_some_and(|booking| {
+            let was_booked = !matches!(
+                booking.status,
+                Status::Held
+                    | Status::Ended(Ending::Released | Ending::Expired | Ending::Withdrawn)
+            );
+            was_booked && self.works_at(booking.place)
+        })
+    }
+
+    /// Whether the caller's facility has a hold or an open offer for the case.
+    fn has_offer(&self, case: CaseRecords<'_>) -> bool {
+        let mut offers = case.referral.into_iter().flat_map(Referral::open_offers);
+        case.commitment.is_some_and(|hold| hold.status == Status::Held && self.works_at(hold.place))
+            || offers.any(|offer| {
+                let service = self.view.service(offer.service);
+                service.is_some_and(|service| self.caller.works_at(self.view, service.facility))
+            })
+    }
+
+    fn works_at(&self, place: Place) -> bool {
+        let service = self.view.service_of(place);
+        service.is_some_and(|(_, service)| self.caller.works_at(self.view, service.facility))
+    }
+
+    /// Returns the basis of the caller's institution for a case. A booking that was kept after its
+    /// consent was withdrawn has none.
+    fn case_basis(&self, person: PersonId, case: CaseRecords<'_>) -> Option<Grounds> {
+        let disclosure = [Purpose::Booking, Purpose::Teleconsultation]
+            .into_iter()
+            .find_map(|purpose| self.disclosure_basis(person, purpose).ok());
+        let is_emergency = |basis: &Basis| basis.kind == BasisKind::Emergency;
+        let booked = case.commitment.and_then(Commitment::effective_basis).copied();
+        let referred = || {
+            let referral = case.referral.filter(|referral| referral.stage.is_open())?;
+            let requester = Requester {
+                person: Some(person),
+                triage: referral.urgency(),
+                request_consent: false,
+            };
+            let (institution, purpose, now) = (self.institution?, Purpose::Booking, self.now);
+            let target =
+                HoldTarget { institution, purpose, starts_at: now, valid_beyond: now, now };
+            self.view.basis_for_hold(&requester, &target).ok()?.filter(is_emergency)
+        };
+        disclosure.or_else(|| booked.filter(is_emergency).or_else(referred).map(Some))
+    }
+
+    /// Whether a basis rests only on the caller's own word.
+    fn asserted(&self, basis: Grounds, case: CaseRecords<'_>) -> bool {
+        let declared = case.referral.map(Referral::triaged_by) == Some(self.author)
+            || case.commitment.and_then(|booking| booking.author) == Some(self.author);
+        (declared && basis.is_some_and(|basis| basis.kind == BasisKind::Emergency))
+            || self.lone_witness(basis) == Some(self.author)
+    }
+
+    /// Returns the staff member whose statement is the only evidence of a consent.
+    fn lone_witness(&self, basis: Grounds) -> Option<Author> {
+        let basis = basis.filter(|basis| basis.kind == BasisKind::Consent)?;
+        let consent = self.view.consent(ConsentId(basis.reference))?;
+        let attestation = consent.attestation.0.filter(|_| consent.is_lone_staff_statement());
+        attestation.map(|attestation| attestation.recorded_by)
+    }
+}

@@ -1,0 +1,170 @@
+//! Converts between the details in API messages and their encrypted form in the ledger.
+
+use crate::errors::ApiError;
+use crate::state::GatewayState;
+use i18n::t;
+use identity::{Binding, Day, Keys};
+use ledger::model::{self, Case, Detail, DetailField, Encrypted, Moment, PersonId};
+use ledger::operations::RewrapDetail;
+use ledger::{Operation, View};
+use prost::Message;
+use wire::convert::details;
+use wire::v1::ErrorReason;
+use wire::{AGE_YEARS_MAX, FieldError, Problem, v1};
+
+/// Validated details that are not encrypted yet. It has no `Debug`, so that it cannot be logged.
+#[derive(Clone, Default)]
+pub(in crate::services) struct Values(pub(super) Vec<(DetailField, String)>);
+
+impl Values {
+    /// Validates the fields that a message sets.
+    pub fn parse(input: Option<&v1::PersonDetails>, now: Moment) -> Result<Self, FieldError> {
+        let Some(input) = input else { return Ok(Self::default()) };
+        let values = DetailField::ALL.into_iter().map(|field| parse_field(input, field, now));
+        let values = values.filter_map(Result::transpose).collect::<Result<_, _>>();
+        values.map(Self).map_err(|error| error.within("details"))
+    }
+
+    /// Returns the valid fields of a message, for a source that cannot be asked to correct it.
+    pub(super) fn valid_fields(input: &v1::PersonDetails, now: Moment) -> Self {
+        let valid = |field| parse_field(input, field, now).ok().flatten();
+        Self(DetailField::ALL.into_iter().filter_map(valid).collect())
+    }
+
+    /// Whether no field is set.
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    pub(super) fn get(&self, field: DetailField) -> Option<&str> {
+        self.0.iter().find(|(other, _)| *other == field).map(|(_, text)| text.as_str())
+    }
+
+    /// Encrypts the values for a person. A value that equals the stored one keeps its ciphertext,
+    /// even after a merge or a key rotation, so that the ledger sees that it has not changed.
+    pub(super) fn encrypt(&self, keys: &Keys, view: &View, person: PersonId) -> Vec<Detail> {
+        let encrypt = |(field, text): &(DetailField, String)| {
+            let stored = view.details(person).and_then(|details| details.get(*field));
+            let is_same =
+                |_: &&Encrypted| decrypt_field(keys, view, person, *field).as_ref() == Some(text);
+            let value = stored.filter(is_same).cloned();
+            let value =
+                value.or_else(|| keys.encrypt(Binding::Detail(person, *field), text.as_bytes()));
+            Detail { field: *field, value: value.expect("a validated detail fits in the ledger") }
+        };
+        self.0.iter().map(encrypt).collect()
+    }
+}
+
+fn parse_field(
+    input: &v1::PersonDetails,
+    field: DetailField,
+    now: Moment,
+) -> Result<Option<(DetailField, String)>, FieldError> {
+    let Some(text) = details::canonical(input, field)? else { return Ok(None) };
+    if field == DetailField::BirthDate && age_years(&text, now).is_none() {
+        let problem = t!("details-invalid-birth-date", max = AGE_YEARS_MAX);
+        return Err(FieldError::new(details::field_name(field), Problem::MalformedValue(problem)));
+    }
+    Ok(Some((field, text)))
+}
+
+/// Returns the age in whole years, or `None` if the date is malformed, in the future or too early.
+pub(super) fn age_years(birth_date: &str, now: Moment) -> Option<u32> {
+    let (year, month, day) = Day::parse(birth_date)?.year_month_day();
+    // The ledger's day is that of Mexico City. Quintana Roo's starts an hour earlier.
+    let today = Day::from(model::Day::of(now.plus_seconds(3_600)));
+    let (this_year, this_month, this_day) = today.year_month_day();
+    let years = this_year - year - i32::from((this_month, this_day) < (month, day));
+    u32::try_from(years).ok().filter(|years| *years <= AGE_YEARS_MAX)
+}
+
+impl GatewayState {
+    /// Returns the keys that encrypt details.
+    pub(super) fn details_keys(&self) -> Result<&Keys, ApiError> {
+        Ok(self.settings.identity_keys.as_deref().ok_or(ErrorReason::IdentityKeysMissing)?)
+    }
+}
+
+/// Decrypts one field. A value that came from a merged record is bound to that record's ID.
+pub(super) fn decrypt_field(
+    keys: &Keys,
+    view: &View,
+    person: PersonId,
+    field: DetailField,
+) -> Option<String> {
+    let value = view.details(person)?.get(field)?;
+    let mut ids = view.ids_of(person).into_iter();
+    let plaintext = ids.find_map(|id| keys.decrypt(Binding::Detail(id, field), value));
+    String::from_utf8(plaintext.or_else(|| report_unreadable(value))?).ok()
+}
+
+fn report_unreadable(value: &Encrypted) -> Option<Vec<u8>> {
+    let key_version = value.key_version();
+    tracing::error!(key_version, "cannot decrypt patient details: identity key missing or changed");
+    None
+}
+
+/// Decrypts a person's details. The caller must check access and audit the read.
+pub(crate) fn stored_details(
+    gateway: &GatewayState,
+    view: &View,
+    person: PersonId,
+) -> Option<v1::PersonDetails> {
+    let (stored, keys) = (view.details(person)?, gateway.details_keys().ok()?);
+    let mut message = v1::PersonDetails::default();
+    for Detail { field, .. } in &stored.fields {
+        let text = decrypt_field(keys, view, person, *field);
+        details::set_text(&mut message, *field, text.unwrap_or_default());
+    }
+    message.phone_verified = stored.phone_verified && !message.phone.is_empty();
+    Some(message)
+}
+
+/// Encrypts a validated summary. Returns `None` if it is empty.
+pub(super) fn encrypt_summary(
+    keys: &Keys,
+    case: Case,
+    summary: &v1::CaseSummary,
+) -> Option<Encrypted> {
+    let plaintext = Some(summary.encode_to_vec()).filter(|bytes| !bytes.is_empty())?;
+    Some(keys.encrypt(Binding::Summary(case), &plaintext).expect("a validated summary fits"))
+}
+
+pub(super) fn decrypt_summary(keys: &Keys, stored: &model::CaseSummary) -> Option<v1::CaseSummary> {
+    let plaintext = keys.decrypt(Binding::Summary(stored.written_for), &stored.value);
+    v1::CaseSummary::decode(&*plaintext.or_else(|| report_unreadable(&stored.value))?).ok()
+}
+
+/// Returns the operations that move a person's details from older keys to the current one.
+pub(in crate::services) fn rewrap_operations(
+    keys: &Keys,
+    view: &View,
+    person: PersonId,
+) -> Vec<Operation> {
+    let fields = view.details(person).into_iter().flat_map(|details| &details.fields);
+    let outdated = fields.filter(|detail| detail.value.key_version() < keys.current_version());
+    let rewrap = |old: &Detail| {
+        let text = decrypt_field(keys, view, person, old.field)?;
+        let new = keys.encrypt(Binding::Detail(person, old.field), text.as_bytes())?;
+        Some(Operation::RewrapDetail(RewrapDetail { person, old: old.clone(), new }))
+    };
+    outdated.filter_map(rewrap).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn age_counts_completed_years() {
+        // Noon on 2026-04-13 in Mexico City.
+        let now = Moment::from_seconds(1_776_103_200);
+        let dates =
+            ["1956-04-13", "1956-04-14", "2026-04-13", "2026-04-14", "1890-01-01", "1990-02-30"];
+        assert_eq!(
+            dates.map(|date| age_years(date, now)),
+            [Some(70), Some(69), Some(0), None, None, None]
+        );
+    }
+}

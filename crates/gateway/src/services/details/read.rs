@@ -1,0 +1,192 @@
+//! Audited reads of details and summaries.
+
+use super::access::{CaseAccess, Scope, Viewer};
+use super::encryption::{age_years, decrypt_summary, stored_details};
+use crate::admission::CallContext;
+use crate::errors::ApiError;
+use crate::state::GatewayState;
+use ledger::limits::DISCLOSURES_MAX;
+use ledger::model::{self, Case, PersonId, Purpose};
+use ledger::operations::{Disclose, Disclosure, RecordDisclosures};
+use ledger::{Operation, View};
+use replica::{Consistency, Instant};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use wire::convert::details;
+use wire::v1::ErrorReason;
+use wire::{time, v1};
+
+impl GatewayState {
+    /// Returns the view on which access is decided. It is linearizable unless the caller asks for
+    /// less, so that a consent withdrawn on another node is seen.
+    pub(super) async fn access_view(
+        &self,
+        call: &CallContext,
+        requested: Option<&v1::Consistency>,
+    ) -> Result<Arc<View>, ApiError> {
+        if requested.is_some_and(|requested| requested.want.is_some()) {
+            return self.read(call, requested).await;
+        }
+        Ok(self.replica.read(Consistency::Linearizable, call.deadline).await?)
+    }
+
+    /// Journals the reads that this node has not journalled within `READ_DEDUP_INTERVAL`, in one
+    /// command. Returns a newer view if there were any, on which the caller must check access again.
+    pub(super) async fn record_details_reads(
+        &self,
+        call: &CallContext,
+        viewer: &Viewer<'_>,
+        reads: impl IntoIterator<Item = CaseAccess>,
+    ) -> Result<Option<Arc<View>>, ApiError> {
+        let Viewer { author, institution, .. } = *viewer;
+        let key = |person: PersonId, scope: Scope| (author, person, scope == Scope::Details);
+        let mut new = BTreeMap::new();
+        let mut keys = Vec::new();
+        for CaseAccess { person, basis, scope } in reads {
+            let Some(person) = person else { continue };
+            if !self.read_audit.is_recent(key(person, scope), Instant::now()) {
+                new.insert(person, Disclosure { person, basis });
+                keys.push(key(person, scope));
+            }
+        }
+        if new.is_empty() {
+            return Ok(None);
+        }
+        // Fail at once without a quorum, so that a list is shown without names instead of waiting.
+        if !self.accepts_requests() {
+            return Err(ErrorReason::NoQuorum.into());
+        }
+        let record = RecordDisclosures { institution, disclosures: new.into_values().collect() };
+        let operations = vec![Operation::RecordDisclosures(record)];
+        let revision = self.record_reads(call, Some(author), operations).await?;
+        for key in keys {
+            self.read_audit.is_new(key, Instant::now());
+        }
+        Ok(Some(self.view_at_least(call, revision).await.ok_or(ErrorReason::OutcomeUnknown)?))
+    }
+
+    /// Journals an attempt that lacks a legal basis, as the ledger does for other requests.
+    pub(super) async fn record_denial(
+        &self,
+        call: &CallContext,
+        viewer: &Viewer<'_>,
+        person: PersonId,
+    ) {
+        if let institution @ Some(_) = viewer.institution {
+            let attempt = Disclose { person, institution, purpose: Purpose::Availability };
+            let operations = vec![Operation::Disclose(attempt)];
+            // The ledger journals the attempt by rejecting it.
+            drop(self.record_reads(call, Some(viewer.author), operations).await);
+        }
+    }
+}
+
+pub(super) async fn details(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::GetPersonDetailsRequest,
+) -> Result<v1::GetPersonDetailsResponse, ApiError> {
+    let subject = gateway.person_ref("person", input.person.as_ref())?;
+    let mut view = gateway.access_view(call, input.consistency.as_ref()).await?;
+    loop {
+        let mut response =
+            v1::GetPersonDetailsResponse { revision: view.revision().0, ..Default::default() };
+        if !view.stores_details() {
+            return Ok(response);
+        }
+        let viewer = Viewer::new(call, input.author.as_ref(), &view, gateway.now(&view))?;
+        let (person, _) = view.person(subject.find("person", &view)?)?;
+        let basis = match viewer.read_basis(person) {
+            Ok(basis) => basis,
+            Err(denied) => {
+                gateway.record_denial(call, &viewer, person).await;
+                return Err(denied);
+            }
+        };
+        let Some(stored) = view.details(person) else { return Ok(response) };
+        let versions = gateway.details_keys()?.versions();
+        if !stored.fields.iter().all(|detail| versions.contains(&detail.value.key_version())) {
+            return Err(ErrorReason::DetailsKeyMissing.into());
+        }
+        let read = CaseAccess { person: Some(person), basis, scope: Scope::Details };
+        if let Some(newer) = gateway.record_details_reads(call, &viewer, [read]).await? {
+            view = newer;
+            continue;
+        }
+        response.details = stored_details(gateway, &view, person);
+        response.expire_time = view.details_expiry(person).and_then(time::timestamp);
+        return Ok(response);
+    }
+}
+
+pub(super) async fn patients(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::GetPatientsRequest,
+) -> Result<v1::GetPatientsResponse, ApiError> {
+    if input.names.len() > DISCLOSURES_MAX {
+        return Err(ApiError::batch_too_large(input.names.len(), DISCLOSURES_MAX));
+    }
+    let cases = input.names.iter().enumerate().map(|(index, name)| {
+        details::case(&format!("names[{index}]"), name).map(|case| (name, case))
+    });
+    let cases: Vec<(&String, Case)> = cases.collect::<Result<_, _>>()?;
+    let mut view = gateway.access_view(call, input.consistency.as_ref()).await?;
+    loop {
+        let viewer = Viewer::new(call, input.author.as_ref(), &view, gateway.now(&view))?;
+        let visible = cases.iter().filter_map(|(name, case)| {
+            let access = viewer.case_access(*case)?;
+            Some((*name, access, patient(gateway, &viewer, *case, access)?))
+        });
+        let visible: Vec<_> = visible.collect();
+        let reads: Vec<_> = visible.iter().map(|(_, access, _)| *access).collect();
+        if let Some(newer) = gateway.record_details_reads(call, &viewer, reads).await? {
+            view = newer;
+            continue;
+        }
+        let patients = visible.into_iter().map(|(name, _, patient)| (name.clone(), patient));
+        return Ok(v1::GetPatientsResponse {
+            patients: patients.collect(),
+            revision: view.revision().0,
+        });
+    }
+}
+
+/// Returns what a caller may see of a case's patient, or `None` if nothing of that is stored.
+fn patient(
+    gateway: &GatewayState,
+    viewer: &Viewer<'_>,
+    case: Case,
+    access: CaseAccess,
+) -> Option<v1::Patient> {
+    let person = access.person.filter(|_| access.scope >= Scope::Summary);
+    let details = person.and_then(|person| stored_details(gateway, viewer.view, person));
+    let keys = gateway.details_keys().ok()?;
+    let stored = stored_summary(viewer.view, case).and_then(|stored| decrypt_summary(keys, stored));
+    let mut summary = stored.unwrap_or_default();
+    if let Some(details) = &details {
+        summary.age_years = summary.age_years.or(age_years(&details.birth_date, viewer.now));
+        if summary.sex() == v1::Sex::Unspecified {
+            summary.sex = details.sex;
+        }
+    }
+    let patient = v1::Patient {
+        details: details.filter(|_| access.scope == Scope::Details),
+        summary: Some(summary).filter(|summary| *summary != v1::CaseSummary::default()),
+    };
+    (patient != v1::Patient::default()).then_some(patient)
+}
+
+/// Returns a case's own summary, or else that of its referral or booking.
+fn stored_summary(view: &View, case: Case) -> Option<&model::CaseSummary> {
+    view.case_summary(case).or_else(|| {
+        view.case_summary(match case {
+            Case::OfCommitment { commitment } => {
+                Case::OfReferral { referral: view.commitment(commitment)?.referral()? }
+            }
+            Case::OfReferral { referral } => {
+                Case::OfCommitment { commitment: view.referral(referral)?.commitment? }
+            }
+        })
+    })
+}

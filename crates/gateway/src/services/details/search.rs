@@ -1,0 +1,136 @@
+//! Finds a facility's own patients by name. There is no index of names: the search decrypts the
+//! names of the facility's current patients.
+
+use super::access::{CaseAccess, Scope, Viewer};
+use super::encryption::{decrypt_field, stored_details};
+use crate::admission::CallContext;
+use crate::errors::ApiError;
+use crate::limits::PATIENT_MATCHES_MAX;
+use crate::live::live_commitments;
+use crate::state::GatewayState;
+use identity::Keys;
+use ledger::model::{Case, DetailField, FacilityId, PersonId, ReferralId};
+use ledger::{Rejection, View};
+use std::collections::BTreeMap;
+use unicode_normalization::UnicodeNormalization;
+use unicode_normalization::char::is_combining_mark;
+use wire::convert::request;
+use wire::{FULL_NAME_BYTES_MAX, FieldError, Problem, names, v1};
+
+/// A patient whose name matches.
+struct Match {
+    person: PersonId,
+    words: Vec<String>,
+    access: CaseAccess,
+    case_names: Vec<String>,
+}
+
+pub(super) async fn search(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::SearchPatientsRequest,
+) -> Result<v1::SearchPatientsResponse, ApiError> {
+    let length = input.query.trim().len();
+    if !(2..=FULL_NAME_BYTES_MAX).contains(&length) {
+        let (actual, max) = (length as i64, FULL_NAME_BYTES_MAX as i64);
+        return Err(FieldError::new("query", Problem::OutOfRange { actual, min: 2, max }).into());
+    }
+    let query = words(&input.query);
+    let clues = call.caller.facility;
+    let clues = clues.ok_or_else(|| FieldError::new("x-cupo-facility", Problem::Missing))?;
+    let mut view = gateway.access_view(call, None).await?;
+    loop {
+        let viewer = Viewer::new(call, input.author.as_ref(), &view, gateway.now(&view))?;
+        let facility = view.resolve_clues(&clues).ok_or(Rejection::UnknownFacility)?;
+        let mut found = match gateway.details_keys() {
+            Ok(keys) if view.stores_details() && !query.is_empty() => {
+                find(keys, &viewer, facility, &query)
+            }
+            _ => Vec::new(),
+        };
+        let truncated = found.len() > PATIENT_MATCHES_MAX;
+        found.truncate(PATIENT_MATCHES_MAX);
+        let reads: Vec<_> = found.iter().map(|found| found.access).collect();
+        if let Some(newer) = gateway.record_details_reads(call, &viewer, reads).await? {
+            view = newer;
+            continue;
+        }
+        let message = |found: Match| v1::PatientMatch {
+            person: request::person_bytes(Some(found.person)),
+            details: stored_details(gateway, &view, found.person),
+            names: found.case_names,
+        };
+        let matches = found.into_iter().map(message).collect();
+        return Ok(v1::SearchPatientsResponse { matches, truncated, revision: view.revision().0 });
+    }
+}
+
+/// Returns the facility's patients whose name matches and whom the viewer may see, by name.
+fn find(keys: &Keys, viewer: &Viewer<'_>, facility: FacilityId, query: &[String]) -> Vec<Match> {
+    let mut by_person = BTreeMap::<PersonId, Option<Match>>::new();
+    for (case, name) in active_cases(viewer.view, facility) {
+        let access = viewer.case_access(case).filter(|access| access.scope == Scope::Details);
+        let Some((access, person)) = access.and_then(|access| Some((access, access.person?)))
+        else {
+            continue;
+        };
+        let found = by_person.entry(person).or_insert_with(|| {
+            let words = words(&decrypt_field(keys, viewer.view, person, DetailField::FullName)?);
+            matches(&words, query).then_some(Match {
+                person,
+                words,
+                access,
+                case_names: Vec::new(),
+            })
+        });
+        if let Some(found) = found {
+            found.case_names.push(name);
+        }
+    }
+    let mut found: Vec<Match> = by_person.into_values().flatten().collect();
+    found.sort_by(|one, other| one.words.cmp(&other.words));
+    found
+}
+
+/// Returns the open referrals from a facility and the live commitments at it, with their names.
+fn active_cases(view: &View, facility: FacilityId) -> impl Iterator<Item = (Case, String)> {
+    let referrals = view.referrals_from(ReferralId(0)).filter(move |(_, referral)| {
+        referral.stage.is_open()
+            && referral.origin.is_some_and(|origin| view.surviving_facility(origin) == facility)
+    });
+    let referrals = referrals
+        .map(|(referral, _)| (Case::OfReferral { referral }, names::referral_name(referral)));
+    let commitments = live_commitments(view, facility).into_iter().filter_map(|commitment| {
+        let name = names::commitment_name(view.commitment(commitment)?.status, commitment);
+        Some((Case::OfCommitment { commitment }, name))
+    });
+    referrals.chain(commitments)
+}
+
+/// Splits a text into lower-case words without accents.
+fn words(text: &str) -> Vec<String> {
+    let letters = text.nfd().filter(|letter| !is_combining_mark(*letter));
+    let folded: String = letters.flat_map(char::to_lowercase).collect();
+    let words = folded.split(|letter: char| !letter.is_alphanumeric());
+    words.filter(|word| !word.is_empty()).map(str::to_owned).collect()
+}
+
+/// Whether each word of the query starts a word of the name.
+fn matches(name: &[String], query: &[String]) -> bool {
+    query.iter().all(|start| name.iter().any(|word| word.starts_with(start)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn query_matches_word_starts_in_any_order() {
+        let name = words("María-José Núñez Ejemplo");
+        let queries = ["nunez MARIA", "jos ejem", "NÚÑ", "ez", "maria prueba"];
+        assert_eq!(
+            queries.map(|query| matches(&name, &words(query))),
+            [true, true, true, false, false]
+        );
+    }
+}

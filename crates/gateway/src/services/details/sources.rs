@@ -1,0 +1,101 @@
+//! Details that arrive with another request: a sign-in with Llave MX, or an affiliation feed.
+
+use super::access::CONTACT_FIELDS;
+use super::encryption::Values;
+use crate::admission::CallContext;
+use crate::errors::ApiError;
+use crate::state::GatewayState;
+use auth::Profile;
+use ledger::model::{Author, DetailField, InstitutionCode, PersonId};
+use ledger::operations::PutDetails;
+use ledger::{Operation, Outcome, View};
+use wire::{names, v1};
+
+/// Stores the profile of a verified account. It fills in contact details, but does not replace
+/// those that the person or a counter entered. The sign-in succeeds even if this fails.
+pub(in crate::services) async fn store_from_account(
+    gateway: &GatewayState,
+    call: &CallContext,
+    person: PersonId,
+    profile: &Profile,
+) {
+    let view = gateway.replica.view();
+    let (Ok(keys), Some(author)) = (gateway.details_keys(), call.caller.author) else { return };
+    if !view.stores_details() || !gateway.accepts_requests() {
+        return;
+    }
+    let sex = match profile.is_female {
+        Some(true) => v1::Sex::Female,
+        Some(false) => v1::Sex::Male,
+        None => v1::Sex::Unspecified,
+    };
+    let message = v1::PersonDetails {
+        full_name: profile.full_name.to_string(),
+        birth_date: profile.birth_date.to_string(),
+        sex: sex.into(),
+        phone: profile.phone.to_string(),
+        email: profile.email.to_string(),
+        ..Default::default()
+    };
+    let mut values = Values::valid_fields(&message, gateway.now(&view));
+    let is_stored = |field| view.details(person).is_some_and(|stored| stored.get(field).is_some());
+    values.0.retain(|(field, _)| !(CONTACT_FIELDS.contains(field) && is_stored(*field)));
+    if values.is_empty() {
+        return;
+    }
+    let (set, add_only) = (values.encrypt(keys, &view, person), CONTACT_FIELDS.to_vec());
+    let put = Operation::PutDetails(PutDetails { person, set, clear: Vec::new(), add_only });
+    match gateway.apply_idempotent(call, author, [put]).await.as_deref() {
+        Ok([applied]) if matches!(applied.outcome, Outcome::Done(_)) => {
+            gateway.view_at_least(call, applied.revision).await;
+        }
+        _ => tracing::warn!("failed to store the details of a Llave MX account"),
+    }
+}
+
+/// Stores the details in the lines of a feed that `view` includes, for the people who need them.
+/// Returns the numbers of lines whose details were stored and skipped.
+pub(in crate::services) async fn store_from_feed(
+    gateway: &GatewayState,
+    call: &CallContext,
+    view: &View,
+    (author, institution): (Author, InstitutionCode),
+    lines: Vec<(Option<PersonId>, &Values)>,
+) -> Result<(u32, u32), ApiError> {
+    let now = gateway.now(view);
+    let is_wanted = |person: &PersonId| {
+        let covering = view.covering_institutions(*person, now).unwrap_or_default();
+        view.stores_details()
+            && covering.iter().any(|(code, _)| *code == institution)
+            && (view.details(*person).is_some() || view.needs_details(*person, now))
+    };
+    let (mut stored, mut skipped, mut operations) = (0, 0, Vec::new());
+    for (person, values) in lines {
+        let person = person.and_then(|id| view.person(id).ok()).map(|(id, _)| id);
+        let Some(person) = person.filter(is_wanted) else {
+            skipped += 1;
+            continue;
+        };
+        stored += 1;
+        let current = view.details(person).cloned().unwrap_or_default();
+        let mut values = values.clone();
+        values.0.retain(|(field, text)| match field {
+            DetailField::Phone => !current.phone_verified,
+            DetailField::HomeFacility => names::facility(view, "home_facility", text).is_ok(),
+            _ => true,
+        });
+        // A write restarts the retention period, so a daily feed must not repeat unchanged values.
+        let mut set = values.encrypt(gateway.details_keys()?, view, person);
+        set.retain(|detail| !current.fields.contains(detail));
+        if !set.is_empty() {
+            let (clear, add_only) = (Vec::new(), Vec::new());
+            operations.push(Operation::PutDetails(PutDetails { person, set, clear, add_only }));
+        }
+    }
+    for applied in gateway.apply_idempotent(call, author, operations).await? {
+        if matches!(applied.outcome, Outcome::Rejected(_)) {
+            (stored, skipped) = (stored - 1, skipped + 1);
+        }
+    }
+    Ok((stored, skipped))
+}

@@ -1,0 +1,106 @@
+//! Changes to details and summaries that a caller requests.
+
+use super::access::Viewer;
+use super::encryption::{Values, decrypt_field, encrypt_summary};
+use crate::admission::CallContext;
+use crate::errors::ApiError;
+use crate::state::GatewayState;
+use ledger::model::{DetailField, Feature, PersonId};
+use ledger::operations::{PutDetails, PutSummary, VerifyPhone};
+use ledger::{Operation, Rejection, View};
+use wire::convert::{details, request};
+use wire::{FieldError, MutatingRequest, Problem, names, v1};
+
+pub(super) async fn put_details(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::PutPersonDetailsRequest,
+) -> Result<v1::PersonResponse, ApiError> {
+    let subject = gateway.person_ref("person", input.person.as_ref())?;
+    let values = Values::parse(input.details.as_ref(), gateway.clock.now())?;
+    let clear = details::fields("clear", &input.clear)?;
+    if let Some(field) = clear.iter().find(|field| values.get(**field).is_some()) {
+        let problem = Problem::MutuallyExclusive { other: "clear" };
+        return Err(FieldError::new(details::field_name(*field), problem).within("details").into());
+    }
+    if values.is_empty() && clear.is_empty() {
+        return Err(FieldError::new("details", Problem::Missing).into());
+    }
+    let view = gateway.access_view(call, None).await?;
+    check_enabled(&view)?;
+    if let Some(name) = values.get(DetailField::HomeFacility) {
+        names::facility(&view, "details.home_facility", name)?;
+    }
+    let viewer = Viewer::new(call, input.author.as_ref(), &view, gateway.now(&view))?;
+    let (person, _) = view.person(subject.find("person", &view)?)?;
+    let add_only = match viewer.add_only_fields(person) {
+        Ok(fields) => fields,
+        Err(denied) => {
+            gateway.record_denial(call, &viewer, person).await;
+            return Err(denied);
+        }
+    };
+    let set = values.encrypt(gateway.details_keys()?, &view, person);
+    let operation = Operation::PutDetails(PutDetails { person, set, clear, add_only });
+    let revision = apply(gateway, call, input, operation).await?;
+    Ok(v1::PersonResponse { number: request::person_bytes(Some(person)), revision })
+}
+
+/// Marks a person's phone as verified, if it is still `phone` and the caller could also replace it.
+pub(crate) async fn mark_phone_verified(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::ConfirmPhoneRequest,
+    person: PersonId,
+    phone: &str,
+) -> Result<v1::PersonResponse, ApiError> {
+    let view = gateway.access_view(call, None).await?;
+    check_enabled(&view)?;
+    let viewer = Viewer::new(call, input.author.as_ref(), &view, gateway.now(&view))?;
+    let (person, _) = view.person(person)?;
+    if viewer.add_only_fields(person)?.contains(&DetailField::Phone) {
+        return Err(Rejection::DetailProtected.into());
+    }
+    let current = decrypt_field(gateway.details_keys()?, &view, person, DetailField::Phone);
+    let stored = view.details(person).and_then(|details| details.get(DetailField::Phone));
+    let stored = stored.filter(|_| current.as_deref() == Some(phone));
+    let phone = stored.ok_or(Rejection::PhoneChanged)?.clone();
+    let operation = Operation::VerifyPhone(VerifyPhone { person, phone });
+    let revision = apply(gateway, call, input, operation).await?;
+    Ok(v1::PersonResponse { number: request::person_bytes(Some(person)), revision })
+}
+
+pub(super) async fn put_summary(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::PutCaseSummaryRequest,
+) -> Result<v1::ChangeResponse, ApiError> {
+    let case = details::case("name", &input.name)?;
+    let summary =
+        input.summary.as_ref().ok_or_else(|| FieldError::new("summary", Problem::Missing))?;
+    let summary = details::summary(summary).map_err(|error| error.within("summary"))?;
+    let value = encrypt_summary(gateway.details_keys()?, case, &summary);
+    let revision =
+        apply(gateway, call, input, Operation::PutSummary(PutSummary { case, value })).await?;
+    Ok(v1::ChangeResponse { revision, ..Default::default() })
+}
+
+/// Rejects a change as the ledger would, before the caller's access is examined.
+fn check_enabled(view: &View) -> Result<(), Rejection> {
+    if !view.level().supports(Feature::PatientDetails) {
+        return Err(Rejection::UpgradeUnfinished { level: Feature::PatientDetails.level() });
+    }
+    view.stores_details().then_some(()).ok_or(Rejection::DetailsDisabled)
+}
+
+/// Applies an operation, waits until this node's reads show it, and returns its revision.
+async fn apply(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &(impl MutatingRequest + Sync),
+    operation: Operation,
+) -> Result<u64, ApiError> {
+    let changed = gateway.change(call, input, |_, _| Ok(operation.clone())).await?;
+    gateway.view_at_least(call, changed.revision).await;
+    Ok(changed.revision.0)
+}

@@ -1,0 +1,147 @@
+//! Encryption of patient details and case summaries with the identity keys.
+//!
+//! Each value is encrypted with ChaCha20-Poly1305, under a key that is derived from an identity key
+//! and from the value's [`Binding`], so it cannot be moved to another person, field or case. The
+//! nonce is an HMAC of the plaintext (a synthetic IV). A retried request therefore produces the same
+//! command on any node, and only equal values with the same binding can be told to be equal.
+
+use crate::token::Keys;
+use chacha20poly1305::aead::{Aead, KeyInit};
+use chacha20poly1305::{ChaCha20Poly1305, Nonce};
+use hmac::{Hmac, Mac};
+use ledger::model::{Case, DetailField, Encrypted, PersonId};
+use sha2::Sha256;
+use zeroize::Zeroizing;
+
+/// Domain separator for deriving the key of a value.
+const KEY_DOMAIN: &[u8] = b"cupo details key\0";
+/// Domain separator for deriving the nonce of a value.
+const NONCE_DOMAIN: &[u8] = b"cupo details nonce\0";
+const NONCE_BYTES: usize = 12;
+/// Plaintexts are padded to a multiple of this size, which hides most of their length.
+const PADDING_BLOCK: usize = 16;
+/// The first byte of the padding; the others are zero (ISO/IEC 7816-4).
+const PADDING_START: u8 = 0x80;
+
+/// What an encrypted value belongs to.
+#[derive(Clone, Copy, Debug)]
+pub enum Binding {
+    /// A field of a person's details.
+    Detail(PersonId, DetailField),
+    /// The summary of a case.
+    Summary(Case),
+}
+
+impl Binding {
+    /// Returns the HMAC of a domain separator and this binding, ready for further input.
+    fn mac(self, key: &Hmac<Sha256>, domain: &[u8]) -> Hmac<Sha256> {
+        let (kind, id) = match self {
+            Self::Detail(person, field) => ([1, field as u8], person.key()),
+            Self::Summary(Case::OfCommitment { commitment }) => ([2, 0], commitment.0.into()),
+            Self::Summary(Case::OfReferral { referral }) => ([3, 0], referral.0.into()),
+        };
+        key.clone().chain_update(domain).chain_update(kind).chain_update(id.to_be_bytes())
+    }
+
+    fn cipher(self, key: &Hmac<Sha256>) -> ChaCha20Poly1305 {
+        let secret: Zeroizing<[u8; 32]> =
+            Zeroizing::new(self.mac(key, KEY_DOMAIN).finalize().into_bytes().into());
+        ChaCha20Poly1305::new((&*secret).into())
+    }
+}
+
+impl Keys {
+    /// Encrypts a value with the current key. Returns `None` if it is too long to be stored.
+    #[must_use]
+    pub fn encrypt(&self, binding: Binding, plaintext: &[u8]) -> Option<Encrypted> {
+        let version = self.current_version();
+        let key = self.key(version)?;
+        let mut padded =
+            Zeroizing::new(vec![0; (plaintext.len() + 1).next_multiple_of(PADDING_BLOCK)]);
+        padded[..plaintext.len()].copy_from_slice(plaintext);
+        padded[plaintext.len()] = PADDING_START;
+        let digest = binding.mac(key, NONCE_DOMAIN).chain_update(plaintext).finalize().into_bytes();
+        let nonce = *digest.first_chunk::<NONCE_BYTES>()?;
+        let ciphertext = binding.cipher(key).encrypt(&Nonce::from(nonce), &padded[..]).ok()?;
+        Encrypted::new(&[&[version][..], &nonce, &ciphertext].concat())
+    }
+
+    /// Decrypts a value. Returns `None` if its key is missing, it has another binding, or it was
+    /// altered.
+    #[must_use]
+    pub fn decrypt(&self, binding: Binding, value: &Encrypted) -> Option<Vec<u8>> {
+        let cipher = binding.cipher(self.key(value.key_version())?);
+        let (nonce, ciphertext) = value.bytes()[1..].split_first_chunk::<NONCE_BYTES>()?;
+        let mut padded = cipher.decrypt(&Nonce::from(*nonce), ciphertext).ok()?;
+        padded.truncate(padded.iter().rposition(|byte| *byte == PADDING_START)?);
+        Some(padded)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use ledger::model::{CommitmentId, ReferralId};
+    use std::num::NonZeroU128;
+
+    const NAME: Binding = Binding::Detail(PersonId(NonZeroU128::MIN), DetailField::FullName);
+
+    fn keys(current: u8, versions: &[u8]) -> Keys {
+        let key = |version: &u8| {
+            let secret: String = (0..32_u8).map(|at| format!("{:02x}", at * 7 + version)).collect();
+            format!("[[key]]\nversion = {version}\nsecret = \"{secret}\"\n")
+        };
+        let keys: String = versions.iter().map(key).collect();
+        Keys::parse(&format!("current = {current}\n{keys}")).unwrap()
+    }
+
+    #[test]
+    fn values_of_every_length_round_trip() {
+        let keys = keys(1, &[1]);
+        for length in 0..=254 {
+            let plaintext = vec![PADDING_START; length];
+            let value = keys.encrypt(NAME, &plaintext).unwrap();
+            assert_eq!(keys.decrypt(NAME, &value), Some(plaintext));
+        }
+        assert_eq!(keys.encrypt(NAME, &[1; 400]), None);
+    }
+
+    #[test]
+    fn value_is_bound_to_its_person_field_and_case() {
+        let keys = keys(1, &[1]);
+        let bindings = [
+            NAME,
+            Binding::Detail(PersonId(NonZeroU128::MAX), DetailField::FullName),
+            Binding::Detail(PersonId(NonZeroU128::MIN), DetailField::Phone),
+            Binding::Summary(Case::OfCommitment { commitment: CommitmentId(1) }),
+            Binding::Summary(Case::OfReferral { referral: ReferralId(1) }),
+        ];
+        for (index, binding) in bindings.into_iter().enumerate() {
+            let value = keys.encrypt(binding, b"Ana Ejemplo").unwrap();
+            let opens = bindings.map(|other| keys.decrypt(other, &value).is_some());
+            assert_eq!(opens, std::array::from_fn(|other| other == index));
+        }
+    }
+
+    #[test]
+    fn altered_or_truncated_value_is_rejected() {
+        let keys = keys(1, &[1]);
+        let bytes = keys.encrypt(NAME, b"Ana Ejemplo").unwrap().bytes().to_vec();
+        for at in 0..bytes.len() {
+            let mut altered = bytes.clone();
+            altered[at] ^= 1;
+            for value in [&altered[..], &bytes[..at]].into_iter().filter_map(Encrypted::new) {
+                assert_eq!(keys.decrypt(NAME, &value), None);
+            }
+        }
+    }
+
+    #[test]
+    fn older_key_decrypts_until_it_is_removed() {
+        let old = keys(1, &[1]).encrypt(NAME, b"Ana").unwrap();
+        assert_eq!(keys(1, &[1, 2]).encrypt(NAME, b"Ana").as_ref(), Some(&old), "deterministic");
+        assert_eq!(keys(2, &[1, 2]).decrypt(NAME, &old).as_deref(), Some(&b"Ana"[..]));
+        assert_eq!(keys(2, &[1, 2]).encrypt(NAME, b"Ana").unwrap().key_version(), 2);
+        assert_eq!(keys(2, &[2]).decrypt(NAME, &old), None);
+    }
+}

@@ -1,0 +1,115 @@
+//! Patient details and case summaries. The gateway encrypts them, and the ledger cannot read them.
+
+use super::person::PersonId;
+use crate::limits::ENCRYPTED_BYTES_MAX;
+use crate::model::ids::{CommitmentId, ReferralId};
+use crate::model::moment::Moment;
+use crate::model::numbered::numbered;
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+/// A value encrypted with an identity key: the key's version, followed by the ciphertext.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible)]
+pub struct Encrypted(Arc<[u8]>);
+
+impl Encrypted {
+    /// Wraps the bytes. Returns `None` if they are empty or longer than [`ENCRYPTED_BYTES_MAX`].
+    #[must_use]
+    pub fn new(bytes: &[u8]) -> Option<Self> {
+        (1..=ENCRYPTED_BYTES_MAX).contains(&bytes.len()).then(|| Self(bytes.into()))
+    }
+
+    /// Returns the key's version and the ciphertext, as stored.
+    #[must_use]
+    pub fn bytes(&self) -> &[u8] {
+        &self.0
+    }
+
+    /// Returns the version of the identity key that decrypts the value.
+    #[must_use]
+    pub fn key_version(&self) -> u8 {
+        self.0[0]
+    }
+}
+
+/// A field of a person's details. Each is encrypted separately, so that concurrent updates of
+/// different fields do not overwrite each other.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
+#[repr(u8)]
+pub enum DetailField {
+    /// The full name.
+    FullName = 1,
+    /// The date of birth.
+    BirthDate = 2,
+    /// The sex.
+    Sex = 3,
+    /// The mobile number.
+    Phone = 4,
+    /// The e-mail address.
+    Email = 5,
+    /// The preferred language.
+    Language = 6,
+    /// The clinic that the person usually attends.
+    HomeFacility = 7,
+    /// The postcode.
+    Postcode = 8,
+}
+
+numbered!(DetailField: FullName, BirthDate, Sex, Phone, Email, Language, HomeFacility, Postcode);
+
+/// The value of one field.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible)]
+pub struct Detail {
+    /// The field.
+    pub field: DetailField,
+    /// Its value, bound to the field and to the ID that the person had when it was written.
+    pub value: Encrypted,
+}
+
+/// The stored details of a person.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
+pub struct PersonDetails {
+    /// The known fields, in field order. A stored record has at least one.
+    pub fields: Vec<Detail>,
+    /// Whether the person has proved that the phone is theirs.
+    pub phone_verified: bool,
+    /// The time of the last write or activity, from which the retention period counts.
+    pub last_used: Moment,
+}
+
+impl PersonDetails {
+    /// Returns the value of a field.
+    #[must_use]
+    pub fn get(&self, field: DetailField) -> Option<&Encrypted> {
+        self.fields.iter().find(|detail| detail.field == field).map(|detail| &detail.value)
+    }
+
+    /// Sets or clears a field. A different phone is no longer verified.
+    pub(crate) fn set(&mut self, field: DetailField, value: Option<&Encrypted>) {
+        self.phone_verified &= field != DetailField::Phone || self.get(field) == value;
+        self.fields.retain(|detail| detail.field != field);
+        self.fields.extend(value.map(|value| Detail { field, value: value.clone() }));
+        self.fields.sort_by_key(|detail| detail.field);
+    }
+}
+
+/// A referral, hold or booking, as the subject of a summary.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
+#[allow(missing_docs, reason = "the only field of each variant names the subject")]
+pub enum Case {
+    /// A hold or booking.
+    OfCommitment { commitment: CommitmentId },
+    /// A referral.
+    OfReferral { referral: ReferralId },
+}
+
+/// The age, sex and reason that a case carries to the receiving ward.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible)]
+pub struct CaseSummary {
+    /// The patient, if known.
+    pub person: Option<PersonId>,
+    /// The case that the value is bound to. A moved booking inherits its predecessor's summary.
+    pub written_for: Case,
+    /// The encrypted summary.
+    pub value: Encrypted,
+}

@@ -1,0 +1,109 @@
+//! Change a person's details.
+
+use crate::events::EventKind;
+use crate::events::details::DetailsEvent;
+use crate::limit_kind::Limit;
+use crate::limits::PEOPLE_WITH_DETAILS_MAX;
+use crate::model::{Detail, DetailField, Encrypted, PersonDetails, PersonId};
+use crate::outcome::Done;
+use crate::rejection::Rejection;
+use crate::state::ApplyContext;
+use alloc::vec::Vec;
+
+/// Sets or clears some fields, leaves the others as they are, and restarts the retention period.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible)]
+pub struct PutDetails {
+    /// The person.
+    pub person: PersonId,
+    /// The new values.
+    pub set: Vec<Detail>,
+    /// The fields to clear. A field that is also in `set` gets its new value.
+    pub clear: Vec<DetailField>,
+    /// The fields that the caller may add, but not replace or clear. The check is made here, so
+    /// that it also covers a value that is written concurrently.
+    pub add_only: Vec<DetailField>,
+}
+
+impl PutDetails {
+    /// Returns the person. Rejections, in order: [`Rejection::DetailsDisabled`],
+    /// [`Rejection::UnknownPerson`], [`Rejection::PersonErased`], [`Rejection::DetailProtected`],
+    /// [`Rejection::CatalogueFull`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        context.state.details_retention()?;
+        let (person, _) = context.state.people.person(self.person)?;
+        let before = context.state.details.get(person).cloned().unwrap_or_default();
+        let new_value = |field| match self.set.iter().rfind(|detail| detail.field == field) {
+            Some(detail) => Some(&detail.value),
+            None => before.get(field).filter(|_| !self.clear.contains(&field)),
+        };
+        let is_changed = |field: &DetailField| new_value(*field) != before.get(*field);
+        let fields: Vec<DetailField> = DetailField::ALL.into_iter().filter(is_changed).collect();
+        if self.add_only.iter().any(|field| before.get(*field).is_some() && is_changed(field)) {
+            return Err(Rejection::DetailProtected);
+        }
+        if before.fields.is_empty() && context.state.details.len() >= PEOPLE_WITH_DETAILS_MAX {
+            return Err(Rejection::CatalogueFull { bound: Limit::Details });
+        }
+
+        let mut after = PersonDetails { last_used: context.moment, ..before.clone() };
+        fields.iter().for_each(|field| after.set(*field, new_value(*field)));
+        context.state.details.put(person, after);
+        if !fields.is_empty() {
+            context.emit(None, EventKind::Details(DetailsEvent::DetailsChanged { person, fields }));
+        }
+        Ok(Done::Person(person))
+    }
+}
+
+/// Marks a phone as verified, if it is still the stored one.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible)]
+pub struct VerifyPhone {
+    /// The person.
+    pub person: PersonId,
+    /// The phone that received the code, as stored.
+    pub phone: Encrypted,
+}
+
+impl VerifyPhone {
+    /// Returns the person. Rejections, in order: [`Rejection::DetailsDisabled`],
+    /// [`Rejection::UnknownPerson`], [`Rejection::PersonErased`], [`Rejection::PhoneChanged`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        context.state.details_retention()?;
+        let (person, _) = context.state.people.person(self.person)?;
+        let stored = context.state.details.get(person);
+        if stored.and_then(|details| details.get(DetailField::Phone)) != Some(&self.phone) {
+            return Err(Rejection::PhoneChanged);
+        }
+
+        context.state.details.update(person, |details| {
+            (details.phone_verified, details.last_used) = (true, context.moment);
+        });
+        context.emit(None, EventKind::Details(DetailsEvent::PhoneVerified { person }));
+        Ok(Done::Person(person))
+    }
+}
+
+/// Replaces a detail with the same value encrypted under a newer key. The value does not change, so
+/// there is no event, a phone stays verified, and the retention period does not restart.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible)]
+pub struct RewrapDetail {
+    /// The person.
+    pub person: PersonId,
+    /// The detail as stored. Nothing happens if it has changed since it was read.
+    pub old: Detail,
+    /// Its value under the newer key.
+    pub new: Encrypted,
+}
+
+impl RewrapDetail {
+    /// Rejections, in order: [`Rejection::UnknownPerson`], [`Rejection::PersonErased`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let (person, _) = context.state.people.person(self.person)?;
+        context.state.details.update(person, |details| {
+            if let Some(detail) = details.fields.iter_mut().find(|detail| **detail == self.old) {
+                detail.value = self.new.clone();
+            }
+        });
+        Ok(Done::Plain)
+    }
+}

@@ -1,0 +1,56 @@
+//! Set the summary of a case.
+
+use crate::events::EventKind;
+use crate::events::details::DetailsEvent;
+use crate::model::{Case, CaseSummary, Encrypted, FacilityId};
+use crate::outcome::Done;
+use crate::rejection::Rejection;
+use crate::state::ApplyContext;
+use alloc::collections::BTreeSet;
+
+/// Replaces or removes the summary of a case. It is destroyed when the case is evicted.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible)]
+pub struct PutSummary {
+    /// The case.
+    pub case: Case,
+    /// The summary; `None` removes it.
+    pub value: Option<Encrypted>,
+}
+
+impl PutSummary {
+    /// Rejections, in order: [`Rejection::DetailsDisabled`]; [`Rejection::UnknownCommitment`],
+    /// [`Rejection::UnknownReferral`] or [`Rejection::Forgotten`]; [`Rejection::UnknownPerson`],
+    /// [`Rejection::PersonErased`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        context.state.details_retention()?;
+        let (case, patient) = (self.case, context.state.patient_of_case(self.case)?);
+        let person = patient.map(|id| context.state.people.person(id)).transpose()?;
+        let person = person.map(|(id, _)| id);
+
+        let summary = |value| CaseSummary { person, written_for: case, value };
+        context.state.details.put_summary(case, self.value.clone().map(summary));
+        let event = EventKind::Details(DetailsEvent::SummaryChanged { case });
+        let facilities = self.receiving_facilities(context);
+        if facilities.is_empty() {
+            context.emit(None, event.clone());
+        }
+        for facility in facilities {
+            context.emit(Some(facility), event.clone());
+        }
+        Ok(Done::Plain)
+    }
+
+    /// Returns the facilities that have the case's place or an open offer for it.
+    fn receiving_facilities(&self, context: &ApplyContext<'_>) -> BTreeSet<FacilityId> {
+        let (commitment, referral) = match self.case {
+            Case::OfCommitment { commitment } => (Some(commitment), None),
+            Case::OfReferral { referral } => {
+                let record = context.state.referrals.find(referral).ok();
+                (record.and_then(|record| record.commitment), record)
+            }
+        };
+        let offers = referral.into_iter().flat_map(|record| record.open_offers());
+        let offered = offers.filter_map(|offer| context.facility_of_service(offer.service));
+        offered.chain(commitment.and_then(|id| context.facility_of(id))).collect()
+    }
+}

@@ -1,0 +1,47 @@
+//! Audit a read of several people's details or case summaries.
+
+use crate::events::EventKind;
+use crate::limit_kind::Limit;
+use crate::limits::DISCLOSURES_MAX;
+use crate::model::{Basis, InstitutionCode, PersonId, Purpose};
+use crate::outcome::Done;
+use crate::rejection::Rejection;
+use crate::state::ApplyContext;
+use alloc::vec::Vec;
+
+/// Journals a read before its data is returned, with one event for each person. The node that
+/// decrypts the data checks the reader's access, on a view that includes this command.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible)]
+pub struct RecordDisclosures {
+    /// The reader's institution; `None` for the person and their representatives.
+    pub institution: Option<InstitutionCode>,
+    /// The people whose data is read.
+    pub disclosures: Vec<Disclosure>,
+}
+
+/// One person whose data is read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
+pub struct Disclosure {
+    /// The person.
+    pub person: PersonId,
+    /// The reader's legal basis; `None` if they need none.
+    pub basis: Option<Basis>,
+}
+
+impl RecordDisclosures {
+    /// Rejects with [`Rejection::OutOfBounds`]. Unknown and erased people are skipped, because they
+    /// have no data to read.
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        if self.disclosures.len() > DISCLOSURES_MAX {
+            return Err(Rejection::OutOfBounds { bound: Limit::Details });
+        }
+
+        let (institution, purpose) = (self.institution, Purpose::Booking);
+        for &Disclosure { person, basis } in &self.disclosures {
+            if let Ok((person, _)) = context.state.people.person(person) {
+                context.emit(None, EventKind::Disclosed { person, institution, purpose, basis });
+            }
+        }
+        Ok(Done::Plain)
+    }
+}

@@ -1,0 +1,56 @@
+//! Queries about patient details and case summaries.
+
+use crate::ledger::Ledger;
+use crate::model::{Case, CaseSummary, Moment, PersonDetails, PersonId};
+
+impl Ledger {
+    /// Whether the policy allows details and case summaries.
+    #[must_use]
+    pub fn stores_details(&self) -> bool {
+        self.state().details_retention().is_ok()
+    }
+
+    /// Returns a person's details, following merges. Returns `None` as soon as the policy stops
+    /// allowing details, even if they have not been destroyed yet.
+    #[must_use]
+    pub fn details(&self, person: PersonId) -> Option<&PersonDetails> {
+        let (person, _) = self.person(person).ok().filter(|_| self.stores_details())?;
+        self.state().details.get(person)
+    }
+
+    /// Returns the time at which a person's details are destroyed, unless they are needed then.
+    #[must_use]
+    pub fn details_expiry(&self, person: PersonId) -> Option<Moment> {
+        let seconds = self.state().details_retention().ok()?;
+        Some(self.details(person)?.last_used.plus_seconds(seconds))
+    }
+
+    /// Whether a person has a live commitment, an open referral or a waiting-list entry, or is on
+    /// either side of a representation with someone who has.
+    #[must_use]
+    pub fn needs_details(&self, person: PersonId, now: Moment) -> bool {
+        self.person(person).is_ok_and(|(person, _)| self.state().needs_details(person, now))
+    }
+
+    /// Returns a case's summary, if the policy allows summaries.
+    #[must_use]
+    pub fn case_summary(&self, case: Case) -> Option<&CaseSummary> {
+        self.state().details.summary(case).filter(|_| self.stores_details())
+    }
+
+    /// The number of people with stored details.
+    #[must_use]
+    pub const fn details_count(&self) -> u64 {
+        self.state().details.len()
+    }
+
+    /// Iterates over all stored details, for a checkpoint.
+    pub fn all_details(&self) -> impl Iterator<Item = (PersonId, &PersonDetails)> {
+        self.state().details.iter()
+    }
+
+    /// Iterates over all stored summaries, for a checkpoint.
+    pub fn all_case_summaries(&self) -> impl Iterator<Item = (Case, &CaseSummary)> {
+        self.state().details.summaries()
+    }
+}

@@ -1,0 +1,271 @@
+//! The tables of patient details and case summaries, and their retention.
+//!
+//! Details have their own expiry index instead of a `Timer`, because a person ID would double the
+//! size of every entry in the index that each booking updates.
+
+use crate::collections::persistent_map::PersistentMap;
+use crate::digest::{Digest, record_hash};
+use crate::events::EventKind;
+use crate::events::details::DetailsEvent;
+use crate::limits::EXPIRIES_PER_ENTRY_MAX;
+use crate::model::{
+    Case, CaseSummary, CommitmentId, Day, Moment, PersonDetails, PersonId, ServiceId,
+};
+use crate::rejection::Rejection;
+use crate::state::{ApplyContext, State};
+use alloc::vec::Vec;
+use core::num::NonZeroU128;
+use imbl::{OrdMap, OrdSet};
+
+/// The first case in key order.
+const FIRST_CASE: Case = Case::OfCommitment { commitment: CommitmentId(0) };
+
+/// All details and summaries.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Details {
+    /// Details by the person's current ID.
+    people: PersistentMap<PersonDetails>,
+    /// The people with details, least recently used first. Derived from `people`.
+    by_last_use: OrdSet<(Moment, PersonId)>,
+    summaries: OrdMap<Case, CaseSummary>,
+    /// The cases with a summary, by patient. Derived from `summaries`.
+    cases_by_person: OrdSet<(PersonId, Case)>,
+    /// The sum of the hashes of the summaries. Derived from `summaries`.
+    summaries_digest: Digest,
+}
+
+impl Details {
+    pub fn get(&self, person: PersonId) -> Option<&PersonDetails> {
+        self.people.get(person.key())
+    }
+
+    /// The number of people with details.
+    pub const fn len(&self) -> u64 {
+        self.people.len()
+    }
+
+    pub fn iter(&self) -> impl Iterator<Item = (PersonId, &PersonDetails)> {
+        let records = self.people.iter_from(0);
+        records.filter_map(|(key, details)| Some((PersonId(NonZeroU128::new(key)?), details)))
+    }
+
+    /// Replaces a person's details. A record without fields is not stored.
+    pub fn put(&mut self, person: PersonId, details: PersonDetails) {
+        self.remove(person);
+        if !details.fields.is_empty() {
+            self.by_last_use.insert((details.last_used, person));
+            self.people.insert(person.key(), details);
+        }
+    }
+
+    pub fn remove(&mut self, person: PersonId) -> Option<PersonDetails> {
+        // A removal copies the path that it shares with views, even if the key is absent.
+        self.get(person)?;
+        let details = self.people.remove(person.key())?;
+        self.by_last_use.remove(&(details.last_used, person));
+        Some(details)
+    }
+
+    /// Changes a person's details, if they have any.
+    pub fn update(&mut self, person: PersonId, change: impl FnOnce(&mut PersonDetails)) {
+        if let Some(mut details) = self.remove(person) {
+            change(&mut details);
+            self.put(person, details);
+        }
+    }
+
+    /// Restarts the retention period of a person's details, if they have any.
+    pub fn touch(&mut self, person: Option<PersonId>, now: Moment) {
+        if let Some(person) = person {
+            self.update(person, |details| details.last_used = now);
+        }
+    }
+
+    /// Gives the surviving record the fields that only its duplicate has. A phone that moves is
+    /// not verified, because it was proved for another record.
+    pub fn merge(&mut self, duplicate: PersonId, into: PersonId, now: Moment) {
+        let Some(duplicate) = self.remove(duplicate) else { return };
+        let mut merged = self.remove(into).unwrap_or_default();
+        for detail in &duplicate.fields {
+            if merged.get(detail.field).is_none() {
+                merged.set(detail.field, Some(&detail.value));
+            }
+        }
+        self.put(into, PersonDetails { last_used: now, ..merged });
+    }
+
+    /// Destroys the details and summaries that are stored under one ID of a person.
+    pub fn erase(&mut self, person: PersonId) {
+        self.remove(person);
+        let cases = self.cases_by_person.range((person, FIRST_CASE)..);
+        let cases: Vec<_> = cases.take_while(|(other, _)| *other == person).copied().collect();
+        for (_, case) in cases {
+            self.put_summary(case, None);
+        }
+    }
+
+    pub fn summary(&self, case: Case) -> Option<&CaseSummary> {
+        self.summaries.get(&case)
+    }
+
+    pub fn summaries(&self) -> impl Iterator<Item = (Case, &CaseSummary)> {
+        self.summaries.iter().map(|(case, summary)| (*case, summary))
+    }
+
+    /// Replaces a case's summary, or removes it.
+    pub fn put_summary(&mut self, case: Case, summary: Option<CaseSummary>) {
+        if self.summaries.contains_key(&case)
+            && let Some(former) = self.summaries.remove(&case)
+        {
+            self.summaries_digest = self.summaries_digest.minus(summary_hash(case, &former));
+            if let Some(person) = former.person {
+                self.cases_by_person.remove(&(person, case));
+            }
+        }
+        if let Some(summary) = summary {
+            self.summaries_digest = self.summaries_digest.plus(summary_hash(case, &summary));
+            self.cases_by_person.extend(summary.person.map(|person| (person, case)));
+            self.summaries.insert(case, summary);
+        }
+    }
+
+    /// Copies the summary of a moved booking to the booking that replaces it.
+    pub fn inherit_summary(&mut self, old: CommitmentId, new: CommitmentId) {
+        let summary = self.summary(Case::OfCommitment { commitment: old }).cloned();
+        self.put_summary(Case::OfCommitment { commitment: new }, summary);
+    }
+
+    pub fn digest(&self) -> Digest {
+        self.people.digest().plus_if_nonempty(self.summaries_digest)
+    }
+
+    pub fn recomputed_digest(&self) -> Digest {
+        let hashes = self.summaries().map(|(case, summary)| summary_hash(case, summary));
+        let summaries = hashes.fold(Digest::default(), Digest::plus);
+        self.people.recomputed_digest().plus_if_nonempty(summaries)
+    }
+
+    /// Whether the indexes match the records.
+    fn is_consistent(&self) -> bool {
+        let cases = self.summaries().filter_map(|(case, summary)| Some((summary.person?, case)));
+        self.by_last_use.len() as u64 == self.len()
+            && self.iter().all(|(id, details)| self.by_last_use.contains(&(details.last_used, id)))
+            && cases.collect::<OrdSet<_>>() == self.cases_by_person
+    }
+}
+
+fn summary_hash(case: Case, summary: &CaseSummary) -> u64 {
+    record_hash(2, &(case, summary))
+}
+
+impl State {
+    /// Returns the retention of details in seconds.
+    ///
+    /// # Errors
+    /// [`Rejection::DetailsDisabled`] if the policy does not allow details.
+    pub fn details_retention(&self) -> Result<u64, Rejection> {
+        let days = self.legal_bases.policy().and_then(|(_, policy)| policy.details_days.0);
+        days.map(|days| u64::from(days) * 86_400).ok_or(Rejection::DetailsDisabled)
+    }
+
+    /// Returns the patient of a case, if it names one.
+    pub fn patient_of_case(&self, case: Case) -> Result<Option<PersonId>, Rejection> {
+        match case {
+            Case::OfCommitment { commitment } => Ok(self.find_commitment(commitment)?.person),
+            Case::OfReferral { referral } => Ok(self.referrals.find(referral)?.person),
+        }
+    }
+
+    /// Whether a person has a live commitment, an open referral or a waiting-list entry, or is on
+    /// either side of a representation with someone who has.
+    pub fn needs_details(&self, person: PersonId, now: Moment) -> bool {
+        let is_waiting = |id| {
+            self.waiting.range((id, ServiceId(0))..=(id, ServiceId(u32::MAX))).next().is_some()
+        };
+        let is_active = |person| {
+            self.live_commitments_of_person(person).next().is_some()
+                || self.referrals.open_referrals_of(person).next().is_some()
+                || self.people.ids_of(person).any(is_waiting)
+        };
+        let (people, today) = (&self.people, Day::of(now));
+        is_active(person)
+            || people.representatives(person, today).any(|entry| is_active(entry.representative))
+            || people.people_represented_by(person, today).any(|entry| is_active(entry.person))
+    }
+
+    /// Returns the time at which details or summaries are next due to be destroyed.
+    pub fn next_details_due(&self) -> Option<Moment> {
+        let oldest = self.details.by_last_use.get_min().map(|(last_used, _)| *last_used);
+        if oldest.is_none() && self.details.summaries.is_empty() {
+            return None;
+        }
+        match self.details_retention() {
+            Ok(seconds) => oldest.map(|last_used| last_used.plus_seconds(seconds)),
+            Err(_) => Some(self.moment),
+        }
+    }
+
+    /// Whether the indexes of details match their records, and each record belongs to a current
+    /// person or a retained case.
+    pub fn are_details_consistent(&self) -> bool {
+        let is_current = |id| self.people.person(id).is_ok_and(|(current, _)| current == id);
+        let is_erased = |id| matches!(self.people.person(id), Err(Rejection::PersonErased));
+        self.details.is_consistent()
+            && self.details.iter().all(|(person, _)| is_current(person))
+            && self.details.summaries().all(|(case, summary)| {
+                self.patient_of_case(case).is_ok() && !summary.person.is_some_and(is_erased)
+            })
+    }
+}
+
+impl ApplyContext<'_> {
+    /// Destroys the details whose retention has ended, unless they are still needed. If the policy
+    /// does not allow details, destroys all details and summaries. Handles at most
+    /// [`EXPIRIES_PER_ENTRY_MAX`] records; the rest wait for the next log entry.
+    pub fn expire_details(&mut self) {
+        for _ in 0..EXPIRIES_PER_ENTRY_MAX {
+            if self.state.next_details_due().is_none_or(|due| due > self.moment) {
+                return;
+            }
+            let is_allowed = self.state.details_retention().is_ok();
+            match self.state.details.by_last_use.get_min().copied() {
+                Some((_, person))
+                    if is_allowed && self.state.needs_details(person, self.moment) =>
+                {
+                    self.state.details.touch(Some(person), self.moment);
+                }
+                Some((_, person)) => {
+                    self.state.details.remove(person);
+                    self.emit(None, EventKind::Details(DetailsEvent::DetailsDestroyed { person }));
+                }
+                None => {
+                    let first = self.state.details.summaries().next().map(|(case, _)| case);
+                    first.into_iter().for_each(|case| self.state.details.put_summary(case, None));
+                }
+            }
+        }
+    }
+
+    /// Replays an event after a restore, and returns whether nothing was lost. The journal has no
+    /// values, so a changed value is removed: an outdated phone may belong to someone else by now.
+    pub fn replay_details(&mut self, event: &DetailsEvent) -> bool {
+        let details = &mut self.state.details;
+        match event {
+            DetailsEvent::DetailsChanged { person, fields } => {
+                details.update(*person, |stored| {
+                    fields.iter().for_each(|field| stored.set(*field, None));
+                });
+                false
+            }
+            DetailsEvent::PhoneVerified { .. } => false,
+            DetailsEvent::DetailsDestroyed { person } => {
+                details.remove(*person);
+                true
+            }
+            DetailsEvent::SummaryChanged { case } => {
+                details.put_summary(*case, None);
+                false
+            }
+        }
+    }
+}

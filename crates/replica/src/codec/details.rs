@@ -1,0 +1,38 @@
+//! The field numbers of patient details and case summaries.
+
+use super::message::{choice_messages, choices, messages};
+use super::value::enum_values;
+use ledger::DetailsEvent;
+use ledger::model::{Case, CaseSummary, Detail, DetailField, PersonDetails};
+use ledger::operations::{
+    Disclosure, PutDetails, PutSummary, RecordDisclosures, RewrapDetail, VerifyPhone,
+};
+
+messages! {
+    Detail { 1 one field, 2 one value }
+    PersonDetails { 1 many fields, 2 one phone_verified, 3 one last_used }
+    CaseSummary { 1 maybe person, 2 one written_for, 3 one value }
+    PutDetails { 1 one person, 2 many set, 3 many clear, 4 many add_only }
+    VerifyPhone { 1 one person, 2 one phone }
+    RewrapDetail { 1 one person, 2 one old, 3 one new }
+    PutSummary { 1 one case, 2 maybe value }
+    RecordDisclosures { 1 maybe institution, 2 many disclosures }
+    Disclosure { 1 one person, 2 maybe basis }
+}
+
+choices! {
+    Case {
+        1 OfCommitment { 1 one commitment },
+        2 OfReferral { 1 one referral },
+    }
+    DetailsEvent {
+        1 DetailsChanged { 1 one person, 2 many fields },
+        2 PhoneVerified { 1 one person },
+        3 DetailsDestroyed { 1 one person },
+        4 SummaryChanged { 1 one case },
+    }
+}
+
+choice_messages!(Case, DetailsEvent);
+
+enum_values!(DetailField);
