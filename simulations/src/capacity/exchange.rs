@@ -83,6 +83,7 @@ impl ExchangeMode {
             overdue_seconds: AddedField(None),
             evidence: AddedField(None),
             feeders: AddedField(None),
+            details_days: AddedField(None),
         }
     }
 }

@@ -199,6 +199,11 @@ const fn authorised_role(operation: &Operation) -> Option<Role> {
         | Operation::AdvanceReferral(_) => Some(Role::Facility),
         Operation::RequestReferral(_)
         | Operation::JoinWaiting(_)
+        | Operation::PutDetails(_)
+        | Operation::VerifyPhone(_)
+        | Operation::RewrapDetail(_)
+        | Operation::PutSummary(_)
+        | Operation::RecordDisclosures(_)
         | Operation::TriageReferral(_)
         | Operation::MakeOffers(_)
         | Operation::ReviewBooking(_)

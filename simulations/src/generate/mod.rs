@@ -8,6 +8,7 @@ mod agendas;
 mod bookings;
 mod catalogue;
 mod consents;
+mod details;
 mod draft;
 mod envelopes;
 mod lapses;
@@ -149,6 +150,11 @@ const OPERATIONS: [(u32, GenerateFn); 82] = [
     (25, |draft| draft.release_envelope()),
     (30, |draft| draft.shred_envelope()),
     (20, |draft| draft.disclose()),
+    (30, |draft| draft.put_details()),
+    (12, |draft| draft.verify_phone()),
+    (8, |draft| draft.rewrap_detail()),
+    (20, |draft| draft.put_summary()),
+    (6, |draft| draft.record_disclosures()),
     (20, |draft| draft.set_intake()),
     (40, |draft| draft.request_referral()),
     (24, |draft| draft.triage_referral()),

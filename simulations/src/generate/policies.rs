@@ -3,7 +3,8 @@
 use super::draft::Draft;
 use ledger::Operation;
 use ledger::limits::{
-    COHORTS_MAX, POLICY_SECONDS_MAX, POLICY_SECONDS_MIN, RADIUS_SECONDS_MAX, RULES_MAX,
+    COHORTS_MAX, DETAILS_DAYS_MAX, POLICY_SECONDS_MAX, POLICY_SECONDS_MIN, RADIUS_SECONDS_MAX,
+    RULES_MAX,
 };
 use ledger::model::{
     Action, Actions, AddedField, Author, BasisKind, ByTriage, CalendarOwner, Cohort, Disposition,
@@ -51,6 +52,9 @@ impl Draft<'_> {
             11 => policy.justify_seconds = 0,
             12 | 13 => policy.credential_days = 0,
             17 => policy.overdue_seconds = AddedField(Some(POLICY_SECONDS_MAX + 1)),
+            18..21 if self.model.level.supports(Feature::PatientDetails) => {
+                policy.details_days = AddedField(Some(self.rng.one_of([0, DETAILS_DAYS_MAX + 1])));
+            }
             14..17 => policy.referral = self.invalid_referral_times().into(),
             _ => {}
         }
@@ -99,6 +103,8 @@ impl Draft<'_> {
         let seconds = [60, 60, 120, 600];
         let sets_evidence =
             self.model.level.supports(Feature::ConsentEvidence) && self.rng.once_in(3);
+        let stores_details =
+            self.model.level.supports(Feature::PatientDetails) && !self.rng.once_in(5);
         let purposes = [Purposes(0), Purpose::Booking.into(), Purposes::ALL];
         let evidence = sets_evidence.then(|| EvidenceRules {
             staff_statement: self.rng.one_of(purposes),
@@ -109,6 +115,7 @@ impl Draft<'_> {
             overdue_seconds: AddedField(self.rng.once_in(2).then_some(60)),
             evidence: AddedField(evidence),
             feeders: AddedField(None),
+            details_days: AddedField(stores_details.then(|| self.rng.one_of([1, 1, 2]))),
             routing: Routing::standard(),
             referral: self.referral_times().into(),
             source: Text::new("Decreto").unwrap_or_default(),

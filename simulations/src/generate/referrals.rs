@@ -35,7 +35,7 @@ impl Draft<'_> {
 
     /// Picks a referral: usually one that matches `filter`, occasionally another referral, one that
     /// the ledger has evicted, or an ID that does not exist.
-    fn pick_referral(&mut self, filter: impl Fn(&Referral) -> bool) -> ReferralId {
+    pub fn pick_referral(&mut self, filter: impl Fn(&Referral) -> bool) -> ReferralId {
         let next = self.model.next_referral;
         let existing = self.model.referrals.iter();
         let from: Vec<_> = match self.rng.below(30) {

@@ -60,6 +60,7 @@ impl Draft<'_> {
             overdue_seconds: AddedField(None),
             evidence: AddedField(None),
             feeders: AddedField(None),
+            details_days: AddedField(None),
             routing: Routing::standard(),
             referral: ReferralTimes::standard().into(),
             source: Text::new("Acuerdo").unwrap_or_default(),

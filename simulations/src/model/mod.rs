@@ -26,10 +26,11 @@ pub use requests::{CachedRequest, Requests, Stream};
 
 use ledger::limits::REVOCATION_RETENTION_SECONDS;
 use ledger::model::{
-    AgendaId, Author, Calendar, CalendarOwner, CallerContext, Clues, CommitmentId, Consent,
-    ConsentId, ConsentRequest, ConsentRequestId, Day, Envelope, ExportKind, FacilityId,
-    FeatureLevel, Institution, InstitutionCode, Justification, JustificationId, Moment, Order,
-    OrderId, PersonId, Policy, Referral, ReferralId, Representation, Revision, Role, ServiceId,
+    AgendaId, Author, Calendar, CalendarOwner, CallerContext, Case, CaseSummary, Clues,
+    CommitmentId, Consent, ConsentId, ConsentRequest, ConsentRequestId, Day, Envelope, ExportKind,
+    FacilityId, FeatureLevel, Institution, InstitutionCode, Justification, JustificationId, Moment,
+    Order, OrderId, PersonDetails, PersonId, Policy, Referral, ReferralId, Representation,
+    Revision, Role, ServiceId,
 };
 use ledger::{Command, Done, Operation, Outcome, Rejection};
 use std::collections::{BTreeMap, BTreeSet};
@@ -72,6 +73,10 @@ pub struct Model {
     pub ended_count: u64,
     /// Every person ever registered, by person number.
     pub people: BTreeMap<PersonId, Person>,
+    /// Patient details, by the person's current number.
+    pub details: BTreeMap<PersonId, PersonDetails>,
+    /// The summaries of cases.
+    pub summaries: BTreeMap<Case, CaseSummary>,
     /// The recorded representations: who may act for which person.
     pub representations: Vec<Representation>,
     /// The progress of each institution's affiliation feed.
@@ -217,6 +222,8 @@ impl Model {
             Attend attend, JoinWaiting join_waiting, LeaveWaiting leave_waiting,
             OfferPlace offer_place, BookSeries book_series, SetModality set_modality,
             CancelSeries cancel_series, TransferSeries transfer_series,
+            PutDetails put_details, VerifyPhone verify_phone, RewrapDetail rewrap_detail,
+            PutSummary put_summary, RecordDisclosures record_disclosures,
         }
             Operation::Tick => Ok(Done::Plain),
             Operation::Exchange(operation) => self.exchange(*operation),
@@ -296,6 +303,12 @@ const fn required_level(operation: &Operation) -> u16 {
         Operation::PutSchedule(operation) if operation.practitioners.0.is_some() => 9,
         Operation::RollSchedule(operation) if operation.practitioners.0.is_some() => 9,
         Operation::Report(operation) if operation.counted.0.is_some() => 3,
+        Operation::PutDetails(_)
+        | Operation::VerifyPhone(_)
+        | Operation::RewrapDetail(_)
+        | Operation::PutSummary(_)
+        | Operation::RecordDisclosures(_) => 9,
+        Operation::PutPolicy(operation) if operation.policy.details_days.0.is_some() => 9,
         Operation::Represent(_) | Operation::EndRepresentation(_) => 6,
         Operation::CountBeds(_) => 3,
         Operation::CountersignConsent(_)

@@ -4,8 +4,8 @@ use super::{Agenda, Commitment, Model, ModelMutant, Ward};
 use ledger::Rejection;
 use ledger::limits::{ARRIVAL_SECONDS_DEFAULT, LIVE_PER_WARD_MAX, SILENT_AFTER_SECONDS};
 use ledger::model::{
-    AgendaId, Basis, Booker, CommitmentId, Ending, Moment, Place, Registered, ServiceId, SlotId,
-    Status,
+    AgendaId, Basis, Booker, Case, CommitmentId, Ending, Moment, Place, Registered, ServiceId,
+    SlotId, Status,
 };
 use std::collections::BTreeMap;
 
@@ -258,6 +258,12 @@ impl Model {
                 commitment.number = ward.last_number;
             });
         }
+        let old = commitment.extras.transferred_from;
+        let summary =
+            old.and_then(|commitment| self.summaries.get(&Case::OfCommitment { commitment }));
+        let inherited =
+            summary.cloned().map(|summary| (Case::OfCommitment { commitment: id }, summary));
+        self.summaries.extend(inherited);
         self.commitments.insert(id, commitment);
         id
     }
@@ -274,6 +280,7 @@ impl Model {
         commitment.deadline = now;
         commitment.extras.decision_deadline = None;
         let (place, number) = (commitment.place, commitment.number);
+        self.touch_details(was.person);
         if let Place::Bed(service) = place {
             let ward = self.services.get(&service).and_then(|service| service.ward.as_ref());
             if ward.is_some_and(|ward| self.is_accounted_for(ward, number)) {

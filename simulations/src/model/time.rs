@@ -6,8 +6,8 @@ use ledger::limits::{
     EXPIRIES_PER_ENTRY_MAX, HOLD_ITEMS_MAX,
 };
 use ledger::model::{
-    AgendaId, CommitmentId, ConsentRequestId, Ending, JustificationId, Moment, Place, ReferralId,
-    Status,
+    AgendaId, Case, CommitmentId, ConsentRequestId, Ending, JustificationId, Moment, Place,
+    ReferralId, Status,
 };
 
 /// A timer. Timers with the same deadline fire in the order of these variants.
@@ -44,6 +44,7 @@ impl Model {
                 None => break,
             }
         }
+        self.expire_details();
         for _ in 0..EXPIRIES_PER_ENTRY_MAX + 2 * HOLD_ITEMS_MAX * commands {
             let Some(oldest) = self.ended_commitments.first().copied() else { break };
             let seconds =
@@ -56,6 +57,7 @@ impl Model {
             self.ended_commitments.remove(0);
             self.commitments.remove(&oldest);
             self.envelopes.remove(&oldest);
+            self.summaries.remove(&Case::OfCommitment { commitment: oldest });
         }
     }
 
@@ -97,7 +99,7 @@ impl Model {
         let eviction = oldest.map(|at| at.plus_seconds(self.retention_seconds()));
         let first = self.first_due().map(|(moment, _)| moment);
         let unlimited = self.overdue_without_deadline().map(|_| self.moment);
-        first.into_iter().chain(unlimited).chain(eviction).min()
+        first.into_iter().chain(unlimited).chain(eviction).chain(self.next_details_due()).min()
     }
 
     /// Finds the newest overdue booking that has no deadline, and returns it with the deadline that

@@ -49,6 +49,9 @@ const INNER_HOLD_ERRORS: &str = "PersonErased UnknownPerson NotYetLawful NotCoun
 /// many agendas.
 const SLOT_LAYOUT_ERRORS: &str = "OutOfBounds:AgendaTime CatalogueFull:Agendas";
 
+/// Rejections of operations on a person's details.
+const DETAILS_ERRORS: &str = "UpgradeUnfinished RoleMissing UnknownPerson";
+
 /// Rejections of operations on a referral.
 const REFERRAL_ERRORS: &str = "UnknownReferral Forgotten ReferralClosed";
 
@@ -272,6 +275,7 @@ const OPERATIONS: &[(&str, &[&str])] = &[
         &[
             "Policy RoleMissing OutOfBounds:Rules OutOfBounds:Cohorts OutOfBounds:PolicySeconds",
             "OutOfBounds:CredentialDays OutOfBounds:ReferralTimes UnknownInstitution PolicyMoved",
+            "OutOfBounds:DetailsDays",
         ],
     ),
     ("RaiseLevel", &["Plain RoleMissing"]),
@@ -292,6 +296,17 @@ const OPERATIONS: &[(&str, &[&str])] = &[
     ),
     ("ShredEnvelope", &["Plain NoEnvelope", BOOKING_ERRORS]),
     ("Disclose", &["Plain RoleMissing", BASIS_ERRORS]),
+    ("PutDetails", &["Person DetailProtected DetailsDisabled", DETAILS_ERRORS]),
+    ("VerifyPhone", &["Person PhoneChanged DetailsDisabled", DETAILS_ERRORS]),
+    ("RewrapDetail", &["Plain", DETAILS_ERRORS]),
+    (
+        "PutSummary",
+        &[
+            "Plain UpgradeUnfinished RoleMissing DetailsDisabled UnknownCommitment",
+            "UnknownReferral Forgotten",
+        ],
+    ),
+    ("RecordDisclosures", &["Plain UpgradeUnfinished RoleMissing OutOfBounds:Details"]),
     ("PublishEnvelopeKey", &["Plain RoleMissing UnknownFacility FacilityClosed"]),
     ("SetIntake", &["Plain RoleMissing WrongKind OutOfBounds:Beds", SERVICE_ERRORS]),
     (
@@ -356,6 +371,7 @@ pub const UNREACHABLE_OUTCOMES: [(&str, &str, &str); 14] = [
     ("Hold", "OutOfBounds ConsentRequests in all", "needs a million consent requests"),
     ("ChangeCredential", "OutOfBounds Generations", "needs 65,535 credentials of one person"),
     ("PutPolicy", "CatalogueFull Policies", "needs 65,536 versions"),
+    ("PutDetails", "CatalogueFull Details", "needs thirty million people"),
     ("RequestReferral", "TooManyReferrals", "needs two million referrals"),
     ("AnswerOffer", "UnknownService, UnknownSlot", "neither is removed once it has been offered"),
     ("MakeOffers", "OutOfBounds PerBasis", "a limit of the hold that it takes; covered by Hold"),
@@ -370,6 +386,10 @@ pub const UNREACHABLE_OUTCOMES: [(&str, &str, &str); 14] = [
 const RARE_OUTCOMES: &[(&str, &str)] = &[
     ("Represent", "PersonErased PersonDied OutOfBounds:Representatives"),
     ("EndRepresentation", "PersonErased OtherPerson"),
+    ("PutDetails", "PersonErased"),
+    ("VerifyPhone", "PersonErased"),
+    ("RewrapDetail", "PersonErased"),
+    ("PutSummary", "PersonErased UnknownPerson"),
     ("AnswerOffer", "NotCountersigned NotYetLawful PermissionTooShort SlotTwice PersonDied"),
     ("Confirm", "NotCountersigned NotYetLawful PermissionTooShort"),
     ("Correct", OFFERED_PLACE_ERRORS),

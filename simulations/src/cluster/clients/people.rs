@@ -139,6 +139,7 @@ pub fn policy(version: PolicyVersion) -> Policy {
         overdue_seconds: AddedField(None),
         evidence: AddedField(None),
         feeders: AddedField(None),
+        details_days: AddedField(None),
         routing: Routing::standard(),
         referral: ReferralTimes {
             overcapacity: AddedField(Some(overcapacity)),

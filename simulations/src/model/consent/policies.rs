@@ -2,8 +2,8 @@
 
 use crate::model::Model;
 use ledger::limits::{
-    BEDS_PER_SERVICE_MAX, COHORTS_MAX, HOLD_SECONDS_MAX, HOLD_SECONDS_MIN, INVITATIONS_MAX,
-    POLICY_SECONDS_MAX, POLICY_SECONDS_MIN, RADIUS_GROWTH_MAX, RADIUS_SECONDS_MAX,
+    BEDS_PER_SERVICE_MAX, COHORTS_MAX, DETAILS_DAYS_MAX, HOLD_SECONDS_MAX, HOLD_SECONDS_MIN,
+    INVITATIONS_MAX, POLICY_SECONDS_MAX, POLICY_SECONDS_MIN, RADIUS_GROWTH_MAX, RADIUS_SECONDS_MAX,
     REFERRAL_INSTITUTIONS_MAX, RULES_MAX,
 };
 use ledger::model::{
@@ -90,6 +90,8 @@ fn policy_violation(policy: &Policy) -> Option<Limit> {
         Some(Limit::PolicySeconds)
     } else {
         let days = (policy.credential_days < 1).then_some(Limit::CredentialDays);
+        let details = policy.details_days.0.filter(|days| *days < 1 || *days > DETAILS_DAYS_MAX);
+        let days = days.or(details.map(|_| Limit::DetailsDays));
         days.or_else(|| are_times_invalid(&policy.referral).then_some(Limit::ReferralTimes))
     }
 }

@@ -2,6 +2,7 @@
 
 pub(crate) mod affiliations;
 pub(crate) mod credentials;
+pub(crate) mod details;
 pub(crate) mod envelopes;
 pub(crate) mod ownership;
 pub(crate) mod representations;
@@ -166,6 +167,7 @@ impl Model {
         }
 
         self.revoke_credential(from);
+        self.merge_details(from, into);
         self.change_person(into, |person| {
             person.links.extend(&duplicate.links);
             for (code, affiliation) in &duplicate.affiliations {
@@ -249,6 +251,7 @@ impl Model {
         reject_if_live(&dependants)?;
 
         self.calendars.remove(&CalendarOwner::OfPerson { person: id });
+        self.erase_details(id);
         let now = self.moment;
         self.revoke_credential(id);
         for consent in self.consents.values_mut().filter(|consent| consent.person == id) {

@@ -5,8 +5,8 @@ use ledger::limits::{
     ADMISSION_TIMEOUT_SECONDS, CLOSED_REFERRAL_RETENTION_SECONDS, SEARCH_SECONDS_MIN,
 };
 use ledger::model::{
-    CloseReason, Ending, Moment, NeedKind, Offer, OfferAnswer, OfferKind, Referral, ReferralId,
-    ReferralTimes, Stage, Status, Triage,
+    Case, CloseReason, Ending, Moment, NeedKind, Offer, OfferAnswer, OfferKind, Referral,
+    ReferralId, ReferralTimes, Stage, Status, Triage,
 };
 
 impl Model {
@@ -77,6 +77,7 @@ impl Model {
         match referral.stage {
             Stage::Closed(_) => {
                 self.referrals.remove(&id);
+                self.summaries.remove(&Case::OfReferral { referral: id });
             }
             Stage::Offered if !late.is_empty() => {
                 late.iter().for_each(|offer| self.expire_offer(id, offer));

@@ -322,6 +322,7 @@ impl Model {
         let current = self.referrals[&id].commitment;
         self.change_referral(id, |referral| referral.commitment = None);
         self.end_offers(id, None, OfferAnswer::Ended);
+        self.touch_details(self.referrals[&id].person);
         self.change_referral(id, |referral| {
             (referral.stage, referral.since) = (Stage::Closed(reason), now);
             (referral.escalated, referral.expected_arrival) = (None, Moment::ZERO);

@@ -128,7 +128,8 @@ impl Model {
             self.check_entry_owner(operation.service, entry)?;
         }
         hold.into_iter().for_each(|hold| self.end_commitment(hold, Ending::Released));
-        self.waiting_list_mut(operation.service).remove(position);
+        let entry = self.waiting_list_mut(operation.service).remove(position);
+        self.touch_details(Some(entry.person));
         Ok(Done::Plain)
     }
 

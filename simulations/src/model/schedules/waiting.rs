@@ -55,6 +55,7 @@ impl Model {
             return self.on_direct_booking(id);
         };
         let entry = self.waiting_list_mut(service).remove(position);
+        self.touch_details(Some(entry.person));
         let later = self.visits_satisfying(service, &entry).into_iter().find(|(start, old, at)| {
             self.commitments[old].status == Status::Booked
                 && (*start > self.start_of(place) || self.is_blocked(*at))
@@ -85,6 +86,7 @@ impl Model {
         let keeps_waiting = is_single && start > entry.earliest_offer(self.moment);
         if !keeps_waiting {
             self.waiting_list_mut(service).remove(position);
+            self.touch_details(Some(entry.person));
         }
         let Some(offer) = self.offered_hold(&entry) else { return };
         let offered = self.commitments[&offer].place;

@@ -1,0 +1,66 @@
+//! Generates operations on patient details and case summaries.
+
+use super::draft::Draft;
+use ledger::Operation;
+use ledger::limits::DISCLOSURES_MAX;
+use ledger::model::{Case, Detail, DetailField, Encrypted, PersonId};
+use ledger::operations::{
+    Disclosure, PutDetails, PutSummary, RecordDisclosures, RewrapDetail, VerifyPhone,
+};
+
+impl Draft<'_> {
+    /// Picks one of three values, so that a new value often equals the stored one.
+    fn encrypted(&mut self) -> Encrypted {
+        Encrypted::new(&[1, self.rng.below(3) as u8]).expect("the value's size is within limits")
+    }
+
+    fn detail_field(&mut self) -> DetailField {
+        if self.rng.once_in(2) { DetailField::Phone } else { self.rng.one_of(DetailField::ALL) }
+    }
+
+    fn detail(&mut self) -> Detail {
+        Detail { field: self.detail_field(), value: self.encrypted() }
+    }
+
+    /// Picks a person, often one with details.
+    fn person_with_details(&mut self) -> PersonId {
+        let people: Vec<_> = self.model.details.keys().copied().collect();
+        let person = self.rng.pick(&people).filter(|_| self.rng.once_in(2));
+        person.unwrap_or_else(|| self.random_person())
+    }
+
+    pub fn put_details(&mut self) -> Operation {
+        Operation::PutDetails(PutDetails {
+            person: self.person_with_details(),
+            set: (0..self.rng.below(4)).map(|_| self.detail()).collect(),
+            clear: (0..self.rng.below(2)).map(|_| self.detail_field()).collect(),
+            add_only: (0..self.rng.below(2)).map(|_| self.detail_field()).collect(),
+        })
+    }
+
+    pub fn verify_phone(&mut self) -> Operation {
+        let (person, phone) = (self.person_with_details(), self.encrypted());
+        Operation::VerifyPhone(VerifyPhone { person, phone })
+    }
+
+    pub fn rewrap_detail(&mut self) -> Operation {
+        let (person, old, new) = (self.person_with_details(), self.detail(), self.encrypted());
+        Operation::RewrapDetail(RewrapDetail { person, old, new })
+    }
+
+    pub fn put_summary(&mut self) -> Operation {
+        let case = match self.rng.once_in(2) {
+            true => Case::OfCommitment { commitment: self.pick_commitment(|c| c.status.is_live()) },
+            false => Case::OfReferral { referral: self.pick_referral(|_| true) },
+        };
+        let value = (!self.rng.once_in(6)).then(|| self.encrypted());
+        Operation::PutSummary(PutSummary { case, value })
+    }
+
+    pub fn record_disclosures(&mut self) -> Operation {
+        let disclosure = Disclosure { person: self.random_person(), basis: None };
+        let disclosures = vec![disclosure; self.rng.one_of([0, 1, 2, DISCLOSURES_MAX + 1])];
+        let institution = Some(self.institution());
+        Operation::RecordDisclosures(RecordDisclosures { institution, disclosures })
+    }
+}

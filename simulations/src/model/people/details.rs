@@ -1,0 +1,176 @@
+//! Patient details and case summaries.
+
+use crate::model::Model;
+use crate::model::bookings::commitments::find_commitment;
+use ledger::limits::{DISCLOSURES_MAX, EXPIRIES_PER_ENTRY_MAX};
+use ledger::model::{
+    Case, CaseSummary, Detail, DetailField, Encrypted, Moment, PersonDetails, PersonId, Role,
+};
+use ledger::operations::{PutDetails, PutSummary, RecordDisclosures, RewrapDetail, VerifyPhone};
+use ledger::{Done, Limit, Rejection};
+use std::collections::BTreeMap;
+
+const STAFF: &[Role] = &[Role::Desk, Role::Facility, Role::Operator];
+const STAFF_AND_PATIENTS: &[Role] = &[Role::Desk, Role::Facility, Role::Operator, Role::Citizen];
+
+type Fields = BTreeMap<DetailField, Encrypted>;
+
+impl Model {
+    fn check_role(&self, roles: &[Role]) -> Result<(), Rejection> {
+        let is_allowed = self.author.is_some_and(|author| roles.contains(&author.role));
+        if is_allowed { Ok(()) } else { Err(Rejection::RoleMissing) }
+    }
+
+    fn details_days(&self) -> Result<u16, Rejection> {
+        let days = self.policies.last().and_then(|policy| policy.details_days.0);
+        days.ok_or(Rejection::DetailsDisabled)
+    }
+
+    fn fields_of(&self, person: PersonId) -> Fields {
+        let fields = self.details.get(&person).into_iter().flat_map(|details| &details.fields);
+        fields.map(|detail| (detail.field, detail.value.clone())).collect()
+    }
+
+    fn store_fields(&mut self, person: PersonId, fields: Fields) {
+        let phone = DetailField::Phone;
+        let is_same_phone = self.fields_of(person).get(&phone) == fields.get(&phone);
+        let former = self.details.remove(&person);
+        let phone_verified = is_same_phone && former.is_some_and(|former| former.phone_verified);
+        let fields: Vec<_> =
+            fields.into_iter().map(|(field, value)| Detail { field, value }).collect();
+        if !fields.is_empty() {
+            self.details
+                .insert(person, PersonDetails { fields, phone_verified, last_used: self.moment });
+        }
+    }
+
+    pub(crate) fn put_details(&mut self, operation: &PutDetails) -> Result<Done, Rejection> {
+        self.check_role(STAFF_AND_PATIENTS)?;
+        self.details_days()?;
+        let person = self.resolve_person(operation.person)?;
+        let before = self.fields_of(person);
+        let mut after = before.clone();
+        after.retain(|field, _| !operation.clear.contains(field));
+        after.extend(operation.set.iter().map(|detail| (detail.field, detail.value.clone())));
+        let mut protected = before.iter().filter(|(field, _)| operation.add_only.contains(field));
+        if protected.any(|(field, value)| after.get(field) != Some(value)) {
+            return Err(Rejection::DetailProtected);
+        }
+        self.store_fields(person, after);
+        Ok(Done::Person(person))
+    }
+
+    pub(crate) fn verify_phone(&mut self, operation: &VerifyPhone) -> Result<Done, Rejection> {
+        self.check_role(STAFF_AND_PATIENTS)?;
+        self.details_days()?;
+        let person = self.resolve_person(operation.person)?;
+        let is_current = self.fields_of(person).get(&DetailField::Phone) == Some(&operation.phone);
+        let details = self.details.get_mut(&person).filter(|_| is_current);
+        let details = details.ok_or(Rejection::PhoneChanged)?;
+        (details.phone_verified, details.last_used) = (true, self.moment);
+        Ok(Done::Person(person))
+    }
+
+    pub(crate) fn rewrap_detail(&mut self, operation: &RewrapDetail) -> Result<Done, Rejection> {
+        self.check_role(&Role::ALL)?;
+        let person = self.resolve_person(operation.person)?;
+        let fields = self.details.get_mut(&person).into_iter().flat_map(|one| &mut one.fields);
+        for detail in fields.filter(|detail| **detail == operation.old) {
+            detail.value = operation.new.clone();
+        }
+        Ok(Done::Plain)
+    }
+
+    pub(crate) fn put_summary(&mut self, operation: &PutSummary) -> Result<Done, Rejection> {
+        self.check_role(STAFF)?;
+        self.details_days()?;
+        let patient = match operation.case {
+            Case::OfCommitment { commitment } => find_commitment(self, commitment)?.person,
+            Case::OfReferral { referral } => match self.referrals.get(&referral) {
+                Some(record) => record.person,
+                None if referral.0 < self.next_referral => return Err(Rejection::Forgotten),
+                None => return Err(Rejection::UnknownReferral),
+            },
+        };
+        let person = patient.map(|id| self.resolve_person(id)).transpose()?;
+        let written_for = operation.case;
+        match operation.value.clone() {
+            Some(value) => {
+                self.summaries.insert(written_for, CaseSummary { person, written_for, value })
+            }
+            None => self.summaries.remove(&written_for),
+        };
+        Ok(Done::Plain)
+    }
+
+    pub(crate) fn record_disclosures(
+        &mut self,
+        operation: &RecordDisclosures,
+    ) -> Result<Done, Rejection> {
+        self.check_role(STAFF_AND_PATIENTS)?;
+        if operation.disclosures.len() > DISCLOSURES_MAX {
+            return Err(Rejection::OutOfBounds { bound: Limit::Details });
+        }
+        Ok(Done::Plain)
+    }
+
+    /// Restarts the retention period when one of the person's activities ends.
+    pub(crate) fn touch_details(&mut self, person: Option<PersonId>) {
+        if let Some(details) = person.and_then(|person| self.details.get_mut(&person)) {
+            details.last_used = self.moment;
+        }
+    }
+
+    pub(super) fn merge_details(&mut self, from: PersonId, into: PersonId) {
+        let mut fields = self.fields_of(from);
+        if self.details.remove(&from).is_some() {
+            fields.extend(self.fields_of(into));
+            self.store_fields(into, fields);
+        }
+    }
+
+    pub(super) fn erase_details(&mut self, person: PersonId) {
+        self.details.remove(&person);
+        let ids = [self.merged_from(person), vec![person]].concat();
+        self.summaries.retain(|_, summary| !summary.person.is_some_and(|id| ids.contains(&id)));
+    }
+
+    fn is_active(&self, person: PersonId) -> bool {
+        let live = self.commitments.values().filter(|commitment| commitment.status.is_live());
+        let waiting = self.services.values().flat_map(|service| &service.waiting_list);
+        let mut patients = live.filter_map(|one| one.person).chain(waiting.map(|one| one.person));
+        patients.any(|id| self.resolve_person(id) == Ok(person))
+            || !self.referrals_of(person).is_empty()
+    }
+
+    fn needs_details(&self, person: PersonId) -> bool {
+        let pairs = self.valid_representations().into_iter();
+        let pairs = pairs.map(|entry| [entry.person, entry.representative]);
+        let relatives = pairs.filter(|pair| pair.contains(&person)).flatten();
+        relatives.chain([person]).any(|id| self.is_active(id))
+    }
+
+    /// Returns the time at which details or summaries are next due to be destroyed.
+    pub(crate) fn next_details_due(&self) -> Option<Moment> {
+        let oldest = self.details.values().map(|details| details.last_used).min();
+        match self.details_days() {
+            Ok(days) => oldest.map(|at| at.plus_seconds(u64::from(days) * 86_400)),
+            Err(_) => (oldest.is_some() || !self.summaries.is_empty()).then_some(self.moment),
+        }
+    }
+
+    pub(crate) fn expire_details(&mut self) {
+        for _ in 0..EXPIRIES_PER_ENTRY_MAX {
+            if self.next_details_due().is_none_or(|due| due > self.moment) {
+                return;
+            }
+            match self.details.iter().map(|(id, details)| (details.last_used, *id)).min() {
+                Some((_, id)) if self.details_days().is_ok() && self.needs_details(id) => {
+                    self.touch_details(Some(id));
+                }
+                Some((_, id)) => drop(self.details.remove(&id)),
+                None => drop(self.summaries.pop_first()),
+            }
+        }
+    }
+}
