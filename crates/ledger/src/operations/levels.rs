@@ -30,6 +30,9 @@ impl Operation {
             Self::PutPolicy(operation) if operation.policy.feeders.0.is_some() => {
                 Feature::AffiliationFeeders.level()
             }
+            Self::PutPolicy(operation) if operation.policy.details_days.0.is_some() => {
+                Feature::PatientDetails.level()
+            }
             Self::RecordExport(operation) if operation.kind == ExportKind::Report => {
                 Feature::AccessReviews.level()
             }

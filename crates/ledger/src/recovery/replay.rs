@@ -165,6 +165,7 @@ impl ApplyContext<'_> {
                 true
             }
             EventKind::Staff(staff_event) => self.replay_staff_event(staff_event),
+            EventKind::Details(details_event) => self.replay_details(details_event),
             EventKind::ConsentReviewed { consent, review, .. } => {
                 self.record_consent_review(*consent, *review)
             }
