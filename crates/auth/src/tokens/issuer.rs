@@ -9,7 +9,8 @@ use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
 use i18n::{Texts, t};
 use jsonwebtoken::jwk::{Jwk, PublicKeyUse, ThumbprintHash};
 use jsonwebtoken::{Algorithm, DecodingKey, EncodingKey, Header, get_current_timestamp};
-use ledger::model::{Author, Clues, InstitutionCode, PersonId};
+use ledger::limits::DISPLAY_NAME_BYTES_MAX;
+use ledger::model::{Author, Clues, InstitutionCode, PersonId, Text};
 use ring::rand::{SecureRandom, SystemRandom};
 use ring::signature::{Ed25519KeyPair, KeyPair};
 use serde::Deserialize;
@@ -223,6 +224,18 @@ impl BuiltInIssuer {
     /// If the lifetime exceeds a day, the principal number is too large, or the random number
     /// generator fails.
     pub fn issue(&self, token_claims: &TokenClaims) -> Result<String, IssuerError> {
+        self.issue_with_name(token_claims, None)
+    }
+
+    /// Issues a token that also carries its holder's name.
+    ///
+    /// # Errors
+    /// Same as [`BuiltInIssuer::issue`].
+    pub fn issue_with_name(
+        &self,
+        token_claims: &TokenClaims,
+        name: Option<&Text<DISPLAY_NAME_BYTES_MAX>>,
+    ) -> Result<String, IssuerError> {
         let lifetime = token_claims.lifetime.as_secs();
         if !(1..=TOKEN_SECONDS_MAX).contains(&lifetime) {
             return Err(IssuerError::InvalidLifetime);
@@ -249,6 +262,7 @@ impl BuiltInIssuer {
                 claims[claim] = value.into();
             }
         };
+        set_claim("name", name.map(ToString::to_string));
         set_claim("facility", token_claims.facility.map(|clues| clues.to_string()));
         set_claim("institution", token_claims.institution.map(|code| code.to_string()));
         set_claim(

@@ -11,7 +11,8 @@ use errors::{Exit, LocalError};
 use i18n::{localize, process, t};
 use input::files;
 use input::values::{self, choices};
-use ledger::model::{Clues, InstitutionCode, PersonId};
+use ledger::limits::DISPLAY_NAME_BYTES_MAX;
+use ledger::model::{Clues, InstitutionCode, PersonId, Text};
 use output::{Cell, Printer, sheet};
 use std::io::{self, Write};
 use std::num::NonZeroU128;
@@ -84,6 +85,9 @@ pub struct TokenIssue {
     #[arg(long, value_name = "FILE",
         help = localize(t!("help-token-issue-bound-to")))]
     pub bound_to: Option<PathBuf>,
+    #[arg(long, value_name = "NAME", value_parser = parse_name,
+        help = localize(t!("staff-help-token-name")))]
+    pub name: Option<Text<DISPLAY_NAME_BYTES_MAX>>,
 }
 
 sheet! {
@@ -115,13 +119,20 @@ pub fn run(common: &GlobalOptions, command: &TokenCommand) -> Result<Exit, Comma
             io::stdout().write_all(read_issuer(keys)?.public_keys().as_bytes())?;
         }
         TokenCommand::Issue(args) => {
+            let (issuer, claims) = (read_issuer(&args.keys)?, claims_from_args(args)?);
             let token =
-                read_issuer(&args.keys)?.issue(&claims_from_args(args)?).map_err(issuer_error)?;
+                issuer.issue_with_name(&claims, args.name.as_ref()).map_err(issuer_error)?;
             writeln!(io::stdout(), "{token}")?;
         }
         TokenCommand::Show { token } => show(common, token.as_deref())?,
     }
     Ok(Exit::Success)
+}
+
+fn parse_name(text: &str) -> Result<Text<DISPLAY_NAME_BYTES_MAX>, String> {
+    let describe =
+        |error: wire::FieldError| error.problem.texts().into_language(process::current());
+    wire::free_text::read("name", text).map_err(describe)
 }
 
 fn issuer_error(error: IssuerError) -> LocalError {

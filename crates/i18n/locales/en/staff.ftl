@@ -80,3 +80,4 @@ staff-help-until = The last day; by default, today
 staff-help-role = Only staff with this role
 staff-help-basis = Only accesses with this legal basis, such as consent, emergency or duties
 staff-help-kind = Only this kind of access, such as read, rejected or staff-statement
+staff-help-token-name = The staff member's name, which becomes their display name if they have none

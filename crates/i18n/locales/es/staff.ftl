@@ -80,3 +80,4 @@ staff-help-until = El último día; si se omite, hoy
 staff-help-role = Solo el personal con este rol
 staff-help-basis = Solo accesos con este fundamento, como consent, emergency o duties
 staff-help-kind = Solo este tipo de acceso, como read, rejected o staff-statement
+staff-help-token-name = El nombre del integrante del personal, que será su nombre visible si no tiene uno

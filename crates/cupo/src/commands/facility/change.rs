@@ -122,8 +122,9 @@ pub async fn add(context: &Context, new: &NewService) -> Result<Exit, CommandErr
 
 /// Whether the cluster's feature level, or the server's release, lacks `AddFacilityService`.
 fn is_unsupported(error: &ClientError) -> bool {
+    let ClientError::Rejected { status, .. } = error else { return false };
     error.reason() == Some(ErrorReason::UpgradeUnfinished)
-        || matches!(error, ClientError::Rejected { status, .. } if status.code() == tonic::Code::Unimplemented)
+        || status.code() == tonic::Code::Unimplemented
 }
 
 /// Whether the beds that this caller adds are confirmed at once.
