@@ -1,7 +1,29 @@
 // An auditor's tasks.
 
 import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
 import { CURP } from "./steps.js";
+
+/** Returns a UUIDv7. */
+function requestId() {
+  const time = Date.now().toString(16).padStart(12, "0");
+  return `${time.slice(0, 8)}-${time.slice(8)}-7${randomUUID().slice(15)}`;
+}
+
+/**
+ * Makes the operator read about enough new people for a finding, even if midnight passes.
+ * @param {import("./demo.js").Demo} demo
+ */
+async function readManyPeople(demo) {
+  const { facilities } = await demo.call("operator", "facilities?pageSize=1");
+  const clues = facilities[0].name.split("/")[1];
+  const batch = randomUUID().slice(0, 8);
+  for (let count = 0; count < 100; count++) {
+    const temporary = { kind: "STANDING_UNIDENTIFIED", clues, label: `${batch}-${count}` };
+    await demo.call("operator", "people", { person: { temporary }, requestId: requestId() });
+    await demo.call("operator", "people:get", { person: { temporary } });
+  }
+}
 
 /** @type {Record<string, (fixture: import("./steps.js").Fixture) => Promise<void>>} */
 export const auditorTasks = {
@@ -25,5 +47,54 @@ export const auditorTasks = {
     await auditor.activate("Consentimientos revocados");
     await auditor.activate("Ver a la persona");
     await auditor.expectText(/Persona · /);
+  },
+
+  async "an auditor filters, exports and reviews unusual access"({ auditor, demo }) {
+    const { author, displayName: former } = await demo.call("operator", "caller");
+    const login = `operator:${author.principal}`;
+    /** @param {string} text */
+    const rename = (text) =>
+      demo.call("operator", "displayNames:put", {
+        name: `staff/${login}`,
+        displayName: { text },
+        requestId: requestId(),
+      });
+    await rename("=Olga <b>Ejemplo");
+    await readManyPeople(demo);
+
+    await auditor.open("/web/auditor/");
+    await auditor.expectText("Muchas más personas que sus pares", "auditor-overview");
+    await auditor.activate("Resumen", "header");
+    await auditor.expectText(
+      `=Olga <b>Ejemplo Operador del servicio · ${login}`,
+      "auditor-summary",
+    );
+    await auditor.page.fill("#facility", "x");
+    await auditor.activate("Filtrar");
+    await auditor.expectText("CLUES", "auditor-invalid-filter");
+    assert.equal(await auditor.page.getByRole("alert").count(), 1);
+    await auditor.activate("Quitar filtros");
+    await auditor.page.selectOption("#role", { label: "Operador del servicio" });
+    await auditor.activate("Filtrar");
+    const summary = await auditor.download("Descargar CSV");
+    assert.ok(summary.includes(`${login},'=Olga <b>Ejemplo,`), summary);
+    assert.doesNotMatch(summary, /desk:|auditor:/);
+
+    await auditor.activate("Accesos inusuales", "header");
+    await auditor.expectText(/Consultó a \d+ personas.*El umbral es 50/, "auditor-findings");
+    await auditor.page.locator("[name=note]").first().focus();
+    await auditor.submit("Depuración autorizada del padrón");
+    await auditor.expectText("Revisión guardada");
+    await auditor.activate("Revisados");
+    await auditor.expectText(/Revisó.*auditor:.*Depuración autorizada/, "auditor-reviewed");
+    await auditor.activate("Reabrir");
+    await auditor.expectText(/vuelve a estar por revisar.*Reabrió/);
+    await auditor.activate("Ver estos accesos");
+    await auditor.expectText("Lo más reciente primero", "auditor-accesses");
+    assert.ok((await auditor.download("Descargar CSV")).split("\n").length > 50);
+
+    await auditor.open("/web/auditor/accesses?role=5");
+    await auditor.expectText("Informe exportado");
+    await rename(former ?? "");
   },
 };

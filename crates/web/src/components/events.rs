@@ -1,12 +1,15 @@
 //! Describes journal events: the actor, the action and the legal basis.
 
 use crate::components::places;
+use crate::components::staff::{StaffNames, login_resource};
 use crate::request::calls::FacilityDirectory;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use i18n::t;
+use maud::{Markup, html};
 use output::Cell;
 use output::tables::{self, labels};
+use wire::convert::request::author_text;
 use wire::v1::event::Happening;
 use wire::v1::{self, Role, person_change};
 
@@ -17,6 +20,32 @@ pub async fn fetch_facilities(
 ) -> Result<FacilityDirectory, PageError> {
     let names = events.iter().flat_map(|item| [&item.facility, &item.author_facility]).collect();
     context.fetch_directory(names).await
+}
+
+/// Fetches the display names of the staff among these authors.
+pub async fn fetch_names(
+    context: &RequestContext<'_>,
+    authors: impl IntoIterator<Item = Option<v1::Author>>,
+) -> StaffNames {
+    let staff = authors.into_iter().flatten().filter(|author| author.role() != Role::Citizen);
+    let logins = staff.map(|author| login_resource(&author)).collect();
+    context.fetch_staff_names(logins).await
+}
+
+/// Renders a staff member as a link to `url`. The role and login are always shown, because staff
+/// choose their own display names.
+pub fn staff_label(
+    context: &RequestContext<'_>,
+    author: v1::Author,
+    display_name: &str,
+    url: &str,
+) -> Markup {
+    let (role, login) = (role_label(context, Some(author)), author_text(&author));
+    html! { span.who {
+        @if display_name.is_empty() { a href=(url) { (login) } " " small { (role) } } @else {
+            a href=(url) { bdi { (display_name) } } " " small { (role) " · " (login) }
+        }
+    } }
 }
 
 /// Returns the label of an author's role.
@@ -46,7 +75,11 @@ pub fn describe(context: &RequestContext<'_>, event: &v1::Event) -> String {
     let mut words: Vec<Cell> = words.collect();
     words.dedup_by_key(|word| context.cell_text(word.clone()));
     let summary = context.cell_title(Cell::List(words));
-    let Some(Happening::Person(change)) = &event.happening else { return summary };
+    let change = match &event.happening {
+        Some(Happening::Person(change)) => change,
+        Some(Happening::Cluster(change)) => return describe_cluster_change(summary, change),
+        _ => return summary,
+    };
     let mut text = match change.kind() {
         person_change::Kind::Disclosed => t!(context, "web-viewed-data").to_owned(),
         person_change::Kind::Denied => t!(context, "web-denied-access").to_owned(),
@@ -71,6 +104,16 @@ pub fn describe(context: &RequestContext<'_>, event: &v1::Event) -> String {
             text
         }
         all => t!(context, "web-text-purposes", text, purposes = format_purposes(context, all)),
+    }
+}
+
+/// Adds whose name changed, and the new name or the auditor's note.
+fn describe_cluster_change(summary: String, change: &v1::ClusterChange) -> String {
+    match (change.name.strip_prefix("staff/"), change.text.as_str()) {
+        (None, "") => summary,
+        (None, text) => format!("{summary}: {text}"),
+        (Some(login), "") => format!("{summary} ({login})"),
+        (Some(login), text) => format!("{summary} ({login}): {text}"),
     }
 }
 

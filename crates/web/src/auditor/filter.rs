@@ -1,0 +1,115 @@
+//! The form that filters reports of accesses, and the period that a report covers.
+
+use crate::components::{events, forms};
+use crate::request::context::RequestContext;
+use crate::request::error::PageError;
+use calendar::LocalDate;
+use i18n::t;
+use input::values;
+use ledger::model::Day;
+use maud::{Markup, html};
+use output::tables::accesses;
+use wire::v1::{self, Role};
+
+/// The fields that all reports have.
+pub const SCOPE_FIELDS: &[&str] = &["first", "last_day", "role", "facility"];
+/// The fields of a summary or list.
+pub const FIELDS: &[&str] = &["first", "last_day", "role", "facility", "basis", "kind", "author"];
+
+/// Reads the filter from the request.
+pub fn read(context: &RequestContext<'_>) -> Result<Option<v1::AccessFilter>, PageError> {
+    let fields = &context.fields;
+    let text = |name| Some(fields.text(name).trim()).filter(|text| !text.is_empty());
+    let invalid = |error| context.invalid_input(&error);
+    let day = |name| text(name).map(values::parse_day).transpose().map_err(invalid);
+    let clues = text("facility").map(values::clues).transpose().map_err(invalid)?;
+    Ok(Some(v1::AccessFilter {
+        first_day: day("first")?.map(|day| day.to_string()).unwrap_or_default(),
+        last_day: day("last_day")?.map(|day| day.to_string()).unwrap_or_default(),
+        role: fields.parsed("role").unwrap_or_default(),
+        facility: clues.map(|clues| format!("facilities/{clues}")).unwrap_or_default(),
+        basis: fields.parsed("basis").unwrap_or_default(),
+        kind: fields.parsed("kind").unwrap_or_default(),
+        viewer: text("author").map(values::author).transpose().map_err(invalid)?,
+    }))
+}
+
+/// Renders the form with these of its fields. Dates that were left empty show those of `coverage`.
+pub fn form(
+    context: &RequestContext<'_>,
+    names: &[&str],
+    coverage: Option<&v1::AccessCoverage>,
+) -> Markup {
+    let input = |name: &str, kind: &str, label: &str, covered: Option<&String>| {
+        let value = covered.map_or(context.fields.text(name), String::as_str);
+        html! { @if names.contains(&name) {
+            div { label for=(name) { (label) } input id=(name) name=(name) type=(kind) value=(value); }
+        } }
+    };
+    let select = |name: &str, label: &str, options: &[(i32, String)]| {
+        let chosen = context.fields.parsed(name);
+        html! { @if names.contains(&name) { div {
+            label for=(name) { (label) }
+            select id=(name) name=(name) {
+                option value="" { (t!(context, "web-auditor-any")) }
+                @for (value, text) in options {
+                    option value=(value) selected[chosen == Some(*value)] { (text) }
+                }
+            }
+        } } }
+    };
+    let roles = [Role::Desk, Role::Facility, Role::Operator, Role::Auditor].map(|role| {
+        let author = v1::Author { principal: 0, role: role.into() };
+        (author.role, events::role_label(context, Some(author)).to_owned())
+    });
+    let bases = accesses::BASES.map(|basis| (basis, context.cell_title(accesses::basis(basis))));
+    let kinds = accesses::KINDS.map(|kind| (kind, context.cell_title(accesses::kind(kind))));
+    let (first, last) = coverage.map(|days| (&days.first_day, &days.last_day)).unzip();
+    html! {
+        form.card.filters.screen action=(context.page) {
+            (input("first", "date", t!(context, "web-auditor-first-day"), first))
+            (input("last_day", "date", t!(context, "web-auditor-last-day"), last))
+            (select("role", t!(context, "web-auditor-role"), &roles))
+            (input("facility", "text", t!(context, "web-auditor-facility-clues"), None))
+            (select("basis", t!(context, "web-auditor-legal-basis"), &bases))
+            (select("kind", t!(context, "web-auditor-kind"), &kinds))
+            (input("author", "text", t!(context, "web-auditor-login"), None))
+            div.row {
+                button.main { (t!(context, "web-auditor-apply")) }
+                (shortcuts(context, names))
+            }
+        }
+    }
+}
+
+/// Renders links to the usual periods, and one that clears the filter.
+fn shortcuts(context: &RequestContext<'_>, names: &[&str]) -> Markup {
+    let today = Day::of(context.now);
+    let url = |days: u16| {
+        let first = LocalDate::from_day(Day(today.0.saturating_sub(days - 1)));
+        context.fields.only(names).with("first", first).with("last_day", "").to_url(&context.page)
+    };
+    html! {
+        a href=(url(1)) { (t!(context, "web-auditor-today")) }
+        @for days in [7, 30] { a href=(url(days)) { (t!(context, "web-auditor-last-days", days)) } }
+        a href=(context.page) { (t!(context, "web-auditor-clear")) }
+    }
+}
+
+/// Formats a `YYYY-MM-DD` date.
+pub fn day(context: &RequestContext<'_>, text: &str) -> String {
+    LocalDate::parse(text).map_or_else(|_| text.to_owned(), |date| context.format_day(date))
+}
+
+/// Describes the period of a report.
+pub fn period(context: &RequestContext<'_>, coverage: Option<&v1::AccessCoverage>) -> String {
+    let v1::AccessCoverage { first_day, last_day, .. } = coverage.cloned().unwrap_or_default();
+    let (first, last) = (day(context, &first_day), day(context, &last_day));
+    t!(context, "web-auditor-period", first, last)
+}
+
+/// Renders a warning if a report does not cover its whole period.
+pub fn warning(context: &RequestContext<'_>, coverage: Option<&v1::AccessCoverage>) -> Markup {
+    let warning = accesses::incomplete_warning(coverage);
+    html! { @if let Some(texts) = warning { (forms::alert(&texts.into_language(context.language))) } }
+}
