@@ -1,6 +1,7 @@
 //! Parses an institution's affiliations from a table: person, coverage status, and start and end
-//! dates.
+//! dates, and optionally the person's details.
 
+use super::feed_details::parse_details;
 use crate::table::error::column_error;
 use crate::table::{self, LineErrors, RowError, TableError, Warnings};
 use crate::values::date::{self, interpretations};
@@ -13,12 +14,22 @@ use wire::v1::{AffiliationLine, PersonReference, person_reference};
 
 /// The columns of an affiliation feed. Each line identifies a person by CURP or by person number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Column {
+pub(super) enum Column {
     Curp,
     Number,
     Coverage,
     From,
     Until,
+    FullName,
+    FirstSurname,
+    SecondSurname,
+    BirthDate,
+    Sex,
+    Phone,
+    Email,
+    Language,
+    HomeFacility,
+    Postcode,
 }
 
 impl table::Column for Column {
@@ -55,13 +66,23 @@ impl table::Column for Column {
                 "fecha de baja",
             ],
         ),
+        (Self::FullName, &["full_name", "nombre", "nombres", "nombre completo"]),
+        (Self::FirstSurname, &["first_surname", "primer apellido", "apellido paterno"]),
+        (Self::SecondSurname, &["second_surname", "segundo apellido", "apellido materno"]),
+        (Self::BirthDate, &["birth_date", "fecha de nacimiento"]),
+        (Self::Sex, &["sex", "sexo"]),
+        (Self::Phone, &["phone", "teléfono", "celular"]),
+        (Self::Email, &["email", "correo", "correo electrónico"]),
+        (Self::Language, &["language", "idioma"]),
+        (Self::HomeFacility, &["home_facility", "clues de adscripción"]),
+        (Self::Postcode, &["postcode", "código postal", "cp"]),
     ];
     const REQUIRED: &'static [&'static [Self]] =
         &[&[Self::Curp, Self::Number], &[Self::Coverage], &[Self::From]];
     const FILLERS: &'static [&'static str] = &["DE"];
 }
 
-type Row<'a> = table::Row<'a, Column>;
+pub(super) type Row<'a> = table::Row<'a, Column>;
 
 /// Parses a feed table with the columns `curp` or `number` (or both, with one set per line),
 /// `coverage` (active or suspended), and the dates `from` and `until` (absent or `9999-12-31` for
@@ -80,7 +101,12 @@ pub fn read_feed(
     let mut feed = FeedParser::default();
     let skipped = table::read(bytes, |line, row| {
         let row = row.map_err(|broken| redacted_error(&broken));
-        match row.and_then(|row| feed.parse_line(&row)) {
+        let parse = |row: Row<'_>| {
+            let affiliation = feed.parse_line(&row)?;
+            let details = parse_details(&row, |problem| warnings.add_at(line.number, problem));
+            Ok(AffiliationLine { details, ..affiliation })
+        };
+        match row.and_then(parse) {
             Ok(read) => feed.lines.push((line.number, read)),
             Err(problem) => feed.errors.add(line.number, problem),
         }

@@ -12,6 +12,7 @@ mod columns;
 mod diagnostic;
 mod existing;
 mod feed;
+mod feed_details;
 mod institutions;
 pub(crate) mod position;
 mod row;

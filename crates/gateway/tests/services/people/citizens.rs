@@ -15,14 +15,17 @@ use v1::sign_in_request::Proof;
 use wire::v1;
 use wire::v1::access_service_client::AccessServiceClient;
 use wire::v1::consent_service_client::ConsentServiceClient;
+use wire::v1::details_service_client::DetailsServiceClient;
 use wire::v1::people_service_client::PeopleServiceClient;
 
 /// Starts a local Llave MX mock that maps every code to one person, and returns its settings file.
 fn llave_mx(curp: &str, level: &str) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").expect("bind a free port");
     let address = listener.local_addr().expect("the listener is bound");
-    let person =
-        format!(r#"{{"accessToken":"a","idUsuario":1,"curp":"{curp}","level":"{level}"}}"#);
+    let profile = r#""nombre":"Ana","primerApellido":"Ejemplo","fechaNacimiento":"13/04/1940",
+        "telVigente":"9511234567","correo":"not an address""#;
+    let account = format!(r#""accessToken":"a","idUsuario":1,"curp":"{curp}","level":"{level}""#);
+    let person = format!("{{{account},{profile}}}");
     std::thread::spawn(move || {
         while let Ok((mut stream, _)) = listener.accept() {
             let mut buffer = [0; 4_096];
@@ -75,6 +78,41 @@ pub fn credential_code(signer_seed: u8, holder: uuid::Uuid, generation: u16) -> 
 
 fn sign_in(proof: Proof) -> v1::SignInRequest {
     v1::SignInRequest { proof: Some(proof), request_id: request_id(), ..Default::default() }
+}
+
+#[tokio::test]
+async fn only_a_verified_account_stores_its_profile() {
+    for level in ["full", "basic"] {
+        let node = AuthenticatedNode::with(&llave_mx(&curp("XEXA400413MOCXXXA"), level)).await;
+        let put = v1::PutPolicyRequest {
+            policy: Some(v1::Policy { details_days: 90, ..crate::people::consent::policy() }),
+            author: Some(crate::people::consent::OPERATOR),
+            request_id: request_id(),
+            policy_version: None,
+        };
+        node.world.policies().await.put_policy(put).await.expect("the policy is valid");
+        let request = sign_in(Proof::LlaveMxCode("code".into()));
+        let response = AccessServiceClient::new(node.anonymous()).sign_in(request).await;
+        let token = response.expect("the sign-in succeeds").into_inner().token;
+        if level == "basic" {
+            assert_eq!(node.world.nodes[0].replica.view().details_count(), 0);
+            continue;
+        }
+        let person = by_curp(&curp("XEXA400413MOCXXXA"));
+        let request = v1::GetPersonDetailsRequest { person, ..Default::default() };
+        let response = DetailsServiceClient::new(node.with_token(&token))
+            .get_person_details(request)
+            .await
+            .expect("she reads her own details");
+        let expected = v1::PersonDetails {
+            full_name: "Ana Ejemplo".into(),
+            birth_date: "1940-04-13".into(),
+            sex: v1::Sex::Female.into(),
+            phone: "+529511234567".into(),
+            ..Default::default()
+        };
+        assert_eq!(response.into_inner().details, Some(expected));
+    }
 }
 
 #[tokio::test]

@@ -27,7 +27,7 @@ pub fn keys(current: u8) -> Settings {
     keys_since(1, current)
 }
 
-fn keys_since(first: u8, current: u8) -> Settings {
+pub fn keys_since(first: u8, current: u8) -> Settings {
     let key =
         |version: u8| format!("[[key]]\nversion = {version}\nsecret = \"{}\"\n", secret(version));
     let versions: String = (first..=current).map(key).collect();
