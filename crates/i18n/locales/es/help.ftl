@@ -61,7 +61,7 @@ help-version = Muestra solo la versión
 
 help-affiliation-feed = Envía las afiliaciones de una institución, en partes numeradas
 help-affiliation-list = Muestra la última parte que envió cada institución, y cuándo
-help-affiliation-feed-file = Tabla (.xlsx o CSV) con curp o number, coverage, from y until; - para stdin
+help-affiliation-feed-file = Tabla (.xlsx o CSV) con curp o number, coverage, from, until y datos opcionales; - para stdin
 help-affiliation-feed-institution = La institución que las envía; solo puede enviar las suyas
 help-affiliation-feed-from-part = Número de la primera parte del archivo [predeterminado: la siguiente]
 
