@@ -53,6 +53,8 @@ sheet! {
         "changed" t!("column-summary-changed") => Cell::Count(counters.changed);
         "unknown" t!("column-summary-unknown") => Cell::Count(counters.unknown);
         "revision" t!("column-summary-revision") => Cell::Number(counters.revision);
+        "details_stored" t!("details-column-stored") => Cell::Count(counters.details_stored);
+        "details_skipped" t!("details-column-skipped") => Cell::Count(counters.details_skipped);
     }
 }
 
@@ -98,6 +100,8 @@ struct FeedCounters {
     skipped: u64,
     changed: u64,
     unknown: u64,
+    details_stored: u64,
+    details_skipped: u64,
     revision: u64,
 }
 
@@ -129,6 +133,8 @@ async fn send(
         };
         counters.changed += u64::from(response.changed);
         counters.unknown += u64::from(response.unknown);
+        counters.details_stored += u64::from(response.details_stored);
+        counters.details_skipped += u64::from(response.details_skipped);
         counters.revision = response.revision;
     }
     bar.finish_and_clear();

@@ -24,3 +24,37 @@ details-event-phone-verified = phone verified
 details-event-destroyed = personal details destroyed
 details-event-booking-summary = booking summary changed
 details-event-referral-summary = referral summary changed
+
+details-feed-cell-ignored = { $column } is not valid and was left out; the affiliation is still sent
+details-invalid-line = line { $line } must have the form FIELD = VALUE, where sex is female or male and FIELD is one of: { $fields }
+details-search-truncated = more patients match; type more of the name
+
+details-help-about = Show and change patients' names, contact details and case summaries
+details-help-show = Show a person's details; the person can see this access
+details-help-set = Set or clear some of a person's details
+details-help-set-from = File with lines such as phone = 55 1234 5678; - for stdin
+details-help-set-clear = Fields to clear, separated by commas
+details-help-summary = Replace the age, sex and reason that a case carries to the receiving ward
+details-help-summary-age = Age in whole years
+details-help-summary-sex = The patient's sex
+details-help-summary-reason = Short reason, without names or identifiers
+details-help-list = List the patients of several cases, as far as you may see them
+details-help-case = A case, such as referrals/7, holds/12 or bookings/12
+details-help-search = Find your facility's current patients by name
+details-help-search-file = File with part of the name; - for stdin
+
+details-column-name = name
+details-column-birth-date = birth date
+details-column-sex = sex
+details-column-phone = phone
+details-column-phone-verified = phone verified
+details-column-email = e-mail
+details-column-language = language
+details-column-home-facility = home clinic
+details-column-postcode = postcode
+details-column-expire-time = kept until
+details-column-case = case
+details-column-age = age
+details-column-reason = reason
+details-column-stored = details stored
+details-column-skipped = details skipped

@@ -24,3 +24,37 @@ details-event-phone-verified = teléfono verificado
 details-event-destroyed = datos personales eliminados
 details-event-booking-summary = resumen de la reserva modificado
 details-event-referral-summary = resumen de la referencia modificado
+
+details-feed-cell-ignored = { $column } no es válido y se omitió; la afiliación sí se envía
+details-invalid-line = la línea { $line } debe tener la forma CAMPO = VALOR, donde sex es female o male y CAMPO es uno de estos: { $fields }
+details-search-truncated = hay más pacientes que coinciden; escribe más letras del nombre
+
+details-help-about = Muestra y cambia nombres, datos de contacto y resúmenes de casos
+details-help-show = Muestra los datos de una persona, que podrá ver esta consulta
+details-help-set = Guarda o borra algunos datos de una persona
+details-help-set-from = Archivo con líneas como phone = 55 1234 5678; - para stdin
+details-help-set-clear = Campos por borrar, separados por comas
+details-help-summary = Reemplaza la edad, el sexo y el motivo que ve la sala receptora de un caso
+details-help-summary-age = Edad en años cumplidos
+details-help-summary-sex = Sexo del paciente
+details-help-summary-reason = Motivo breve, sin nombres ni identificadores
+details-help-list = Lista los pacientes de varios casos, hasta donde puedes verlos
+details-help-case = Un caso, como referrals/7, holds/12 o bookings/12
+details-help-search = Busca por nombre entre los pacientes actuales de tu unidad
+details-help-search-file = Archivo con parte del nombre; - para stdin
+
+details-column-name = nombre
+details-column-birth-date = nacimiento
+details-column-sex = sexo
+details-column-phone = teléfono
+details-column-phone-verified = teléfono verificado
+details-column-email = correo
+details-column-language = idioma
+details-column-home-facility = clínica habitual
+details-column-postcode = código postal
+details-column-expire-time = se conservan hasta
+details-column-case = caso
+details-column-age = edad
+details-column-reason = motivo
+details-column-stored = datos guardados
+details-column-skipped = datos omitidos

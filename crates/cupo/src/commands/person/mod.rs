@@ -1,5 +1,7 @@
 //! `cupo person`.
 
+mod details;
+
 use super::options::person_args::{PersonArgs, person_reference, reference_by_id};
 use super::verify::PersonVerify;
 use super::{CommandError, Context, verify};
@@ -67,6 +69,8 @@ pub enum PersonCommand {
     Verify(PersonVerify),
     #[command(about = localize(t!("help-person-represent")))]
     Represent(RepresentArgs),
+    #[command(subcommand, about = localize(t!("details-help-about")))]
+    Details(details::DetailsCommand),
 }
 
 /// Arguments of `cupo person represent`.
@@ -114,6 +118,7 @@ pub(super) async fn run(context: &Context, command: &PersonCommand) -> Result<Ex
     let (author, request_id) = context.author_and_request_id();
     let response: Result<PersonResponse, ClientError> = match command {
         PersonCommand::Show(args) => return show(context, args).await,
+        PersonCommand::Details(command) => return details::run(context, command).await,
         PersonCommand::Verify(args) => return verify::run(context, args).await,
         PersonCommand::Erase(args) => return erase(context, args).await,
         PersonCommand::Represent(args) => Ok(represent(context, args).await?),
