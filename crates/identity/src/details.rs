@@ -2,8 +2,8 @@
 //!
 //! Each value is encrypted with ChaCha20-Poly1305, under a key that is derived from an identity key
 //! and from the value's [`Binding`], so it cannot be moved to another person, field or case. The
-//! nonce is an HMAC of the plaintext (a synthetic IV). A retried request therefore produces the same
-//! command on any node, and only equal values with the same binding can be told to be equal.
+//! nonce is an HMAC of the plaintext (a synthetic IV). A retried request therefore produces the
+//! same command on any node. Equal values have equal ciphertexts only if their binding is the same.
 
 use crate::token::Keys;
 use chacha20poly1305::aead::{Aead, KeyInit};

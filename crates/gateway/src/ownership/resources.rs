@@ -41,9 +41,11 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         visit commitment: Arrive Discharge Fulfil NoShow Dispute ReleaseEnvelope;
         referral referral: TriageReferral AdvanceReferral ReturnReferral;
         consent consent: RevokeConsent CountersignConsent;
+        consent_request request: AnswerConsentRequest;
         owed justification: Justify;
         facility facility: Heartbeat PublishEnvelopeKey ReadList;
         case case: PutSummary;
+        consenting_person consent: DisputeConsent;
         calendar owner: PutCalendar;
     }
         Operation::AnswerOffer(op) => vec![read.offer(op.referral, op.offer)?],
@@ -65,11 +67,6 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         // The details service checks the caller's relationship to the person and its legal basis.
         Operation::PutDetails(_) | Operation::VerifyPhone(_)
         | Operation::RecordDisclosures(_) => Vec::new(),
-        Operation::DisputeConsent(op) => {
-            let consent = view.consent(op.consent).ok_or(Rejection::UnknownConsent)?;
-            vec![Resource::Record(consent.person)]
-        }
-        Operation::AnswerConsentRequest(op) => vec![read.consent_request(op.request)?],
         // For a read on behalf of an institution, the ledger checks that institution's legal basis,
         // so the caller need not own the record.
         Operation::Disclose(op) if op.institution.is_some() => vec![Resource::Patient(op.person)],
@@ -81,10 +78,8 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         Operation::LinkPerson(LinkPerson { person, .. })
         | Operation::UnlinkPerson(UnlinkPerson { person, .. }) => vec![Resource::Identity(*person)],
         Operation::RecordDeath(op) => vec![Resource::Death(op.person)],
-        Operation::Represent(op) => vec![Resource::Representation(op.person, op.representative)],
-        Operation::EndRepresentation(it) => {
-            vec![Resource::Representation(it.person, it.representative)]
-        }
+        Operation::Represent(op) => representation(op.person, op.representative),
+        Operation::EndRepresentation(op) => representation(op.person, op.representative),
         Operation::MergePersons(op) => {
             vec![Resource::Identity(op.duplicate), Resource::Record(op.into)]
         }
@@ -102,6 +97,10 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         | Operation::RecordRead(_) | Operation::OfferPlace(_) | Operation::CloseConsentDispute(_)
         | Operation::RewrapDetail(_) | Operation::Tick => vec![Resource::AllPeople],
     ))
+}
+
+fn representation(person: PersonId, representative: PersonId) -> Vec<Resource> {
+    vec![Resource::Representation(person, representative)]
 }
 
 fn referral_request(origin: Option<FacilityId>, person: Option<PersonId>) -> Vec<Resource> {
@@ -253,6 +252,10 @@ impl Resolver<'_> {
         Ok(Resource::CareParties(CareParties::consent(
             self.0.consent(id).ok_or(Rejection::UnknownConsent)?,
         )))
+    }
+
+    fn consenting_person(&self, id: ConsentId) -> Result<Resource, Rejection> {
+        Ok(Resource::Record(self.0.consent(id).ok_or(Rejection::UnknownConsent)?.person))
     }
 
     /// Returns the resource for answering a consent request. Its parties are those of the holds

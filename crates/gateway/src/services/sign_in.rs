@@ -1,7 +1,7 @@
 //! Citizen sign-in, through Llave MX or at a counter or kiosk.
 //!
-//! Only the pseudonymous tokens of the CURP are retained. The profile of a verified Llave MX account
-//! is stored as the person's encrypted details.
+//! Only the pseudonymous tokens of the CURP are retained. The profile of a verified Llave MX
+//! account is stored as the person's encrypted details.
 
 use super::details::store_from_account;
 use crate::admission::{Authentication, CallContext, CallerIdentity, unauthenticated};

@@ -3,8 +3,8 @@
 //! | caller | details | summary |
 //! |---|---|---|
 //! | the person, or a representative | yes | no |
-//! | staff who name the person | if they cover them, or have a legal basis | no |
-//! | staff who made the case | the same, or in the case's emergency | yes |
+//! | staff who name the person | if they cover them, or have a legal basis | if they cover them |
+//! | staff who made the case | the same, or if it was booked as an emergency | yes |
 //! | staff of the facility that has the booking | the same | as for details |
 //! | staff of a facility with an open offer or a hold | no | with a legal basis |
 //!
@@ -122,8 +122,10 @@ impl<'a> Viewer<'a> {
             return Some(CaseAccess { person: Some(person), basis: None, scope: Scope::Details });
         }
         let grounds = person.map_or(Some(None), |person| self.case_basis(person, records));
+        let opens_details = is_treating && grounds.is_some();
+        let grounds = grounds.or_else(|| self.pending_emergency(person?, records).map(Some));
         let scope = match grounds {
-            Some(basis) if is_treating && !self.asserted(basis, records) => Scope::Details,
+            Some(basis) if opens_details && !self.asserted(basis, records) => Scope::Details,
             Some(basis) if !self.asserted(basis, records) => Scope::Summary,
             None if !is_maker => return None,
             _ => Scope::StoredSummary,
@@ -173,7 +175,8 @@ impl<'a> Viewer<'a> {
     fn attends(&self, person: PersonId) -> bool {
         let has_case = |records: CaseRecords<'_>| {
             (self.made(records) || self.has_booking(records))
-                && self.case_basis(person, records).is_some()
+                && (self.case_basis(person, records).is_some()
+                    || self.pending_emergency(person, records).is_some())
         };
         self.disclosure_basis(person, Purpose::Booking).is_ok()
             || self.cases_of(person).filter_map(|case| self.records(case)).any(has_case)
@@ -245,28 +248,28 @@ impl<'a> Viewer<'a> {
         let disclosure = [Purpose::Booking, Purpose::Teleconsultation]
             .into_iter()
             .find_map(|purpose| self.disclosure_basis(person, purpose).ok());
-        let is_emergency = |basis: &Basis| basis.kind == BasisKind::Emergency;
         let booked = case.commitment.and_then(Commitment::effective_basis).copied();
-        let referred = || {
-            let referral = case.referral.filter(|referral| referral.stage.is_open())?;
-            let requester = Requester {
-                person: Some(person),
-                triage: referral.urgency(),
-                request_consent: false,
-            };
-            let (institution, purpose, now) = (self.institution?, Purpose::Booking, self.now);
-            let target =
-                HoldTarget { institution, purpose, starts_at: now, valid_beyond: now, now };
-            self.view.basis_for_hold(&requester, &target).ok()?.filter(is_emergency)
-        };
-        disclosure.or_else(|| booked.filter(is_emergency).or_else(referred).map(Some))
+        disclosure.or(booked.filter(is_emergency).map(Some))
+    }
+
+    /// Returns the emergency basis on which an open referral could get a place at the caller's
+    /// institution. Nobody owes a justification for it yet, so it never opens details.
+    fn pending_emergency(&self, person: PersonId, case: CaseRecords<'_>) -> Option<Basis> {
+        let triage = case.referral.filter(|referral| referral.stage.is_open())?.urgency();
+        let requester = Requester { person: Some(person), triage, request_consent: false };
+        let (institution, purpose, now) = (self.institution?, Purpose::Booking, self.now);
+        let target = HoldTarget { institution, purpose, starts_at: now, valid_beyond: now, now };
+        self.view.basis_for_hold(&requester, &target).ok()?.filter(is_emergency)
     }
 
     /// Whether a basis rests only on the caller's own word.
     fn asserted(&self, basis: Grounds, case: CaseRecords<'_>) -> bool {
-        let declared = case.referral.map(Referral::triaged_by) == Some(self.author)
-            || case.commitment.and_then(|booking| booking.author) == Some(self.author);
-        (declared && basis.is_some_and(|basis| basis.kind == BasisKind::Emergency))
+        // A ward that accepts an offer may be the booking's author, but did not set the triage.
+        let was_offered = case.referral.is_some_and(|referral| !referral.offers.is_empty());
+        let booker = case.commitment.and_then(|booking| booking.author).filter(|_| !was_offered);
+        let declared =
+            [booker, case.referral.map(Referral::triaged_by)].contains(&Some(self.author));
+        (declared && basis.as_ref().is_some_and(is_emergency))
             || self.lone_witness(basis) == Some(self.author)
     }
 
@@ -277,4 +280,8 @@ impl<'a> Viewer<'a> {
         let attestation = consent.attestation.0.filter(|_| consent.is_lone_staff_statement());
         attestation.map(|attestation| attestation.recorded_by)
     }
+}
+
+fn is_emergency(basis: &Basis) -> bool {
+    basis.kind == BasisKind::Emergency
 }

@@ -31,7 +31,7 @@ impl GatewayState {
     }
 
     /// Journals the reads that this node has not journalled within `READ_DEDUP_INTERVAL`, in one
-    /// command. Returns a newer view if there were any, on which the caller must check access again.
+    /// command. If there were any, returns a newer view on which access must be checked again.
     pub(super) async fn record_details_reads(
         &self,
         call: &CallContext,

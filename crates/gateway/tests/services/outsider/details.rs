@@ -1,0 +1,320 @@
+//! Who may read and change a patient's details, and what happens to them over time.
+
+use super::{ANA, PATIENT_HOSPITAL, Scenario, feed, grant, outcome};
+use crate::callers::{Connection, HOSPITAL};
+use crate::people::consent::{OPERATOR, policy};
+use crate::people::registry::{by_curp, curp, keys, keys_since, register};
+use crate::tokens::{citizen, token_claims};
+use crate::world::{World, request_id, serve};
+use ledger::EventKind;
+use ledger::model::{Revision, Role};
+use tonic::transport::Channel;
+use wire::v1;
+use wire::v1::booking_service_client::BookingServiceClient as Bookings;
+use wire::v1::consent_service_client::ConsentServiceClient as Consents;
+use wire::v1::details_service_client::DetailsServiceClient as Details;
+use wire::v1::people_service_client::PeopleServiceClient as People;
+
+const NAME: &str = "Ana Núñez Ejemplo";
+const BETO: &str = "XEXB400413HOCXXXA";
+
+fn name(full_name: &str) -> v1::PersonDetails {
+    v1::PersonDetails { full_name: full_name.into(), ..Default::default() }
+}
+
+fn phone(phone: &str) -> v1::PersonDetails {
+    v1::PersonDetails { phone: phone.into(), ..Default::default() }
+}
+
+fn put_request(person: &str, details: v1::PersonDetails) -> v1::PutPersonDetailsRequest {
+    let (person, details, request_id) = (by_curp(&curp(person)), Some(details), request_id());
+    v1::PutPersonDetailsRequest { person, details, request_id, ..Default::default() }
+}
+
+/// Changes Ana's details, and returns the error reason.
+async fn put(caller: &Connection, details: v1::PersonDetails) -> String {
+    outcome(Details::new(caller.clone()).put_person_details(put_request(ANA, details)).await)
+}
+
+/// Returns Ana's details, or the error reason.
+async fn get(caller: &Connection) -> Result<v1::PersonDetails, String> {
+    let request = v1::GetPersonDetailsRequest { person: by_curp(&curp(ANA)), ..Default::default() };
+    match Details::new(caller.clone()).get_person_details(request).await {
+        Ok(response) => Ok(response.into_inner().details.unwrap_or_default()),
+        error => Err(outcome(error)),
+    }
+}
+
+/// Returns the name and the summary that a caller sees for a case.
+async fn patient(caller: &Connection, case: &str) -> (Option<String>, Option<v1::CaseSummary>) {
+    let request = v1::GetPatientsRequest { names: vec![case.into()], ..Default::default() };
+    let response = Details::new(caller.clone()).get_patients(request).await.expect("a valid name");
+    let patient = response.into_inner().patients.remove(case).unwrap_or_default();
+    (patient.details.map(|details| details.full_name), patient.summary)
+}
+
+async fn search(caller: &Connection, query: &str) -> Vec<Vec<String>> {
+    let request = v1::SearchPatientsRequest { query: query.into(), ..Default::default() };
+    let response = Details::new(caller.clone()).search_patients(request).await.expect("search");
+    response.into_inner().matches.into_iter().map(|found| found.names).collect()
+}
+
+async fn put_summary(caller: &Connection, case: &str) -> v1::CaseSummary {
+    let summary = v1::CaseSummary { age_years: Some(70), sex: 1, reason: "infarto".into() };
+    let request = v1::PutCaseSummaryRequest {
+        name: case.into(),
+        summary: Some(summary.clone()),
+        request_id: request_id(),
+        ..Default::default()
+    };
+    assert_eq!(outcome(Details::new(caller.clone()).put_case_summary(request).await), "");
+    summary
+}
+
+async fn set_details_days(world: &World, details_days: u32) {
+    let replaces = world.nodes[0].replica.view().policy().map(|(version, _)| version.0);
+    let request = v1::PutPolicyRequest {
+        policy: Some(v1::Policy {
+            details_days,
+            unaffiliated_institution_code: "IMB".into(),
+            ..policy()
+        }),
+        policy_version: replaces,
+        author: Some(OPERATOR),
+        request_id: request_id(),
+    };
+    world.policies().await.put_policy(request).await.expect("the policy is valid");
+}
+
+impl Scenario {
+    /// Returns the setup with details enabled and Ana's name stored.
+    async fn with_name() -> Self {
+        let scenario = Self::new().await;
+        assert_eq!(put(&scenario.own, name(NAME)).await, "DETAILS_DISABLED");
+        set_details_days(&scenario.node.world, 90).await;
+        assert_eq!(put(&scenario.own, name(NAME)).await, "");
+        scenario
+    }
+
+    /// Ana consents to care at the outsiders' institution. Returns the consent's ID.
+    async fn consent(&self) -> u64 {
+        let in_app = Some(v1::Utterance { channel: v1::Channel::App.into(), witness: None });
+        let granted = Consents::new(self.own.clone()).grant_consent(grant("IMB", in_app)).await;
+        granted.expect("she grants her own consent").into_inner().id
+    }
+
+    fn revision(&self) -> Revision {
+        self.node.world.nodes[0].replica.view().revision()
+    }
+}
+
+#[tokio::test]
+async fn updates_change_only_their_fields_and_can_be_retried() {
+    let scenario = Scenario::with_name().await;
+    let desk = scenario.staff(30, Role::Desk, PATIENT_HOSPITAL);
+    let postcode = v1::PersonDetails { postcode: "68000".into(), ..Default::default() };
+    let both =
+        tokio::join!(put(&desk, phone("951 123 4567")), put(&scenario.own, postcode.clone()));
+    assert_eq!(both, (String::new(), String::new()));
+    let all =
+        v1::PersonDetails { full_name: NAME.into(), phone: "+529511234567".into(), ..postcode };
+    assert_eq!(get(&scenario.own).await, Ok(all.clone()));
+    assert_eq!(put(&desk, phone("123")).await, "INVALID_ARGUMENT");
+
+    let clear = vec!["phone".to_owned()];
+    let request = v1::PutPersonDetailsRequest { clear, ..put_request(ANA, name("Ana Muestra")) };
+    let mut details = Details::new(desk.clone());
+    let first = details.put_person_details(request.clone()).await.expect("clear the phone");
+    let again = details.put_person_details(request).await.expect("retry");
+    assert_eq!(first.into_inner(), again.into_inner());
+    let changed =
+        v1::PersonDetails { full_name: "Ana Muestra".into(), phone: String::new(), ..all };
+    assert_eq!(get(&desk).await, Ok(changed));
+}
+
+#[tokio::test]
+async fn only_the_person_their_representative_and_their_staff_read() {
+    let scenario = Scenario::with_name().await;
+    let (_, beto) = citizen(&scenario.node, 9, BETO).await;
+    let operator = scenario.node.signed_in(&token_claims(1, Role::Operator));
+    assert_eq!(get(&beto).await, Err("NOT_YOURSELF".into()));
+    assert_eq!(put(&beto, name("Otra Prueba")).await, "NOT_YOURSELF");
+    assert_eq!(get(&operator).await, Err("OTHER_ROLE".into()));
+    assert_eq!(get(&scenario.outsider()).await, Err("NEEDS_PERMISSION".into()));
+    assert_eq!(put(&scenario.outsider(), phone("9511234567")).await, "NEEDS_PERMISSION");
+    assert_eq!(patient(&scenario.outsider(), "bookings/0").await, (None, None));
+    let ward = scenario.staff(31, Role::Facility, PATIENT_HOSPITAL);
+    assert_eq!(patient(&ward, "bookings/0").await.0.as_deref(), Some(NAME));
+    assert_eq!(search(&ward, "NUNEZ an").await, [["bookings/0"]]);
+    assert!(search(&ward, "prueba").await.is_empty());
+    assert!(search(&scenario.outsider(), "nunez").await.is_empty());
+
+    let until = ledger::model::Day::of(scenario.node.world.nodes[0].replica.view().moment());
+    let represent = v1::AddRepresentativeRequest {
+        person: by_curp(&curp(ANA)),
+        representative: by_curp(&curp(BETO)),
+        kind: v1::RepresentationKind::Helper.into(),
+        until_date: wire::time::day_text(ledger::model::Day(until.0 + 30)),
+        request_id: request_id(),
+        ..Default::default()
+    };
+    People::new(operator).add_representative(represent).await.expect("add a helper");
+    assert_eq!(get(&beto).await, Ok(name(NAME)));
+    assert_eq!(put(&beto, phone("9511234567")).await, "");
+    assert_eq!(put(&beto, phone("9517654321")).await, "DETAIL_PROTECTED");
+}
+
+#[tokio::test]
+async fn consent_opens_details_until_it_is_withdrawn() {
+    let scenario = Scenario::with_name().await;
+    let (desk, ward) = (scenario.outsider(), scenario.staff(20, Role::Facility, HOSPITAL));
+    let id = scenario.consent().await;
+    Bookings::new(desk.clone()).book(scenario.bed(v1::Triage::Green)).await.expect("book a bed");
+    let summary = put_summary(&desk, "bookings/1").await;
+    assert_eq!(patient(&ward, "bookings/1").await, (Some(NAME.into()), Some(summary)));
+    assert_eq!(get(&desk).await, Ok(name(NAME)));
+    assert_eq!(put(&desk, phone("9511234567")).await, "");
+    assert_eq!(put(&desk, phone("951 123 4567")).await, "", "the same phone is not a change");
+    assert_eq!(put(&desk, phone("9517654321")).await, "DETAIL_PROTECTED");
+
+    let given = Some(v1::Utterance { channel: v1::Channel::App.into(), witness: None });
+    let (bookings, request_id) = (v1::Disposal::Keep.into(), request_id());
+    let revoke = v1::RevokeConsentRequest { id, bookings, given, request_id, ..Default::default() };
+    Consents::new(scenario.own.clone()).revoke_consent(revoke).await.expect("withdraw");
+    assert_eq!(patient(&ward, "bookings/1").await, (None, None));
+    assert_eq!(get(&desk).await, Err("NEEDS_PERMISSION".into()));
+    assert!(search(&ward, "ana").await.is_empty());
+}
+
+#[tokio::test]
+async fn ward_with_a_hold_sees_only_the_summary() {
+    let scenario = Scenario::with_name().await;
+    scenario.consent().await;
+    let desk = scenario.staff(30, Role::Desk, PATIENT_HOSPITAL);
+    let v1::BookRequest { legs, person, request_id, another, .. } = scenario.bed(v1::Triage::Green);
+    let hold = v1::CreateHoldRequest { legs, person, request_id, another, ..Default::default() };
+    Bookings::new(desk.clone()).create_hold(hold).await.expect("hold a bed");
+    let summary = put_summary(&desk, "holds/1").await;
+    let ward = scenario.staff(20, Role::Facility, HOSPITAL);
+    assert_eq!(patient(&ward, "holds/1").await, (None, Some(summary.clone())));
+    assert_eq!(patient(&desk, "holds/1").await, (Some(NAME.into()), Some(summary)));
+    assert!(search(&ward, "ana").await.is_empty());
+    let neighbour = scenario.staff(21, Role::Facility, "OCIMB000020");
+    assert_eq!(patient(&neighbour, "holds/1").await, (None, None));
+}
+
+#[tokio::test]
+async fn own_statement_or_emergency_opens_details_only_to_the_ward() {
+    for triage in [v1::Triage::Green, v1::Triage::Red] {
+        let scenario = Scenario::with_name().await;
+        let (desk, ward) = (scenario.outsider(), scenario.staff(20, Role::Facility, HOSPITAL));
+        if triage == v1::Triage::Green {
+            scenario.record_statement().await;
+        }
+        assert_eq!(get(&ward).await, Err("NEEDS_PERMISSION".into()), "no booking yet");
+        Bookings::new(desk.clone()).book(scenario.bed(triage)).await.expect("book a bed");
+        let summary = put_summary(&desk, "bookings/1").await;
+        assert_eq!(patient(&desk, "bookings/1").await, (None, Some(summary)));
+        assert_eq!(get(&desk).await, Err("NEEDS_PERMISSION".into()));
+        assert_eq!(put(&desk, name("Otra Prueba")).await, "DETAIL_PROTECTED");
+        assert_eq!(get(&ward).await, Ok(name(NAME)));
+    }
+}
+
+#[tokio::test]
+async fn urgent_referral_without_a_booking_opens_no_details() {
+    let scenario = Scenario::with_name().await;
+    let request = v1::CreateReferralRequest {
+        origin: format!("facilities/{HOSPITAL}"),
+        person: scenario.number(),
+        need: Some(super::need()),
+        triage: v1::Triage::Red.into(),
+        request_id: request_id(),
+        ..Default::default()
+    };
+    let created = super::Referrals::new(scenario.outsider()).create_referral(request).await;
+    let case = created.expect("any patient may be referred").into_inner().name;
+    let summary = put_summary(&scenario.outsider(), &case).await;
+    let colleague = scenario.staff(19, Role::Desk, HOSPITAL);
+    assert_eq!(patient(&colleague, &case).await, (None, Some(summary)));
+    assert_eq!(get(&colleague).await, Err("NEEDS_PERMISSION".into()));
+}
+
+#[tokio::test]
+async fn repeated_reads_are_journalled_once_and_reach_no_facility() {
+    let scenario = Scenario::with_name().await;
+    let (ward, before) =
+        (scenario.staff(31, Role::Facility, PATIENT_HOSPITAL), scenario.revision());
+    let mut watch = scenario.node.world.nodes[0].replica.watch(before).expect("watch");
+    for _ in 0..3 {
+        assert!(patient(&ward, "bookings/0").await.0.is_some());
+    }
+    assert_eq!(put(&scenario.own, phone("9511234567")).await, "");
+    let mut events = Vec::new();
+    while !events.iter().any(|event: &ledger::Event| matches!(event.kind, EventKind::Details(_))) {
+        events.extend(watch.next().await.expect("the next batch").events.iter().cloned());
+    }
+    events.retain(|event| event.author.is_some_and(|author| author.principal == 31));
+    let [event] = &events[..] else { panic!("{events:?}") };
+    assert!(matches!(event.kind, EventKind::Disclosed { institution: Some(_), .. }), "{event:?}");
+    assert_eq!(event.facility, None);
+}
+
+#[tokio::test]
+async fn feed_stores_details_only_for_people_who_need_them() {
+    let scenario = Scenario::new().await;
+    set_details_days(&scenario.node.world, 90).await;
+    let mut request = v1::FeedAffiliationsRequest { sequence: 2, ..feed("IMS", &curp(ANA)) };
+    request.lines.extend(feed("IMS", &curp(BETO)).lines);
+    request.lines.iter_mut().for_each(|line| line.details = Some(name(NAME)));
+    let mut people = People::new(scenario.node.signed_in(&token_claims(1, Role::Operator)));
+    let response = people.feed_affiliations(request).await.expect("apply the feed").into_inner();
+    assert_eq!((response.details_stored, response.details_skipped), (1, 1));
+    assert_eq!(get(&scenario.own).await, Ok(name(NAME)));
+    assert_eq!(scenario.node.world.nodes[0].replica.view().details_count(), 1);
+}
+
+#[tokio::test]
+async fn details_follow_a_merge_and_a_key_rotation() {
+    let old = World::with_settings(1, keys(1)).await;
+    old.newest_level().await;
+    old.hospital(HOSPITAL, 1).await;
+    set_details_days(&old, 90).await;
+    let gateway = async |settings| World::of(serve(old.nodes[0].replica.clone(), settings).await);
+    let (both, new) = (gateway(keys(2)).await, gateway(keys_since(2, 2)).await);
+    let mut ids = Vec::new();
+    for (person, details) in [
+        (ANA, name(NAME)),
+        (BETO, v1::PersonDetails { full_name: "Otra".into(), ..phone("9511234567") }),
+    ] {
+        let registered = old.people().await.register_person(register(&curp(person))).await;
+        ids.push(registered.expect("register").into_inner().number);
+        let request =
+            v1::PutPersonDetailsRequest { author: Some(OPERATOR), ..put_request(person, details) };
+        Details::new(old.channel(0).await).put_person_details(request).await.expect("put details");
+    }
+    let (duplicate, into) = (by_curp(&curp(BETO)), by_curp(&curp(ANA)));
+    let (author, request_id) = (Some(OPERATOR), request_id());
+    let merge =
+        v1::MergePersonsRequest { duplicate, into, author, request_id, policy_version: None };
+    old.people().await.merge_persons(merge).await.expect("merge");
+
+    let read = async |channel: Channel| {
+        let person = Some(v1::person_reference::Person::Number(ids[0].clone()));
+        let person = Some(v1::PersonReference { person, ..Default::default() });
+        let mut request =
+            tonic::Request::new(v1::GetPersonDetailsRequest { person, ..Default::default() });
+        for (header, value) in [("x-cupo-author", "desk:7"), ("x-cupo-facility", HOSPITAL)] {
+            request.metadata_mut().insert(header, value.parse().expect("plain text"));
+        }
+        match Details::new(channel).get_person_details(request).await {
+            Ok(response) => Ok(response.into_inner().details),
+            error => Err(outcome(error)),
+        }
+    };
+    let merged = Some(v1::PersonDetails { full_name: NAME.into(), ..phone("+529511234567") });
+    assert_eq!(read(both.channel(0).await).await, Ok(merged.clone()));
+    assert_eq!(read(new.channel(0).await).await, Err("DETAILS_KEY_MISSING".into()));
+    both.people().await.register_person(register(&curp(ANA))).await.expect("migrate");
+    assert_eq!(read(new.channel(0).await).await, Ok(merged));
+}
