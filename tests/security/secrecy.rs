@@ -1,7 +1,8 @@
 //! Tests that personal identifiers never get past the gateway. The test registers, affiliates,
 //! verifies and erases people by CURP (the Mexican personal ID code), and sends mistyped CURPs. It
 //! also sends names, social security numbers and fingerprints, in invalid requests and in sealed
-//! envelopes. Afterwards, no file or response of the cluster may contain any of these identifiers.
+//! envelopes, and stores names, contact details and case summaries. Afterwards, no file of the
+//! cluster may contain any of these, and no response except those of the authorised reads.
 
 use crate::support::client::request_id;
 use crate::support::program::{cupo, run};
@@ -27,6 +28,9 @@ const PEOPLE: usize = 300;
 
 /// Number of people who get a sealed note. Small, because each takes six CLI runs.
 const PEOPLE_WITH_NOTES: usize = 4;
+
+/// A phone, an e-mail address, a birth date and the reason of a case.
+const DETAILS: [&str; 4] = ["9517304862", "xochiquetzal@example.org", "1941-04-02", "colecistitis"];
 
 fn by_curp(text: &str) -> Option<v1::PersonReference> {
     person_reference(Named::Curp(text.to_owned()))
@@ -58,6 +62,7 @@ async fn no_file_or_response_contains_a_personal_identifier() {
     }
     transcript += &verify_people(&channel, &subjects).await;
     transcript += &exchange_notes(&cluster, &country, &subjects[1..=PEOPLE_WITH_NOTES]).await;
+    transcript += &exchange_details(&cluster, &country, &subjects[1]).await;
     transcript += &erase_people(&channel, &subjects).await;
     // A graceful stop flushes everything that is still in memory.
     for node in &mut cluster.nodes {
@@ -68,6 +73,9 @@ async fn no_file_or_response_contains_a_personal_identifier() {
     assert!(scanned_bytes > 100_000, "only {scanned_bytes} bytes were scanned");
     assert!(transcript.len() > 10_000, "too little response text was collected");
     assert_eq!(secrets.find(transcript.as_bytes()), None, "a response leaked an identifier");
+    let details = Secrets::for_strings("a detail", &DETAILS.map(str::to_owned));
+    details.assert_absent_under(cluster.directory());
+    assert_eq!(details.find(transcript.as_bytes()), None, "a response leaked a detail");
 }
 
 /// Tokens must never be logged, because anyone who reads one could impersonate its subject. The
@@ -284,6 +292,48 @@ async fn exchange_notes(
         );
     }
     transcript + &output
+}
+
+/// Stores the details of the person who has booking 0 and a summary of that booking, sends invalid
+/// details, and checks that the hospital can read the valid ones. Returns all other CLI output.
+async fn exchange_details(
+    cluster: &Cluster,
+    country: &SyntheticCountry,
+    subject: &TestPerson,
+) -> String {
+    let [phone, email, birth_date, reason] = DETAILS;
+    let files = TempDir::new().expect("a temporary directory");
+    let file = |name: &str, text: &str| {
+        fs::write(files.path().join(name), text).expect("the file is writable");
+        files.path().join(name).display().to_string()
+    };
+    let clues = &country.ward()["facilities/".len()..][..11];
+    let staff = ["--author", "facility:9", "--at-facility", clues];
+    let details =
+        async |args: &[&str]| cluster.cli(&[&["person", "details"], args, &staff].concat()).await;
+    cluster.cli(&["cluster", "upgrade", "--author", "operator:3"]).await.expect_success();
+    cluster.cli(&["policy", "put", "--author", "operator:3"]).await.expect_success();
+
+    let (curp, name) = (file("curp", &subject.curp), &subject.name);
+    let valid =
+        format!("full_name = {name}\nphone = {phone}\nemail = {email}\nbirth_date = {birth_date}");
+    let set = details(&["set", "--curp", &curp, "--from", &file("valid", &valid)]).await;
+    let mut transcript = set.expect_success();
+    for invalid in [format!("phone = {phone}0"), format!("email = {email}@"), name.clone()] {
+        let rejected =
+            details(&["set", "--curp", &curp, "--from", &file("invalid", &invalid)]).await;
+        assert!(rejected.out.is_empty() && !rejected.err.is_empty(), "the details are rejected");
+        transcript += &rejected.err;
+    }
+    transcript += &details(&["summary", "bookings/0", "--reason", reason]).await.expect_success();
+
+    let shown = details(&["show", "--curp", &curp, "-o", "json"]).await.expect_success();
+    assert_eq!(json_field(&shown, "phone"), format!("+52{phone}"));
+    let listed = details(&["list", "bookings/0", "-o", "json"]).await.expect_success();
+    assert_eq!(json_field(&listed, "reason"), reason);
+    let found = details(&["search", &file("query", name), "-o", "json"]).await.expect_success();
+    assert_eq!(&json_field(&found, "full_name"), name);
+    transcript
 }
 
 /// Returns a field of the single record that a command printed as JSON.

@@ -2,7 +2,8 @@
 
 pub(crate) mod affiliations;
 pub(crate) mod credentials;
-pub(crate) mod envelopes;
+pub(crate) mod details;
+mod envelopes;
 pub(crate) mod registry;
 pub(crate) mod representations;
 pub(crate) mod revocations;

@@ -1,0 +1,121 @@
+//! Patient details and case summaries: retention, erasure, merges and replay.
+
+use crate::model::*;
+use crate::operations::{PutDetails, PutPolicy, PutSummary, VerifyPhone};
+use crate::tests::check;
+use crate::tests::script::Script;
+use crate::{Command, Operation, Outcome, Rejection};
+use alloc::vec;
+use alloc::vec::Vec;
+
+const BOOKING: Case = Case::OfCommitment { commitment: CommitmentId(0) };
+
+/// Returns a ledger that keeps details for a day. Two people have a phone, and the first has a
+/// bed with a summary.
+fn setup() -> (Script, [PersonId; 2]) {
+    let mut script = check(
+        "
+        0 o1 policy consent:all:all unaffiliated=IMB => policy 1
+        0 - register 1 registered => person 1
+        0 - register 2 registered => person 2
+        0 d1 book OCIMB000011/icu person=1 => granted 0 at 0
+        0 f1 arrive 0 => ok
+        ",
+    );
+    script.ledger.set_level_for_test(FeatureLevel::NEWEST);
+    let first = script.ledger.commitment(CommitmentId(0)).unwrap().person.unwrap();
+    let (second, _) = script.ledger.people_from(0).find(|(id, _)| *id != first).unwrap();
+    set_retention(&mut script, Some(1));
+    for person in [first, second] {
+        apply(&mut script, put_phone(person, 1)).unwrap();
+    }
+    let summary = PutSummary { case: BOOKING, value: Some(value(9)) };
+    apply(&mut script, Operation::PutSummary(summary)).unwrap();
+    (script, [first, second])
+}
+
+fn value(byte: u8) -> Encrypted {
+    Encrypted::new(&[1, byte]).unwrap()
+}
+
+fn put_phone(person: PersonId, byte: u8) -> Operation {
+    let set = vec![Detail { field: DetailField::Phone, value: value(byte) }];
+    Operation::PutDetails(PutDetails { person, set, clear: Vec::new(), add_only: Vec::new() })
+}
+
+fn apply(script: &mut Script, operation: Operation) -> Result<(), Rejection> {
+    let author = Some(Author { principal: 1, role: Role::Operator });
+    let command = Command { author, ..Command::without_request_id(operation) };
+    match script
+        .ledger
+        .apply(script.ledger.moment(), &[command], &mut script.events)
+        .remove(0)
+        .outcome
+    {
+        Outcome::Done(_) => Ok(()),
+        Outcome::Rejected(rejection) => Err(rejection),
+    }
+}
+
+fn set_retention(script: &mut Script, days: Option<u16>) {
+    let (version, policy) = script.ledger.policy().unwrap();
+    let policy = Policy { details_days: AddedField(days), ..policy.clone() };
+    apply(script, Operation::PutPolicy(PutPolicy { replaces: Some(version), policy })).unwrap();
+}
+
+#[test]
+fn details_are_kept_while_active_and_for_the_retention_period() {
+    let (mut script, people) = setup();
+    for (line, kept, has_summary) in [
+        ("86399 - tick", [true, true], true),
+        ("86400 - tick", [true, false], true),
+        ("200000 f1 discharge 0", [true, false], true),
+        ("286399 - tick", [true, false], false),
+        ("286400 - tick", [false, false], false),
+    ] {
+        assert_eq!(script.line(line), "ok");
+        assert_eq!(people.map(|person| script.ledger.details(person).is_some()), kept, "{line}");
+        assert_eq!(script.ledger.case_summary(BOOKING).is_some(), has_summary, "{line}");
+    }
+}
+
+#[test]
+fn policy_without_details_hides_and_destroys_them() {
+    let (mut script, [person, _]) = setup();
+    set_retention(&mut script, None);
+    assert_eq!((script.ledger.details(person), script.ledger.case_summary(BOOKING)), (None, None));
+    assert_eq!(script.ledger.next_due(), Some(script.ledger.moment()));
+    assert_eq!(apply(&mut script, put_phone(person, 2)), Err(Rejection::DetailsDisabled));
+    assert_eq!((script.ledger.details_count(), script.ledger.all_case_summaries().count()), (0, 0));
+}
+
+#[test]
+fn erasure_destroys_details_and_summaries_of_merged_records() {
+    let (mut script, _) = setup();
+    assert_eq!(script.line("1 o1 same 1 2"), "person 2");
+    assert_eq!(script.ledger.details_count(), 1);
+    assert_eq!(script.line("2 o1 erase 2"), "ok");
+    assert_eq!((script.ledger.details_count(), script.ledger.all_case_summaries().count()), (0, 0));
+}
+
+#[test]
+fn only_a_different_phone_clears_its_verification() {
+    let (mut script, [person, _]) = setup();
+    let verify = |byte| Operation::VerifyPhone(VerifyPhone { person, phone: value(byte) });
+    assert_eq!(apply(&mut script, verify(2)), Err(Rejection::PhoneChanged));
+    for (operation, is_verified) in
+        [(verify(1), true), (put_phone(person, 1), true), (put_phone(person, 2), false)]
+    {
+        apply(&mut script, operation).unwrap();
+        assert_eq!(script.ledger.details(person).unwrap().phone_verified, is_verified);
+    }
+}
+
+#[test]
+fn replay_reports_a_lost_change_and_drops_the_outdated_value() {
+    let (mut script, [person, other]) = setup();
+    let (mut restored, known) = (script.ledger.clone(), script.events.len());
+    apply(&mut script, put_phone(person, 2)).unwrap();
+    assert_eq!(restored.replay(&script.events[known..], script.ledger.revision()).len(), 1);
+    assert_eq!([person, other].map(|person| restored.details(person).is_some()), [false, true]);
+}
