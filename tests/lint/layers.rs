@@ -23,7 +23,7 @@ const LAYERS: [(&str, &str, &str); 30] = [
     ("workers", "calendar ledger replica router wire", "openraft sled tonic"),
     (
         "gateway",
-        "audit auth calendar errors i18n identity ledger replica router wire workers",
+        "audit auth calendar errors i18n identity ledger notifications replica router wire workers",
         "openraft sled chrono-tz clap",
     ),
     ("configuration", "audit errors i18n", "tonic tokio openraft sled"),
@@ -46,7 +46,8 @@ const LAYERS: [(&str, &str, &str); 30] = [
     ),
     (
         "node",
-        "audit auth configuration errors gateway i18n identity input output replica router store web wire",
+        "audit auth configuration errors gateway i18n identity input notifications \
+         output replica router store web wire",
         "openraft sled governor clap",
     ),
     (

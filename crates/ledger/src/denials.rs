@@ -29,6 +29,7 @@ impl ApplyContext<'_> {
             Operation::OfferPlace(operation) => (Some(operation.person), Action::Hold),
             Operation::Extend(operation) => (person(&operation.commitment), Action::Hold),
             Operation::Confirm(operation) => (person(&operation.commitment), Action::Book),
+            Operation::AnswerLink(operation) => (person(&operation.commitment), Action::Book),
             Operation::Transfer(operation) => (person(&operation.commitment), Action::Book),
             Operation::TransferSeries(operation) => (person(&operation.commitment), Action::Book),
             Operation::Correct(operation) => (person(&operation.commitment), Action::Book),

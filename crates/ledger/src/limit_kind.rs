@@ -113,6 +113,8 @@ pub enum Limit {
     JournalDays = 48,
     /// The sequence number of a ward's report.
     ReportSequence = 49,
+    /// The number of one-time codes issued within a day.
+    Codes = 150,
     /// The number of callers whose tokens were revoked within a day.
     LoginsEnded = 50,
     /// The number or order of a schedule's shifts, exceptions or slots.
@@ -129,7 +131,7 @@ numbered!(Limit:
     Institutions, Facilities, Services, Aliases, Position, Municipality, Beds, Exceptions,
     BedTotals, Available, Slots, SlotLength, RowLength, AgendaTime, SlotCapacity, Agendas, Legs,
     Candidates, HoldSeconds, ArrivalSeconds, WardCommitments, People, Affiliations, Links, Merges,
-    Representatives, RepresentationDays,
+    Representatives, RepresentationDays, Codes,
     FeedLines, Days, Consents, Purposes, ScopeInstitutions, ScopeTime, Orders, ConsentRequests,
     PerBasis, Policies, Rules, Cohorts, PolicySeconds, CredentialDays, Generations, Envelopes,
     Weights, ReferralTimes, Need, Referrals, Decision, Invitations, JournalDays, ReportSequence,

@@ -99,6 +99,22 @@ pub const CONTACT_BYTES_MAX: usize = 200;
 /// Maximum UTC offset changes within a booking horizon. A year has two.
 pub const UTC_OFFSETS_MAX: usize = 32;
 
+/// How long a one-time code is valid, in seconds (NIST SP 800-63B, 5.1.3.2).
+pub const CODE_VALID_SECONDS: u64 = 600;
+
+/// Wrong guesses after which a one-time code is void.
+pub const CODE_GUESSES_MAX: u8 = 5;
+
+/// Maximum one-time codes per person in [`CODE_PERIOD_SECONDS`]. With [`CODE_GUESSES_MAX`], a day
+/// of guessing six digits succeeds once in 20,000.
+pub const CODES_PER_PERIOD_MAX: u8 = 10;
+
+/// The period in which a person's one-time codes are counted, in seconds.
+pub const CODE_PERIOD_SECONDS: u64 = 86_400;
+
+/// Maximum people who got a one-time code within that period; each takes about 150 bytes.
+pub const CODES_MAX: usize = 2_097_152;
+
 /// Maximum people on the waiting list of one service.
 pub const WAITING_ENTRIES_MAX: usize = 1_000;
 

@@ -215,6 +215,8 @@ const fn target_commitment(operation: &Operation) -> Option<CommitmentId> {
         Operation::Release(operation) => Some(operation.commitment),
         Operation::Extend(operation) => Some(operation.commitment),
         Operation::Attend(operation) => Some(operation.commitment),
+        Operation::RecordCall(operation) => Some(operation.commitment),
+        Operation::AnswerLink(operation) => Some(operation.commitment),
         Operation::SetModality(operation) => Some(operation.commitment),
         Operation::Cancel(operation) => Some(operation.commitment),
         Operation::CancelSeries(operation) => Some(operation.commitment),

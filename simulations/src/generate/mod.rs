@@ -11,6 +11,7 @@ mod consents;
 mod draft;
 mod envelopes;
 mod lapses;
+mod messages;
 mod people;
 mod policies;
 mod practices;
@@ -74,7 +75,7 @@ pub struct Generator {
 type GenerateFn = fn(&mut Draft<'_>) -> Operation;
 
 /// Each operation's weight and generator.
-const OPERATIONS: [(u32, GenerateFn); 82] = [
+const OPERATIONS: [(u32, GenerateFn); 83] = [
     (12, |_| Operation::Tick),
     (10, |draft| draft.put_institution()),
     (28, |draft| draft.put_facility()),
@@ -94,6 +95,7 @@ const OPERATIONS: [(u32, GenerateFn); 82] = [
     (30, |draft| draft.scheduling_operation(Draft::put_schedule)),
     (16, |draft| draft.scheduling_operation(Draft::roll_schedule)),
     (24, |draft| draft.scheduling_operation(Draft::attend)),
+    (60, |draft| draft.scheduling_operation(Draft::message_operation)),
     (30, |draft| draft.scheduling_operation(Draft::join_waiting)),
     (12, |draft| draft.scheduling_operation(Draft::leave_waiting)),
     (24, |draft| draft.scheduling_operation(Draft::offer_place)),

@@ -6,6 +6,7 @@
 mod bookings;
 mod catalogue;
 pub(crate) mod consent;
+mod messages;
 mod mutant;
 mod people;
 mod places;
@@ -79,6 +80,8 @@ pub struct Model {
     /// Revoked or suspended credentials (health cards), each as its original expiry day, its holder
     /// and its generation number.
     pub revoked_credentials: BTreeSet<(Day, PersonId, u16)>,
+    /// The latest one-time code of each person.
+    pub codes: BTreeMap<PersonId, ledger::model::OneTimeCode>,
     /// All policy versions, oldest first.
     pub policies: Vec<Policy>,
     /// Consents by ID.
@@ -214,6 +217,8 @@ impl Model {
             MakeOffers make_offers, AnswerOffer answer_offer, AdvanceReferral advance_referral,
             CloseReferral close_referral_operation, ReturnReferral return_referral,
             PutSchedule put_schedule, RollSchedule roll_schedule,
+            QueueMessage queue_message, RecordDelivery record_delivery, RecordCall record_call,
+            AnswerLink answer_link, IssueCode issue_code, EnterCode enter_code,
             Attend attend, JoinWaiting join_waiting, LeaveWaiting leave_waiting,
             OfferPlace offer_place, BookSeries book_series, SetModality set_modality,
             CancelSeries cancel_series, TransferSeries transfer_series,
@@ -298,6 +303,12 @@ const fn required_level(operation: &Operation) -> u16 {
         Operation::Report(operation) if operation.counted.0.is_some() => 3,
         Operation::Represent(_) | Operation::EndRepresentation(_) => 6,
         Operation::CountBeds(_) => 3,
+        Operation::QueueMessage(_)
+        | Operation::RecordDelivery(_)
+        | Operation::RecordCall(_)
+        | Operation::AnswerLink(_)
+        | Operation::IssueCode(_)
+        | Operation::EnterCode(_) => 9,
         Operation::CountersignConsent(_)
         | Operation::DisputeConsent(_)
         | Operation::CloseConsentDispute(_) => 9,

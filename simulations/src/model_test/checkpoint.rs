@@ -54,6 +54,9 @@ fn restore_people(ledger: &Ledger, restorer: &mut Restorer) -> Result<(), Restor
     for (until, person, generation) in ledger.revoked_credentials() {
         restorer.load_revoked_credential(until, person, generation);
     }
+    for (person, code) in ledger.one_time_codes() {
+        restorer.load_code(person, code);
+    }
     for (author, at) in ledger.token_revocations() {
         restorer.load_revocation(author, at);
     }

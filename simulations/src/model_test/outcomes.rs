@@ -154,6 +154,12 @@ const OPERATIONS: &[(&str, &[&str])] = &[
         &["Plain PersonMissing PermissionTooShort AwaitingAnswer", HOLD_ERRORS, BASIS_ERRORS],
     ),
     ("Release", &["Plain", HOLD_ERRORS]),
+    ("QueueMessage", &["Plain UnknownCommitment UpgradeUnfinished"]),
+    ("RecordDelivery", &["Plain UnknownCommitment UpgradeUnfinished"]),
+    ("RecordCall", &["Plain RoleMissing AlreadyEnded WrongKind UpgradeUnfinished"]),
+    ("AnswerLink", &["Plain UnknownCommitment NotYours UpgradeUnfinished"]),
+    ("IssueCode", &["Plain UnknownPerson UpgradeUnfinished"]),
+    ("EnterCode", &["Plain UnknownPerson UpgradeUnfinished"]),
     (
         "Extend",
         &[
@@ -387,6 +393,15 @@ const RARE_OUTCOMES: &[(&str, &str)] = &[
     ),
     ("Extend", "NotCountersigned NotYetLawful PermissionTooShort"),
     ("Fulfil", "TooEarly"),
+    ("QueueMessage", "Forgotten"),
+    ("RecordDelivery", "Forgotten"),
+    ("RecordCall", "UnknownCommitment Forgotten OtherPerson NotYours"),
+    ("AnswerLink", RARE_BOOKING_ERRORS),
+    ("AnswerLink", BASIS_ERRORS),
+    ("AnswerLink", "WrongKind SlotBegun Blocked OfReferral PersonMissing PermissionTooShort"),
+    ("AnswerLink", "AwaitingAnswer"),
+    ("IssueCode", "PersonErased OutOfBounds:Codes"),
+    ("EnterCode", "PersonErased"),
     ("MakeOffers", "SlotTwice PersonDied"),
     (
         "ReturnReferral",

@@ -44,6 +44,7 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         owed justification: Justify;
         facility facility: Heartbeat PublishEnvelopeKey ReadList;
         calendar owner: PutCalendar;
+        booking commitment: RecordCall AnswerLink;
     }
         Operation::AnswerOffer(op) => vec![read.offer(op.referral, op.offer)?],
         Operation::Exchange(op) => vec![read.booking(op.one)?, read.booking(op.other)?],
@@ -56,6 +57,9 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         Operation::CloseReferral(op) => read.close_referral(op)?,
         Operation::LeaveWaiting(op) => vec![waiting_entry(view, op.service, op.person)?],
         Operation::RequestReferral(op) => referral_request(op.origin, op.person),
+        Operation::QueueMessage(_) | Operation::RecordDelivery(_) => vec![Resource::AllPeople],
+        Operation::IssueCode(op) => vec![Resource::Patient(op.person)],
+        Operation::EnterCode(op) => vec![Resource::Patient(op.person)],
 
         // A person who consents or registers is assumed to be present with the staff who record it,
         // so the person need not be covered by the staff's institution.

@@ -1,5 +1,7 @@
 //! Keyed tokens: pseudonyms that replace identifiers wherever those must not be stored.
 
+mod messages;
+
 use crate::error::KeysError;
 use crate::identifier::Identifier;
 use crate::key_text::{SecretText, error_line};

@@ -106,6 +106,18 @@ pub enum ScheduleEvent {
         /// The new booking.
         successor: CommitmentId,
     },
+    /// Staff telephoned a patient.
+    Called {
+        /// The appointment.
+        commitment: CommitmentId,
+        /// Whether they spoke to the patient.
+        reached: bool,
+    },
+    /// A patient answered a message through its link. The events of the answer follow.
+    LinkAnswered {
+        /// The appointment or offered slot.
+        commitment: CommitmentId,
+    },
 }
 
 impl ScheduleEvent {
@@ -113,6 +125,8 @@ impl ScheduleEvent {
     pub(crate) const fn commitment(&self) -> Option<CommitmentId> {
         match self {
             Self::Attending { commitment }
+            | Self::Called { commitment, .. }
+            | Self::LinkAnswered { commitment }
             | Self::ModalitySet { commitment, .. }
             | Self::Replaced { commitment, .. } => Some(*commitment),
             Self::PlaceOffered { entry, .. } => entry.hold,
@@ -137,6 +151,8 @@ impl ScheduleEvent {
             | Self::Rolled { .. }
             | Self::SlotsDropped { .. }
             | Self::Attending { .. }
+            | Self::Called { .. }
+            | Self::LinkAnswered { .. }
             | Self::QuotasSet { .. }
             | Self::KeptClosed { .. }
             | Self::ModalitySet { .. }

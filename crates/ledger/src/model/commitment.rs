@@ -5,6 +5,7 @@ use super::catalogue::teleconsultation::Modality;
 use super::cluster::author::Author;
 use super::consent::basis::{Basis, BasisKind};
 use super::ids::{CommitmentId, ReferralId, ServiceId, SlotId};
+use super::messages::Delivery;
 use super::moment::{Moment, Revision};
 use super::numbered::numbered;
 use super::people::person::PersonId;
@@ -138,6 +139,10 @@ pub struct CommitmentExtras {
     pub referrals_closed_at: AddedField<Moment>,
     /// The time at which the patient confirmed attendance.
     pub attendance_confirmed_at: AddedField<Moment>,
+    /// The latest message to the patient.
+    pub delivery: AddedField<Delivery>,
+    /// The time at which staff last reached the patient by telephone.
+    pub called: AddedField<Moment>,
     /// The teleconsultation's modality, if it was changed.
     pub modality: AddedField<Modality>,
     /// The series of visits that it belongs to, identified by the ID that the first visit had when
@@ -180,6 +185,12 @@ impl Commitment {
     pub fn basis_for_move(&self) -> Option<Basis> {
         let moves = |basis: &Basis| matches!(basis.kind, BasisKind::Emergency | BasisKind::Consent);
         self.effective_basis().copied().filter(moves)
+    }
+
+    /// Returns the latest message to the patient, if any.
+    #[must_use]
+    pub fn delivery(&self) -> Option<Delivery> {
+        self.extras.as_deref().and_then(|extras| extras.delivery.0)
     }
 
     /// Whether it was granted over capacity.

@@ -8,6 +8,7 @@ mod commitment;
 pub(crate) mod consent;
 mod day;
 mod ids;
+mod messages;
 mod moment;
 pub(crate) mod numbered;
 pub(crate) mod people;
@@ -45,6 +46,7 @@ pub use ids::{
     AgendaId, CommitmentId, ConsentId, ConsentRequestId, FacilityId, JustificationId, OrderId,
     PolicyVersion, ReferralId, ServiceId, SlotId,
 };
+pub use messages::{Delivery, Medium, OneTimeCode, PatientMessage, Topic};
 pub use moment::{Moment, Revision};
 pub use people::envelope::{Envelope, EnvelopeKey, EnvelopeKeys, Fingerprint, Sealed};
 pub use people::person::{

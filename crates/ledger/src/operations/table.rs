@@ -158,6 +158,18 @@ macro_rules! each_operation {
     111 RollSchedule: ANY, Schedules;
     /// Confirm attendance at an appointment.
     112 Attend: ANY, Schedules;
+    /// Queue a message to a patient.
+    150 QueueMessage: ANY, Messages;
+    /// Record the result of sending a message.
+    151 RecordDelivery: ANY, Messages;
+    /// Record a telephone call to a patient.
+    152 RecordCall: STAFF, Messages;
+    /// Answer a message through its link.
+    153 AnswerLink: ANY, Messages;
+    /// Issue a one-time code.
+    154 IssueCode: ANY, Messages;
+    /// Enter a one-time code.
+    155 EnterCode: ANY, Messages;
     /// Join a waiting list.
     113 JoinWaiting: STAFF_AND_PATIENTS, Schedules;
     /// Leave a waiting list.

@@ -1,5 +1,6 @@
 //! Read-only queries on a view of the ledger.
 
+pub(crate) mod codes;
 pub(crate) mod people;
 pub(crate) mod places;
 pub(crate) mod referrals;

@@ -3,6 +3,7 @@
 mod availability;
 pub(crate) mod bookings;
 mod catalogue;
+mod codes;
 pub(crate) mod consent;
 mod expiry;
 mod people;
@@ -76,6 +77,7 @@ pub(crate) struct State {
     /// The eviction queue of ended commitments, oldest first, keyed by a running number.
     pub ended: PersistentArray<CommitmentId>,
     pub next_ended: u64,
+    pub codes: codes::Codes,
     pub people: People,
     pub legal_bases: LegalBases,
     /// Envelopes by commitment ID.
@@ -142,6 +144,7 @@ impl State {
             self.legal_bases.digest(),
             self.referrals.records.digest(),
         ])
+        .plus_if_nonempty(self.codes.digest())
         .plus_if_nonempty(self.revocations.digest())
         .plus_if_nonempty(self.calendars.digest())
     }
@@ -160,6 +163,7 @@ impl State {
             self.legal_bases.recomputed_digest(),
             self.referrals.records.recomputed_digest(),
         ])
+        .plus_if_nonempty(self.codes.recomputed_digest())
         .plus_if_nonempty(self.revocations.recomputed_digest())
         .plus_if_nonempty(self.calendars.recomputed_digest())
     }

@@ -341,6 +341,11 @@ impl Restorer {
         Ok(())
     }
 
+    /// Loads a person's one-time code.
+    pub fn load_code(&mut self, person: PersonId, code: crate::model::OneTimeCode) {
+        self.state.codes.insert(person, code);
+    }
+
     /// Loads a token revocation.
     pub fn load_revocation(&mut self, author: Author, at: Moment) {
         self.state.revocations.insert(author, at);

@@ -234,6 +234,9 @@ enum_labels! {
         Corrected: "corrected", t!("word-commitment-change-corrected");
         Exchanged: "exchanged", t!("word-commitment-change-exchanged");
         Attending: "attending", t!("word-commitment-change-attending");
+        Called: "called", t!("message-event-called");
+        CallUnanswered: "call_unanswered", t!("message-event-call-unanswered");
+        LinkAnswered: "link_answered", t!("message-event-link-answered");
         ModalitySet: "modality_set", t!("word-commitment-change-modality-set");
         Replaced: "replaced", t!("word-commitment-change-replaced");
         Offered: "offered", t!("word-commitment-change-offered");
@@ -285,12 +288,33 @@ enum_labels! {
         Paper: "paper", t!("word-channel-paper");
     }
 
+    /// Returns the label of what a message to a patient is about.
+    message_kind(v1::MessageKind) {
+        Unspecified: "none", t!("message-kind-none");
+        Confirmation: "confirmation", t!("message-kind-confirmation");
+        Reminder: "reminder", t!("message-kind-reminder");
+        Offer: "offer", t!("message-kind-offer");
+        Change: "change", t!("message-kind-change");
+        Cancellation: "cancellation", t!("message-kind-cancellation");
+    }
+
+    /// Returns the label of how far a message to a patient got.
+    delivery_status(v1::DeliveryStatus) {
+        Unspecified: "none", t!("message-kind-none");
+        Pending: "pending", t!("message-status-pending");
+        Delivered: "delivered", t!("message-status-delivered");
+        Failed: "failed", t!("message-status-failed");
+        NoContact: "no_contact", t!("message-status-no-contact");
+        Called: "called", t!("message-status-called");
+    }
+
     /// Returns the label of a consent's evidence.
     evidence(v1::Evidence) {
         Unspecified: "unspecified", t!("word-evidence-unspecified");
         Account: "account", t!("word-evidence-account");
         Credential: "credential", t!("word-evidence-credential");
         StaffStatement: "staff-statement", t!("word-evidence-staff-statement");
+        OneTimeCode: "one-time-code", t!("message-evidence-one-time-code");
     }
 
     /// Returns the label of a kind of legal basis.

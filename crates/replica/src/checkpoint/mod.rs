@@ -232,6 +232,7 @@ const fn table_of(record: &Record) -> &'static str {
         Record::Person { .. } => "people",
         Record::Feed { .. } => "feeds",
         Record::Voided { .. } => "voided",
+        Record::Code { .. } => "codes",
         Record::Policy { .. } => "policies",
         Record::Consent { .. } => "consents",
         Record::Order { .. } => "orders",
@@ -256,6 +257,7 @@ fn name_of(record: &Record) -> String {
         Record::Voided { until, person, generation } => {
             format!("{table}-{:05}-{:032x}-{generation:05}", until.0, person.key())
         }
+        Record::Code { person, .. } => format!("{table}-{:032x}", person.key()),
         Record::LoginsEnded { author, .. } => {
             format!("{table}-{}-{:020}", author.role as u8, author.principal)
         }
@@ -355,6 +357,7 @@ impl Restoration {
             Record::Voided { until, person, generation } => {
                 restorer.load_revoked_credential(until, person, generation);
             }
+            Record::Code { person, code } => restorer.load_code(person, code),
             Record::Policy { version, policy } => restorer.load_policy(version, policy)?,
             Record::Consent { number, consent } => restorer.load_consent(number, consent)?,
             Record::Order { number, order } => restorer.load_order(number, order)?,

@@ -44,6 +44,9 @@ fn write_person_records<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
         let region = number.key().checked_shr(u128::BITS - region_bits).unwrap_or_default();
         chunker.put(region, &Record::Person { number, person: person.clone() })?;
     }
+    for (person, code) in ledger.one_time_codes() {
+        chunker.put(0, &Record::Code { person, code })?;
+    }
     for (author, at) in ledger.token_revocations() {
         chunker.put(0, &Record::LoginsEnded { author, at })?;
     }

@@ -21,6 +21,7 @@ mod message;
 mod model;
 mod operation;
 mod outcome;
+mod patient_messages;
 mod people;
 mod read_event;
 mod record;

@@ -10,8 +10,9 @@ use ledger::model::{
     Agenda, AgendaId, Author, Calendar, CalendarOwner, Commitment, CommitmentExtras, CommitmentId,
     Consent, ConsentId, ConsentRequest, ConsentRequestId, Day, Envelope, EnvelopeKey, EnvelopeKeys,
     ExcessClaim, Facility, FacilityId, Institution, InstitutionCode, Intake, Justification,
-    JustificationId, Moment, Order, OrderId, Person, PersonId, Policy, PolicyVersion, Referral,
-    ReferralId, Restoration, Service, ServiceCode, ServiceId, Unreliability, Ward, WardReport,
+    JustificationId, Moment, OneTimeCode, Order, OrderId, Person, PersonId, Policy, PolicyVersion,
+    Referral, ReferralId, Restoration, Service, ServiceCode, ServiceId, Unreliability, Ward,
+    WardReport,
 };
 use ledger::{CachedOutcome, Feed, Journal, Meta};
 use std::ops::RangeInclusive;
@@ -35,6 +36,7 @@ pub(crate) enum Record {
     Person { number: PersonId, person: Person },
     Feed { institution: InstitutionCode, feed: Feed },
     Voided { until: Day, person: PersonId, generation: u16 },
+    Code { person: PersonId, code: OneTimeCode },
     Policy { version: PolicyVersion, policy: Policy },
     Consent { number: ConsentId, consent: Consent },
     Order { number: OrderId, order: Order },
@@ -76,6 +78,7 @@ choices! {
         20 Referral { 1 one number, 2 one referral },
         21 LoginsEnded { 1 one author, 2 one at },
         40 Calendar { 1 one owner, 2 one calendar },
+        55 Code { 1 one person, 2 one code },
     }
 }
 
@@ -210,7 +213,7 @@ messages! {
         1 maybe basis, 2 maybe overcapacity, 3 maybe dispute, 4 maybe transferred_from,
         5 maybe decision_deadline, 6 maybe referral, 7 added referrals_closed_at, 10 added arrived,
         11 added attendance_confirmed_at,
-        12 added modality, 13 added series, 14 added successor
+        12 added modality, 13 added series, 14 added successor, 150 added delivery, 151 added called
     }
 }
 

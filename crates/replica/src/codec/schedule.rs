@@ -84,6 +84,8 @@ choices! {
         11 PractitionersSet { 1 one agenda, 2 many runs },
         12 SeriesBooked { 1 one service, 2 one first, 3 one count },
         13 Replaced { 1 one commitment, 2 one successor },
+        150 Called { 1 one commitment, 2 one reached },
+        151 LinkAnswered { 1 one commitment },
     }
 }
 

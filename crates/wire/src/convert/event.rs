@@ -246,11 +246,15 @@ fn commitment_change(view: &View, event: &EventKind) -> v1::CommitmentChange {
             change_from_view(view, Kind::Overdue, *commitment, Status::Booked, Moment::MAX)
         }
         EventKind::Disputed { commitment, reason } => {
-            let existing = view.commitment(*commitment);
-            let status = existing.map_or(Status::Booked, |entry| entry.status);
-            let disputed = change_from_view(view, Kind::Disputed, *commitment, status, Moment::MAX);
             let reason = reason.as_deref().unwrap_or_default().to_owned();
-            v1::CommitmentChange { reason, ..disputed }
+            v1::CommitmentChange { reason, ..annotation(view, Kind::Disputed, *commitment) }
+        }
+        EventKind::Schedule(ScheduleEvent::Called { commitment, reached }) => {
+            let kind = if *reached { Kind::Called } else { Kind::CallUnanswered };
+            annotation(view, kind, *commitment)
+        }
+        EventKind::Schedule(ScheduleEvent::LinkAnswered { commitment }) => {
+            annotation(view, Kind::LinkAnswered, *commitment)
         }
         EventKind::Corrected { commitment, ended, number, deadline, reason } => {
             let before =
@@ -273,6 +277,16 @@ fn commitment_change(view: &View, event: &EventKind) -> v1::CommitmentChange {
         }
         granted => grant_change(view, granted),
     }
+}
+
+/// Converts an event that does not change its commitment's status.
+fn annotation(
+    view: &View,
+    kind: commitment_change::Kind,
+    id: CommitmentId,
+) -> v1::CommitmentChange {
+    let status = view.commitment(id).map_or(Status::Booked, |entry| entry.status);
+    change_from_view(view, kind, id, status, Moment::MAX)
 }
 
 fn grant_change(view: &View, event: &EventKind) -> v1::CommitmentChange {

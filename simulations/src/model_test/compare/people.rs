@@ -91,6 +91,7 @@ fn link_set<'a>(links: impl Iterator<Item = &'a Link>) -> BTreeSet<(u8, [u8; 16]
 }
 
 fn compare_legal_records(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
+    expect_equal("one-time codes", &ledger.one_time_codes().collect(), &model.codes)?;
     let logins = ledger.token_revocations().collect();
     expect_equal("token revocations", &logins, &model.logins_ended_at)?;
     expect_equal("calendars", &ledger.calendars().collect(), &model.calendars)?;

@@ -33,6 +33,23 @@ rows! {
     258 SIGN_IN_SILENT: Unavailable, RateLimited, again 5_000,
         t!("reason-sign-in-silent"),
         t!("reason-sign-in-silent-hint");
+    310 UNKNOWN_LINK: NotFound, NotFound,
+        t!("message-reason-unknown-link"),
+        t!("message-reason-unknown-link-hint");
+    311 CODE_WRONG: FailedPrecondition, Denied,
+        t!("message-reason-code-wrong"),
+        t!("message-reason-code-wrong-hint"),
+        "cupo message send-code";
+    312 CODE_NOT_SENT: FailedPrecondition, Other,
+        t!("message-reason-code-not-sent"),
+        t!("message-reason-code-not-sent-hint");
+    313 PHONE_MISSING: FailedPrecondition, Conflict,
+        t!("message-reason-phone-missing"),
+        t!("message-reason-phone-missing-hint");
+    314 PHONE_UNVERIFIED: FailedPrecondition, Conflict,
+        t!("message-reason-phone-unverified"),
+        t!("message-reason-phone-unverified-hint"),
+        "cupo message confirm-phone";
     259 ACCOUNT_UNVERIFIED: PermissionDenied, Denied,
         t!("reason-account-unverified"),
         t!("reason-account-unverified-hint");

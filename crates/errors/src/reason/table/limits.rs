@@ -104,6 +104,8 @@ phrases! {
         t!("fact-bound-envelopes");
     "bound" "weights":
         t!("fact-bound-weights");
+    "bound" "codes":
+        t!("message-bound-codes");
     "bound" "loginsEnded":
         t!("fact-bound-logins-ended");
     "bound" "journalDays":

@@ -105,6 +105,9 @@ features! {
     LinkedWaitingLists = 9,
     /// Limits a patient's visits to one service on one day.
     DailyVisitLimit = 9,
+    /// The cluster records its messages to patients, their answers through links, calls to them,
+    /// and one-time codes.
+    Messages = 9,
     /// The visits of a series are linked, and can be cancelled or moved together.
     LinkedSeries = 9,
     /// Slots that were booked together are rescheduled together, and the old booking records which

@@ -16,9 +16,11 @@ pub enum Evidence {
     Credential = 2,
     /// A staff member states that the person agreed.
     StaffStatement = 3,
+    /// The person gave the one-time code that was sent to their verified phone.
+    OneTimeCode = 4,
 }
 
-numbered!(Evidence: Account, Credential, StaffStatement);
+numbered!(Evidence: Account, Credential, StaffStatement, OneTimeCode);
 
 /// The evidence for a consent, and who recorded it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
@@ -45,8 +47,8 @@ impl Attestation {
     }
 }
 
-/// The purposes for which a staff statement suffices. A consent given with the person's own account
-/// or credential suffices for all.
+/// The purposes for which a staff statement suffices. A consent given with the person's own account,
+/// credential or one-time code suffices for all.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct EvidenceRules {
     /// Purposes for which one staff member's statement suffices.

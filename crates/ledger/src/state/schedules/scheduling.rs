@@ -1,7 +1,9 @@
 //! Applying scheduling events. Each event describes its whole change, so operations and journal
 //! replay share this code.
 
-use crate::model::{Agenda, AgendaId, CommitmentId, FacilityId, Service, ServiceId, SlotList};
+use crate::model::{
+    Agenda, AgendaId, CommitmentId, FacilityId, Service, ServiceId, SlotList, WaitingEntry,
+};
 use crate::state::{ApplyContext, State};
 use crate::{EventKind, Rejection, ScheduleEvent};
 use alloc::sync::Arc;
@@ -37,15 +39,15 @@ impl ApplyContext<'_> {
                 });
                 self.facility_of(*commitment)
             }
+            ScheduleEvent::Called { commitment, reached } => {
+                let (all, called) = (&mut self.state.commitments, reached.then_some(self.moment));
+                all.update(commitment.0, |item| item.extras_mut().called.0 = called);
+                self.facility_of(*commitment)
+            }
+            ScheduleEvent::LinkAnswered { commitment } => self.facility_of(*commitment),
             ScheduleEvent::Waiting { service, entry }
             | ScheduleEvent::PlaceOffered { service, entry } => {
-                self.update_service(*service, |record| {
-                    let list = &mut Arc::make_mut(record.waiting.0.get_or_insert_default()).entries;
-                    match list.iter_mut().find(|item| item.person == entry.person) {
-                        Some(item) => item.clone_from(entry),
-                        None => list.push(entry.clone()),
-                    }
-                })
+                self.update_service(*service, |record| put_waiting_entry(record, entry))
             }
             ScheduleEvent::Left { service, person } => self.update_service(*service, |record| {
                 record.waiting.0.take_if(|list| {
@@ -136,5 +138,13 @@ impl ApplyContext<'_> {
         })?;
         self.state.recompute_opening(service, self.moment);
         Some(facility)
+    }
+}
+
+fn put_waiting_entry(service: &mut Service, entry: &WaitingEntry) {
+    let list = &mut Arc::make_mut(service.waiting.0.get_or_insert_default()).entries;
+    match list.iter_mut().find(|item| item.person == entry.person) {
+        Some(item) => item.clone_from(entry),
+        None => list.push(entry.clone()),
     }
 }

@@ -85,6 +85,7 @@ fn record_digest(record: Record) -> Digest {
             digest!(receipts.into_iter().map(|item| item.receipt).collect::<Vec<_>>())
         }
         Record::Person { person, .. } => digest!(person),
+        Record::Code { person, code } => digest!((person, code)),
         Record::Feed { institution, feed } => digest!((institution, feed)),
         Record::Voided { until, person, generation } => digest!((until, person, generation)),
         Record::Policy { policy, .. } => digest!(policy),
