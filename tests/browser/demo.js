@@ -38,6 +38,8 @@ export async function startDemo({ facilities = 600, rate = 1 } = {}) {
   return {
     address,
     data,
+    /** The page that shows the messages to patients. */
+    phone: output.match(/Phone (\S+)/)?.[1] ?? assert.fail(output),
     token,
     /** The PIDs of the initial server processes. */
     servers: (output.match(/PID +# (.*)/)?.[1] ?? "").split(" ").map(Number),

@@ -10,6 +10,7 @@ import { consentTasks } from "./consents.js";
 import { startBrowser, startDemo } from "./demo.js";
 import { deskTasks } from "./desk.js";
 import { guards } from "./guards.js";
+import { messageTasks } from "./messages.js";
 import { operatorTasks } from "./operator.js";
 import { serviceTasks } from "./services.js";
 import { auditResults, createVisitor, DESKTOP, PHONE } from "./visitor.js";
@@ -48,6 +49,7 @@ for (const script of only ? [true] : [true, false]) {
       ...auditorTasks,
       ...clinicTasks,
       ...consentTasks,
+      ...messageTasks,
       ...serviceTasks,
     };
     for (const [name, task] of Object.entries(allTasks)) {

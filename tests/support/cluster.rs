@@ -60,7 +60,14 @@ impl Cluster {
 
     /// Starts a cluster as an operator would: with the default policy and with identity keys.
     pub async fn with_identity_keys() -> Self {
+        Self::with_settings("").await
+    }
+
+    /// Like [`Self::with_identity_keys`], with further tables in `cluster.toml`.
+    pub async fn with_settings(tables: &str) -> Self {
         let mut cluster = Self::configure().await;
+        let text = fs::read_to_string(cluster.config_file()).expect("the cluster file exists");
+        fs::write(cluster.config_file(), text + tables).expect("the file is writable");
         let keys = cluster.directory().join("identity.toml");
         let secret = "00112233445566778899aabbccddeeff102132435465768798a9bacbdcedfe0f";
         let text = format!("current = 1\n[[key]]\nversion = 1\nsecret = \"{secret}\"\n");

@@ -86,6 +86,7 @@ pub async fn run(demo: &Demo, language: Language, now: Moment) -> Result<Exit, D
     let mut hang_up = signal(SignalKind::hangup())?;
     let layout = Layout::create(&directory)?;
     let logins = Logins::create(&layout)?;
+    let phone = super::phone::start(&layout, language).await?;
     let (event_sender, events) = mpsc::unbounded_channel();
     let servers = Servers::start(&layout, RESTART_PAUSE, &event_sender)?;
     let demo_run = DemoRun {
@@ -94,6 +95,7 @@ pub async fn run(demo: &Demo, language: Language, now: Moment) -> Result<Exit, D
         logins: &logins,
         connections: Connections::new(&servers.addresses(), 1)?,
         servers: &servers,
+        phone,
         language,
     };
     let exit = tokio::select! {
@@ -123,6 +125,8 @@ struct DemoRun<'a> {
     logins: &'a Logins,
     connections: Connections,
     servers: &'a Servers,
+    /// The address of the page that shows the messages to patients.
+    phone: std::net::SocketAddr,
     language: Language,
 }
 
@@ -141,6 +145,7 @@ impl DemoRun<'_> {
         install_immediate_policy(&self.connections).await?;
         let visitor = register_with_consent(&desk_session).await?;
         let manual_facility = self.issue_logins(&desk_session, &loaded).await?;
+        screen.print(t!("message-phone-address", address = self.phone));
         screen.print(self.welcome_text(&loaded, Uuid::from_bytes(visitor)));
         let counters = Arc::new(Counters::default());
         let history = Arc::new(History::default());

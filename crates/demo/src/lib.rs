@@ -20,6 +20,7 @@ mod layout;
 mod lock;
 mod logins;
 pub mod people;
+mod phone;
 pub mod schedules;
 mod screen;
 mod servers;

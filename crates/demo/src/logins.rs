@@ -161,7 +161,7 @@ fn write_web_settings(directory: &Path) -> io::Result<PathBuf> {
 }
 
 /// Writes a file that only its owner may read.
-fn write_private(file: &Path, text: &str) -> io::Result<()> {
+pub(crate) fn write_private(file: &Path, text: &str) -> io::Result<()> {
     let mut options = OpenOptions::new();
     let mut file: File = options.write(true).create(true).truncate(true).mode(0o600).open(file)?;
     file.write_all(text.as_bytes())

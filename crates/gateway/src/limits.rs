@@ -235,6 +235,38 @@ pub const READ_AUDIT_BATCH: usize = 256;
 /// on every refresh.
 pub const CALENDAR_ENTRIES_MAX: usize = 1_000;
 
+/// How often the leader looks for messages to send.
+pub const MESSAGE_INTERVAL: Duration = Duration::from_millis(250);
+
+/// Bookings that the message worker sweeps per interval: a million in about 15 seconds.
+pub const MESSAGE_SWEEP_BATCH: usize = 16_384;
+
+/// The pause between two sweeps. In a small cluster, it bounds the delay of a reminder or a retry.
+pub const MESSAGE_SWEEP_PAUSE: Duration = Duration::from_secs(3);
+
+/// Messages queued per proposal, so that bookings do not wait behind a large log entry.
+pub const MESSAGE_BATCH: usize = 256;
+
+/// Messages that wait in the leader's memory for one medium. The rest wait in the ledger.
+pub const MESSAGE_QUEUE_MAX: usize = 65_536;
+
+/// Concurrent sends per medium. This also bounds how many a change of leader repeats.
+pub const MESSAGES_IN_FLIGHT_MAX: usize = 16;
+
+/// How long a message is retried.
+pub const MESSAGE_RETRY_SECONDS: u64 = 24 * 60 * 60;
+
+/// How long a message may be pending before its patient is put on the call list.
+pub const UNREACHED_AFTER_SECONDS: u64 = 30 * 60;
+
+/// The age up to which a booking is confirmed by message. Without this limit, turning messages on
+/// would announce every existing booking as new.
+pub const CONFIRMATION_AGE_SECONDS_MAX: u64 = 24 * 60 * 60;
+
+/// A closed slot that starts this soon is announced even in the quiet hours, because the patient
+/// may set out before they end.
+pub const URGENT_NOTICE_SECONDS: u64 = 15 * 60 * 60;
+
 /// How far ahead a service's calendar extends.
 pub const CALENDAR_AHEAD_SECONDS: u64 = 7 * 24 * 60 * 60;
 

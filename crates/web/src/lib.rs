@@ -23,6 +23,7 @@ mod components;
 mod desk;
 mod limits;
 mod login;
+mod message_link;
 mod operator;
 mod routes;
 mod settings;

@@ -28,6 +28,7 @@ mod facility;
 mod failure;
 mod hold;
 mod login;
+mod message;
 pub(crate) mod options;
 mod order;
 mod person;
@@ -68,6 +69,7 @@ use facility::FacilityCommand;
 use hold::HoldCommand;
 use i18n::t;
 use login::{ContextCommand, Login};
+use message::MessageCommand;
 use order::{JustificationCommand, OrderCommand};
 use person::PersonCommand;
 use policy::PolicyCommand;
@@ -167,6 +169,8 @@ pub enum OnlineCommand {
     #[command(subcommand,
         about = localize(t!("help-consent-about")))]
     Consent(ConsentCommand),
+    #[command(subcommand, about = localize(t!("message-help-about")))]
+    Message(MessageCommand),
     #[command(subcommand,
         about = localize(t!("help-policy-about")))]
     Policy(PolicyCommand),
@@ -254,6 +258,7 @@ async fn run_online(context: &Context, command: OnlineCommand) -> Result<Exit, C
         OnlineCommand::Affiliation(subcommand) => affiliation::run(context, &subcommand).await,
         OnlineCommand::Credential(subcommand) => credential::run(context, &subcommand).await,
         OnlineCommand::Consent(subcommand) => consent::run(context, &subcommand).await,
+        OnlineCommand::Message(subcommand) => message::run(context, &subcommand).await,
         OnlineCommand::Policy(subcommand) => policy::run(context, &subcommand).await,
         OnlineCommand::Order(subcommand) => order::run(context, &subcommand).await,
         OnlineCommand::Justification(subcommand) => {
