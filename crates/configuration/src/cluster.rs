@@ -1,6 +1,7 @@
 //! Cluster-wide settings.
 
 use super::error::ConfigurationError;
+use super::messages::Messages;
 use super::origin::{SourcedValue, merge_layers};
 use crate::limits;
 use audit::Jurisdiction;
@@ -27,6 +28,8 @@ pub struct Cluster {
     pub jurisdictions: Vec<String>,
     /// The consensus timing.
     pub consensus: Consensus,
+    /// The messages to patients.
+    pub messages: Messages,
     /// The initial members, used for bootstrap and by clients. Not part of the fingerprint, because
     /// the cluster tracks its own membership afterwards.
     pub members: Vec<InitialMember>,
@@ -65,6 +68,7 @@ impl Default for Cluster {
             peer_port_offset: 100,
             jurisdictions: vec![Jurisdiction::MEXICO.to_string()],
             consensus: Consensus::default(),
+            messages: Messages::default(),
             members: Vec::new(),
         }
     }
@@ -85,8 +89,15 @@ impl Cluster {
     /// and omitted defaults do not affect it.
     #[must_use]
     pub fn fingerprint(&self) -> [u8; 32] {
-        let Self { name, incarnation, peer_port_offset, jurisdictions, consensus, members: _ } =
-            self;
+        let Self {
+            name,
+            incarnation,
+            peer_port_offset,
+            jurisdictions,
+            consensus,
+            members: _,
+            messages: _,
+        } = self;
         let Consensus {
             heartbeat_milliseconds,
             election_minimum_milliseconds,
@@ -139,6 +150,7 @@ impl Cluster {
 
     fn check(&self) -> Result<(), ConfigurationError> {
         self.check_jurisdictions()?;
+        self.messages.check()?;
         if !is_cluster_name(&self.name) {
             return Err(ConfigurationError::OutOfRange {
                 key: "name",

@@ -6,6 +6,7 @@ mod cluster;
 mod error;
 mod explain;
 pub mod limits;
+mod messages;
 mod node;
 mod origin;
 mod rates;

@@ -29,3 +29,9 @@ pub const KEEP_ALIVE_TIMEOUT: Duration = Duration::from_secs(2);
 /// The highest allowed value of the quotas on places (beds or slots) that one caller may hold. It
 /// is limited because all of a caller's places are scanned whenever the caller requests more.
 pub const QUOTA_PLACES_MAX: u64 = 16_384;
+
+/// The earliest that a reminder can be sent, in hours before the appointment: thirty days.
+pub const REMINDER_HOURS_MAX: u16 = 720;
+
+/// Maximum reminders per appointment. More would be a nuisance, and each SMS has a price.
+pub const REMINDERS_MAX: u64 = 8;

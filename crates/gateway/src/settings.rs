@@ -56,6 +56,8 @@ pub struct Settings {
     pub identity_keys: Option<Arc<identity::Keys>>,
     /// The verifier of the signed credentials (health cards) that people present at a counter.
     pub credential_verifier: Option<Arc<identity::Verifier>>,
+    /// The channels to patients. Without them, the cluster sends no messages.
+    pub messenger: Option<Arc<notifications::Messenger>>,
     /// The node's signing identity. Without it, nothing is signed or exported.
     pub attestation: Option<SigningIdentity>,
     /// The TLS acceptor. Without it, only localhost is served.
@@ -155,6 +157,7 @@ impl Default for Settings {
             allowed_origins: Vec::new(),
             identity_keys: None,
             credential_verifier: None,
+            messenger: None,
             attestation: None,
             acceptor: None,
         }

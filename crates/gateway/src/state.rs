@@ -152,6 +152,22 @@ impl GatewayState {
         Ok(errors.into_iter().map(item).collect())
     }
 
+    /// Proposes the operations of a background task, which finds the same work again if they are
+    /// lost.
+    pub async fn propose_for_worker(
+        &self,
+        task: &'static str,
+        operations: impl IntoIterator<Item = Operation>,
+    ) {
+        let commands: Vec<_> = operations.into_iter().map(Command::without_request_id).collect();
+        let deadline = Instant::now() + self.settings.deadline_default;
+        if !commands.is_empty()
+            && let Err(error) = self.replica.propose(commands, deadline).await
+        {
+            workers::report_proposal(&self.replica, task, &error);
+        }
+    }
+
     /// Rejects access to a resource that does not belong to the caller.
     pub fn check_ownership(
         &self,

@@ -78,6 +78,14 @@ pub enum StartError {
         #[source]
         problem: TableError,
     },
+    /// A setting of the messages to patients is invalid.
+    #[error("{key}: {}", problem.en)]
+    InvalidMessageSettings {
+        /// The setting.
+        key: &'static str,
+        /// The cause, in Spanish and English.
+        problem: Texts<String>,
+    },
     /// The web UI settings are invalid.
     #[error(transparent)]
     InvalidWebUiSettings(#[from] web::SettingsError),
@@ -120,6 +128,13 @@ impl Explain for StartError {
             Self::IdentityKeyMismatch { mismatch, record } => mismatch.explain_at_start(record),
             Self::InvalidCallersFile { file, problem } => explain_callers(file, problem),
             Self::InvalidTravelTimes { file, problem } => explain_travel_times(file, problem),
+            Self::InvalidMessageSettings { key, problem } => Explanation::new(
+                Exit::Usage,
+                "MESSAGE_SETTINGS",
+                t!("message-settings-invalid", key),
+                problem.clone(),
+                t!("message-settings-invalid-hint"),
+            ),
             Self::InvalidWebUiSettings(error) => error.explain(),
             Self::InvalidTlsFiles(error) => explain_tls(error),
             Self::ThreadSpawnFailed(error) => Explanation::new(

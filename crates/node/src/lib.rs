@@ -11,6 +11,7 @@ mod key_mismatch;
 mod keys;
 pub mod limits;
 mod logging;
+mod messages;
 mod node;
 mod notice;
 mod rate_limits;

@@ -5,7 +5,7 @@ use super::error::StartError;
 use super::key_check::KeyFingerprints;
 use super::servers::Server;
 use super::shutdown::{self, ShutdownSignal};
-use super::{descriptors, keys, rate_limits, travel_times, web_ui};
+use super::{descriptors, keys, messages, rate_limits, travel_times, web_ui};
 use crate::limits;
 use crate::notice::Notice;
 use crate::transport::{PeerClient, PeerIdentity, PeerServer};
@@ -31,7 +31,8 @@ pub(super) async fn serve(config: &Configuration) -> Result<Exit, StartError> {
     let language = process::current();
     let mut signal = ShutdownSignal::new().map_err(StartError::ThreadSpawnFailed)?;
     auth::supervision::on_panic(|task| shutdown::exit_with_fatal_error(&Fatal::panic_in(task)));
-    let identity_keys = keys::read(&config.node.identity_keys)?;
+    let (identity_keys, messenger) =
+        (keys::read(&config.node.identity_keys)?, messages::load(config)?);
     let (travel_times, authenticator) =
         (travel_times::read(&config.node.measured_ways)?, keys::load_authenticator(config)?);
     let (web_settings, public) =
@@ -75,6 +76,7 @@ pub(super) async fn serve(config: &Configuration) -> Result<Exit, StartError> {
     let gateway_settings = gateway::Settings {
         credential_verifier: web_settings.verifier(),
         identity_keys,
+        messenger,
         travel_times,
         authenticator,
         acceptor,

@@ -13,9 +13,6 @@ pub const OUTBOX_BYTES_MAX: usize = OUTBOX_APPOINTMENTS_MAX * 768;
 /// twice after a crash.
 pub const REMINDERS_UNSAVED_MAX: usize = 256;
 
-/// The earliest that a reminder can be sent, in hours before the appointment: thirty days.
-pub const REMINDER_HOURS_MAX: i64 = 720;
-
 /// Maximum age, in seconds, of a move or cancellation that is still announced. Without this limit,
 /// a new outbox would announce years of old changes from the journal.
 pub const CHANGE_NOTICE_SECONDS: u64 = 7 * 86_400;

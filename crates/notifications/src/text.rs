@@ -6,6 +6,7 @@ use crate::timing::parse_zone_or_default;
 use crate::visit::Visit;
 use calendar::rfc3339;
 use i18n::{Arguments, Language, Localize, Message, t};
+use ledger::model::Moment;
 use output::tables;
 use serde::Serialize;
 use uuid::Uuid;
@@ -146,6 +147,15 @@ impl MessageInputs<'_> {
             Mode::Telephone => "telephone",
             _ => "in_person",
         };
+        let facility = &self.visit.first_booking().facility;
+        let wording = Wording {
+            facts,
+            known: self.known,
+            zone: &facility.time_zone,
+            telephone: &facility.telephone,
+            deadline: booking.deadline_time.and_then(|time| wire::time::moment("", &time).ok()),
+            no_show_cost: self.no_show_cost,
+        };
         Some(Reminder {
             id,
             booking: format!("{}/{}", booking.name.split('/').next()?, facts.number),
@@ -153,16 +163,35 @@ impl MessageInputs<'_> {
             facility: facts.facility.clone(),
             start_time: facts.start.clone(),
             stranded: matches!(facts.state, State::Closed | State::Lapsed),
-            text_es: self.render_text(text, Language::Es)?,
-            text_en: self.render_text(text, Language::En)?,
+            text_es: wording.render(text, Language::Es)?,
+            text_en: wording.render(text, Language::En)?,
             kind: text.kind(),
             modality: (!facts.state.is_ended()).then_some(modality),
             from_home: facts.mode.is_from_home(),
         })
     }
+}
 
-    fn render_text(&self, text: Template, language: Language) -> Option<String> {
-        let (facts, first) = (&self.visit.facts, self.visit.first_booking());
+/// The values that fill a template.
+pub(crate) struct Wording<'a> {
+    /// The visit's current details.
+    pub facts: &'a VisitDetails,
+    /// The details that the patient already knows.
+    pub known: &'a VisitDetails,
+    /// The time zone of the patient's facility.
+    pub zone: &'a str,
+    /// That facility's telephone number; may be empty.
+    pub telephone: &'a str,
+    /// When an offered slot is released.
+    pub deadline: Option<Moment>,
+    /// The cost of a missed appointment, in pesos.
+    pub no_show_cost: Option<u32>,
+}
+
+impl Wording<'_> {
+    /// Fills a template; `None` if the visit has no valid time.
+    pub fn render(&self, text: Template, language: Language) -> Option<String> {
+        let facts = self.facts;
         let part = |part: Message| part.into_language(language);
         let how = match facts.mode {
             Mode::Video => t!(language, "reminder-video-call"),
@@ -180,17 +209,15 @@ impl MessageInputs<'_> {
             true => (t!("reminder-attend"), t!("reminder-before")),
             false => (t!("reminder-go"), t!("reminder-before-go")),
         };
-        let call = match first.facility.telephone.as_str() {
+        let call = match self.telephone {
             "" => t!(language, "reminder-call-clinic").to_owned(),
             number => t!(language, "reminder-call-telephone", telephone = number),
         };
         let cost = self
             .no_show_cost
             .map(|pesos| t!(language, "reminder-costs-health-service-pesos", pesos));
-        let until = first.booking.deadline_time.and_then(|time| wire::time::moment("", &time).ok());
-        let until = until.map(|until| {
-            rfc3339::format_local(until, parse_zone_or_default(&first.facility.time_zone))
-        });
+        let zone = parse_zone_or_default(self.zone);
+        let until = self.deadline.map(|until| rfc3339::format_local(until, zone));
         let when = self.format_time_and_number(facts, language)?;
         let was = self.format_time_and_number(self.known, language);
         let arguments: &Arguments<'_> = &[
@@ -215,14 +242,13 @@ impl MessageInputs<'_> {
         };
         // Name the time zone for remote visits, because a patient who connects from home may live
         // in another zone.
-        let facility = &self.visit.first_booking().facility;
         let clocks = match facts.mode.is_unfetched() || facts.mode == Mode::Clinic {
-            false if facts.facility == facility.name => {
-                format!(", {}", tables::zone_label(&facility.time_zone).into_language(language))
+            false if facts.facility == self.facts.facility => {
+                format!(", {}", tables::zone_label(self.zone).into_language(language))
             }
             _ => String::new(),
         };
-        let number = if facts.number == 0 { self.visit.facts.number } else { facts.number };
+        let number = if facts.number == 0 { self.facts.number } else { facts.number };
         Some(t!(language, "reminder-day-time-clocks", day, time, clocks, number))
     }
 }

@@ -7,7 +7,7 @@ use crate::request::error::{PageError, PageResult};
 use crate::request::portal::{Portal, ROOT};
 use crate::state::WebUi;
 use crate::state::assets::Asset;
-use crate::{auditor, citizen, desk, operator, ward};
+use crate::{auditor, citizen, desk, message_link, operator, ward};
 use futures::future::BoxFuture;
 use http::{HeaderValue, Request, Response, header};
 use tonic::body::Body;
@@ -70,6 +70,9 @@ impl WebUi {
             return match context.page.as_str() {
                 "" => login::front_page(context).await,
                 "calendar.ics" => Box::pin(crate::components::subscription::feed(context)).await,
+                page if let Some(token) = page.strip_prefix("m/") => {
+                    Box::pin(message_link::page(context, token)).await
+                }
                 page if page.starts_with("back") => Box::pin(providers::callback(context)).await,
                 page => {
                     layout::redirect(&Portal::from_code(page).ok_or(PageError::NotFound)?.path())

@@ -11,10 +11,7 @@ pub enum Executor {
 
 impl Executor {
     /// Runs `work`. A panic in it continues in the calling task.
-    pub(crate) async fn run<T: Send + 'static>(
-        self,
-        work: impl FnOnce() -> T + Send + 'static,
-    ) -> T {
+    pub async fn run<T: Send + 'static>(self, work: impl FnOnce() -> T + Send + 'static) -> T {
         if self == Self::Inline {
             return work();
         }

@@ -1,0 +1,73 @@
+### Messages to patients, one-time codes and `cupo message`.
+
+message-text-for-representative = Notice for a person you represent: { $text }
+message-text-link-confirm = { $text } Confirm or cancel here: { $link }
+message-text-link-offer = { $text } Answer here: { $link }
+message-text-link-details = { $text } Details: { $link }
+message-text-code-phone = { $code } is your code to verify this phone for your appointments. It expires in { $minutes } minutes.
+message-text-code-consent = { $code } is your code for a decision on your consent. Give it to staff only if you agree. It expires in { $minutes } minutes.
+message-text-code-consent-institution = { $code } is your code for a decision on your consent. Give it to the staff of { $institution } only if you agree. It expires in { $minutes } minutes.
+
+message-reason-unknown-link = the link is incomplete, or its appointment has started or ended
+message-reason-unknown-link-hint = open the link in the latest message, or call your clinic
+message-reason-code-wrong = the code is wrong, has expired or has been used
+message-reason-code-wrong-hint = check the latest message; after 10 minutes or 5 attempts, ask for a new code
+message-reason-code-not-sent = the code could not be sent
+message-reason-code-not-sent-hint = check the number and ask for another; if that fails too, tell the operator of the SMS gateway
+message-reason-phone-missing = the person has no phone number on record
+message-reason-phone-missing-hint = record their mobile number first
+message-reason-phone-unverified = the person has no verified phone
+message-reason-phone-unverified-hint = they can verify it in their account or at their own clinic; until then, use their credential
+message-bound-codes = at most 10 codes a day per person; try again tomorrow
+message-code-six-digits = enter the 6 digits from the message
+message-code-or-credential = send either the code or the credential, not both
+
+message-settings-invalid = cannot send messages with this value of { $key }
+message-settings-invalid-hint = correct that setting, or remove the [messages] section from cluster.toml
+message-settings-need-keys = messages need the identity keys, which sign their links
+message-settings-need-secret = name the file with the secret; create it with: openssl rand -base64 32
+
+message-event-called = patient reached by phone
+message-event-call-unanswered = call not answered
+message-event-link-answered = patient answered by link
+message-evidence-one-time-code = code sent to their phone
+message-kind-none = none
+message-kind-confirmation = confirmation
+message-kind-reminder = reminder
+message-kind-offer = offer
+message-kind-change = change
+message-kind-cancellation = cancellation
+message-status-pending = pending
+message-status-delivered = delivered
+message-status-failed = failed
+message-status-no-contact = no contact
+message-status-called = called
+
+message-column-booking = booking
+message-column-kind = message
+message-column-status = status
+message-column-updated = updated
+message-column-last-digits = phone ends in
+message-column-expires = expires
+message-phone-verified = phone verified
+
+message-help-about = Messages to patients, the call list and one-time codes
+message-help-list = List the latest message about each appointment of a facility
+message-help-facility = The facility's CLUES
+message-help-unreached = Only the patients who need a call
+message-help-called = Record that staff spoke to the patient by phone
+message-help-no-answer = Nobody answered: return the patient to the call list
+message-help-show = Show the appointment of a message's link
+message-help-confirm = Confirm a link's appointment, or accept its offered slot
+message-help-cancel = Cancel a link's appointment, or decline its offered slot
+message-help-link = The link, or its last segment
+message-help-send-code = Send a one-time code to a person's phone
+message-help-for-consent = For a consent, instead of to verify the phone
+message-help-confirm-phone = Verify a person's phone with the code that it received
+message-help-code = The 6 digits from the message
+message-help-consent-code = The code from cupo message send-code --for-consent. It counts as the person's own decision
+
+message-phone-address = Phone http://{ $address }/
+message-phone-title = Messages
+message-phone-empty = No messages yet. Book an appointment, and its confirmation will appear here.
+message-phone-to = To { $to }

@@ -1,0 +1,29 @@
+### The pages that messages link to.
+
+web-message-title = Your appointment
+web-message-number = Number { $number }
+web-message-confirm = Yes, I will attend
+web-message-confirmed = You confirmed that you will attend. See you then.
+web-message-cancel = Cancel the appointment
+web-message-cancel-title = Cancel this appointment?
+web-message-cancel-yes = Yes, cancel
+web-message-place-goes-to-another = The slot will go to someone else.
+web-message-go-back = No, go back
+web-message-cancelled-title = Appointment cancelled
+web-message-book-again = To get another appointment, open My appointments or call your clinic.
+web-message-portal = Go to My appointments
+web-message-offer-title = A slot is available for you
+web-message-held-until = It is held for you until { $until }.
+web-message-replaces = If you accept it, it replaces the appointment that you already have with this service.
+web-message-accept = Accept this slot
+web-message-decline = It does not suit me
+web-message-decline-title = Decline this slot?
+web-message-decline-yes = Yes, decline
+web-message-released-title = The slot is no longer held
+web-message-closed-title = Your appointment has to be rescheduled
+web-message-closed = The clinic closed this slot. Do not go: choose another in My appointments, or call your clinic.
+web-message-moved-title = Your appointment has changed
+web-message-moved = The new date is in your latest message and in My appointments.
+web-message-nothing-to-answer = This appointment no longer needs your answer.
+web-message-expired-title = This link no longer works
+web-message-expired = It may be incomplete, or the appointment has passed, moved or been cancelled. Open your latest message, or go to My appointments.

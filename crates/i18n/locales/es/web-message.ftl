@@ -1,0 +1,29 @@
+### The pages that messages link to.
+
+web-message-title = Tu cita
+web-message-number = Folio { $number }
+web-message-confirm = Sí, voy a asistir
+web-message-confirmed = Confirmaste tu asistencia. Te esperamos.
+web-message-cancel = Cancelar la cita
+web-message-cancel-title = ¿Cancelar esta cita?
+web-message-cancel-yes = Sí, cancelar
+web-message-place-goes-to-another = El lugar quedará libre para otra persona.
+web-message-go-back = No, regresar
+web-message-cancelled-title = Cita cancelada
+web-message-book-again = Para pedir otra cita, entra a Mis citas o llama a tu unidad.
+web-message-portal = Ir a Mis citas
+web-message-offer-title = Hay un lugar para ti
+web-message-held-until = Te lo apartamos hasta: { $until }.
+web-message-replaces = Si lo aceptas, sustituye a la cita que ya tienes en este servicio.
+web-message-accept = Aceptar este lugar
+web-message-decline = No me sirve
+web-message-decline-title = ¿Rechazar este lugar?
+web-message-decline-yes = Sí, rechazar
+web-message-released-title = El lugar ya no está apartado
+web-message-closed-title = Tu cita debe reprogramarse
+web-message-closed = La unidad cerró este horario. No acudas: elige otro en Mis citas, o llama a tu unidad.
+web-message-moved-title = Tu cita cambió
+web-message-moved = La nueva fecha está en tu mensaje más reciente y en Mis citas.
+web-message-nothing-to-answer = Esta cita ya no necesita tu respuesta.
+web-message-expired-title = Este enlace ya no funciona
+web-message-expired = Puede estar incompleto, o la cita ya pasó, cambió o se canceló. Abre tu mensaje más reciente, o entra a Mis citas.

@@ -13,7 +13,7 @@ use ureq::Agent;
 use ureq::http::{StatusCode, Uri};
 use zeroize::Zeroizing;
 
-/// A webhook endpoint. Sending blocks, so it is meant for CLI commands.
+/// A webhook endpoint. Sending blocks.
 #[derive(Debug)]
 pub struct Webhook {
     agent: Agent,

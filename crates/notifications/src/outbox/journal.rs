@@ -156,6 +156,7 @@ impl Outbox {
         match (details.kind(), self.appointment_id_of(details)) {
             (Kind::Granted, _) if !is_stored => self.apply_grant(change, origins, now),
             (Kind::Granted | Kind::Attending | Kind::Extended | Kind::Disputed, _) => {}
+            (Kind::Called | Kind::CallUnanswered | Kind::LinkAnswered, _) => {}
             (Kind::ModalitySet, Some(id)) => self.update(&[id], |entry| {
                 entry.mark_changed(event.revision);
                 entry.news |= is_notifiable;

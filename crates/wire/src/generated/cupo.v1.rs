@@ -1375,6 +1375,11 @@ pub enum ErrorReason {
     FeedNotPermitted = 280,
     SignInNotOffered = 257,
     SignInSilent = 258,
+    UnknownLink = 310,
+    CodeWrong = 311,
+    CodeNotSent = 312,
+    PhoneMissing = 313,
+    PhoneUnverified = 314,
     AccountUnverified = 259,
     TooManyPlaces = 260,
     UnknownCalendar = 261,
@@ -1543,6 +1548,11 @@ impl ErrorReason {
             Self::FeedNotPermitted => "ERROR_REASON_FEED_NOT_PERMITTED",
             Self::SignInNotOffered => "ERROR_REASON_SIGN_IN_NOT_OFFERED",
             Self::SignInSilent => "ERROR_REASON_SIGN_IN_SILENT",
+            Self::UnknownLink => "ERROR_REASON_UNKNOWN_LINK",
+            Self::CodeWrong => "ERROR_REASON_CODE_WRONG",
+            Self::CodeNotSent => "ERROR_REASON_CODE_NOT_SENT",
+            Self::PhoneMissing => "ERROR_REASON_PHONE_MISSING",
+            Self::PhoneUnverified => "ERROR_REASON_PHONE_UNVERIFIED",
             Self::AccountUnverified => "ERROR_REASON_ACCOUNT_UNVERIFIED",
             Self::TooManyPlaces => "ERROR_REASON_TOO_MANY_PLACES",
             Self::UnknownCalendar => "ERROR_REASON_UNKNOWN_CALENDAR",
@@ -1708,6 +1718,11 @@ impl ErrorReason {
             "ERROR_REASON_FEED_NOT_PERMITTED" => Some(Self::FeedNotPermitted),
             "ERROR_REASON_SIGN_IN_NOT_OFFERED" => Some(Self::SignInNotOffered),
             "ERROR_REASON_SIGN_IN_SILENT" => Some(Self::SignInSilent),
+            "ERROR_REASON_UNKNOWN_LINK" => Some(Self::UnknownLink),
+            "ERROR_REASON_CODE_WRONG" => Some(Self::CodeWrong),
+            "ERROR_REASON_CODE_NOT_SENT" => Some(Self::CodeNotSent),
+            "ERROR_REASON_PHONE_MISSING" => Some(Self::PhoneMissing),
+            "ERROR_REASON_PHONE_UNVERIFIED" => Some(Self::PhoneUnverified),
             "ERROR_REASON_ACCOUNT_UNVERIFIED" => Some(Self::AccountUnverified),
             "ERROR_REASON_TOO_MANY_PLACES" => Some(Self::TooManyPlaces),
             "ERROR_REASON_UNKNOWN_CALENDAR" => Some(Self::UnknownCalendar),
@@ -3646,6 +3661,7 @@ pub enum Evidence {
     Account = 1,
     Credential = 2,
     StaffStatement = 3,
+    OneTimeCode = 4,
 }
 impl Evidence {
     /// String value of the enum field names used in the ProtoBuf definition.
@@ -3658,6 +3674,7 @@ impl Evidence {
             Self::Account => "EVIDENCE_ACCOUNT",
             Self::Credential => "EVIDENCE_CREDENTIAL",
             Self::StaffStatement => "EVIDENCE_STAFF_STATEMENT",
+            Self::OneTimeCode => "EVIDENCE_ONE_TIME_CODE",
         }
     }
     /// Creates an enum from field names used in the ProtoBuf definition.
@@ -3667,6 +3684,7 @@ impl Evidence {
             "EVIDENCE_ACCOUNT" => Some(Self::Account),
             "EVIDENCE_CREDENTIAL" => Some(Self::Credential),
             "EVIDENCE_STAFF_STATEMENT" => Some(Self::StaffStatement),
+            "EVIDENCE_ONE_TIME_CODE" => Some(Self::OneTimeCode),
             _ => None,
         }
     }
@@ -6717,6 +6735,9 @@ pub mod commitment_change {
         Offered = 11,
         ModalitySet = 12,
         Replaced = 13,
+        Called = 150,
+        CallUnanswered = 151,
+        LinkAnswered = 152,
     }
     impl Kind {
         /// String value of the enum field names used in the ProtoBuf definition.
@@ -6739,6 +6760,9 @@ pub mod commitment_change {
                 Self::Offered => "KIND_OFFERED",
                 Self::ModalitySet => "KIND_MODALITY_SET",
                 Self::Replaced => "KIND_REPLACED",
+                Self::Called => "KIND_CALLED",
+                Self::CallUnanswered => "KIND_CALL_UNANSWERED",
+                Self::LinkAnswered => "KIND_LINK_ANSWERED",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
@@ -6758,6 +6782,9 @@ pub mod commitment_change {
                 "KIND_OFFERED" => Some(Self::Offered),
                 "KIND_MODALITY_SET" => Some(Self::ModalitySet),
                 "KIND_REPLACED" => Some(Self::Replaced),
+                "KIND_CALLED" => Some(Self::Called),
+                "KIND_CALL_UNANSWERED" => Some(Self::CallUnanswered),
+                "KIND_LINK_ANSWERED" => Some(Self::LinkAnswered),
                 _ => None,
             }
         }
@@ -17473,6 +17500,8 @@ pub struct GetLinkedBookingResponse {
     pub commitment: ::core::option::Option<Commitment>,
     #[prost(uint64, tag = "2")]
     pub revision: u64,
+    #[prost(bool, tag = "3")]
+    pub from_home: bool,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct AnswerLinkRequest {

@@ -37,9 +37,9 @@ pub enum ConsentCommand {
         /// How the patient made the statement, and who witnessed it.
         #[command(flatten)]
         given: StatementArgs,
-        /// The signed health credential that the person presents as evidence.
+        /// The evidence that the person decides themselves.
         #[command(flatten)]
-        presented: CredentialArg,
+        presented: ProofArgs,
     },
     #[command(about = localize(t!("help-consent-revoke")))]
     Revoke {
@@ -52,9 +52,9 @@ pub enum ConsentCommand {
         /// How the patient made the statement, and who witnessed it.
         #[command(flatten)]
         given: StatementArgs,
-        /// The signed health credential that the person presents as evidence.
+        /// The evidence that the person decides themselves.
         #[command(flatten)]
-        presented: CredentialArg,
+        presented: ProofArgs,
     },
     #[command(about = localize(t!("help-consent-list")))]
     List(PersonArgs),
@@ -69,9 +69,9 @@ pub enum ConsentCommand {
         /// How the patient made the statement, and who witnessed it.
         #[command(flatten)]
         given: StatementArgs,
-        /// The signed health credential that the person presents as evidence.
+        /// The evidence that the person decides themselves.
         #[command(flatten)]
-        presented: CredentialArg,
+        presented: ProofArgs,
     },
     #[command(about = localize(t!("help-consent-decide")))]
     Decide {
@@ -152,16 +152,19 @@ impl StatementArgs {
     }
 }
 
-/// The credential that the person presents.
+/// The credential or one-time code that the person presents.
 #[derive(Clone, Debug, Args)]
-pub struct CredentialArg {
+pub struct ProofArgs {
     #[arg(long, value_name = "FILE|-",
         help = localize(t!("help-consent-presented-credential")))]
     pub credential: Option<PathBuf>,
+    #[arg(long, value_name = "123456", conflicts_with = "credential",
+        help = localize(t!("message-help-consent-code")))]
+    pub code: Option<String>,
 }
 
-impl CredentialArg {
-    fn read_code(&self) -> Result<String, CommandError> {
+impl ProofArgs {
+    fn read_credential(&self) -> Result<String, CommandError> {
         let Some(file) = &self.credential else { return Ok(String::new()) };
         Ok(files::read_file_or_line(file, CREDENTIAL_TEXT_CHARACTERS_MAX + 2)?.trim().to_owned())
     }
@@ -226,8 +229,8 @@ pub(super) async fn run(context: &Context, command: &ConsentCommand) -> Result<E
             let request = RevokeConsentRequest {
                 id: *id,
                 bookings: bookings.unwrap_or_default(),
-                credential_code: presented.read_code()?,
-                one_time_code: String::new(),
+                credential_code: presented.read_credential()?,
+                one_time_code: presented.code.clone().unwrap_or_default(),
                 given: Some(given.to_message()),
                 policy_version: None,
                 author,
@@ -257,14 +260,14 @@ async fn grant(
     person_args: &PersonArgs,
     scope: &Scope,
     statement: &StatementArgs,
-    presented: &CredentialArg,
+    presented: &ProofArgs,
 ) -> Result<Exit, CommandError> {
     let (author, request_id) = context.author_and_request_id();
     let request = GrantConsentRequest {
         person: Some(person_reference(person_args)?),
         scope: Some(scope.to_message()),
-        credential_code: presented.read_code()?,
-        one_time_code: String::new(),
+        credential_code: presented.read_credential()?,
+        one_time_code: presented.code.clone().unwrap_or_default(),
         given: Some(statement.to_message()),
         policy_version: None,
         author,
@@ -279,14 +282,14 @@ async fn respond(
     id: u64,
     answer: &AnswerArgs,
     statement: &StatementArgs,
-    presented: &CredentialArg,
+    presented: &ProofArgs,
 ) -> Result<Exit, CommandError> {
     let (author, request_id) = context.author_and_request_id();
     let request = AnswerConsentRequestRequest {
         id,
         granted: !answer.no,
-        credential_code: presented.read_code()?,
-        one_time_code: String::new(),
+        credential_code: presented.read_credential()?,
+        one_time_code: presented.code.clone().unwrap_or_default(),
         until_time: answer.yes_until.and_then(wire::time::timestamp),
         given: Some(statement.to_message()),
         policy_version: None,

@@ -6,13 +6,13 @@ use super::booking::history;
 use super::{CommandError, Context, GlobalOptions};
 use clap::Args;
 use client::{ClientError, call};
+use configuration::limits::REMINDER_HOURS_MAX;
 use destination::Destination;
 use errors::{Exit, Explain, LocalError};
 use i18n::{Texts, localize, process, t};
 use input::values;
 use ledger::model::{Clues, Moment};
 use notifications::channels::{Channel, DeliveryError};
-use notifications::limits::REMINDER_HOURS_MAX;
 use notifications::outbox::Outbox;
 use notifications::plan::Options;
 use notifications::round::{DeliveryCounts, Environment};
@@ -41,7 +41,7 @@ pub struct Remind {
     facility: Option<Clues>,
     #[arg(long, value_name = "48,3", value_delimiter = ',', default_value = "48,3",
         hide_default_value = true,
-        value_parser = clap::value_parser!(u16).range(1..=REMINDER_HOURS_MAX),
+        value_parser = clap::value_parser!(u16).range(1..=i64::from(REMINDER_HOURS_MAX)),
         help = localize(t!("help-remind-before")))]
     before: Vec<u16>,
     #[arg(long, value_name = "21:00-8:00|none", default_value = "21:00-8:00",

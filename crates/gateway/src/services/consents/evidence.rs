@@ -4,21 +4,85 @@ use super::withdrawal_response;
 use crate::admission::{CallContext, CallerIdentity};
 use crate::errors::ApiError;
 use crate::ownership::check::{CareParties, Resource};
+use crate::services::messages::codes::Binding;
 use crate::services::sign_in;
 use crate::state::GatewayState;
 use i18n::{Message, t};
-use ledger::model::{AddedField, Channel, ConsentId, Evidence, Feature, PersonId, Purpose, Role};
+use ledger::model::{
+    AddedField, Channel, ConsentId, Evidence, Feature, PersonId, Purpose, RequestId, Role,
+};
 use ledger::operations::{CloseConsentDispute, CountersignConsent, DisputeConsent};
 use ledger::{Operation, Rejection, View};
 use replica::Consistency;
-use wire::convert::person;
+use wire::convert::{person, request};
 use wire::v1::ErrorReason;
-use wire::{FieldError, Problem, names, v1};
+use wire::v1::send_code_request::Use;
+use wire::{FieldError, MutatingRequest, Problem, names, v1};
+
+/// What a request offers as proof that the person decides themselves.
+pub(super) struct Proof<'a> {
+    /// The text of their signed credential; may be empty.
+    pub credential_code: &'a str,
+    /// The code that was sent to their phone; may be empty.
+    pub one_time_code: &'a str,
+}
+
+impl Proof<'_> {
+    /// Verifies the proof, if there is one, and returns the call with the person as present.
+    /// `person` finds whom the request is about.
+    pub async fn verify(
+        &self,
+        gateway: &GatewayState,
+        call: &CallContext,
+        input: &(dyn MutatingRequest + Sync),
+        person: &(dyn Fn(&View) -> Result<PersonId, ApiError> + Sync),
+    ) -> Result<CallContext, ApiError> {
+        let call = &call.with_author(input.author())?;
+        if self.one_time_code.is_empty() {
+            return with_credential(gateway, call, self.credential_code).await;
+        }
+        let invalid = |text: Message| {
+            Err(FieldError::new("one_time_code", Problem::Inconsistent(text.into())).into())
+        };
+        if !self.credential_code.is_empty() {
+            return invalid(t!("message-code-or-credential"));
+        }
+        if call.caller.author.is_some_and(|author| author.role == Role::Citizen) {
+            return invalid(t!("api-staff-only"));
+        }
+        let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
+        let request = RequestId::Unique(request::uuid("request_id", input.request_id())?);
+        let person = match person(&view) {
+            Ok(person) => {
+                let binding = Binding::new(gateway, call, &view, person, Use::Consent)?;
+                binding.redeem(gateway, call, self.one_time_code, input.request_id()).await?;
+                Some(view.person(person)?.0)
+            }
+            // The first attempt closed the consent request. The ledger only repeats its response.
+            Err(_) if view.cached_outcome(&request).is_some() => call.caller.person,
+            Err(error) => return Err(error),
+        };
+        Ok(call.with_caller(CallerIdentity { person, credential_presented: true, ..call.caller }))
+    }
+
+    /// Returns the kind of evidence for a consent that this caller records, once the proof has been
+    /// verified.
+    pub fn evidence(&self, call: &CallContext, view: &View) -> AddedField<Evidence> {
+        let evidence = match call.caller.authenticated_author() {
+            _ if !self.one_time_code.is_empty() => Some(Evidence::OneTimeCode),
+            _ if call.caller.credential_presented => Some(Evidence::Credential),
+            Some(author) if author.role == Role::Citizen => Some(Evidence::Account),
+            Some(_) => Some(Evidence::StaffStatement),
+            None => None,
+        };
+        AddedField(evidence.filter(|_| view.level().supports(Feature::ConsentEvidence)))
+    }
+}
 
 /// Verifies the patient's signed credential (health card) in `code`, unless `code` is empty.
 /// Returns the call with the card's holder set as its person, so that the ledger rejects a request
 /// about anyone else.
-pub(crate) async fn with_credential(
+async fn with_credential(
     gateway: &GatewayState,
     call: &CallContext,
     code: &str,
@@ -69,17 +133,6 @@ pub(crate) fn consent_statement(
     let (channel, witness) = person::consent_statement(statement)?;
     let scanner = call.caller.author.filter(|_| call.caller.credential_presented);
     Ok((channel, witness.or(scanner.map(|author| author.principal))))
-}
-
-/// Returns the kind of evidence for a consent that this caller records.
-pub(crate) fn evidence(call: &CallContext, view: &View) -> AddedField<Evidence> {
-    let evidence = match call.caller.authenticated_author() {
-        _ if call.caller.credential_presented => Some(Evidence::Credential),
-        Some(author) if author.role == Role::Citizen => Some(Evidence::Account),
-        Some(_) => Some(Evidence::StaffStatement),
-        None => None,
-    };
-    AddedField(evidence.filter(|_| view.level().supports(Feature::ConsentEvidence)))
 }
 
 pub(crate) async fn get(

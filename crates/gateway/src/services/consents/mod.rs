@@ -2,7 +2,7 @@
 
 pub(crate) mod evidence;
 
-use super::consents::evidence::{check_holder, consent_statement, evidence, with_credential};
+use super::consents::evidence::{Proof, check_holder, consent_statement};
 use crate::admission::CallContext;
 use crate::disclosure::Reader;
 use crate::errors::ApiError;
@@ -12,7 +12,7 @@ use ledger::model::{ConsentId, ConsentRequestId, Purpose};
 use ledger::operations::{
     AnswerConsentRequest, ConsentAnswer, DecideBooking, GrantConsent, RevokeConsent,
 };
-use ledger::{Done, Operation, View};
+use ledger::{Done, Operation, Rejection, View};
 use std::sync::Arc;
 use tonic::{Request, Response, Status};
 use v1::consent_service_server::ConsentService;
@@ -41,19 +41,19 @@ impl ConsentService for Consents {
     ) -> Result<Response<v1::GrantConsentResponse>, Status> {
         let (call, input) = self.0.begin(request)?;
         let granted = async {
-            let call = with_credential(
-                &self.0,
-                &call.with_author(input.author.as_ref())?,
-                &input.credential_code,
-            )
-            .await?;
+            let proof = Proof {
+                credential_code: &input.credential_code,
+                one_time_code: &input.one_time_code,
+            };
             let subject = self.0.person_ref("person", input.person.as_ref())?;
+            let person = |view: &View| Ok(subject.find("person", view)?);
+            let call = proof.verify(&self.0, &call, &input, &person).await?;
             let (channel, witness) = consent_statement(&call, input.given.as_ref())?;
             let operation = |view: &View, input: &v1::GrantConsentRequest| {
                 let scope = person::scope(input.scope.as_ref())?;
                 let person = subject.find("person", view)?;
                 check_holder(&call, view, person)?;
-                let evidence = evidence(&call, view);
+                let evidence = proof.evidence(&call, view);
                 Ok(Operation::GrantConsent(GrantConsent {
                     person,
                     scope,
@@ -75,12 +75,14 @@ impl ConsentService for Consents {
     ) -> Result<Response<v1::WithdrawalResponse>, Status> {
         let (call, input) = self.0.begin(request)?;
         let revoked = async {
-            let call = with_credential(
-                &self.0,
-                &call.with_author(input.author.as_ref())?,
-                &input.credential_code,
-            )
-            .await?;
+            let proof = Proof {
+                credential_code: &input.credential_code,
+                one_time_code: &input.one_time_code,
+            };
+            let person = |view: &View| {
+                Ok(view.consent(ConsentId(input.id)).ok_or(Rejection::UnknownConsent)?.person)
+            };
+            let call = proof.verify(&self.0, &call, &input, &person).await?;
             let operation = |_: &View, input: &v1::RevokeConsentRequest| {
                 let (channel, witness) = consent_statement(&call, input.given.as_ref())?;
                 let bookings = person::parse_disposition("bookings", input.bookings)?;
@@ -101,16 +103,19 @@ impl ConsentService for Consents {
     ) -> Result<Response<v1::AnswerConsentRequestResponse>, Status> {
         let (call, input) = self.0.begin(request)?;
         let answered = async {
-            let call = with_credential(
-                &self.0,
-                &call.with_author(input.author.as_ref())?,
-                &input.credential_code,
-            )
-            .await?;
+            let proof = Proof {
+                credential_code: &input.credential_code,
+                one_time_code: &input.one_time_code,
+            };
+            let person = |view: &View| {
+                let request = view.consent_request(ConsentRequestId(input.id));
+                Ok(request.ok_or(Rejection::UnknownConsentRequest)?.person)
+            };
+            let call = proof.verify(&self.0, &call, &input, &person).await?;
             let operation = |view: &View, input: &v1::AnswerConsentRequestRequest| {
                 let (channel, witness) = consent_statement(&call, input.given.as_ref())?;
                 let (request, answer) = (ConsentRequestId(input.id), parse_consent_answer(input)?);
-                let evidence = evidence(&call, view);
+                let evidence = proof.evidence(&call, view);
                 let answer = AnswerConsentRequest { request, answer, channel, witness, evidence };
                 Ok(Operation::AnswerConsentRequest(answer))
             };

@@ -1,25 +1,36 @@
-//! The message service.
+//! The message service, and the leader's worker that sends messages to patients.
+//!
+//! `plan` decides what a patient has yet to be told about a `visit`. The `worker` commits that
+//! message, and the `sender` of each medium then sends it to the `recipient` and records the
+//! result. All of this is derived from the replicated state, so a new leader continues where the
+//! old one stopped.
 
-use crate::admission::CallContext;
-use crate::errors::ApiError;
+pub(super) mod codes;
+mod deliveries;
+mod links;
+mod plan;
+mod recipient;
+mod sender;
+mod visit;
+pub(crate) mod worker;
+
 use crate::state::GatewayState;
 use std::sync::Arc;
 use wire::v1::message_service_server::MessageService;
+
+/// The name of the worker in logs and status.
+pub(crate) const TASK_NAME: &str = "messages";
 
 /// The message service.
 pub(crate) struct Messages(pub Arc<GatewayState>);
 
 impl MessageService for Messages {
     unary! {
-        list_deliveries(&ListDeliveriesRequest) -> ListDeliveriesResponse = scaffold;
-        record_call(&RecordCallRequest) -> ChangeResponse = scaffold;
-        get_linked_booking(&GetLinkedBookingRequest) -> GetLinkedBookingResponse = scaffold;
-        answer_link(&AnswerLinkRequest) -> ChangeResponse = scaffold;
-        send_code(&SendCodeRequest) -> SendCodeResponse = scaffold;
-        confirm_phone(&ConfirmPhoneRequest) -> PersonResponse = scaffold;
+        list_deliveries(&ListDeliveriesRequest) -> ListDeliveriesResponse = deliveries::list;
+        record_call(&RecordCallRequest) -> ChangeResponse = deliveries::record_call;
+        get_linked_booking(&GetLinkedBookingRequest) -> GetLinkedBookingResponse = links::get;
+        answer_link(AnswerLinkRequest) -> ChangeResponse = links::answer;
+        send_code(&SendCodeRequest) -> SendCodeResponse = codes::send;
+        confirm_phone(&ConfirmPhoneRequest) -> PersonResponse = codes::confirm_phone;
     }
-}
-
-async fn scaffold<I, O: Default>(_: &GatewayState, _: &CallContext, _: &I) -> Result<O, ApiError> {
-    Ok(O::default())
 }

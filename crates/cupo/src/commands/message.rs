@@ -1,0 +1,175 @@
+//! `cupo message`.
+
+use super::context::PageArgs;
+use super::options::person_args::{PersonArgs, person_reference};
+use super::{CommandError, Context};
+use clap::{Args, Subcommand};
+use errors::Exit;
+use i18n::{localize, t};
+use input::values;
+use ledger::model::Clues;
+use output::tables::{self, labels};
+use output::{Cell, sheet};
+use wire::v1;
+use wire::v1::answer_link_request::Answer;
+use wire::v1::message_service_client::MessageServiceClient as Client;
+use wire::v1::send_code_request::Use;
+
+/// Subcommands for messages to patients.
+#[derive(Debug, Subcommand)]
+pub enum MessageCommand {
+    #[command(about = localize(t!("message-help-list")))]
+    List {
+        #[arg(value_parser = values::clues, value_name = "CLUES",
+            help = localize(t!("message-help-facility")))]
+        clues: Clues,
+        #[arg(long, help = localize(t!("message-help-unreached")))]
+        unreached: bool,
+        /// The page to list.
+        #[command(flatten)]
+        page: PageArgs,
+    },
+    #[command(about = localize(t!("message-help-called")))]
+    Called {
+        #[arg(value_parser = values::parse_commitment_id, value_name = "BOOKING",
+            help = localize(t!("help-booking-booking-number")))]
+        booking: u64,
+        #[arg(long, help = localize(t!("message-help-no-answer")))]
+        no_answer: bool,
+    },
+    #[command(about = localize(t!("message-help-show")))]
+    Show(LinkArg),
+    #[command(about = localize(t!("message-help-confirm")))]
+    Confirm(LinkArg),
+    #[command(about = localize(t!("message-help-cancel")))]
+    Cancel(LinkArg),
+    #[command(about = localize(t!("message-help-send-code")))]
+    SendCode {
+        /// The person.
+        #[command(flatten)]
+        named: PersonArgs,
+        #[arg(long, help = localize(t!("message-help-for-consent")))]
+        for_consent: bool,
+    },
+    #[command(about = localize(t!("message-help-confirm-phone")))]
+    ConfirmPhone {
+        /// The person.
+        #[command(flatten)]
+        named: PersonArgs,
+        #[arg(long, value_name = "123456", help = localize(t!("message-help-code")))]
+        code: String,
+    },
+}
+
+/// The link in a message.
+#[derive(Clone, Debug, Args)]
+pub struct LinkArg {
+    #[arg(value_name = "LINK", help = localize(t!("message-help-link")))]
+    link: String,
+}
+
+impl LinkArg {
+    fn token(&self) -> String {
+        wire::names::last_segment(self.link.split('?').next().unwrap_or_default()).to_owned()
+    }
+}
+
+sheet! {
+    /// The latest message about a booking.
+    DELIVERY delivery(delivery: &v1::Delivery, zone: &str) {
+        "name" t!("message-column-booking") => Cell::text(&delivery.name);
+        "kind" t!("message-column-kind") => labels::message_kind(delivery.kind);
+        "status" t!("message-column-status") => labels::delivery_status(delivery.status);
+        "update_time" t!("message-column-updated") =>
+            tables::time(delivery.update_time.as_ref(), zone);
+    }
+}
+
+sheet! {
+    /// Where a one-time code was sent.
+    SENT_CODE sent_code(sent: &v1::SendCodeResponse) {
+        "last_digits" t!("message-column-last-digits") => Cell::text(&sent.last_digits);
+        "expire_time" t!("message-column-expires") =>
+            tables::time(sent.expire_time.as_ref(), tables::NO_FACILITY);
+    }
+}
+
+/// Runs `cupo message`.
+///
+/// # Errors
+/// Fails if an input file is invalid, or the call fails or is rejected.
+pub(super) async fn run(context: &Context, command: &MessageCommand) -> Result<Exit, CommandError> {
+    let ((author, request_id), policy_version) = (context.author_and_request_id(), None);
+    match command {
+        MessageCommand::List { clues, unreached, page } => {
+            list(context, *clues, *unreached, page).await
+        }
+        MessageCommand::Called { booking, no_answer } => {
+            let (name, reached) = (format!("bookings/{booking}"), !no_answer);
+            let request =
+                v1::RecordCallRequest { name, reached, policy_version, author, request_id };
+            let response = request!(context, send, Client::record_call, request)?;
+            context.print_changed(&request.name, response.revision)
+        }
+        MessageCommand::Show(link) => show(context, link).await,
+        MessageCommand::Confirm(link) | MessageCommand::Cancel(link) => {
+            let confirms = matches!(command, MessageCommand::Confirm(_));
+            let answer = if confirms { Answer::Confirm } else { Answer::Cancel }.into();
+            let token = link.token();
+            let request =
+                v1::AnswerLinkRequest { token, answer, policy_version, author, request_id };
+            request!(context, send, Client::answer_link, request)?;
+            show(context, link).await
+        }
+        MessageCommand::SendCode { named, for_consent } => {
+            let code_use = if *for_consent { Use::Consent } else { Use::ConfirmPhone }.into();
+            let person = Some(person_reference(named)?);
+            let request =
+                v1::SendCodeRequest { person, code_use, policy_version, author, request_id };
+            let sent = request!(context, send, Client::send_code, request)?;
+            context.print_record(&SENT_CODE, &sent_code(&sent))?;
+            Ok(Exit::Success)
+        }
+        MessageCommand::ConfirmPhone { named, code } => {
+            let (person, one_time_code) = (Some(person_reference(named)?), code.clone());
+            let request = v1::ConfirmPhoneRequest {
+                person,
+                one_time_code,
+                policy_version,
+                author,
+                request_id,
+            };
+            request!(context, send, Client::confirm_phone, request)?;
+            context.print_notice(t!("message-phone-verified").into());
+            Ok(Exit::Success)
+        }
+    }
+}
+
+async fn list(
+    context: &Context,
+    clues: Clues,
+    unreached_only: bool,
+    page: &PageArgs,
+) -> Result<Exit, CommandError> {
+    let facility = context.get_facility(clues).await?;
+    let request = v1::ListDeliveriesRequest {
+        parent: facility.name,
+        page_size: page.page_size,
+        page_token: page.page_token.clone(),
+        consistency: None,
+        unreached_only,
+    };
+    let page = request!(context, read, Client::list_deliveries, request)?;
+    let rows: Vec<_> = page.deliveries.iter().map(|it| delivery(it, &facility.time_zone)).collect();
+    context.print_table(&DELIVERY, &rows)?;
+    context.print_list_footer(rows.len(), page.next_page_token);
+    Ok(Exit::Success)
+}
+
+async fn show(context: &Context, link: &LinkArg) -> Result<Exit, CommandError> {
+    let request = v1::GetLinkedBookingRequest { token: link.token() };
+    let booking = request!(context, read, Client::get_linked_booking, request)?.commitment;
+    context.print_record(&tables::COMMITMENT, &tables::commitment(&booking.unwrap_or_default()))?;
+    Ok(Exit::Success)
+}

@@ -1,0 +1,167 @@
+//! One-time codes, which prove that a person has their phone at hand. The ledger stores only a keyed
+//! hash of the code, the person, the phone, the use and the institution that asked for it.
+
+use super::recipient::preferred_language;
+use super::sender::{report_failure, send_blocking};
+use crate::admission::CallContext;
+use crate::errors::ApiError;
+use crate::ownership::check::Resource;
+use crate::services::details::{mark_phone_verified, stored_details};
+use crate::state::GatewayState;
+use i18n::t;
+use identity::Keys;
+use ledger::limits::CODE_VALID_SECONDS;
+use ledger::model::{InstitutionCode, Medium, PersonId, Purpose};
+use ledger::operations::{EnterCode, IssueCode};
+use ledger::{Command, Operation, Outcome, View};
+use notifications::Outgoing;
+use replica::Consistency;
+use wire::convert::request;
+use wire::v1::ErrorReason;
+use wire::v1::send_code_request::Use;
+use wire::{FieldError, Problem, time, v1};
+
+/// Everything that a code is bound to.
+pub(in crate::services) struct Binding<'a> {
+    keys: &'a Keys,
+    person: PersonId,
+    details: v1::PersonDetails,
+    code_use: Use,
+    institution: Option<InstitutionCode>,
+}
+
+impl<'a> Binding<'a> {
+    /// Checks that the caller may use a code of this person in this way. Only the person and their
+    /// own institution can verify a phone, so that no outsider can pass off a phone as the person's.
+    pub fn new(
+        gateway: &'a GatewayState,
+        call: &CallContext,
+        view: &View,
+        person: PersonId,
+        code_use: Use,
+    ) -> Result<Self, ApiError> {
+        let keys =
+            gateway.settings.identity_keys.as_ref().ok_or(ErrorReason::IdentityKeysMissing)?;
+        let resource = match code_use {
+            Use::Unspecified => return Err(FieldError::new("code_use", Problem::Missing).into()),
+            Use::ConfirmPhone => Resource::Record(person),
+            Use::Consent => Resource::Patient(person),
+        };
+        gateway.check_ownership(call, view, &resource)?;
+        let (person, _) = view.person(person)?;
+        let details = stored_details(gateway, view, person).unwrap_or_default();
+        if code_use == Use::Consent && !details.phone_verified {
+            return Err(ErrorReason::PhoneUnverified.into());
+        }
+        if details.phone.is_empty() {
+            return Err(ErrorReason::PhoneMissing.into());
+        }
+        Ok(Self { keys, person, details, code_use, institution: call.caller.own_institution(view) })
+    }
+
+    fn hash(&self, code: &str) -> [u8; 16] {
+        let institution = self.institution.map(|code| code.to_string()).unwrap_or_default();
+        let (person, phone) = (self.person.key().to_be_bytes(), self.details.phone.as_bytes());
+        let bound_to: [&[u8]; 4] = [&person, phone, &[self.code_use as u8], institution.as_bytes()];
+        self.keys.one_time_code_hash(code, &bound_to)
+    }
+
+    /// Checks an entered code, and reserves it for this request. A retry of the request passes too.
+    pub async fn redeem(
+        &self,
+        gateway: &GatewayState,
+        call: &CallContext,
+        entered: &str,
+        request_id: &str,
+    ) -> Result<(), ApiError> {
+        let code: String = entered.split_whitespace().collect();
+        if code.len() != 6 || !code.bytes().all(|byte| byte.is_ascii_digit()) {
+            let problem = Problem::Inconsistent(t!("message-code-six-digits").into());
+            return Err(FieldError::new("one_time_code", problem).into());
+        }
+        let request = request::uuid("request_id", request_id)?.to_be_bytes();
+        let (person, hash) = (self.person, self.hash(&code));
+        let command = Command {
+            author: call.caller.author,
+            not_after: call.not_after,
+            ..Command::without_request_id(Operation::EnterCode(EnterCode { person, hash, request }))
+        };
+        let applied = gateway.propose(&call.caller, vec![command], call.deadline).await?;
+        let applied = applied.into_iter().next().ok_or(ErrorReason::OutcomeUnknown)??;
+        if let Outcome::Rejected(rejection) = applied.outcome {
+            return Err(rejection.into());
+        }
+        let view = gateway.view_at_least(call, applied.revision).await;
+        let view = view.ok_or(ErrorReason::OutcomeUnknown)?;
+        let stored = view.one_time_code(person).filter(|code| gateway.now(&view) < code.expires());
+        let is_right =
+            stored.is_some_and(|code| code.used_by == Some(request) && code.hash == hash);
+        if is_right { Ok(()) } else { Err(ErrorReason::CodeWrong.into()) }
+    }
+
+    fn message(&self, view: &View, code: &str, id: String) -> Outgoing {
+        let (language, minutes) = (preferred_language(&self.details), CODE_VALID_SECONDS / 60);
+        let asker = view.institutions().find(|(code, _)| Some(*code) == self.institution);
+        let text = match (self.code_use, asker) {
+            (Use::Consent, Some((_, record))) => {
+                let institution = &*record.name;
+                t!(language, "message-text-code-consent-institution", code, institution, minutes)
+            }
+            (Use::Consent, None) => t!(language, "message-text-code-consent", code, minutes),
+            _ => t!(language, "message-text-code-phone", code, minutes),
+        };
+        Outgoing { id, to: self.details.phone.clone(), kind: "code", language, text }
+    }
+}
+
+/// Commits a new code, then sends it. It is sent during the call and never queued, because the
+/// person is waiting for it.
+pub(super) async fn send(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::SendCodeRequest,
+) -> Result<v1::SendCodeResponse, ApiError> {
+    let call = &call.with_author(input.author.as_ref())?;
+    let subject = gateway.person_ref("person", input.person.as_ref())?;
+    let messenger = gateway.settings.messenger.as_ref();
+    let messenger = messenger.filter(|messenger| messenger.supports(Medium::Phone));
+    let messenger = messenger.ok_or(ErrorReason::CodeNotSent)?;
+    let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
+    let person = subject.find("person", &view)?;
+    let binding = Binding::new(gateway, call, &view, person, input.code_use())?;
+    let person = binding.person;
+    let code = binding.keys.one_time_code(person, request::uuid("request_id", &input.request_id)?);
+    let operation = Operation::IssueCode(IssueCode { person, hash: binding.hash(&code) });
+    let revision = gateway.change(call, input, |_, _| Ok(operation.clone())).await?.revision;
+    // A repeated request does not count against the person's limit, so it must send nothing.
+    if revision > view.revision() {
+        gateway.record_disclosure_async(call, [person], None, Purpose::Booking);
+        let message = binding.message(&view, &code, format!("code-{}", revision.0));
+        let sending = send_blocking(messenger, Medium::Phone, message);
+        let sent = tokio::time::timeout_at(call.deadline, sending).await;
+        let sent = sent.map_err(|_| ErrorReason::CodeNotSent)?;
+        sent.inspect_err(|error| report_failure(gateway, Medium::Phone, error.detail()))
+            .map_err(|_| ErrorReason::CodeNotSent)?;
+    }
+    let view = gateway.view_at_least(call, revision).await.ok_or(ErrorReason::OutcomeUnknown)?;
+    let phone = &binding.details.phone;
+    Ok(v1::SendCodeResponse {
+        last_digits: phone.get(phone.len().saturating_sub(2)..).unwrap_or_default().to_owned(),
+        expire_time: view.one_time_code(person).and_then(|code| time::timestamp(code.expires())),
+        revision: revision.0,
+    })
+}
+
+pub(super) async fn confirm_phone(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::ConfirmPhoneRequest,
+) -> Result<v1::PersonResponse, ApiError> {
+    let call = &call.with_author(input.author.as_ref())?;
+    let subject = gateway.person_ref("person", input.person.as_ref())?;
+    let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
+    let person = subject.find("person", &view)?;
+    let binding = Binding::new(gateway, call, &view, person, Use::ConfirmPhone)?;
+    binding.redeem(gateway, call, &input.one_time_code, &input.request_id).await?;
+    mark_phone_verified(gateway, call, input, binding.person, &binding.details.phone).await
+}

@@ -1,0 +1,104 @@
+//! A facility's deliveries, its call list, and the calls of its staff.
+
+use super::plan;
+use super::recipient::Recipient;
+use super::visit::Visit;
+use crate::admission::CallContext;
+use crate::errors::ApiError;
+use crate::limits::{PAGE_SIZE_MAX, UNREACHED_AFTER_SECONDS};
+use crate::live::live_commitments;
+use crate::ownership::check::Resource;
+use crate::pagination;
+use crate::services::catalogue::encode_page_token;
+use crate::state::GatewayState;
+use ledger::model::{CommitmentId, Moment, Status};
+use ledger::operations::RecordCall;
+use ledger::{Operation, View};
+use wire::v1::{DeliveryStatus, MessageKind};
+use wire::{names, time, v1};
+
+/// Lists the deliveries of a facility's appointments and offered slots, by booking ID.
+pub(super) async fn list(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::ListDeliveriesRequest,
+) -> Result<v1::ListDeliveriesResponse, ApiError> {
+    let size = pagination::page_size(input.page_size, PAGE_SIZE_MAX)?;
+    let (parent, unreached_only) = (input.parent.clone(), input.unreached_only);
+    let filter = v1::ListDeliveriesRequest { parent, unreached_only, ..Default::default() };
+    let filter = pagination::filter_fingerprint(&filter);
+    let page =
+        gateway.page_view_and_start::<u64>(call, &input.page_token, filter, input.consistency);
+    let (view, from) = page.await?;
+    let facility = names::facility(&view, "parent", &input.parent)?;
+    gateway.check_ownership(call, &view, &Resource::Facility(facility))?;
+    let mut ids = live_commitments(&view, facility);
+    ids.retain(|id| id.0 >= from);
+    ids.sort_unstable();
+    let mut listed = ids.into_iter().filter_map(|id| {
+        let (delivery, needs_call) = describe(gateway, &view, id)?;
+        (needs_call || !unreached_only).then_some((id, delivery))
+    });
+    let deliveries = listed.by_ref().take(size).map(|(_, delivery)| delivery).collect();
+    let next_page_token = encode_page_token(&view, listed.next().map(|(id, _)| id.0), filter);
+    gateway.record_list_read(call, facility);
+    Ok(v1::ListDeliveriesResponse { deliveries, next_page_token, revision: view.revision().0 })
+}
+
+/// Returns a booking's delivery, and whether staff should call its patient. Returns `None` if the
+/// patient can be reached and no message has been due yet.
+fn describe(gateway: &GatewayState, view: &View, id: CommitmentId) -> Option<(v1::Delivery, bool)> {
+    let (booking, visit, now) = (view.commitment(id)?, Visit::of(view, id)?, gateway.now(view));
+    if booking.status == Status::Held && !visit.is_offer(view) {
+        return None;
+    }
+    let delivery = visit.booking.delivery();
+    let queued = delivery.map_or(Moment::ZERO, |delivery| delivery.queued);
+    let extras = || [booking, visit.booking].into_iter().filter_map(|it| it.extras.as_deref());
+    let called = extras().filter_map(|extras| extras.called.0).max().filter(|at| *at >= queued);
+    let (status, topic, updated) = match delivery {
+        Some(delivery) => {
+            let status = match delivery {
+                _ if delivery.accepted => DeliveryStatus::Delivered,
+                _ if delivery.message.media == 0 => DeliveryStatus::NoContact,
+                _ if plan::is_retried(&delivery, now) => DeliveryStatus::Pending,
+                _ => DeliveryStatus::Failed,
+            };
+            (status, Some(delivery.message.topic), delivery.updated)
+        }
+        None if Recipient::of(gateway, view, visit.person, now).is_none() => {
+            (DeliveryStatus::NoContact, None, booking.granted)
+        }
+        None => {
+            let due = plan::due_message(view, &visit, gateway.settings.messenger.as_ref()?, now)?;
+            (DeliveryStatus::Pending, Some(due.topic), now)
+        }
+    };
+    let (status, updated) = called.map_or((status, updated), |at| (DeliveryStatus::Called, at));
+    let is_unreached = match status {
+        DeliveryStatus::Pending => {
+            delivery.is_some() && now.seconds_since(queued) >= UNREACHED_AFTER_SECONDS
+        }
+        _ => matches!(status, DeliveryStatus::Failed | DeliveryStatus::NoContact),
+    };
+    let mut confirmations = extras().filter_map(|extras| extras.attendance_confirmed_at.0);
+    let has_confirmed = confirmations.any(|at| at >= queued) && !view.is_stranded(id);
+    let is_expected = now < visit.start && booking.status != Status::Arrived;
+    let delivery = v1::Delivery {
+        name: names::commitment_name(booking.status, id),
+        kind: topic.map_or(MessageKind::Unspecified, |topic| plan::kind_of(topic).0).into(),
+        status: status.into(),
+        update_time: time::timestamp(updated),
+    };
+    Some((delivery, is_unreached && is_expected && !has_confirmed))
+}
+
+pub(super) async fn record_call(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::RecordCallRequest,
+) -> Result<v1::ChangeResponse, ApiError> {
+    let (commitment, reached) = (names::commitment("name", &input.name)?, input.reached);
+    let operation = |_: &View, _: &_| Ok(Operation::RecordCall(RecordCall { commitment, reached }));
+    gateway.change_without_result(call, input, operation).await
+}

@@ -1,0 +1,93 @@
+//! Compares a visit with the latest message about it, and decides what to send next. The decision
+//! does not depend on how the visit reached its state, so no event can be missed.
+
+use super::visit::Visit;
+use crate::limits::{CONFIRMATION_AGE_SECONDS_MAX, MESSAGE_RETRY_SECONDS, URGENT_NOTICE_SECONDS};
+use ledger::View;
+use ledger::model::{Delivery, Ending, Moment, PatientMessage, Status, Topic};
+use notifications::Messenger;
+use notifications::timing::parse_zone_or_default;
+use wire::v1::MessageKind;
+
+/// Returns the message that is due about a visit, without its media.
+pub(super) fn due_message(
+    view: &View,
+    visit: &Visit<'_>,
+    messenger: &Messenger,
+    now: Moment,
+) -> Option<PatientMessage> {
+    if visit.start <= now {
+        return None;
+    }
+    let (booking, facts_hash) = (visit.booking, visit.facts_hash());
+    let last = booking.delivery().map(|delivery| delivery.message);
+    let (told, covered) = (last.map(|last| last.topic), last.map_or(0, |last| last.lead_hours));
+    let zone = parse_zone_or_default(&visit.profile.zone);
+    let reminder =
+        messenger.quiet.due_lead_hours(&messenger.reminder_hours, zone, visit.start, now);
+    let reminder = reminder.filter(|hours| covered == 0 || *hours < covered);
+    let is_new =
+        told.is_none() && now.seconds_since(booking.granted) < CONFIRMATION_AGE_SECONDS_MAX;
+    let topic = match (booking.status, told) {
+        (Status::Held, None) if visit.is_offer(view) => Topic::Offer,
+        (Status::Ended(Ending::Released | Ending::Withdrawn), Some(Topic::Offer)) => {
+            Topic::OfferWithdrawn
+        }
+        (Status::Ended(_), Some(Topic::Cancelled | Topic::OfferWithdrawn)) => return None,
+        (Status::Ended(Ending::Cancelled), _) | (Status::Ended(Ending::Withdrawn), Some(_)) => {
+            Topic::Cancelled
+        }
+        (Status::Held | Status::Arrived | Status::Ended(_), _) => return None,
+        _ if view.is_stranded(visit.id) => {
+            let can_wait = messenger.quiet.covers(zone, now)
+                && visit.start.seconds_since(now) > URGENT_NOTICE_SECONDS;
+            let is_due = told != Some(Topic::Closed) || reminder.is_some();
+            (is_due && !can_wait).then_some(Topic::Closed)?
+        }
+        _ if is_new && visit.moved_from().is_some() => Topic::Moved,
+        // Only the first visit of a series is confirmed. The others get reminders.
+        _ if is_new && booking.series().is_none_or(|first| first == visit.id) => Topic::Booked,
+        (_, Some(Topic::Offer)) => Topic::Booked,
+        _ if last.is_some_and(|last| last.facts_hash != facts_hash) => Topic::Moved,
+        (_, Some(Topic::Closed | Topic::Cancelled)) => Topic::Reconfirmed,
+        _ => reminder.map(|_| Topic::Reminder)?,
+    };
+    let sequence = last.map_or(1, |last| last.sequence.saturating_add(1));
+    let lead_hours = reminder.unwrap_or(covered);
+    Some(PatientMessage { sequence, topic, facts_hash, lead_hours, media: 0 })
+}
+
+/// Returns a visit's queued message if it is still true and may be sent now.
+pub(super) fn sendable(
+    view: &View,
+    visit: &Visit<'_>,
+    messenger: &Messenger,
+    now: Moment,
+) -> Option<Delivery> {
+    let delivery = visit.booking.delivery().filter(|delivery| is_retried(delivery, now))?;
+    let (topic, status) = (delivery.message.topic, visit.booking.status);
+    let is_true = match topic {
+        Topic::Offer => status == Status::Held,
+        Topic::Cancelled | Topic::OfferWithdrawn => !status.is_live(),
+        _ => status == Status::Booked && view.is_stranded(visit.id) == (topic == Topic::Closed),
+    };
+    let is_quiet = || messenger.quiet.covers(parse_zone_or_default(&visit.profile.zone), now);
+    let is_current = now < visit.start && due_message(view, visit, messenger, now).is_none();
+    (is_true && is_current && !(topic == Topic::Reminder && is_quiet())).then_some(delivery)
+}
+
+/// Whether a message is unsent by some medium, and its retries have not run out.
+pub(super) const fn is_retried(delivery: &Delivery, now: Moment) -> bool {
+    delivery.pending != 0 && now.seconds_since(delivery.queued) < MESSAGE_RETRY_SECONDS
+}
+
+/// Returns a topic's kind in the API, and its name for the SMS gateway.
+pub(super) const fn kind_of(topic: Topic) -> (MessageKind, &'static str) {
+    match topic {
+        Topic::Booked => (MessageKind::Confirmation, "confirmation"),
+        Topic::Reminder => (MessageKind::Reminder, "reminder"),
+        Topic::Offer => (MessageKind::Offer, "offer"),
+        Topic::Moved | Topic::Closed | Topic::Reconfirmed => (MessageKind::Change, "change"),
+        Topic::Cancelled | Topic::OfferWithdrawn => (MessageKind::Cancellation, "cancellation"),
+    }
+}

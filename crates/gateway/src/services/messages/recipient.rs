@@ -1,0 +1,61 @@
+//! Who receives the messages about a patient.
+
+use crate::services::details::stored_details;
+use crate::state::GatewayState;
+use i18n::Language;
+use ledger::View;
+use ledger::model::{Medium, Moment, PersonId};
+use wire::v1;
+
+/// A person whom the cluster can send messages to.
+pub(super) struct Recipient {
+    details: v1::PersonDetails,
+    /// The set of configured media for which they have an address; never empty.
+    pub media: u8,
+    /// Whether they represent the patient.
+    pub is_representative: bool,
+}
+
+impl Recipient {
+    /// Returns the patient or, if the patient has no usable address, their first representative who
+    /// has one. Nobody gets messages about a patient who has died.
+    pub fn of(gateway: &GatewayState, view: &View, patient: PersonId, now: Moment) -> Option<Self> {
+        let messenger = gateway.settings.messenger.as_ref()?;
+        let alive = |id| Some(view.person(id).ok().filter(|(_, person)| !person.has_died())?.0);
+        let reachable = |person, is_representative| {
+            let details = stored_details(gateway, view, person)?;
+            let is_usable = |medium: &Medium| {
+                messenger.supports(*medium) && !address(&details, *medium).is_empty()
+            };
+            let media = Medium::ALL.into_iter().filter(is_usable).map(|medium| medium as u8).sum();
+            (media != 0).then_some(Self { details, media, is_representative })
+        };
+        let patient = alive(patient)?;
+        reachable(patient, false).or_else(|| {
+            let mut all = view.representatives(patient, now).into_iter();
+            all.find_map(|record| reachable(alive(record.representative)?, true))
+        })
+    }
+
+    /// Returns their address for a medium, if they have one.
+    pub fn address(&self, medium: Medium) -> Option<&str> {
+        (self.media & medium as u8 != 0).then(|| address(&self.details, medium))
+    }
+
+    /// Returns their preferred language.
+    pub fn language(&self) -> Language {
+        preferred_language(&self.details)
+    }
+}
+
+/// Returns a person's preferred language; Spanish by default.
+pub(super) fn preferred_language(details: &v1::PersonDetails) -> Language {
+    Language::from_tag(&details.language).unwrap_or_default()
+}
+
+fn address(details: &v1::PersonDetails, medium: Medium) -> &str {
+    match medium {
+        Medium::Mail => &details.email,
+        Medium::Phone => &details.phone,
+    }
+}

@@ -1,0 +1,218 @@
+//! Sends queued messages by one medium. Each medium has its own queue and backoff, so one that is
+//! down does not delay the other.
+
+use super::recipient::Recipient;
+use super::visit::Visit;
+use super::{TASK_NAME, links, plan};
+use crate::limits::{MESSAGE_INTERVAL, MESSAGE_QUEUE_MAX, MESSAGES_IN_FLIGHT_MAX};
+use crate::state::GatewayState;
+use ledger::model::{CommitmentId, Medium, Moment, PatientMessage};
+use ledger::operations::RecordDelivery;
+use ledger::{Operation, View};
+use notifications::channels::DeliveryError;
+use notifications::outbox::backoff::Backoff;
+use notifications::{Announcement, Messenger, Outgoing};
+use replica::{Consistency, Instant};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+
+/// The sender of one medium. Its queue is only a cache of the replicated state.
+pub(super) struct Sender<'a> {
+    gateway: &'a GatewayState,
+    messenger: &'a Arc<Messenger>,
+    medium: Medium,
+    queue: Mutex<Queue>,
+}
+
+#[derive(Default)]
+struct Queue {
+    /// The visits to send a message about, oldest first.
+    order: VecDeque<CommitmentId>,
+    /// The same visits, for deduplication.
+    members: BTreeSet<CommitmentId>,
+    /// The backoff of the whole medium.
+    backoff: Backoff,
+    /// The backoff of single messages, by visit and sequence number.
+    deferred: BTreeMap<(CommitmentId, u32), Backoff>,
+}
+
+/// One attempt to send a message.
+struct Attempt {
+    commitment: CommitmentId,
+    sequence: u32,
+    /// `None` if the recipient's address has been removed since the message was queued.
+    message: Option<Outgoing>,
+}
+
+impl<'a> Sender<'a> {
+    pub fn new(gateway: &'a GatewayState, messenger: &'a Arc<Messenger>, medium: Medium) -> Self {
+        Self { gateway, messenger, medium, queue: Mutex::default() }
+    }
+
+    fn queue(&self) -> MutexGuard<'_, Queue> {
+        self.queue.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Queues a visit if `media` includes this medium. A later sweep offers again what does not fit
+    /// or fails.
+    pub fn offer(&self, id: CommitmentId, media: u8) {
+        let mut queue = self.queue();
+        let is_wanted = media & self.medium as u8 != 0 && queue.order.len() < MESSAGE_QUEUE_MAX;
+        if is_wanted && queue.members.insert(id) {
+            queue.order.push_back(id);
+        }
+    }
+
+    /// Forgets everything, because this node is not the leader.
+    pub fn clear(&self) {
+        *self.queue() = Queue::default();
+    }
+
+    /// Sends the queued messages, forever.
+    pub async fn run(&self) {
+        loop {
+            let ids = self.take_batch();
+            if ids.is_empty() {
+                tokio::time::sleep(MESSAGE_INTERVAL).await;
+                continue;
+            }
+            // A leader that was cut off must not send from its outdated state.
+            let deadline = Instant::now() + self.gateway.settings.deadline_default;
+            if let Ok(view) = self.gateway.replica.read(Consistency::Linearizable, deadline).await {
+                let attempts: Vec<_> =
+                    ids.iter().filter_map(|id| self.prepare(&view, *id)).collect();
+                drop(view);
+                let results = attempts.into_iter().map(|attempt| self.send(attempt));
+                let results = futures::future::join_all(results).await;
+                self.record(results).await;
+            }
+        }
+    }
+
+    fn take_batch(&self) -> Vec<CommitmentId> {
+        let Queue { order, members, backoff, .. } = &mut *self.queue();
+        let size = match backoff.until(self.gateway.clock.now()) {
+            Some(_) => 0,
+            None => order.len().min(MESSAGES_IN_FLIGHT_MAX),
+        };
+        order.drain(..size).inspect(|id| _ = members.remove(id)).collect()
+    }
+
+    /// Returns the attempt to make for a visit, if its message is pending and not backing off.
+    fn prepare(&self, view: &View, id: CommitmentId) -> Option<Attempt> {
+        let (visit, now) = (Visit::of(view, id)?, self.gateway.now(view));
+        let delivery = plan::sendable(view, &visit, self.messenger, now)?;
+        let sequence = delivery.message.sequence;
+        let backoff = self.queue().deferred.get(&(id, sequence)).copied().unwrap_or_default();
+        (delivery.is_pending(self.medium) && backoff.until(now).is_none()).then(|| {
+            let message = self.compose(view, &visit, delivery.message, now);
+            Attempt { commitment: id, sequence, message }
+        })
+    }
+
+    fn compose(
+        &self,
+        view: &View,
+        visit: &Visit<'_>,
+        message: PatientMessage,
+        now: Moment,
+    ) -> Option<Outgoing> {
+        let recipient = Recipient::of(self.gateway, view, visit.person, now)?;
+        let previous = visit.moved_from().and_then(|id| Visit::of(view, id));
+        let announcement = Announcement {
+            topic: message.topic,
+            number: visit.id.0,
+            start: visit.start,
+            mode: visit.mode,
+            zone: &visit.profile.zone,
+            telephone: visit.profile.telephone.0.as_deref().unwrap_or_default(),
+            deadline: visit.booking.deadline,
+            is_elsewhere: message.sequence == 1
+                && !visit.mode.is_from_home()
+                && previous.is_some_and(|previous| previous.facility != visit.facility),
+            is_for_representative: recipient.is_representative,
+            link_token: &links::token(self.gateway.settings.identity_keys.as_ref()?, visit),
+        };
+        // A restored cluster may reuse a sequence number, so the ID also covers the content.
+        let content = (message.topic, message.facts_hash, message.lead_hours);
+        let content = ledger::record_hash(0, &content) as u32;
+        Some(Outgoing {
+            id: format!("{}-{}-{content:08x}", visit.id.0, message.sequence),
+            to: recipient.address(self.medium)?.to_owned(),
+            kind: plan::kind_of(message.topic).1,
+            language: recipient.language(),
+            text: self.messenger.compose(&announcement, recipient.language())?,
+        })
+    }
+
+    async fn send(&self, attempt: Attempt) -> (RecordDelivery, Result<(), DeliveryError>) {
+        let (Attempt { commitment, sequence, message }, medium) = (attempt, self.medium);
+        let result = match message {
+            Some(message) => send_blocking(self.messenger, medium, message).await,
+            None => Err(DeliveryError::Rejected { detail: String::new() }),
+        };
+        (RecordDelivery { commitment, sequence, medium, accepted: result.is_ok() }, result)
+    }
+
+    /// Commits the final results, and backs off after the others.
+    async fn record(&self, results: Vec<(RecordDelivery, Result<(), DeliveryError>)>) {
+        let (now, mut operations, mut outage) = (self.gateway.clock.now(), Vec::new(), None);
+        for (record, result) in results {
+            let (key, mut queue) = ((record.commitment, record.sequence), self.queue());
+            match result {
+                Ok(()) | Err(DeliveryError::Rejected { .. }) => {
+                    queue.deferred.remove(&key);
+                    operations.push(Operation::RecordDelivery(record));
+                }
+                Err(DeliveryError::Deferred { misconfigured, detail }) => {
+                    if queue.deferred.len() >= MESSAGE_QUEUE_MAX {
+                        queue.deferred.pop_first();
+                    }
+                    queue.deferred.entry(key).or_default().record_failure(now, misconfigured, None);
+                    self.report(&detail);
+                }
+                Err(DeliveryError::Unavailable { detail, misconfigured, retry_after }) => {
+                    outage = Some((detail, misconfigured, retry_after));
+                }
+            }
+        }
+        if let Some((detail, misconfigured, retry_after)) = outage {
+            self.queue().backoff.record_failure(now, misconfigured, retry_after);
+            self.report(&detail);
+        } else if !operations.is_empty() {
+            self.queue().backoff = Backoff::default();
+        }
+        self.gateway.propose_for_worker(TASK_NAME, operations).await;
+    }
+
+    fn report(&self, detail: &str) {
+        report_failure(self.gateway, self.medium, detail);
+    }
+}
+
+/// Shows a failure in the node's log and status. A mail server's reply may quote the recipient, so
+/// words that could be an address are left out.
+pub(super) fn report_failure(gateway: &GatewayState, medium: Medium, detail: &str) {
+    let words: Vec<_> = detail.split(' ').filter(|word| !word.contains('@')).collect();
+    let setting = match medium {
+        Medium::Mail => "messages.smtp",
+        Medium::Phone => "messages.gateway",
+    };
+    gateway.replica.failures().record(TASK_NAME, setting, &words.join(" "));
+}
+
+/// Sends a message on a thread of its own. The runtime does not wait for that thread, so a receiver
+/// that hangs cannot delay a shutdown.
+pub(super) async fn send_blocking(
+    messenger: &Arc<Messenger>,
+    medium: Medium,
+    message: Outgoing,
+) -> Result<(), DeliveryError> {
+    let (messenger, (sender, result)) = (Arc::clone(messenger), tokio::sync::oneshot::channel());
+    let thread = std::thread::Builder::new().name("message-sender".to_owned());
+    let started = thread.spawn(move || drop(sender.send(messenger.send(medium, &message))));
+    let unavailable =
+        |detail| DeliveryError::Unavailable { detail, misconfigured: false, retry_after: None };
+    started.map_err(|error| unavailable(error.to_string()))?;
+    result.await.map_err(|error| unavailable(error.to_string()))?
+}

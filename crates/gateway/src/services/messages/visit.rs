@@ -1,0 +1,101 @@
+//! An appointment as its patient sees it. The bookings of a teleconsultation's participants are one
+//! visit, and so are adjacent slots that were booked together.
+
+use ledger::View;
+use ledger::model::{
+    Commitment, CommitmentId, FacilityId, FacilityProfile, Modality, Moment, PersonId, Place,
+    Status,
+};
+use notifications::outbox::appointment::Mode;
+use wire::convert::commitment::modality_and_contact;
+
+/// One appointment of a known patient.
+pub(super) struct Visit<'a> {
+    /// The ID of its first booking, which holds the delivery state.
+    pub id: CommitmentId,
+    /// That booking.
+    pub booking: &'a Commitment,
+    /// The patient, by the ID that they had when they booked.
+    pub person: PersonId,
+    /// The start; for a teleconsultation, that of the specialist's slot.
+    pub start: Moment,
+    /// The facility that the patient goes to or calls.
+    pub facility: FacilityId,
+    /// That facility's catalogue data.
+    pub profile: &'a FacilityProfile,
+    /// How the patient attends.
+    pub mode: Mode,
+}
+
+impl<'a> Visit<'a> {
+    /// Returns the visit that a commitment belongs to; `None` for a bed or an anonymous booking.
+    pub fn of(view: &'a View, id: CommitmentId) -> Option<Self> {
+        let member = view.commitment(id).filter(|member| matches!(member.place, Place::Slot(_)))?;
+        let person = member.person?;
+        let id = if member.group.count == 1 { id } else { first_booking(view, id) };
+        let booking = view.commitment(id)?;
+        let specialist_id = view.specialist_commitment(id).unwrap_or(id);
+        let specialist = view.commitment(specialist_id)?;
+        let own_clinic = view.participants(id).find(|(other, _)| *other != specialist_id);
+        let (mode, place) = match (modality_and_contact(view, id), own_clinic) {
+            (None, _) => (Mode::Clinic, booking.place),
+            (Some((Modality::InPerson, _)), _) => (Mode::AtSpecialist, specialist.place),
+            (Some((Modality::Video, _)), Some((_, own))) => (Mode::VideoAtUnit, own.place),
+            (Some((Modality::Video, _)), None) => (Mode::Video, specialist.place),
+            (Some((Modality::Telephone, _)), own) => {
+                (Mode::Telephone, own.map_or(specialist.place, |(_, own)| own.place))
+            }
+        };
+        let facility = view.service_of(place)?.1.facility;
+        let (start, profile) = (view.start_of(specialist.place), &view.facility(facility)?.profile);
+        Some(Self { id, booking, person, start, facility, profile, mode })
+    }
+
+    /// Returns a hash of the time, place and modality.
+    pub fn facts_hash(&self) -> u32 {
+        ledger::record_hash(0, &(self.start, self.facility, self.mode as u8)) as u32
+    }
+
+    /// Whether this is a slot that a waiting list offers.
+    pub fn is_offer(&self, view: &View) -> bool {
+        let service = view.service_of(self.booking.place);
+        let mut entries = service.into_iter().flat_map(|(_, service)| service.waiting_entries());
+        self.booking.status == Status::Held && entries.any(|entry| entry.hold == Some(self.id))
+    }
+
+    /// The booking that this one replaced when it was moved.
+    pub fn moved_from(&self) -> Option<CommitmentId> {
+        self.booking.extras.as_ref().and_then(|extras| extras.transferred_from)
+    }
+}
+
+/// Returns the first booking of the visit that a member of a group belongs to.
+fn first_booking(view: &View, id: CommitmentId) -> CommitmentId {
+    let mut first = id;
+    while let Some(earlier) = preceding_slot(view, first) {
+        first = earlier;
+    }
+    view.participants(first).map(|(participant, _)| participant).min().unwrap_or(first)
+}
+
+/// Returns the member of the same group and service whose slot ends as this one starts. A gap that
+/// is shorter than a slot is the buffer between slots.
+fn preceding_slot(view: &View, id: CommitmentId) -> Option<CommitmentId> {
+    let span = |id: CommitmentId| {
+        let Place::Slot(slot) = view.commitment(id)?.place else { return None };
+        let agenda = view.agenda(slot.agenda)?;
+        Some((
+            agenda.service,
+            agenda.shape.slot_start(slot.index),
+            agenda.shape.slot_end(slot.index),
+        ))
+    };
+    let (service, start, _) = span(id)?;
+    view.commitment(id)?.group_ids(id).find(|other| {
+        span(*other).is_some_and(|(other_service, from, until)| {
+            other_service == service
+                && until <= start
+                && start.seconds_since(until) < until.seconds_since(from)
+        })
+    })
+}

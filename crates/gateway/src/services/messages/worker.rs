@@ -1,0 +1,157 @@
+//! The leader's worker that queues messages. It looks at each booking that an event names, and also
+//! sweeps all bookings, which finds reminders, closed slots and whatever an earlier leader left.
+
+use super::recipient::Recipient;
+use super::sender::Sender;
+use super::visit::Visit;
+use super::{TASK_NAME, plan};
+use crate::limits::{MESSAGE_BATCH, MESSAGE_INTERVAL, MESSAGE_SWEEP_BATCH, MESSAGE_SWEEP_PAUSE};
+use crate::state::GatewayState;
+use ledger::model::{CommitmentId, Feature, Medium, Moment, PatientMessage, Topic};
+use ledger::operations::QueueMessage;
+use ledger::{Operation, View};
+use notifications::Messenger;
+use replica::{Instant, Role, Watch};
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use workers::Executor;
+
+/// Runs the worker until its task is aborted. Returns at once if no channel is configured.
+pub(crate) async fn run(gateway: Arc<GatewayState>) {
+    let Some(messenger) = &gateway.settings.messenger else { return };
+    let senders = Medium::ALL.map(|medium| Sender::new(&gateway, messenger, medium));
+    let sending = futures::future::join_all(senders.iter().map(Sender::run));
+    tokio::join!(queue_messages(&gateway, messenger, &senders), sending);
+}
+
+async fn queue_messages(
+    gateway: &Arc<GatewayState>,
+    messenger: &Arc<Messenger>,
+    senders: &[Sender<'_>],
+) {
+    let mut candidates = Candidates::default();
+    loop {
+        let is_enabled = |view: &View| view.level().supports(Feature::Messages);
+        if gateway.replica.status().role != Role::Leader
+            || !gateway.replica.with_latest_view(is_enabled)
+        {
+            candidates = Candidates::default();
+            senders.iter().for_each(Sender::clear);
+            tokio::time::sleep(MESSAGE_INTERVAL).await;
+            continue;
+        }
+        let changed = candidates.changed(gateway).await;
+        let sweeps_from = candidates.sweep_position();
+        if changed.is_empty() && sweeps_from.is_none() {
+            continue;
+        }
+        let (state, messenger) = (Arc::clone(gateway), Arc::clone(messenger));
+        let scan = move || scan(&state, &messenger, changed, sweeps_from);
+        let Findings { due, unsent, sweep_end } = Executor::BlockingPool.run(scan).await;
+        if sweeps_from.is_some() {
+            candidates.advance_sweep(sweep_end);
+        }
+        for batch in due.chunks(MESSAGE_BATCH) {
+            let operations = batch.iter().cloned().map(Operation::QueueMessage);
+            gateway.propose_for_worker(TASK_NAME, operations).await;
+        }
+        let queued = due.iter().map(|queued| (queued.commitment, queued.message.media));
+        for (id, media) in queued.chain(unsent) {
+            senders.iter().for_each(|sender| sender.offer(id, media));
+        }
+    }
+}
+
+/// The sources of the bookings to look at.
+#[derive(Default)]
+struct Candidates {
+    watch: Option<Watch>,
+    /// The ID at which the sweep continues.
+    sweep_from: u64,
+    /// The start of the next sweep, once one has finished.
+    paused_until: Option<Instant>,
+}
+
+impl Candidates {
+    /// Collects the commitments that events name during one interval. The sweep makes up for any
+    /// that are missed.
+    async fn changed(&mut self, gateway: &GatewayState) -> BTreeSet<CommitmentId> {
+        let (mut changed, until) = (BTreeSet::new(), Instant::now() + MESSAGE_INTERVAL);
+        let revision = || gateway.replica.with_latest_view(View::revision);
+        self.watch = self.watch.take().or_else(|| gateway.replica.watch(revision()).ok());
+        while let Some(watch) = &mut self.watch
+            && Instant::now() < until
+        {
+            match tokio::time::timeout_at(until, watch.next()).await {
+                Ok(Ok(batch)) => {
+                    changed.extend(batch.events.iter().filter_map(|event| event.kind.commitment()));
+                }
+                Ok(Err(_)) => self.watch = None,
+                Err(_) => break,
+            }
+        }
+        tokio::time::sleep_until(until).await;
+        changed
+    }
+
+    fn sweep_position(&self) -> Option<CommitmentId> {
+        let is_due = self.paused_until.is_none_or(|until| until <= Instant::now());
+        is_due.then_some(CommitmentId(self.sweep_from))
+    }
+
+    fn advance_sweep(&mut self, next: Option<CommitmentId>) {
+        self.sweep_from = next.map_or(0, |id| id.0);
+        self.paused_until = next.is_none().then(|| Instant::now() + MESSAGE_SWEEP_PAUSE);
+    }
+}
+
+/// The result of a scan.
+struct Findings {
+    /// The messages to queue.
+    due: Vec<QueueMessage>,
+    /// The visits whose queued message can be sent, with the media that it is pending for.
+    unsent: Vec<(CommitmentId, u8)>,
+    /// Where the sweep continues; `None` if it reached the end.
+    sweep_end: Option<CommitmentId>,
+}
+
+fn scan(
+    gateway: &GatewayState,
+    messenger: &Messenger,
+    mut ids: BTreeSet<CommitmentId>,
+    sweeps_from: Option<CommitmentId>,
+) -> Findings {
+    let view = gateway.replica.view();
+    let now = gateway.now(&view);
+    let mut swept = sweeps_from.into_iter().flat_map(|from| view.commitments_from(from));
+    ids.extend(swept.by_ref().take(MESSAGE_SWEEP_BATCH).map(|(id, _)| id));
+    let sweep_end = swept.next().map(|(id, _)| id);
+    let (mut due, mut unsent) = (Vec::new(), Vec::new());
+    for id in &ids {
+        // A visit is handled once, through its first booking if that is among the candidates.
+        let visit = Visit::of(&view, *id).filter(|it| it.id == *id || !ids.contains(&it.id));
+        let Some(visit) = visit else { continue };
+        if let Some(message) = message_to_queue(gateway, &view, &visit, messenger, now) {
+            due.push(QueueMessage { commitment: visit.id, message });
+        } else if let Some(delivery) = plan::sendable(&view, &visit, messenger, now) {
+            unsent.push((visit.id, delivery.pending));
+        }
+    }
+    Findings { due, unsent, sweep_end }
+}
+
+/// Returns the due message with its media. A patient without an address costs no record, unless a
+/// change must put them back on the call list.
+fn message_to_queue(
+    gateway: &GatewayState,
+    view: &View,
+    visit: &Visit<'_>,
+    messenger: &Messenger,
+    now: Moment,
+) -> Option<PatientMessage> {
+    let message = plan::due_message(view, visit, messenger, now)?;
+    let recipient = Recipient::of(gateway, view, visit.person, now);
+    let media = recipient.map_or(0, |recipient| recipient.media);
+    let is_recorded = media != 0 || message.topic == Topic::Closed || message.sequence > 1;
+    is_recorded.then_some(PatientMessage { media, ..message })
+}

@@ -1,0 +1,62 @@
+//! Signatures of the links in messages to patients, and one-time codes.
+
+use super::Keys;
+use hmac::{Hmac, Mac};
+use ledger::model::{CommitmentId, PersonId};
+use sha2::Sha256;
+use subtle::ConstantTimeEq;
+
+/// Domain separator for the signature of a link.
+const LINK_DOMAIN: &[u8] = b"cupo message link\0";
+
+/// Domain separator for the digits of a one-time code.
+const CODE_DOMAIN: &[u8] = b"cupo one-time code\0";
+
+/// Domain separator for the stored hash of a one-time code.
+const CODE_HASH_DOMAIN: &[u8] = b"cupo one-time code hash\0";
+
+/// The signature of a link. 96 bits cannot be guessed online, and keep an SMS short.
+pub type LinkSignature = [u8; 12];
+
+impl Keys {
+    /// Signs the link to a person's booking.
+    #[must_use]
+    pub fn sign_link(&self, booking: CommitmentId, person: PersonId) -> LinkSignature {
+        link_signature(self.current_key(), booking, person)
+    }
+
+    /// Whether any of the keys made this signature, so that links survive a key rotation.
+    #[must_use]
+    pub fn verify_link(&self, booking: CommitmentId, person: PersonId, signature: &[u8]) -> bool {
+        self.keys
+            .iter()
+            .any(|(_, key)| link_signature(key, booking, person).ct_eq(signature).into())
+    }
+
+    /// Derives the six digits of the code that a request asks for.
+    #[must_use]
+    pub fn one_time_code(&self, person: PersonId, request: u128) -> String {
+        let parts: [&[u8]; 2] = [&person.key().to_be_bytes(), &request.to_be_bytes()];
+        let number = u64::from_be_bytes(keyed_hash(self.current_key(), CODE_DOMAIN, &parts));
+        format!("{:06}", number % 1_000_000)
+    }
+
+    /// Hashes a code with what it is bound to. Without the key, the hash does not reveal the code.
+    #[must_use]
+    pub fn one_time_code_hash(&self, code: &str, bound_to: &[&[u8]]) -> [u8; 16] {
+        keyed_hash(self.current_key(), CODE_HASH_DOMAIN, &[bound_to, &[code.as_bytes()]].concat())
+    }
+}
+
+fn link_signature(key: &Hmac<Sha256>, booking: CommitmentId, person: PersonId) -> LinkSignature {
+    keyed_hash(key, LINK_DOMAIN, &[&booking.0.to_be_bytes(), &person.key().to_be_bytes()])
+}
+
+/// Returns the first `N` bytes of the HMAC of length-prefixed parts.
+fn keyed_hash<const N: usize>(key: &Hmac<Sha256>, domain: &[u8], parts: &[&[u8]]) -> [u8; N] {
+    let mac = parts.iter().fold(key.clone().chain_update(domain), |mac, part| {
+        mac.chain_update((part.len() as u64).to_be_bytes()).chain_update(part)
+    });
+    let digest = mac.finalize().into_bytes();
+    std::array::from_fn(|index| digest[index])
+}

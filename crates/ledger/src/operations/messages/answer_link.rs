@@ -1,0 +1,42 @@
+//! Answer a message through its link.
+
+use crate::model::{CommitmentId, Status};
+use crate::operations::{Attend, Cancel, Confirm, Release};
+use crate::state::ApplyContext;
+use crate::{Done, Rejection, ScheduleEvent};
+
+/// Confirms or cancels an appointment, or accepts or declines an offered slot, and records that the
+/// patient did so through a link. The gateway verifies the link and names the patient as the
+/// caller.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible)]
+pub struct AnswerLink {
+    /// The appointment or offered slot.
+    pub commitment: CommitmentId,
+    /// Whether the patient confirms or accepts.
+    pub confirms: bool,
+}
+
+impl AnswerLink {
+    /// Rejections: for a hold, those of [`Confirm`] or [`Release`]; otherwise those of [`Attend`]
+    /// or [`Cancel`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let Self { commitment, confirms } = *self;
+        let record = context.state.find_commitment(commitment)?;
+        let (is_held, fencing) = (record.status == Status::Held, record.fencing);
+        let first_event = context.events.len();
+        match (is_held, confirms) {
+            (true, true) => Confirm { commitment, fencing }.apply(context),
+            (true, false) => Release { commitment, fencing }.apply(context),
+            (false, true) => Attend { commitment }.apply(context),
+            (false, false) => Cancel { commitment }.apply(context),
+        }?;
+
+        // A repeated confirmation changes nothing, and must not let a link fill the journal.
+        if context.events.len() > first_event {
+            context.apply_schedule_event(ScheduleEvent::LinkAnswered { commitment });
+            // The cause precedes its effects, so a booking's last event still gives its status.
+            context.events[first_event..].rotate_right(1);
+        }
+        Ok(Done::Plain)
+    }
+}

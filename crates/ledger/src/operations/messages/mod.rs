@@ -1,0 +1,6 @@
+//! Operations on messages to patients, their links and one-time codes.
+
+pub(crate) mod answer_link;
+pub(crate) mod codes;
+pub(crate) mod deliveries;
+pub(crate) mod record_call;

@@ -1,0 +1,17 @@
+//! Queries about one-time codes.
+
+use crate::ledger::Ledger;
+use crate::model::{OneTimeCode, PersonId};
+
+impl Ledger {
+    /// Returns the latest one-time code of the person with this current ID.
+    #[must_use]
+    pub fn one_time_code(&self, person: PersonId) -> Option<OneTimeCode> {
+        self.state().codes.get(person)
+    }
+
+    /// Iterates over all retained one-time codes, by person.
+    pub fn one_time_codes(&self) -> impl Iterator<Item = (PersonId, OneTimeCode)> {
+        self.state().codes.iter()
+    }
+}

@@ -1,0 +1,119 @@
+//! Messages to patients, their links and one-time codes.
+
+use super::publishing::check;
+use crate::limits::{
+    CODE_GUESSES_MAX, CODE_PERIOD_SECONDS, CODE_VALID_SECONDS, CODES_PER_PERIOD_MAX,
+};
+use crate::model::{
+    Author, CommitmentId, Ending, Medium, Moment, PatientMessage, PersonId, Role, Status, Topic,
+};
+use crate::operations::{AnswerLink, EnterCode, IssueCode, QueueMessage, RecordDelivery};
+use crate::tests::script::{START_SECONDS, Script};
+use crate::{Command, EventKind, Limit, Operation, Outcome, Rejection, ScheduleEvent};
+
+const BOOKING: CommitmentId = CommitmentId(0);
+
+/// Returns a ledger with one booking, and its patient.
+fn booked() -> (Script, PersonId) {
+    let script = check(
+        "
+        0 o1 level 9 => ok
+        0 - register 1 registered => person 1
+        1 d1 book 0-0 person=1 => granted 0 at 0
+        ",
+    );
+    let person = script.ledger.commitment(BOOKING).and_then(|booking| booking.person).unwrap();
+    (script, person)
+}
+
+fn apply(script: &mut Script, seconds: u64, command: Command) -> Outcome {
+    let moment = Moment::from_seconds(START_SECONDS + seconds);
+    let outcome = script.ledger.apply(moment, &[command], &mut script.events).remove(0).outcome;
+    assert_eq!(script.ledger.find_violation(), None);
+    outcome
+}
+
+fn run(script: &mut Script, seconds: u64, operation: Operation) -> Outcome {
+    apply(script, seconds, Command::without_request_id(operation))
+}
+
+#[test]
+fn late_proposals_of_an_old_leader_change_nothing() {
+    let (mut script, _) = booked();
+    let queue = |sequence, topic| {
+        let message = PatientMessage { sequence, topic, facts_hash: 1, lead_hours: 0, media: 3 };
+        Operation::QueueMessage(QueueMessage { commitment: BOOKING, message })
+    };
+    let record = |sequence, medium, accepted| {
+        Operation::RecordDelivery(RecordDelivery {
+            commitment: BOOKING,
+            sequence,
+            medium,
+            accepted,
+        })
+    };
+    for (operation, expected) in [
+        (queue(1, Topic::Booked), (Topic::Booked, 3, false)),
+        (record(1, Medium::Mail, true), (Topic::Booked, 2, true)),
+        (queue(1, Topic::Reminder), (Topic::Booked, 2, true)),
+        (queue(2, Topic::Closed), (Topic::Closed, 3, false)),
+        (record(1, Medium::Phone, true), (Topic::Closed, 3, false)),
+        (record(2, Medium::Phone, false), (Topic::Closed, 1, false)),
+    ] {
+        run(&mut script, 2, operation.clone());
+        let delivery = script.ledger.commitment(BOOKING).unwrap().delivery().unwrap();
+        let actual = (delivery.message.topic, delivery.pending, delivery.accepted);
+        assert_eq!(actual, expected, "after {operation:?}");
+    }
+}
+
+#[test]
+fn link_answer_is_journalled_once_before_its_effects() {
+    let (mut script, person) = booked();
+    let answered = EventKind::Schedule(ScheduleEvent::LinkAnswered { commitment: BOOKING });
+    for (confirms, event_count) in [(true, 2), (true, 0), (false, 2)] {
+        let operation = Operation::AnswerLink(AnswerLink { commitment: BOOKING, confirms });
+        let mut command = Command::without_request_id(operation);
+        command.author = Some(Author { principal: 0, role: Role::Citizen });
+        command.caller.person.0 = Some(person);
+        script.events.clear();
+        assert!(matches!(apply(&mut script, 2, command), Outcome::Done(_)));
+        assert_eq!(script.events.len(), event_count);
+        assert!(script.events.first().is_none_or(|first| first.kind == answered));
+    }
+    assert_eq!(script.ledger.commitment(BOOKING).unwrap().status, Status::Ended(Ending::Cancelled));
+}
+
+#[test]
+fn code_is_void_after_one_use_too_many_guesses_or_its_expiry() {
+    for (wrong_guesses, delay, is_accepted) in [
+        (CODE_GUESSES_MAX - 1, CODE_VALID_SECONDS - 1, true),
+        (CODE_GUESSES_MAX, 0, false),
+        (0, CODE_VALID_SECONDS, false),
+    ] {
+        let (mut script, person) = booked();
+        let enter = |hash, request| {
+            Operation::EnterCode(EnterCode { person, hash: [hash; 16], request: [request; 16] })
+        };
+        run(&mut script, 2, Operation::IssueCode(IssueCode { person, hash: [7; 16] }));
+        (0..wrong_guesses).for_each(|_| drop(run(&mut script, 2, enter(8, 1))));
+        run(&mut script, 2 + delay, enter(7, 2));
+        run(&mut script, 2 + delay, enter(7, 3));
+        let used_by = script.ledger.one_time_code(person).unwrap().used_by;
+        assert_eq!(used_by, is_accepted.then_some([2; 16]), "{wrong_guesses} {delay}");
+    }
+}
+
+#[test]
+fn person_gets_a_limited_number_of_codes_a_day() {
+    let (mut script, person) = booked();
+    let mut issue = |seconds| {
+        run(&mut script, seconds, Operation::IssueCode(IssueCode { person, hash: [7; 16] }))
+    };
+    for _ in 0..CODES_PER_PERIOD_MAX {
+        assert!(matches!(issue(2), Outcome::Done(_)));
+    }
+    let limited = Outcome::Rejected(Rejection::OutOfBounds { bound: Limit::Codes });
+    assert_eq!(issue(1 + CODE_PERIOD_SECONDS), limited);
+    assert!(matches!(issue(2 + CODE_PERIOD_SECONDS), Outcome::Done(_)));
+}

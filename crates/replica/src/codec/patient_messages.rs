@@ -1,0 +1,24 @@
+//! The field numbers of messages to patients and of one-time codes.
+
+use super::message::messages;
+use super::value::enum_values;
+use ledger::model::{Delivery, Medium, OneTimeCode, PatientMessage, Topic};
+use ledger::operations::{
+    AnswerLink, EnterCode, IssueCode, QueueMessage, RecordCall, RecordDelivery,
+};
+
+messages! {
+    PatientMessage { 1 one sequence, 2 one topic, 3 one facts_hash, 4 one lead_hours, 5 one media }
+    Delivery { 1 one message, 2 one pending, 3 one accepted, 4 one queued, 5 one updated }
+    QueueMessage { 1 one commitment, 2 one message }
+    RecordDelivery { 1 one commitment, 2 one sequence, 3 one medium, 4 one accepted }
+    RecordCall { 1 one commitment, 2 one reached }
+    AnswerLink { 1 one commitment, 2 one confirms }
+    OneTimeCode {
+        1 one hash, 2 one issued, 3 one guesses, 4 maybe used_by, 5 one counted_since, 6 one count
+    }
+    IssueCode { 1 one person, 2 one hash }
+    EnterCode { 1 one person, 2 one hash, 3 one request }
+}
+
+enum_values!(Topic, Medium);

@@ -1,0 +1,35 @@
+//! Generates operations on messages to patients, their links and one-time codes.
+
+use super::draft::Draft;
+use ledger::Operation;
+use ledger::model::{Medium, PatientMessage, Place, Topic};
+use ledger::operations::{
+    AnswerLink, EnterCode, IssueCode, QueueMessage, RecordCall, RecordDelivery,
+};
+
+impl Draft<'_> {
+    /// Generates one of the operations. Few values are used, so that they often match.
+    pub fn message_operation(&mut self) -> Operation {
+        let commitment = self
+            .pick_commitment(|item| item.status.is_live() && matches!(item.place, Place::Slot(_)));
+        let (sequence, flag) = (self.rng.between(1, 2), self.rng.once_in(2));
+        let (person, hash) = (self.random_person(), [self.rng.below(3) as u8; 16]);
+        match self.rng.below(6) {
+            0 => {
+                let (topic, media) = (self.rng.one_of(Topic::ALL), self.rng.below(4) as u8);
+                let message =
+                    PatientMessage { sequence, topic, facts_hash: 7, lead_hours: 48, media };
+                Operation::QueueMessage(QueueMessage { commitment, message })
+            }
+            1 => {
+                let commitment = self.pick_commitment(|item| item.extras.delivery.0.is_some());
+                let (medium, accepted) = (self.rng.one_of(Medium::ALL), flag);
+                Operation::RecordDelivery(RecordDelivery { commitment, sequence, medium, accepted })
+            }
+            2 => Operation::RecordCall(RecordCall { commitment, reached: flag }),
+            3 => Operation::AnswerLink(AnswerLink { commitment, confirms: flag }),
+            4 => Operation::IssueCode(IssueCode { person, hash }),
+            _ => Operation::EnterCode(EnterCode { person, hash, request: [sequence as u8; 16] }),
+        }
+    }
+}

@@ -1,0 +1,105 @@
+//! Messages to patients, their links and one-time codes.
+
+use super::Model;
+use super::bookings::commitments::find_commitment;
+use ledger::limits::{
+    CODE_GUESSES_MAX, CODE_PERIOD_SECONDS, CODE_VALID_SECONDS, CODES_PER_PERIOD_MAX,
+};
+use ledger::model::{Delivery, OneTimeCode, Place, Role, Status};
+use ledger::operations::{
+    AnswerLink, Attend, Cancel, Confirm, EnterCode, IssueCode, QueueMessage, RecordCall,
+    RecordDelivery, Release,
+};
+use ledger::{Done, Limit, Rejection};
+
+impl Model {
+    pub(super) fn queue_message(&mut self, operation: &QueueMessage) -> Result<Done, Rejection> {
+        let (QueueMessage { commitment, message }, queued) = (operation.clone(), self.moment);
+        let previous = find_commitment(self, commitment)?.extras.delivery.0;
+        if message.sequence == previous.map_or(1, |delivery| delivery.message.sequence + 1) {
+            let pending = message.media;
+            let delivery = Delivery { message, pending, accepted: false, queued, updated: queued };
+            self.change_commitment(commitment, |item| item.extras.delivery.0 = Some(delivery));
+        }
+        Ok(Done::Plain)
+    }
+
+    pub(super) fn record_delivery(&mut self, result: &RecordDelivery) -> Result<Done, Rejection> {
+        let (mut delivery, medium) =
+            (find_commitment(self, result.commitment)?.extras.delivery, result.medium as u8);
+        if let Some(delivery) = &mut delivery.0
+            && delivery.message.sequence == result.sequence
+            && delivery.pending & medium != 0
+        {
+            delivery.pending -= medium;
+            delivery.accepted |= result.accepted;
+            delivery.updated = self.moment;
+        }
+        self.change_commitment(result.commitment, |item| item.extras.delivery = delivery);
+        Ok(Done::Plain)
+    }
+
+    pub(super) fn record_call(&mut self, operation: &RecordCall) -> Result<Done, Rejection> {
+        let staff = [Role::Desk, Role::Facility, Role::Operator];
+        self.author.filter(|author| staff.contains(&author.role)).ok_or(Rejection::RoleMissing)?;
+        let booking = self.authorised_commitment(operation.commitment)?;
+        match (booking.status, booking.place) {
+            (Status::Ended(_), _) => return Err(Rejection::AlreadyEnded),
+            (_, Place::Bed(_)) => return Err(Rejection::WrongKind),
+            _ => {}
+        }
+        let called = operation.reached.then_some(self.moment);
+        self.change_commitment(operation.commitment, |item| item.extras.called.0 = called);
+        Ok(Done::Plain)
+    }
+
+    pub(super) fn answer_link(&mut self, operation: &AnswerLink) -> Result<Done, Rejection> {
+        let commitment = operation.commitment;
+        let record = find_commitment(self, commitment)?;
+        let fencing = record.fencing;
+        match (record.status, operation.confirms) {
+            (Status::Held, true) => self.confirm(&Confirm { commitment, fencing }),
+            (Status::Held, false) => self.release(&Release { commitment, fencing }),
+            (_, true) => self.attend(&Attend { commitment }),
+            (_, false) => self.cancel(&Cancel { commitment }),
+        }
+    }
+
+    pub(super) fn issue_code(&mut self, operation: &IssueCode) -> Result<Done, Rejection> {
+        let (person, issued) = (self.resolve_person(operation.person)?, self.moment);
+        let counted = self.codes.get(&person);
+        let counted =
+            counted.filter(|code| issued < code.counted_since.plus_seconds(CODE_PERIOD_SECONDS));
+        let (counted_since, count) =
+            counted.map_or((issued, 1), |code| (code.counted_since, code.count + 1));
+        if count > CODES_PER_PERIOD_MAX {
+            return Err(Rejection::OutOfBounds { bound: Limit::Codes });
+        }
+        for _ in 0..2 {
+            let oldest = self.codes.iter().map(|(person, code)| (code.issued, *person)).min();
+            if let Some((at, person)) = oldest
+                && at.plus_seconds(CODE_PERIOD_SECONDS) <= issued
+            {
+                self.codes.remove(&person);
+            }
+        }
+        let hash = operation.hash;
+        let code = OneTimeCode { hash, issued, guesses: 0, used_by: None, counted_since, count };
+        self.codes.insert(person, code);
+        Ok(Done::Plain)
+    }
+
+    pub(super) fn enter_code(&mut self, operation: &EnterCode) -> Result<Done, Rejection> {
+        let person = self.resolve_person(operation.person)?;
+        if let Some(code) = self.codes.get_mut(&person)
+            && code.used_by.is_none()
+            && code.guesses < CODE_GUESSES_MAX
+            && self.moment < code.issued.plus_seconds(CODE_VALID_SECONDS)
+        {
+            let is_right = code.hash == operation.hash;
+            code.used_by = is_right.then_some(operation.request);
+            code.guesses += u8::from(!is_right);
+        }
+        Ok(Done::Plain)
+    }
+}

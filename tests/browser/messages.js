@@ -1,0 +1,104 @@
+// A patient gets messages on the demo's phone, and answers them through their links.
+
+import assert from "node:assert/strict";
+import { setTimeout } from "node:timers/promises";
+import { getBooking } from "./steps.js";
+
+/** @typedef {import("./steps.js").Fixture} Fixture */
+
+/**
+ * Waits for a message on the demo's phone, and returns the newest that matches. The demo must not
+ * be paused.
+ * @param {Fixture["demo"]} demo @param {RegExp} pattern
+ */
+export async function readMessage(demo, pattern) {
+  for (const until = Date.now() + 120_000; Date.now() < until; await setTimeout(200)) {
+    const page = await (await fetch(demo.phone)).text();
+    const texts = Array.from(page.matchAll(/<p lang="\w+">(.*?)<\/p>/g), ([, text]) => text);
+    const found = texts.map((text) => text.replace(/<.*?>/g, "")).find((it) => pattern.test(it));
+    if (found) return found;
+  }
+  return assert.fail(`no message matches ${pattern}`);
+}
+
+/** Returns the link of a message. @param {string} text */
+export const linkOf = (text) => text.match(/http\S+/)?.[0] ?? assert.fail(text);
+
+/**
+ * Registers a patient with a phone and a consent, and opens a clinic for them.
+ * @param {Fixture["demo"]} demo @param {number} serial
+ */
+async function openClinic(demo, serial) {
+  const clues = `DFIMS99998${serial}`;
+  const telephone = `55 5555 010${serial}`;
+  const services = [{ code: "general", kind: { outpatient: 1 } }];
+  const facility = {
+    clues,
+    institutionCode: "IMS",
+    displayName: "Clínica de Ejemplo",
+    address: "Calle de Muestra 12, Centro",
+    telephone,
+    municipality: 9015,
+    position: { latitude: 25, longitude: -104 },
+    timeZone: "America/Mexico_City",
+    services,
+  };
+  await demo.call("operator", "facilities:import", { facilities: [facility] });
+  const service = `facilities/${clues}/services/general`;
+  const shifts = [{ weekdays: [1, 2, 3, 4, 5, 6, 7], slotMinutes: 60, onHolidays: true }];
+  await demo.call("operator", `${service}/schedule:publish`, { shifts, horizonDays: 30 });
+  const temporary = { kind: "STANDING_FOREIGNER", clues, label: "SAMPLE" };
+  const registered = await demo.call("operator", "people", { person: { temporary } });
+  const person = { number: registered.number };
+  const details = { fullName: "Ana Ejemplo", phone: `550000019${serial}` };
+  await demo.call("operator", "people:putDetails", { person, details });
+  const untilTime = new Date(Date.now() + 60 * 864e5).toISOString();
+  await demo.call("operator", "consents", {
+    person,
+    scope: { purposes: ["PURPOSE_BOOKING"], untilTime },
+    given: { channel: "CHANNEL_COUNTER", witness: 4 },
+  });
+  return { service, person, telephone };
+}
+
+/** @type {Record<string, (stage: Fixture) => Promise<void>>} */
+export const messageTasks = {
+  async "a patient confirms and cancels from a message"({ citizen, demo, script }) {
+    // The phone is served by the demo's process.
+    demo.resume();
+    try {
+      const { service, person, telephone } = await openClinic(demo, Number(script));
+      const from = new Date(Date.now() + 7 * 864e5).toISOString();
+      const query = `${service}/slots?earliest_time=${from}&consistency.linearizable=true`;
+      const legs = [{ candidates: [{ name: (await demo.call("operator", query)).slots[0].name }] }];
+      const { grants } = await demo.call("operator", "bookings", { legs, person: person.number });
+      const { id } = grants[0];
+      const link = linkOf(await readMessage(demo, new RegExp(`cita nueva.*folio ${id}\\)`)));
+
+      await citizen.open(link);
+      await citizen.expectText(/Clínica de Ejemplo.*Folio/, "message-link");
+      await citizen.open(`${link}?answer=2`);
+      assert.equal((await getBooking(demo, id)).status, "COMMITMENT_STATUS_BOOKED");
+      await citizen.activate("Sí, voy a asistir");
+      await citizen.expectText("Confirmaste tu asistencia", "message-confirmed");
+      assert.ok((await getBooking(demo, id)).attendingTime);
+      await citizen.activate("Cancelar la cita");
+      await citizen.expectText("¿Cancelar esta cita?", "message-cancel");
+      await citizen.activate("Sí, cancelar");
+      await citizen.expectText("Cita cancelada", "message-cancelled");
+      await readMessage(demo, new RegExp(`folio ${id}\\) se canceló`));
+
+      await citizen.open(link.slice(0, -1));
+      await citizen.expectText("Este enlace ya no funciona", "message-expired");
+
+      await demo.call("operator", `${service}/waitingList:join`, { person: person.number });
+      const offer = new RegExp(`Hay un lugar.*${telephone}`);
+      await citizen.open(linkOf(await readMessage(demo, offer)));
+      await citizen.expectText("Te lo apartamos hasta", "message-offer");
+      await citizen.activate("Aceptar este lugar");
+      await citizen.expectText("Sí, voy a asistir");
+    } finally {
+      demo.pause();
+    }
+  },
+};

@@ -1,0 +1,129 @@
+//! The receivers of the cluster's messages: a real mail server, and an SMS gateway.
+
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use serde_json::Value;
+use std::fs;
+use std::io::{BufRead, BufReader, Read, Write};
+use std::net::{TcpListener, TcpStream};
+use std::os::unix::fs::PermissionsExt;
+use std::process::{Child, Command};
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex};
+use std::time::{Duration, Instant};
+use tempfile::TempDir;
+
+/// A phone number that the gateway rejects.
+pub const UNKNOWN_PHONE: &str = "+525500000000";
+
+/// Waits until `find` returns a value.
+pub async fn eventually<T>(what: &str, find: impl AsyncFn() -> Option<T>) -> T {
+    let deadline = Instant::now() + Duration::from_secs(120);
+    loop {
+        if let Some(found) = find().await {
+            return found;
+        }
+        assert!(Instant::now() < deadline, "timed out waiting for {what}");
+        tokio::time::sleep(Duration::from_millis(100)).await;
+    }
+}
+
+/// aiosmtpd with a mailbox, and a gateway that records what it receives.
+pub struct Receivers {
+    directory: TempDir,
+    mail_server: Child,
+    /// The `[messages]` table that sends to both.
+    pub settings: String,
+    /// While this is set, the gateway reads requests but does not answer them.
+    pub hangs: Arc<AtomicBool>,
+    requests: Arc<Mutex<Vec<Value>>>,
+}
+
+impl Receivers {
+    pub async fn start() -> Self {
+        let directory = tempfile::tempdir().expect("a temporary directory");
+        let bind = || TcpListener::bind("127.0.0.1:0").expect("a port is free");
+        let address = |listener: &TcpListener| listener.local_addr().expect("a bound address");
+        let (listener, secret) = (bind(), directory.path().join("secret"));
+        let (gateway, smtp) = (address(&listener), address(&bind()));
+        let mail_server = Command::new("aiosmtpd")
+            .args(["-n", "-l", &smtp.to_string(), "-c", "aiosmtpd.handlers.Mailbox"])
+            .arg(directory.path().join("mail"))
+            .spawn()
+            .expect("aiosmtpd is installed; run tests/browser/install.sh");
+        fs::write(&secret, "AAECAwQFBgcICQoLDA0ODxAREhMUFRYX\n").expect("the file is writable");
+        fs::set_permissions(&secret, fs::Permissions::from_mode(0o600)).expect("a private file");
+        let settings = format!(
+            "\n[messages]\npublic_url = \"https://citas.example\"\nsmtp = \"smtp://{smtp}\"\n\
+             mail_from = \"citas@clinic.example\"\ngateway = \"http://{gateway}/\"\n\
+             gateway_secret = {secret:?}\nquiet_hours = \"none\"\nreminder_hours = []\n"
+        );
+        let (hangs, requests) = (Arc::<AtomicBool>::default(), Arc::<Mutex<Vec<Value>>>::default());
+        let shared = (Arc::clone(&hangs), Arc::clone(&requests));
+        std::thread::spawn(move || {
+            for stream in listener.incoming().map_while(Result::ok) {
+                let (hangs, requests) = shared.clone();
+                std::thread::spawn(move || answer(&stream, &hangs, &requests));
+            }
+        });
+        let receivers = Self { directory, mail_server, settings, hangs, requests };
+        eventually("the mail server", async || TcpStream::connect(smtp).ok()).await;
+        receivers
+    }
+
+    /// Returns the bodies that the gateway received, oldest first.
+    pub fn requests(&self) -> Vec<Value> {
+        self.requests.lock().expect("no thread panicked").clone()
+    }
+
+    /// Waits for a message to a phone that contains `words`, and returns its text.
+    pub async fn sms(&self, to: &str, words: &str) -> String {
+        let text = |body: &Value| body["text"].as_str().map(str::to_owned);
+        eventually(words, async || {
+            let requests = self.requests();
+            let texts = requests.iter().filter(|body| body["to"] == to).filter_map(text);
+            texts.rev().find(|text| text.contains(words))
+        })
+        .await
+    }
+
+    /// Waits for an e-mail whose headers or text contain all the `parts`, and returns both.
+    pub async fn mail(&self, parts: &[&str]) -> String {
+        let read = |file: fs::DirEntry| {
+            let mail = fs::read_to_string(file.path()).ok()?;
+            let (head, body) = mail.split_once("\n\n")?;
+            let body = STANDARD.decode(body.split_whitespace().collect::<String>()).ok()?;
+            Some(format!("{head}\n\n{}", String::from_utf8(body).ok()?))
+        };
+        eventually(&parts.join(", "), async || {
+            let files = fs::read_dir(self.directory.path().join("mail/new")).ok()?;
+            let mut mails = files.flatten().filter_map(read);
+            mails.find(|mail| parts.iter().all(|part| mail.contains(part)))
+        })
+        .await
+    }
+}
+
+impl Drop for Receivers {
+    fn drop(&mut self) {
+        self.hangs.store(false, Ordering::Relaxed);
+        drop((self.mail_server.kill(), self.mail_server.wait()));
+    }
+}
+
+/// Handles one request. A sender that is killed may leave it incomplete.
+fn answer(mut stream: &TcpStream, hangs: &AtomicBool, requests: &Mutex<Vec<Value>>) -> Option<()> {
+    let mut reader = BufReader::new(stream);
+    let lines = reader.by_ref().lines().map_while(Result::ok);
+    let head: Vec<_> = lines.take_while(|line| !line.is_empty()).collect();
+    let header = |name| head.iter().find_map(|line| line.strip_prefix(name));
+    let length = header("content-length: ")?.parse().ok()?;
+    let body: Value = serde_json::from_reader(reader.take(length)).ok()?;
+    header("webhook-signature: ").and(header("webhook-id: ")).filter(|id| body["id"] == *id)?;
+    let status = if body["to"] == UNKNOWN_PHONE { 422 } else { 204 };
+    requests.lock().ok()?.push(body);
+    while hangs.load(Ordering::Relaxed) {
+        std::thread::sleep(Duration::from_millis(50));
+    }
+    write!(stream, "HTTP/1.1 {status} -\r\ncontent-length: 0\r\nconnection: close\r\n\r\n").ok()
+}
