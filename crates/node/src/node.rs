@@ -31,8 +31,8 @@ pub(super) async fn serve(config: &Configuration) -> Result<Exit, StartError> {
     let language = process::current();
     let mut signal = ShutdownSignal::new().map_err(StartError::ThreadSpawnFailed)?;
     auth::supervision::on_panic(|task| shutdown::exit_with_fatal_error(&Fatal::panic_in(task)));
-    let (identity_keys, messenger) =
-        (keys::read(&config.node.identity_keys)?, messages::load(config)?);
+    let identity_keys = keys::read(&config.node.identity_keys)?;
+    let messenger = messages::load(config)?;
     let (travel_times, authenticator) =
         (travel_times::read(&config.node.measured_ways)?, keys::load_authenticator(config)?);
     let (web_settings, public) =
@@ -49,12 +49,7 @@ pub(super) async fn serve(config: &Configuration) -> Result<Exit, StartError> {
     let network = Arc::new(peer_client(config, peer_identity.clone()).with_tls(tls.clone()));
     let fingerprints = identity_keys.as_deref().map(Keys::fingerprints).unwrap_or_default();
     let key_record = KeyFingerprints::open(disk.clone(), fingerprints.clone());
-    let dependencies = Dependencies::new(
-        disk,
-        index,
-        network,
-        Arc::new(|reason| shutdown::exit_with_fatal_error(&reason)),
-    );
+    let dependencies = Dependencies::new(disk, index, network, Arc::new(on_fatal_error));
     let settings =
         replica::Settings { identity_keys: fingerprints, ..replica_settings(config, store_id) };
     let replica = Replica::start(settings, dependencies).await?;
@@ -97,6 +92,10 @@ pub(super) async fn serve(config: &Configuration) -> Result<Exit, StartError> {
     }
     stop_with_timeout(config, &mut signal, stop(&replica, gateway, peer_server)).await;
     Ok(Exit::Success)
+}
+
+fn on_fatal_error(reason: Fatal) {
+    shutdown::exit_with_fatal_error(&reason)
 }
 
 /// Waits for graceful shutdown, until its timeout or a second signal.

@@ -1,5 +1,5 @@
-//! One-time codes, which prove that a person has their phone at hand. The ledger stores only a keyed
-//! hash of the code, the person, the phone, the use and the institution that asked for it.
+//! One-time codes, which prove that a person has their phone at hand. The ledger stores only a
+//! keyed hash of the code, the person, the phone, the use and the institution that asked for it.
 
 use super::recipient::preferred_language;
 use super::sender::{report_failure, send_blocking};
@@ -32,7 +32,7 @@ pub(in crate::services) struct Binding<'a> {
 
 impl<'a> Binding<'a> {
     /// Checks that the caller may use a code of this person in this way. Only the person and their
-    /// own institution can verify a phone, so that no outsider can pass off a phone as the person's.
+    /// own institution can verify a phone, so that no outsider can pass one off as theirs.
     pub fn new(
         gateway: &'a GatewayState,
         call: &CallContext,
