@@ -2,7 +2,7 @@
 
 use crate::limits::READINESS_INTERVAL;
 use crate::read_audit;
-use crate::services::messages;
+use crate::services::Messages;
 use crate::state::GatewayState;
 use replica::Instant;
 use std::sync::Arc;
@@ -13,7 +13,7 @@ use workers::{Executor, restart_on_panic};
 pub(crate) fn start(gateway: &Arc<GatewayState>) -> JoinSet<()> {
     let mut tasks = JoinSet::new();
     tasks.spawn(run_supervised(gateway, read_audit::TASK_NAME, flush_read_audit));
-    tasks.spawn(run_supervised(gateway, messages::TASK_NAME, messages::worker::run));
+    tasks.spawn(run_supervised(gateway, Messages::TASK_NAME, Messages::run_worker));
     if gateway.settings.runs_dispatcher {
         tasks.spawn(workers::run(workers::Node {
             replica: gateway.replica.clone(),

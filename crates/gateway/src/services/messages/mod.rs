@@ -12,17 +12,24 @@ mod plan;
 mod recipient;
 mod sender;
 mod visit;
-pub(crate) mod worker;
+mod worker;
 
 use crate::state::GatewayState;
 use std::sync::Arc;
 use wire::v1::message_service_server::MessageService;
 
-/// The name of the worker in logs and status.
-pub(crate) const TASK_NAME: &str = "messages";
-
 /// The message service.
 pub(crate) struct Messages(pub Arc<GatewayState>);
+
+impl Messages {
+    /// The name of the worker in logs and status.
+    pub const TASK_NAME: &str = "messages";
+
+    /// Sends messages whenever this node is the leader. Returns if no channel is configured.
+    pub async fn run_worker(gateway: Arc<GatewayState>) {
+        worker::run(gateway).await;
+    }
+}
 
 impl MessageService for Messages {
     unary! {

@@ -3,7 +3,7 @@
 
 use super::recipient::Recipient;
 use super::visit::Visit;
-use super::{TASK_NAME, links, plan};
+use super::{Messages, links, plan};
 use crate::limits::{MESSAGE_INTERVAL, MESSAGE_QUEUE_MAX, MESSAGES_IN_FLIGHT_MAX};
 use crate::state::GatewayState;
 use ledger::model::{CommitmentId, Medium, Moment, PatientMessage};
@@ -182,7 +182,7 @@ impl<'a> Sender<'a> {
         } else if !operations.is_empty() {
             self.queue().backoff = Backoff::default();
         }
-        self.gateway.propose_for_worker(TASK_NAME, operations).await;
+        self.gateway.propose_for_worker(Messages::TASK_NAME, operations).await;
     }
 
     fn report(&self, detail: &str) {
@@ -198,7 +198,7 @@ pub(super) fn report_failure(gateway: &GatewayState, medium: Medium, detail: &st
         Medium::Mail => "messages.smtp",
         Medium::Phone => "messages.gateway",
     };
-    gateway.replica.failures().record(TASK_NAME, setting, &words.join(" "));
+    gateway.replica.failures().record(Messages::TASK_NAME, setting, &words.join(" "));
 }
 
 /// Sends a message on a thread of its own. The runtime does not wait for that thread, so a receiver

@@ -4,7 +4,7 @@
 use super::recipient::Recipient;
 use super::sender::Sender;
 use super::visit::Visit;
-use super::{TASK_NAME, plan};
+use super::{Messages, plan};
 use crate::limits::{MESSAGE_BATCH, MESSAGE_INTERVAL, MESSAGE_SWEEP_BATCH, MESSAGE_SWEEP_PAUSE};
 use crate::state::GatewayState;
 use ledger::model::{CommitmentId, Feature, Medium, Moment, PatientMessage, Topic};
@@ -17,7 +17,7 @@ use std::sync::Arc;
 use workers::Executor;
 
 /// Runs the worker until its task is aborted. Returns at once if no channel is configured.
-pub(crate) async fn run(gateway: Arc<GatewayState>) {
+pub(super) async fn run(gateway: Arc<GatewayState>) {
     let Some(messenger) = &gateway.settings.messenger else { return };
     let senders = Medium::ALL.map(|medium| Sender::new(&gateway, messenger, medium));
     let sending = futures::future::join_all(senders.iter().map(Sender::run));
@@ -53,7 +53,7 @@ async fn queue_messages(
         }
         for batch in due.chunks(MESSAGE_BATCH) {
             let operations = batch.iter().cloned().map(Operation::QueueMessage);
-            gateway.propose_for_worker(TASK_NAME, operations).await;
+            gateway.propose_for_worker(Messages::TASK_NAME, operations).await;
         }
         let queued = due.iter().map(|queued| (queued.commitment, queued.message.media));
         for (id, media) in queued.chain(unsent) {
