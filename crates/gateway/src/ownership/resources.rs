@@ -45,6 +45,7 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         facility facility: Heartbeat PublishEnvelopeKey ReadList;
         calendar owner: PutCalendar;
         booking commitment: RecordCall AnswerLink;
+        present person: GrantConsent RegisterPerson IssueCode EnterCode;
     }
         Operation::AnswerOffer(op) => vec![read.offer(op.referral, op.offer)?],
         Operation::Exchange(op) => vec![read.booking(op.one)?, read.booking(op.other)?],
@@ -58,13 +59,6 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         Operation::LeaveWaiting(op) => vec![waiting_entry(view, op.service, op.person)?],
         Operation::RequestReferral(op) => referral_request(op.origin, op.person),
         Operation::QueueMessage(_) | Operation::RecordDelivery(_) => vec![Resource::AllPeople],
-        Operation::IssueCode(op) => vec![Resource::Patient(op.person)],
-        Operation::EnterCode(op) => vec![Resource::Patient(op.person)],
-
-        // A person who consents or registers is assumed to be present with the staff who record it,
-        // so the person need not be covered by the staff's institution.
-        Operation::GrantConsent(op) => vec![Resource::Patient(op.person)],
-        Operation::RegisterPerson(op) => vec![Resource::Patient(op.person)],
         Operation::DisputeConsent(op) => {
             let consent = view.consent(op.consent).ok_or(Rejection::UnknownConsent)?;
             vec![Resource::Record(consent.person)]
@@ -144,6 +138,12 @@ struct Resolver<'a>(&'a View);
 impl Resolver<'_> {
     const fn facility(&self, id: FacilityId) -> Result<Resource, Rejection> {
         Ok(Resource::Facility(id))
+    }
+
+    /// The person is assumed to be present with the staff, so they need not be covered by the
+    /// staff's institution.
+    const fn present(&self, person: PersonId) -> Result<Resource, Rejection> {
+        Ok(Resource::Patient(person))
     }
 
     fn calendar(&self, owner: CalendarOwner) -> Result<Resource, Rejection> {

@@ -47,8 +47,8 @@ impl Attestation {
     }
 }
 
-/// The purposes for which a staff statement suffices. A consent given with the person's own account,
-/// credential or one-time code suffices for all.
+/// The purposes for which a staff statement suffices. A consent given with the person's own
+/// account, credential or one-time code suffices for all.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct EvidenceRules {
     /// Purposes for which one staff member's statement suffices.
