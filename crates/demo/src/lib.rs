@@ -22,6 +22,7 @@ mod lock;
 mod logins;
 pub mod people;
 mod samples;
+mod phone;
 pub mod schedules;
 mod screen;
 mod servers;

@@ -12,6 +12,7 @@ mod details;
 mod draft;
 mod envelopes;
 mod lapses;
+mod messages;
 mod people;
 mod policies;
 mod practices;
@@ -99,6 +100,7 @@ const OPERATIONS: &[(u32, GenerateFn)] = &[
     (30, |draft| draft.scheduling_operation(Draft::put_schedule)),
     (16, |draft| draft.scheduling_operation(Draft::roll_schedule)),
     (24, |draft| draft.scheduling_operation(Draft::attend)),
+    (60, |draft| draft.scheduling_operation(Draft::message_operation)),
     (30, |draft| draft.scheduling_operation(Draft::join_waiting)),
     (12, |draft| draft.scheduling_operation(Draft::leave_waiting)),
     (24, |draft| draft.scheduling_operation(Draft::offer_place)),

@@ -61,6 +61,9 @@ fn restore_people(ledger: &Ledger, restorer: &mut Restorer) -> Result<(), Restor
     for (member, name) in ledger.display_names() {
         restorer.load_display_name(member, name.clone());
     }
+    for (person, code) in ledger.one_time_codes() {
+        restorer.load_code(person, code);
+    }
     for (author, at) in ledger.token_revocations() {
         restorer.load_revocation(author, at);
     }

@@ -47,6 +47,8 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         case case: PutSummary;
         consenting_person consent: DisputeConsent;
         calendar owner: PutCalendar;
+        booking commitment: RecordCall AnswerLink;
+        present person: GrantConsent RegisterPerson IssueCode EnterCode;
     }
         Operation::AnswerOffer(op) => vec![read.offer(op.referral, op.offer)?],
         Operation::Exchange(op) => vec![read.booking(op.one)?, read.booking(op.other)?],
@@ -59,6 +61,7 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         Operation::CloseReferral(op) => read.close_referral(op)?,
         Operation::LeaveWaiting(op) => vec![waiting_entry(view, op.service, op.person)?],
         Operation::RequestReferral(op) => referral_request(op.origin, op.person),
+        Operation::QueueMessage(_) | Operation::RecordDelivery(_) => vec![Resource::AllPeople],
 
         // A person who consents or registers is assumed to be present with the staff who record it,
         // so the person need not be covered by the staff's institution.
@@ -152,6 +155,12 @@ struct Resolver<'a>(&'a View);
 impl Resolver<'_> {
     const fn facility(&self, id: FacilityId) -> Result<Resource, Rejection> {
         Ok(Resource::Facility(id))
+    }
+
+    /// The person is assumed to be present with the staff, so they need not be covered by the
+    /// staff's institution.
+    const fn present(&self, person: PersonId) -> Result<Resource, Rejection> {
+        Ok(Resource::Patient(person))
     }
 
     fn calendar(&self, owner: CalendarOwner) -> Result<Resource, Rejection> {

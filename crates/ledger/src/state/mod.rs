@@ -3,6 +3,7 @@
 mod availability;
 pub(crate) mod bookings;
 mod catalogue;
+mod codes;
 pub(crate) mod consent;
 mod display_names;
 mod expiry;
@@ -78,6 +79,7 @@ pub(crate) struct State {
     /// The eviction queue of ended commitments, oldest first, keyed by a running number.
     pub ended: PersistentArray<CommitmentId>,
     pub next_ended: u64,
+    pub codes: codes::Codes,
     pub people: People,
     pub details: people::details::Details,
     pub legal_bases: LegalBases,
@@ -146,6 +148,7 @@ impl State {
             self.referrals.records.digest(),
         ])
         .plus_if_nonempty(self.display_names.digest())
+        .plus_if_nonempty(self.codes.digest())
         .plus_if_nonempty(self.revocations.digest())
         .plus_if_nonempty(self.calendars.digest())
         .plus_if_nonempty(self.details.digest())
@@ -166,6 +169,7 @@ impl State {
             self.referrals.records.recomputed_digest(),
         ])
         .plus_if_nonempty(self.display_names.recomputed_digest())
+        .plus_if_nonempty(self.codes.recomputed_digest())
         .plus_if_nonempty(self.revocations.recomputed_digest())
         .plus_if_nonempty(self.calendars.recomputed_digest())
         .plus_if_nonempty(self.details.recomputed_digest())

@@ -235,6 +235,7 @@ const fn table_of(record: &Record) -> &'static str {
         Record::Summary { .. } => "summaries",
         Record::Feed { .. } => "feeds",
         Record::Voided { .. } => "voided",
+        Record::Code { .. } => "codes",
         Record::Policy { .. } => "policies",
         Record::Consent { .. } => "consents",
         Record::Order { .. } => "orders",
@@ -274,6 +275,7 @@ fn name_of(record: &Record) -> String {
                 format!("{table}-p{:010}-{number:010}", facility.0)
             }
         },
+        Record::Code { person, .. } => format!("{table}-{:032x}", person.key()),
         Record::LoginsEnded { author, .. } => {
             format!("{table}-{}-{:020}", author.role as u8, author.principal)
         }
@@ -375,6 +377,7 @@ impl Restoration {
             Record::Voided { until, person, generation } => {
                 restorer.load_revoked_credential(until, person, generation);
             }
+            Record::Code { person, code } => restorer.load_code(person, code),
             Record::Policy { version, policy } => restorer.load_policy(version, policy)?,
             Record::Consent { number, consent } => restorer.load_consent(number, consent)?,
             Record::Order { number, order } => restorer.load_order(number, order)?,

@@ -13,6 +13,7 @@ use ledger::model::{
     InstitutionCode, Intake, Justification, JustificationId, Moment, Order, OrderId, Person,
     PersonDetails, PersonId, Policy, PolicyVersion, Referral, ReferralId, Restoration, Service,
     ServiceCode, ServiceId, Unreliability, Ward, WardReport,
+OneTimeCode,
 };
 use ledger::model::{DisplayName, StaffMember};
 use ledger::{CachedOutcome, Feed, Journal, Meta};
@@ -39,6 +40,7 @@ pub(crate) enum Record {
     Summary { case: Case, summary: CaseSummary },
     Feed { institution: InstitutionCode, feed: Feed },
     Voided { until: Day, person: PersonId, generation: u16 },
+    Code { person: PersonId, code: OneTimeCode },
     Policy { version: PolicyVersion, policy: Policy },
     Consent { number: ConsentId, consent: Consent },
     Order { number: OrderId, order: Order },
@@ -84,6 +86,7 @@ choices! {
         40 Calendar { 1 one owner, 2 one calendar },
         50 Details { 1 one person, 2 one details },
         51 Summary { 1 one case, 2 one summary },
+        55 Code { 1 one person, 2 one code },
     }
 }
 
@@ -218,7 +221,7 @@ messages! {
         1 maybe basis, 2 maybe overcapacity, 3 maybe dispute, 4 maybe transferred_from,
         5 maybe decision_deadline, 6 maybe referral, 7 added referrals_closed_at, 10 added arrived,
         11 added attendance_confirmed_at,
-        12 added modality, 13 added series, 14 added successor
+        12 added modality, 13 added series, 14 added successor, 150 added delivery, 151 added called
     }
 }
 
