@@ -4,11 +4,12 @@ use super::tidy::manifests;
 use std::collections::BTreeSet;
 
 /// Each crate, the project's crates that it may use, and the libraries that it must not use.
-const LAYERS: [(&str, &str, &str); 30] = [
+const LAYERS: [(&str, &str, &str); 31] = [
     ("i18n", "", "tokio tonic prost clap"),
     ("errors", "i18n", "tokio tonic prost clap"),
     ("audit", "", "tokio tonic openraft sled chrono rand prost"),
     ("geography", "", "tokio tonic prost chrono rand"),
+    ("occupancy", "", "tokio tonic chrono rand"),
     ("ledger-derive", "", ""),
     ("ledger", "ledger-derive", "chrono tokio rand tracing serde_json prost openraft"),
     ("calendar", "ledger", "tokio tonic openraft sled"),
@@ -23,10 +24,10 @@ const LAYERS: [(&str, &str, &str); 30] = [
     ("workers", "calendar ledger replica router wire", "openraft sled tonic"),
     (
         "gateway",
-        "audit auth calendar errors i18n identity ledger replica router wire workers",
+        "audit auth calendar errors geography i18n identity ledger occupancy replica router wire workers",
         "openraft sled chrono-tz clap",
     ),
-    ("configuration", "audit errors i18n", "tonic tokio openraft sled"),
+    ("configuration", "audit errors i18n occupancy", "tonic tokio openraft sled"),
     ("client", "audit auth calendar configuration errors i18n ledger wire", "openraft sled clap"),
     ("output", "audit calendar errors i18n identity ledger wire", "tonic tokio"),
     (
@@ -51,7 +52,7 @@ const LAYERS: [(&str, &str, &str); 30] = [
     ),
     (
         "demo",
-        "auth calendar client configuration errors geography i18n identity input ledger output store synthetic wire",
+        "auth calendar client configuration errors geography i18n identity input ledger occupancy output store synthetic wire",
         "openraft sled",
     ),
     ("bench", "client demo errors i18n identity input ledger synthetic wire", "openraft sled"),

@@ -7,6 +7,7 @@ use super::rates::LoopbackRates;
 use crate::limits;
 use audit::Jurisdiction;
 use i18n::{Texts, t};
+use occupancy::outlook::Thresholds;
 use serde::{Deserialize, Serialize};
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::path::{Path, PathBuf};
@@ -57,6 +58,8 @@ pub struct Node {
     pub tls: Tls,
     /// Rate limits and quotas.
     pub admission: Admission,
+    /// When a state is marked as near its limit.
+    pub occupancy: Occupancy,
     /// When a checkpoint is taken.
     pub checkpoints: Checkpoints,
 }
@@ -92,6 +95,41 @@ pub struct Admission {
     /// but derived from the other rate limits in this struct.
     #[serde(skip)]
     pub loopback: LoopbackRates,
+}
+
+/// When a state is marked as near its limit. Give every node the same values.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Occupancy {
+    /// The first limit of a state's occupancy, in percent.
+    pub high_percent: u32,
+    /// The second limit, in percent; at least the first.
+    pub critical_percent: u32,
+    /// How many points below a limit count as near it.
+    pub margin_points: u32,
+}
+
+impl Default for Occupancy {
+    fn default() -> Self {
+        let Thresholds { limits: [high_percent, critical_percent], margin } = Thresholds::default();
+        Self { high_percent, critical_percent, margin_points: margin }
+    }
+}
+
+impl Occupancy {
+    /// Returns the settings as the early warning takes them.
+    #[must_use]
+    pub const fn thresholds(&self) -> Thresholds {
+        let limits = [self.high_percent, self.critical_percent];
+        Thresholds { limits, margin: self.margin_points }
+    }
+
+    fn check(&self) -> Result<(), ConfigurationError> {
+        let [high, critical] = self.thresholds().limits.map(u64::from);
+        check_range("occupancy.high_percent", high, 1, 100, "%")?;
+        check_range("occupancy.critical_percent", critical, high, 100, "%")?;
+        check_range("occupancy.margin_points", self.margin_points.into(), 0, high, "")
+    }
 }
 
 /// The PEM files for a node's TLS identity and trusted CAs, relative to the working directory. They
@@ -144,6 +182,7 @@ impl Default for Node {
             pages: PathBuf::new(),
             tls: Tls::default(),
             admission: Admission::default(),
+            occupancy: Occupancy::default(),
             checkpoints: Checkpoints::default(),
         }
     }
@@ -309,6 +348,7 @@ impl Node {
             });
         }
         check_range("stop_seconds", self.stop_seconds, 1, 300, "s")?;
+        self.occupancy.check()?;
         self.admission.check_rates()?;
         let Admission { citizen_places, caller_holds, in_flight, .. } = self.admission;
         check_range("admission.citizen_places", citizen_places, 1, limits::QUOTA_PLACES_MAX, "")?;

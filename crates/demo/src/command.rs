@@ -86,6 +86,8 @@ pub async fn run(demo: &Demo, language: Language, now: Moment) -> Result<Exit, D
     let mut hang_up = signal(SignalKind::hangup())?;
     let layout = Layout::create(&directory)?;
     let logins = Logins::create(&layout)?;
+    let country = SyntheticCountry { seed: demo.seed, facilities: demo.facilities };
+    super::past_occupancy::write(&layout, country, now)?;
     let (event_sender, events) = mpsc::unbounded_channel();
     let servers = Servers::start(&layout, RESTART_PAUSE, &event_sender)?;
     let demo_run = DemoRun {

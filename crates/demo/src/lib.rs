@@ -19,6 +19,7 @@ pub mod history;
 mod layout;
 mod lock;
 mod logins;
+mod past_occupancy;
 pub mod people;
 pub mod schedules;
 mod screen;

@@ -12,6 +12,10 @@ use workers::{Executor, restart_on_panic};
 pub(crate) fn start(gateway: &Arc<GatewayState>) -> JoinSet<()> {
     let mut tasks = JoinSet::new();
     tasks.spawn(run_supervised(gateway, read_audit::TASK_NAME, flush_read_audit));
+    tasks.spawn(run_supervised(gateway, crate::bed_monitor::TASK_NAME, |gateway| async move {
+        let directory = gateway.settings.occupancy_directory.as_deref();
+        gateway.bed_monitor.sample_forever(&gateway.replica, &*gateway.clock, directory).await;
+    }));
     if gateway.settings.runs_dispatcher {
         tasks.spawn(workers::run(workers::Node {
             replica: gateway.replica.clone(),

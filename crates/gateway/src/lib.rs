@@ -14,6 +14,7 @@
 
 mod admission;
 mod background;
+mod bed_monitor;
 mod changes;
 mod connections;
 mod disclosure;

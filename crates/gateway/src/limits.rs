@@ -231,6 +231,18 @@ pub const PENDING_READS_MAX: usize = 1 << 16;
 /// The queued read records proposed per batch.
 pub const READ_AUDIT_BATCH: usize = 256;
 
+/// How long bed totals are reused. Anyone may ask for them, and computing them scans every ward.
+pub const OCCUPANCY_CACHE_AGE: Duration = Duration::from_secs(1);
+
+/// How often a node checks whether a sample of the bed totals is due.
+pub const OCCUPANCY_POLL_INTERVAL: Duration = Duration::from_secs(5);
+
+/// The oldest view that is sampled. It outlasts an election, but not a partition.
+pub const OCCUPANCY_STALENESS_MAX: Duration = Duration::from_secs(60);
+
+/// The hospitals returned for a position: enough for a choice, and few enough for a phone.
+pub const NEAREST_HOSPITALS: usize = 8;
+
 /// The maximum appointments in a calendar feed. It is limited because phones fetch the whole feed
 /// on every refresh.
 pub const CALENDAR_ENTRIES_MAX: usize = 1_000;

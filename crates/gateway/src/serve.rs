@@ -101,6 +101,7 @@ impl Gateway {
             admission: Arc::new(Admission::new(&settings, Arc::clone(&clock))),
             clock,
             service_index,
+            bed_monitor: crate::bed_monitor::BedMonitor::default(),
             integrity_scan: IntegrityScan::default(),
             read_audit: ReadAudit::default(),
             closing: closing.subscribe(),

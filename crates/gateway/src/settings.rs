@@ -47,6 +47,10 @@ pub struct Settings {
     /// Measured travel times between municipalities, which replace estimates in searches and
     /// dispatch.
     pub travel_times: Arc<MeasuredTravelTimes>,
+    /// The directory of the occupancy history. Without it, the history is kept only in memory.
+    pub occupancy_directory: Option<std::path::PathBuf>,
+    /// The occupancies at which a state is marked.
+    pub occupancy_thresholds: occupancy::outlook::Thresholds,
     /// The grace period for open calls when the node stops.
     pub stop_grace: Duration,
     /// The origins allowed to call from a browser, such as `https://citas.example.mx`.
@@ -144,6 +148,8 @@ impl Default for Settings {
             proxies: Vec::new(),
             runs_dispatcher: true,
             travel_times: Arc::default(),
+            occupancy_directory: None,
+            occupancy_thresholds: occupancy::outlook::Thresholds::default(),
             calls_max: 4_096,
             streams_max: 16_384,
             connections_max: 16_384,

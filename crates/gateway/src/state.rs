@@ -1,6 +1,7 @@
 //! State shared by all services, and the path of a request through consensus.
 
 use crate::admission::{Admission, AdmissionDelay, CallContext, CallerIdentity, Quotas};
+use crate::bed_monitor::BedMonitor;
 use crate::errors::ApiError;
 use crate::integrity_scan::IntegrityScan;
 use crate::ownership::check::Resource;
@@ -34,6 +35,8 @@ pub(crate) struct GatewayState {
     pub admission: Arc<Admission>,
     /// The spatial index of services.
     pub service_index: Arc<SearchIndex>,
+    /// The bed totals and their history.
+    pub bed_monitor: BedMonitor,
     /// The integrity check of this node's data.
     pub integrity_scan: IntegrityScan,
     /// The asynchronous audit log of reads.

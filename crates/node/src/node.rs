@@ -174,6 +174,8 @@ fn gateway_settings(config: &Configuration, signer: Signer) -> gateway::Settings
         connections_max: descriptors::connections_max(),
         calls_max: usize::try_from(admission.in_flight).unwrap_or(usize::MAX),
         allowed_origins: config.node.allowed_origins().map(str::to_owned).collect(),
+        occupancy_directory: Some(config.node.data.clone()),
+        occupancy_thresholds: config.node.occupancy.thresholds(),
         attestation: Some(SigningIdentity {
             cluster: config.cluster.name.clone(),
             node: config.node.node,

@@ -20,6 +20,7 @@ mod ranking;
 mod referrals;
 
 pub use geo::service_index::ServiceIndex;
+pub use geo::sphere::distance_metres;
 pub use geo::travel_time::MeasuredTravelTimes;
 pub use ranking::candidate::Candidate;
 pub use ranking::cost::{Cost, CostInputs};

@@ -118,7 +118,7 @@ addEventListener("click", (event) => {
     // Round to about a kilometre, so that the exact address is not disclosed.
     ({ coords }) =>
       location.assign(
-        `${location.search}&near=${coords.latitude.toFixed(2)},${coords.longitude.toFixed(2)}`,
+        `${location.search || "?"}&near=${coords.latitude.toFixed(2)},${coords.longitude.toFixed(2)}`,
       ),
     () => target.replaceChildren(locate),
     { timeout: 15000 },

@@ -21,6 +21,7 @@ mod auditor;
 mod citizen;
 mod components;
 mod desk;
+mod front;
 mod limits;
 mod login;
 mod operator;

@@ -68,7 +68,8 @@ impl WebUi {
                 return Ok(self.asset(context, asset));
             }
             return match context.page.as_str() {
-                "" => login::front_page(context).await,
+                "" => Box::pin(crate::front::page(context)).await,
+                "emergency" => Box::pin(crate::front::emergency::page(context)).await,
                 "calendar.ics" => Box::pin(crate::components::subscription::feed(context)).await,
                 page if page.starts_with("back") => Box::pin(providers::callback(context)).await,
                 page => {

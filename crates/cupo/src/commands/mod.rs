@@ -28,6 +28,7 @@ mod facility;
 mod failure;
 mod hold;
 mod login;
+mod occupancy;
 pub(crate) mod options;
 mod order;
 mod person;
@@ -138,6 +139,8 @@ pub enum OnlineCommand {
     Facility(FacilityCommand),
     #[command(subcommand, about = localize(t!("help-ward-about")))]
     Ward(WardCommand),
+    #[command(subcommand, about = localize(t!("occupancy-help-about")))]
+    Occupancy(occupancy::OccupancyCommand),
     #[command(subcommand, about = localize(t!("help-place-about")))]
     Place(PlaceCommand),
     #[command(subcommand, about = localize(t!("help-schedule-about")))]
@@ -241,6 +244,7 @@ async fn run_online(context: &Context, command: OnlineCommand) -> Result<Exit, C
         OnlineCommand::Cluster(subcommand) => cluster::run(context, subcommand).await,
         OnlineCommand::Facility(subcommand) => facility::run(context, subcommand).await,
         OnlineCommand::Ward(subcommand) => ward::run(context, subcommand).await,
+        OnlineCommand::Occupancy(subcommand) => occupancy::run(context, subcommand).await,
         OnlineCommand::Place(subcommand) => place::run(context, subcommand).await,
         OnlineCommand::Schedule(subcommand) => schedule::run(context, &subcommand).await,
         OnlineCommand::Hold(subcommand) => hold::run(context, subcommand).await,

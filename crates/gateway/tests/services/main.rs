@@ -10,6 +10,7 @@ mod dispatch;
 mod errors;
 mod facility;
 mod json;
+mod occupancy;
 mod outsider;
 mod people;
 mod quotas;

@@ -9,6 +9,7 @@ mod events;
 mod explanations;
 mod facilities;
 pub mod labels;
+pub mod occupancy;
 mod people;
 mod places;
 mod referral_labels;

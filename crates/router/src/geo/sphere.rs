@@ -16,6 +16,12 @@ pub fn point(position: Position) -> Point {
     [cosine * libm::cos(longitude), cosine * libm::sin(longitude), sine]
 }
 
+/// Returns the great-circle distance between two positions, in metres.
+#[must_use]
+pub fn distance_metres(from: Position, to: Position) -> u32 {
+    chord_squared_to_metres(chord_squared(&point(from), &point(to)))
+}
+
 fn radians(degrees_e6: i32) -> f64 {
     (f64::from(degrees_e6) / 1e6).to_radians()
 }

@@ -11,6 +11,7 @@ pub(crate) mod hours;
 pub(crate) mod icalendar;
 pub(crate) mod layout;
 pub(crate) mod live;
+pub(crate) mod map;
 pub(crate) mod occupancy;
 pub(crate) mod patients;
 pub(crate) mod places;

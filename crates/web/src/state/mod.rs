@@ -1,7 +1,6 @@
 //! State that all requests to one server share.
 
 pub(crate) mod assets;
-pub(crate) mod beds;
 pub(crate) mod providers;
 
 use crate::settings::Settings;
@@ -16,7 +15,6 @@ pub struct WebUi {
     pub(crate) clock: Box<dyn Fn() -> Moment + Send + Sync>,
     pub(crate) watch_changes: Box<WatchChangesFn>,
     pub(crate) providers: providers::ProviderCache,
-    pub(crate) snapshot_cache: beds::SnapshotCache,
     pub(crate) assets: assets::Assets,
 }
 
@@ -31,7 +29,6 @@ impl WebUi {
         Self {
             assets: assets::Assets::new(&settings.config.colour, settings.logo.as_deref()),
             providers: providers::ProviderCache::new(settings.config.provider.len()),
-            snapshot_cache: beds::SnapshotCache::default(),
             clock: Box::new(clock),
             watch_changes: Box::new(changes),
             settings,
