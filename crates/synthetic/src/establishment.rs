@@ -142,7 +142,7 @@ mod tests {
         assert_ne!(other.establishment(2_999), COUNTRY.establishment(2_999));
     }
 
-    const DIGEST: &str = "dc0a9db4d0f72e1d5e1d1e03bbc4d737d5f9702bf64878751bdb5cf0c57f3163";
+    const DIGEST: &str = "f5f1dcc0270432644f2cbbfc4fd63272f4d7a6f862823be1ee7bcbf75d3d5d3d";
 
     /// Serialises all generated values in a format that depends on no library.
     fn canonical_text(establishment: &Establishment) -> String {

@@ -12,11 +12,15 @@
 
 mod establishment;
 mod names;
+mod occupancy;
+mod people;
 mod rng;
 mod services;
 mod site;
 mod ward;
 
 pub use establishment::{ESTABLISHMENTS_MAX, Establishment, Pattern, SyntheticCountry};
+pub use occupancy::{SHORTAGE_STATES, usual_occupancy};
+pub use people::{SamplePerson, sample_person};
 pub use rng::SeededRng;
 pub use ward::{Census, CommitmentState, ReceivedCommitment, SimulatedWard, WardEvent, WardRates};

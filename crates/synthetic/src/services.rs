@@ -33,13 +33,14 @@ const fn ventilator_bed(area: BedArea, age: AgeGroup) -> BedType {
 /// beds are not censable (not counted as inpatient beds in the hospital census).
 type WardTemplate = (&'static str, BedType, u32, u32);
 
-const WARDS: [WardTemplate; 11] = [
+const WARDS: [WardTemplate; 12] = [
     ("bed-general-adult", bed(BedArea::General, AgeGroup::Adult), 560, 0),
     ("bed-general-paediatric", bed(BedArea::General, AgeGroup::Paediatric), 120, 15),
     ("bed-emergency", non_census_bed(BedArea::Emergency, AgeGroup::Any), 110, 0),
     ("bed-labour", non_census_bed(BedArea::Labour, AgeGroup::Adult), 60, 12),
     ("bed-newborn", non_census_bed(BedArea::Newborn, AgeGroup::Paediatric), 40, 25),
     ("bed-intensive-adult", ventilator_bed(BedArea::Intensive, AgeGroup::Adult), 60, 30),
+    ("bed-intensive-paediatric", ventilator_bed(BedArea::Intensive, AgeGroup::Paediatric), 25, 90),
     ("bed-intermediate", non_census_bed(BedArea::Intermediate, AgeGroup::Adult), 30, 90),
     (
         "bed-isolation",

@@ -9,6 +9,7 @@
 use super::rng::SeededRng;
 use ledger::limits::REPORT_EXCEPTIONS_MAX;
 use ledger::model::BedCount;
+use std::cmp::Ordering;
 use std::collections::BTreeMap;
 #[cfg(test)]
 use std::collections::BTreeSet;
@@ -19,6 +20,8 @@ pub struct SimulatedWard {
     beds: u32,
     /// Number of beds occupied by walk-ins.
     walk_ins: u32,
+    /// The number of walk-ins that the ward tends to return to.
+    usual_walk_ins: u32,
     /// Vacated beds that await cleaning. Each entry is the number of the commitment that had the
     /// bed, or 0 if a walk-in patient had it.
     dirty: Vec<u64>,
@@ -124,10 +127,19 @@ impl SimulatedWard {
     /// Creates a ward with `beds` beds, some of which are already occupied.
     #[must_use]
     pub fn new(beds: u32, rng: &mut SeededRng) -> Self {
-        let walk_ins = beds * rng.between(45, 85) / 100;
+        Self::with_occupancy(beds, 65, rng)
+    }
+
+    /// Creates a ward whose usual occupancy is within ten points of `percent`.
+    #[must_use]
+    pub fn with_occupancy(beds: u32, percent: u32, rng: &mut SeededRng) -> Self {
+        let percent = percent.saturating_add_signed(rng.around_zero(10));
+        // Round at random, so that small wards have the right occupancy on average.
+        let walk_ins = ((beds * percent + rng.below(100)) / 100).min(beds);
         Self {
             beds,
             walk_ins,
+            usual_walk_ins: walk_ins,
             dirty: Vec::new(),
             set_aside_beds: BTreeMap::new(),
             pending: BTreeMap::new(),
@@ -267,9 +279,9 @@ impl SimulatedWard {
         }
     }
 
-    /// Cleans each dirty bed with probability `rates.clean`. A cleaned bed produces a `Returned`
-    /// event if the last report accounted for its commitment and had no dirty beds. Any other
-    /// cleaned bed sets `count_changed`, so that the next report includes it.
+    /// Cleans each dirty bed with probability `rates.cleaning_rate`. A cleaned bed produces a
+    /// `Returned` event if the last report accounted for its commitment and had no dirty beds. Any
+    /// other cleaned bed sets `count_changed`, so that the next report includes it.
     fn clean_beds(
         &mut self,
         rates: WardRates,
@@ -295,7 +307,15 @@ impl SimulatedWard {
 
     /// Simulates a walk-in arriving or leaving. Returns whether the count changed.
     fn simulate_walk_in(&mut self, rng: &mut SeededRng) -> bool {
-        if rng.percent_chance(50) && self.available() > 0 {
+        let arrival_percent = match self.walk_ins.cmp(&self.usual_walk_ins) {
+            Ordering::Less => 90,
+            Ordering::Equal => 50,
+            Ordering::Greater => 10,
+        };
+        if rng.percent_chance(arrival_percent) {
+            if self.available() == 0 {
+                return false;
+            }
             self.walk_ins += 1;
         } else if self.walk_ins > 0 {
             self.walk_ins -= 1;
