@@ -1,5 +1,14 @@
-//! Mexico's real geography: the 32 states and their main towns. The data are in [`STATES`].
+//! Mexico's real geography: the 32 states, their main towns and their outlines. Start at
+//! [`STATES`] and [`outlines`].
 
+mod outlines;
 mod states;
 
+pub use outlines::{MAP_SIZE, Outline, outlines};
 pub use states::{STATES, State, Town};
+
+/// Returns the state with these two letters of a CLUES.
+#[must_use]
+pub fn find_state(clues_prefix: &str) -> Option<&'static State> {
+    STATES.iter().find(|state| state.clues_prefix == clues_prefix)
+}
