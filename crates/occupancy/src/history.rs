@@ -1,0 +1,212 @@
+//! Samples of bed totals: a day in detail, and eight weeks by day.
+
+use crate::limits::{DAY_SECONDS, DAYS_KEPT, SAMPLE_SECONDS};
+use std::collections::BTreeMap;
+use std::ops::AddAssign;
+
+/// How far Mexico City is behind UTC.
+const UTC_OFFSET_SECONDS: u64 = 6 * 3_600;
+
+/// The beds of a group of wards.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Beds {
+    /// The beds of wards with a usable report.
+    pub reporting: u32,
+    /// How many of those can be booked.
+    pub free: u32,
+    /// The beds of the other wards, which are neither free nor occupied.
+    pub stale: u32,
+}
+
+impl Beds {
+    /// Returns the percentage of reporting beds that are not free, or `None` if there are none.
+    #[must_use]
+    pub fn percent(self) -> Option<f64> {
+        let taken = f64::from(self.reporting.saturating_sub(self.free));
+        (self.reporting > 0).then(|| taken * 100.0 / f64::from(self.reporting))
+    }
+}
+
+impl AddAssign for Beds {
+    fn add_assign(&mut self, other: Self) {
+        self.reporting = self.reporting.saturating_add(other.reporting);
+        self.free = self.free.saturating_add(other.free);
+        self.stale = self.stale.saturating_add(other.stale);
+    }
+}
+
+/// A part of the country.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Region {
+    /// The whole country.
+    Country,
+    /// A state, by the first two letters of a CLUES.
+    State(String),
+    /// A hospital, by its CLUES.
+    Hospital(String),
+}
+
+/// A region and the number of a bed area. Area 0 is the sum of all areas.
+pub type SeriesKey = (Region, u8);
+
+/// The beds at one time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Sample {
+    /// Seconds since the Unix epoch.
+    pub time: u64,
+    /// The beds.
+    pub beds: Beds,
+}
+
+impl Sample {
+    /// Returns the number of the sample's day in Mexico City.
+    #[must_use]
+    pub const fn day(&self) -> u64 {
+        day_of(self.time)
+    }
+}
+
+const fn day_of(time: u64) -> u64 {
+    time.saturating_sub(UTC_OFFSET_SECONDS) / DAY_SECONDS
+}
+
+const fn slot_of(time: u64) -> u64 {
+    time / SAMPLE_SECONDS
+}
+
+/// The samples of one region and area, oldest first.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Series {
+    /// One sample for each sampling interval of the last 24 hours. Empty for a hospital.
+    pub recent: Vec<Sample>,
+    /// The last sample of each day.
+    pub daily: Vec<Sample>,
+}
+
+impl Series {
+    /// Adds a sample. It replaces those of the same interval and day, and any later ones.
+    pub fn push(&mut self, region: &Region, sample: Sample) {
+        let push = |samples: &mut Vec<Sample>, period: fn(u64) -> u64| {
+            while samples.pop_if(|last| period(last.time) >= period(sample.time)).is_some() {}
+            samples.push(sample);
+        };
+        push(&mut self.daily, day_of);
+        if !matches!(region, Region::Hospital(_)) {
+            push(&mut self.recent, slot_of);
+        }
+    }
+
+    /// Drops the samples that are too old at `now`.
+    pub fn expire(&mut self, now: u64) {
+        self.recent.retain(|old| slot_of(old.time + DAY_SECONDS) >= slot_of(now));
+        self.daily.retain(|old| old.day() + DAYS_KEPT >= day_of(now));
+    }
+
+    /// Returns the beds 24 hours before `now`, if a sample is within two intervals of that time.
+    #[must_use]
+    pub fn day_before(&self, now: u64) -> Option<Beds> {
+        let distance = |sample: &&Sample| (sample.time + DAY_SECONDS).abs_diff(now);
+        let nearest = self.recent.iter().min_by_key(distance)?;
+        (distance(&nearest) <= 2 * SAMPLE_SECONDS).then_some(nearest.beds)
+    }
+}
+
+/// The series of every region and area.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct History(pub BTreeMap<SeriesKey, Series>);
+
+impl History {
+    /// Returns whether the sampling interval of `now` has no sample yet.
+    #[must_use]
+    pub fn is_due(&self, now: u64) -> bool {
+        let last = self.0.get(&(Region::Country, 0)).and_then(|series| series.recent.last());
+        last.is_none_or(|last| slot_of(last.time) != slot_of(now))
+    }
+
+    /// Records every ward, given as its hospital's CLUES, its area and its beds. Then drops old
+    /// samples, and the series that have none left.
+    pub fn record<'a>(&mut self, time: u64, wards: impl IntoIterator<Item = (&'a str, u8, Beds)>) {
+        let mut sums = BTreeMap::<SeriesKey, Beds>::new();
+        for (clues, area, beds) in wards {
+            let state = Region::State(clues.chars().take(2).collect());
+            for region in [Region::Country, state, Region::Hospital(clues.to_owned())] {
+                *sums.entry((region.clone(), 0)).or_default() += beds;
+                *sums.entry((region, area)).or_default() += beds;
+            }
+        }
+        for (key, beds) in sums {
+            self.0.entry(key.clone()).or_default().push(&key.0, Sample { time, beds });
+        }
+        self.0.retain(|_, series| {
+            series.expire(time);
+            !series.daily.is_empty()
+        });
+    }
+
+    /// Returns each state's occupancy in an area, for the finished days that are kept at `now`.
+    #[must_use]
+    pub fn state_days(&self, area: u8, now: u64) -> Vec<BTreeMap<u64, f64>> {
+        let kept = day_of(now).saturating_sub(DAYS_KEPT)..day_of(now);
+        let days = |series: &Series| {
+            let finished = series.daily.iter().filter(|sample| kept.contains(&sample.day()));
+            finished.filter_map(|sample| Some((sample.day(), sample.beds.percent()?))).collect()
+        };
+        let states = (Region::State(String::new()), 0)..(Region::Hospital(String::new()), 0);
+        let in_area = self.0.range(states).filter(|((_, number), _)| *number == area);
+        in_area.map(|(_, series)| days(series)).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Midnight in Mexico City.
+    const START: u64 = 20_000 * DAY_SECONDS + UTC_OFFSET_SECONDS;
+
+    const fn beds(free: u32) -> Beds {
+        Beds { reporting: 10, free, stale: 0 }
+    }
+
+    #[test]
+    fn wards_are_summed_by_hospital_state_country_and_area() {
+        let silent = Beds { stale: 30, ..Beds::default() };
+        let mut history = History::default();
+        history.record(
+            START,
+            [("OCIMB000011", 1, beds(3)), ("OCIMB000011", 2, silent), ("DFIMS000013", 2, beds(1))],
+        );
+        let last = |region, area| history.0[&(region, area)].daily[0].beds;
+        assert_eq!(last(Region::Country, 0), Beds { reporting: 20, free: 4, stale: 30 });
+        assert_eq!(last(Region::Country, 2).percent(), Some(90.0));
+        assert_eq!(last(Region::State("OC".into()), 2).percent(), None);
+        assert_eq!(last(Region::Hospital("OCIMB000011".into()), 1), beds(3));
+    }
+
+    #[test]
+    fn history_is_bounded_and_forgets_closed_hospitals() {
+        let mut history = History::default();
+        history.record(START, [("DFIMS000013", 2, beds(1))]);
+        let end = START + 60 * DAY_SECONDS;
+        for time in (START..=end).step_by(SAMPLE_SECONDS as usize) {
+            history.record(time, [("OCIMB000011", 2, beds(3))]);
+        }
+        let lengths = history.0.values().map(|series| (series.recent.len(), series.daily.len()));
+        let expected = [(97, 57), (97, 57), (97, 57), (97, 57), (0, 57), (0, 57)];
+        assert_eq!(lengths.collect::<Vec<_>>(), expected);
+        assert!(!history.is_due(end + SAMPLE_SECONDS - 1) && history.is_due(end + SAMPLE_SECONDS));
+    }
+
+    #[test]
+    fn day_keeps_its_last_sample_and_today_is_not_finished() {
+        let mut history = History::default();
+        for (seconds, free) in [(0, 9), (DAY_SECONDS - 1, 5), (DAY_SECONDS, 1)] {
+            history.record(START + seconds, [("OCIMB000011", 2, beds(free))]);
+        }
+        let now = START + DAY_SECONDS;
+        assert_eq!(history.state_days(2, now), [BTreeMap::from([(20_000, 50.0)])]);
+        let country = &history.0[&(Region::Country, 2)];
+        assert_eq!(country.day_before(now), Some(beds(9)));
+        assert_eq!(country.day_before(now + 3_600), None);
+    }
+}

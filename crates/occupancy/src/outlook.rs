@@ -1,0 +1,129 @@
+//! The early warning: a range from past errors, and a fixed margin below each limit.
+//!
+//! There is no model on purpose. On Mexico's daily occupancy of 2020, trends predict a state at
+//! most a few percent better than "same as today". `tests/replay.rs` checks both rules on that data.
+
+use crate::limits::{ERRORS_MIN, OUTLOOK_DAYS};
+use std::collections::BTreeMap;
+
+/// A state's occupancy in percent, by day number. Days may be missing.
+pub type Days = BTreeMap<u64, f64>;
+
+/// The errors of "same as today" that one case in ten falls below, and one in ten above.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Spread([f64; 2]);
+
+impl Spread {
+    /// Pools the three-day changes of all states. Returns `None` if there are too few.
+    #[must_use]
+    pub fn of(states: &[Days]) -> Option<Self> {
+        let mut errors = Vec::new();
+        for days in states {
+            let change = |(day, before)| Some(days.get(&(day + OUTLOOK_DAYS))? - before);
+            errors.extend(days.iter().map(|(day, percent)| (*day, *percent)).filter_map(change));
+        }
+        errors.sort_unstable_by(f64::total_cmp);
+        let tenth = errors.len() / 10;
+        (errors.len() >= ERRORS_MIN)
+            .then(|| Self([errors[tenth], errors[errors.len() - 1 - tenth]]))
+    }
+
+    /// Returns the range that should hold the occupancy in three days, four times out of five.
+    #[must_use]
+    pub fn range(self, percent: f64) -> [f64; 2] {
+        self.0.map(|error| (percent + error).clamp(0.0, 100.0))
+    }
+}
+
+/// The occupancies that call for action.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Thresholds {
+    /// The limits, in percent.
+    pub limits: [u32; 2],
+    /// How many points below a limit count as near it.
+    pub margin: u32,
+}
+
+/// How past warnings turned out.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct TrackRecord {
+    /// The days on which a state was near a limit.
+    pub warnings: u32,
+    /// Those after which it reached the limit within three days.
+    pub right: u32,
+}
+
+impl Default for Thresholds {
+    fn default() -> Self {
+        Self { limits: [70, 90], margin: 5 }
+    }
+}
+
+impl Thresholds {
+    /// Returns the next limit, if the occupancy is within the margin below it.
+    #[must_use]
+    pub fn near(&self, percent: f64) -> Option<u32> {
+        let next = self.limits.into_iter().filter(|limit| percent < f64::from(*limit)).min()?;
+        (percent + f64::from(self.margin) >= f64::from(next)).then_some(next)
+    }
+
+    /// Returns the highest limit that the occupancy has reached.
+    #[must_use]
+    pub fn reached(&self, percent: f64) -> Option<u32> {
+        self.limits.into_iter().filter(|limit| percent >= f64::from(*limit)).max()
+    }
+
+    /// Scores the warnings whose three days have passed.
+    #[must_use]
+    pub fn track_record(&self, states: &[Days]) -> TrackRecord {
+        let mut record = TrackRecord::default();
+        for days in states {
+            let last = days.last_key_value().map_or(0, |(day, _)| *day);
+            for (day, percent) in days.iter().filter(|(day, _)| **day + OUTLOOK_DAYS <= last) {
+                let Some(limit) = self.near(*percent) else { continue };
+                let next = days.range(day + 1..=day + OUTLOOK_DAYS).map(|(_, percent)| *percent);
+                if let Some(peak) = next.reduce(f64::max) {
+                    record.warnings += 1;
+                    record.right += u32::from(peak >= f64::from(limit));
+                }
+            }
+        }
+        record
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn range_leaves_out_a_tenth_of_the_errors_on_each_side() {
+        let state = |change: i32| Days::from([(1, 50.0), (4, 50.0 + f64::from(change))]);
+        let states: Vec<_> = (-20..30).map(state).collect();
+        let spread = Spread::of(&states).expect("fifty errors are enough");
+        assert_eq!(spread.range(50.0), [35.0, 74.0]);
+        assert_eq!(spread.range(90.0), [75.0, 100.0]);
+        assert_eq!(Spread::of(&states[1..]), None);
+    }
+
+    #[test]
+    fn occupancy_is_near_a_limit_only_within_the_margin_below_it() {
+        let thresholds = Thresholds::default();
+        for (percent, near, reached) in [
+            (64.9, None, None),
+            (65.0, Some(70), None),
+            (70.0, None, Some(70)),
+            (85.0, Some(90), Some(70)),
+            (100.0, None, Some(90)),
+        ] {
+            assert_eq!((thresholds.near(percent), thresholds.reached(percent)), (near, reached));
+        }
+    }
+
+    #[test]
+    fn track_record_skips_warnings_that_are_still_open() {
+        let days = (1..).zip([66.0, 60.0, 60.0, 67.0, 71.0, 68.0, 69.0]).collect();
+        let record = Thresholds::default().track_record(&[days]);
+        assert_eq!(record, TrackRecord { warnings: 2, right: 1 });
+    }
+}

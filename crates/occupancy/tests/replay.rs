@@ -1,0 +1,87 @@
+//! Replays the early warning on the official daily occupancy of general beds by state, which
+//! Mexico's Red IRAG published in 2020 and 2021. Days from 1 September 2020 are scored.
+
+use occupancy::limits::{DAY_SECONDS, OUTLOOK_DAYS};
+use occupancy::outlook::{Days, Spread, Thresholds};
+use occupancy::{Beds, History};
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+use std::process::Command;
+
+const AREA: u8 = 1;
+const LIMIT: u32 = 70;
+
+/// Returns the number of days since 31 December 2019, for a date in 2020 or 2021.
+fn day_number(date: &str) -> u64 {
+    const MONTHS: [u64; 12] = [31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
+    let parts: Vec<u64> = date.split('-').map(|part| part.parse().expect("a date")).collect();
+    let leap_day = u64::from(date >= "2020-03");
+    let months: u64 = MONTHS[..parts[1] as usize - 1].iter().sum();
+    (parts[0] - 2020) * 365 + months + parts[2] + leap_day
+}
+
+fn read_states() -> Vec<Days> {
+    let folder = std::env::var_os("TEST_SHARED_DATA").expect("TEST_SHARED_DATA is set");
+    let file = PathBuf::from(folder).join("red_irag_occupancy_by_state.csv.gz");
+    let text = Command::new("zcat").arg(file).output().expect("zcat runs").stdout;
+    let text = String::from_utf8(text).expect("the file is UTF-8");
+    let mut states = BTreeMap::<&str, Days>::new();
+    for line in text.lines().skip(1) {
+        let cells: Vec<_> = line.split(',').collect();
+        if let Ok(percent) = cells[2].parse::<f64>() {
+            let days = states.entry(cells[1]).or_default();
+            days.insert(day_number(cells[0]), percent.clamp(0.0, 100.0));
+        }
+    }
+    states.into_values().filter(|days| days.len() >= 30).collect()
+}
+
+#[test]
+#[ignore = "needs the published data"]
+fn range_holds_four_times_in_five() {
+    let states = read_states();
+    let codes: Vec<_> = (0..states.len()).map(|index| format!("{index:02}IMB000011")).collect();
+    let (mut history, mut held, mut ranges) = (History::default(), 0, 0);
+    for day in 1..=day_number("2021-12-31") {
+        let noon = day * DAY_SECONDS + 18 * 3_600;
+        let wards = states.iter().zip(&codes).filter_map(|(days, code)| {
+            let free = (10_000.0 - days.get(&day)? * 100.0).round() as u32;
+            Some((code.as_str(), AREA, Beds { reporting: 10_000, free, stale: 0 }))
+        });
+        history.record(noon, wards);
+        let spread = Spread::of(&history.state_days(AREA, noon));
+        for days in states.iter().filter(|_| day >= day_number("2020-09-01")) {
+            if let (Some(today), Some(later)) = (days.get(&day), days.get(&(day + OUTLOOK_DAYS))) {
+                let [low, high] = spread.expect("there are past errors").range(*today);
+                ranges += 1;
+                held += u32::from((low..=high).contains(later));
+            }
+        }
+    }
+    println!("the range held {held} of {ranges} times");
+    assert!(ranges > 4_000 && (75 * ranges..=85 * ranges).contains(&(100 * held)));
+}
+
+/// An onset is a day at or over the limit after a week below it.
+#[test]
+#[ignore = "needs the published data"]
+fn onsets_are_warned_of() {
+    let thresholds = Thresholds { limits: [LIMIT; 2], ..Thresholds::default() };
+    let first = day_number("2020-09-01");
+    let (mut states, mut warned, mut onsets) = (read_states(), 0, 0);
+    for days in &states {
+        for (day, percent) in days.range(first + OUTLOOK_DAYS..) {
+            let before = |count| days.range(day - count..*day).map(|(_, percent)| *percent);
+            let was_calm = before(7).reduce(f64::max).is_some_and(|peak| peak < LIMIT.into());
+            if was_calm && thresholds.reached(*percent).is_some() {
+                onsets += 1;
+                warned += u32::from(before(OUTLOOK_DAYS).any(|p| thresholds.near(p).is_some()));
+            }
+        }
+    }
+    states.iter_mut().for_each(|days| days.retain(|day, _| *day >= first));
+    let record = thresholds.track_record(&states);
+    println!("{warned} of {onsets} onsets were warned of; {record:?}");
+    assert!(onsets == 16 && warned >= 14);
+    assert!(record.right * 100 >= record.warnings * 35);
+}
