@@ -18344,25 +18344,125 @@ pub mod message_service_server {
         const NAME: &'static str = SERVICE_NAME;
     }
 }
-#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+#[derive(Clone, PartialEq, ::prost::Message)]
 pub struct GetOccupancyRequest {
     #[prost(enumeration = "BedArea", tag = "1")]
     pub area: i32,
+    #[prost(bool, tag = "2")]
+    pub all_areas: bool,
+    #[prost(string, tag = "3")]
+    pub region: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "4")]
+    pub near: ::core::option::Option<Position>,
+    #[prost(message, optional, tag = "5")]
+    pub consistency: ::core::option::Option<Consistency>,
 }
-#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+#[derive(Clone, PartialEq, ::prost::Message)]
 pub struct GetOccupancyResponse {
     #[prost(uint64, tag = "1")]
     pub revision: u64,
+    #[prost(message, optional, tag = "2")]
+    pub time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "3")]
+    pub total: ::core::option::Option<RegionOccupancy>,
+    #[prost(message, repeated, tag = "4")]
+    pub areas: ::prost::alloc::vec::Vec<RegionOccupancy>,
+    #[prost(message, repeated, tag = "5")]
+    pub states: ::prost::alloc::vec::Vec<RegionOccupancy>,
+    #[prost(message, repeated, tag = "6")]
+    pub institutions: ::prost::alloc::vec::Vec<RegionOccupancy>,
+    #[prost(message, repeated, tag = "7")]
+    pub hospitals: ::prost::alloc::vec::Vec<RegionOccupancy>,
+    #[prost(uint32, tag = "8")]
+    pub searching_referrals: u32,
+    #[prost(uint32, tag = "9")]
+    pub travelling_referrals: u32,
+    #[prost(uint32, tag = "10")]
+    pub clinics: u32,
+    #[prost(uint32, tag = "11")]
+    pub past_warnings: u32,
+    #[prost(uint32, tag = "12")]
+    pub past_warnings_right: u32,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct RegionOccupancy {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub display_name: ::prost::alloc::string::String,
+    #[prost(enumeration = "BedArea", tag = "3")]
+    pub area: i32,
+    #[prost(message, optional, tag = "4")]
+    pub beds: ::core::option::Option<BedTotals>,
+    #[prost(uint32, tag = "5")]
+    pub free_ventilators: u32,
+    #[prost(uint32, tag = "6")]
+    pub late_wards: u32,
+    #[prost(uint32, tag = "7")]
+    pub overcommitted: u32,
+    #[prost(message, optional, tag = "8")]
+    pub day_before: ::core::option::Option<BedTotals>,
+    #[prost(message, optional, tag = "9")]
+    pub outlook: ::core::option::Option<OccupancyOutlook>,
+    #[prost(string, tag = "10")]
+    pub institution: ::prost::alloc::string::String,
+    #[prost(string, tag = "11")]
+    pub telephone: ::prost::alloc::string::String,
+    #[prost(string, tag = "12")]
+    pub address: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "13")]
+    pub position: ::core::option::Option<Position>,
+    #[prost(uint32, optional, tag = "14")]
+    pub distance_metres: ::core::option::Option<u32>,
 }
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct BedTotals {
+    #[prost(uint32, tag = "1")]
+    pub reporting: u32,
+    #[prost(uint32, tag = "2")]
+    pub free: u32,
+    #[prost(uint32, tag = "3")]
+    pub stale: u32,
+    #[prost(uint32, optional, tag = "4")]
+    pub percent: ::core::option::Option<u32>,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct OccupancyOutlook {
+    #[prost(uint32, optional, tag = "1")]
+    pub low_percent: ::core::option::Option<u32>,
+    #[prost(uint32, optional, tag = "2")]
+    pub high_percent: ::core::option::Option<u32>,
+    #[prost(uint32, optional, tag = "3")]
+    pub near_limit_percent: ::core::option::Option<u32>,
+    #[prost(uint32, optional, tag = "4")]
+    pub reached_limit_percent: ::core::option::Option<u32>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct GetOccupancyHistoryRequest {
     #[prost(enumeration = "BedArea", tag = "1")]
     pub area: i32,
+    #[prost(bool, tag = "2")]
+    pub all_areas: bool,
+    #[prost(string, tag = "3")]
+    pub region: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "4")]
+    pub consistency: ::core::option::Option<Consistency>,
 }
-#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+#[derive(Clone, PartialEq, ::prost::Message)]
 pub struct GetOccupancyHistoryResponse {
     #[prost(uint64, tag = "1")]
     pub revision: u64,
+    #[prost(message, repeated, tag = "2")]
+    pub recent: ::prost::alloc::vec::Vec<OccupancySample>,
+    #[prost(message, repeated, tag = "3")]
+    pub daily: ::prost::alloc::vec::Vec<OccupancySample>,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct OccupancySample {
+    #[prost(message, optional, tag = "1")]
+    pub time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "2")]
+    pub beds: ::core::option::Option<BedTotals>,
 }
 /// Generated client implementations.
 pub mod occupancy_service_client {

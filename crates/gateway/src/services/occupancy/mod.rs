@@ -1,21 +1,50 @@
 //! The occupancy service.
 
+mod current;
+mod selection;
+
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
+use current::get_current;
+use ledger::model::Moment;
+use occupancy::Sample;
+use selection::{Selection, beds_message};
 use std::sync::Arc;
 use wire::v1::occupancy_service_server::OccupancyService;
+use wire::{time, v1};
 
 /// The occupancy service.
 pub(crate) struct Occupancy(pub Arc<GatewayState>);
 
 impl OccupancyService for Occupancy {
     unary! {
-        get_occupancy(&GetOccupancyRequest) -> GetOccupancyResponse = scaffold;
-        get_occupancy_history(&GetOccupancyHistoryRequest) -> GetOccupancyHistoryResponse = scaffold;
+        get_occupancy(&GetOccupancyRequest) -> GetOccupancyResponse = get_current;
+        get_occupancy_history(&GetOccupancyHistoryRequest)
+            -> GetOccupancyHistoryResponse = get_history;
     }
 }
 
-async fn scaffold<I, O: Default>(_: &GatewayState, _: &CallContext, _: &I) -> Result<O, ApiError> {
-    Ok(O::default())
+async fn get_history(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::GetOccupancyHistoryRequest,
+) -> Result<v1::GetOccupancyHistoryResponse, ApiError> {
+    let area = selection::parse_area(input.area, input.all_areas)?;
+    let selection = Selection::read(gateway, call, &input.region, area, input.consistency).await?;
+    let (history, now) = (gateway.bed_monitor.history(), selection.snapshot.time.seconds());
+    let mut series = history.0.get(&(selection.region.clone(), area)).cloned().unwrap_or_default();
+    if let Some(totals) = selection.sum_by(|_| ()).get(&()) {
+        series.push(&selection.region, Sample { time: now, beds: totals.beds });
+    }
+    series.expire(now);
+    let message = |sample: &Sample| v1::OccupancySample {
+        time: time::timestamp(Moment::from_seconds(sample.time)),
+        beds: Some(beds_message(sample.beds)),
+    };
+    Ok(v1::GetOccupancyHistoryResponse {
+        revision: selection.snapshot.revision.0,
+        recent: series.recent.iter().map(message).collect(),
+        daily: series.daily.iter().map(message).collect(),
+    })
 }

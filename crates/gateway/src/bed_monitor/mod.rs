@@ -1,0 +1,100 @@
+//! A node's bed totals: a cached snapshot of all wards, and the history that is sampled from it.
+
+pub(crate) mod snapshot;
+
+use crate::limits::{OCCUPANCY_CACHE_AGE, OCCUPANCY_POLL_INTERVAL, OCCUPANCY_STALENESS_MAX};
+use ledger::View;
+use ledger::model::Moment;
+use occupancy::History;
+use replica::{Clock, Instant, Replica};
+use snapshot::Snapshot;
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, Mutex, PoisonError};
+use tokio::task::spawn_blocking;
+
+/// The sampling task's name in logs and failure reports.
+pub(crate) const TASK_NAME: &str = "occupancy-history";
+
+/// The bed totals of one node.
+#[derive(Default)]
+pub(crate) struct BedMonitor {
+    latest: tokio::sync::Mutex<Option<(Instant, Arc<Snapshot>)>>,
+    history: Mutex<Arc<History>>,
+}
+
+impl BedMonitor {
+    /// Returns a recent snapshot. Concurrent callers share one scan of the wards. If `is_exact`,
+    /// the snapshot is at least as new as the view.
+    pub async fn snapshot(&self, view: &View, now: Moment, is_exact: bool) -> Arc<Snapshot> {
+        let mut latest = self.latest.lock().await;
+        if let Some((taken_at, snapshot)) = &*latest
+            && taken_at.elapsed() < OCCUPANCY_CACHE_AGE
+            && (!is_exact || snapshot.revision >= view.revision())
+        {
+            return Arc::clone(snapshot);
+        }
+        let snapshot = Arc::new(Snapshot::take(view, now));
+        *latest = Some((Instant::now(), Arc::clone(&snapshot)));
+        snapshot
+    }
+
+    /// Returns the history so far.
+    pub fn history(&self) -> Arc<History> {
+        Arc::clone(&self.history.lock().unwrap_or_else(PoisonError::into_inner))
+    }
+
+    fn publish(&self, history: Arc<History>) {
+        *self.history.lock().unwrap_or_else(PoisonError::into_inner) = history;
+    }
+
+    /// Loads the history, and then extends and saves it once in each sampling interval. A node that
+    /// is cut off leaves a gap instead of repeating old figures.
+    pub async fn sample_forever(&self, replica: &Replica, clock: &dyn Clock, data: Option<&Path>) {
+        if let Some(directory) = data.map(PathBuf::from) {
+            self.publish(Arc::new(blocking(move || load(&directory)).await));
+        }
+        loop {
+            tokio::time::sleep(OCCUPANCY_POLL_INTERVAL).await;
+            let (now, mut history) = (clock.now(), self.history());
+            let is_current = replica.staleness().is_some_and(|age| age < OCCUPANCY_STALENESS_MAX);
+            if !is_current || !history.is_due(now.seconds()) {
+                continue;
+            }
+            let snapshot = self.snapshot(&replica.view(), now, true).await;
+            if snapshot.wards.iter().all(|ward| ward.totals.beds.reporting == 0) {
+                continue;
+            }
+            let directory = data.map(PathBuf::from);
+            let (history, saved) = blocking(move || {
+                let wards = snapshot.wards.iter();
+                let wards = wards.map(|ward| (ward.clues.as_str(), ward.area, ward.totals.beds));
+                Arc::make_mut(&mut history).record(now.seconds(), wards);
+                let saved = directory.map(|directory| occupancy::file::save(&directory, &history));
+                (history, saved)
+            })
+            .await;
+            self.publish(history);
+            if let Some(Err(error)) = saved {
+                replica.failures().record(TASK_NAME, occupancy::file::NAME, &error);
+            }
+        }
+    }
+}
+
+/// Runs work on the blocking pool. Its panic becomes the caller's, whose supervisor reports it.
+async fn blocking<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> T {
+    match spawn_blocking(work).await.map_err(tokio::task::JoinError::try_into_panic) {
+        Ok(result) => result,
+        Err(Ok(panic)) => std::panic::resume_unwind(panic),
+        // The runtime is shutting down.
+        Err(Err(_)) => std::future::pending().await,
+    }
+}
+
+fn load(directory: &Path) -> History {
+    occupancy::file::load(directory).unwrap_or_else(|error| {
+        let file = directory.join(occupancy::file::NAME);
+        tracing::warn!(?file, %error, "occupancy history is unreadable; starting a new one");
+        History::default()
+    })
+}

@@ -1,0 +1,155 @@
+//! The beds of every open ward at one revision.
+
+use ledger::View;
+use ledger::model::{
+    Clues, FacilityId, FacilityStatus, InstitutionCode, Moment, NeedKind, Registered, Revision,
+    ServiceKind, ServiceStatus, Stage, Ward,
+};
+use occupancy::Beds;
+use std::collections::BTreeMap;
+use std::ops::AddAssign;
+use wire::convert::capacity::freshness;
+use wire::v1::Freshness;
+
+/// The totals of a group of wards.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Totals {
+    /// The beds.
+    pub beds: Beds,
+    /// Free beds that have a ventilator.
+    pub free_ventilators: u32,
+    /// Wards whose report is late or missing.
+    pub late_wards: u32,
+    /// Commitments for which their ward has no bed.
+    pub overcommitted: u32,
+}
+
+impl Totals {
+    fn of(ward: &Ward, freshness: Freshness, has_ventilators: bool) -> Self {
+        let beds = match (ward.registered, freshness) {
+            (Registered::Confirmed(reporting), Freshness::Fresh | Freshness::Aged) => {
+                Beds { reporting, free: ward.available().min(reporting), stale: 0 }
+            }
+            (Registered::Confirmed(stale) | Registered::Proposed(stale), _) => {
+                Beds { stale, ..Beds::default() }
+            }
+            (Registered::Unknown, _) => Beds::default(),
+        };
+        Self {
+            beds,
+            free_ventilators: if has_ventilators { beds.free } else { 0 },
+            late_wards: (freshness != Freshness::Fresh).into(),
+            overcommitted: ward.overcommitted(),
+        }
+    }
+}
+
+impl AddAssign for Totals {
+    fn add_assign(&mut self, other: Self) {
+        self.beds += other.beds;
+        self.free_ventilators = self.free_ventilators.saturating_add(other.free_ventilators);
+        self.late_wards += other.late_wards;
+        self.overcommitted += other.overcommitted;
+    }
+}
+
+/// One ward.
+pub(crate) struct WardRow {
+    /// Its facility.
+    pub facility: FacilityId,
+    /// Its facility's code.
+    pub clues: Clues,
+    /// Its facility's institution.
+    pub institution: InstitutionCode,
+    /// The number of its bed area.
+    pub area: u8,
+    /// Its beds.
+    pub totals: Totals,
+}
+
+/// The whole country at one revision.
+pub(crate) struct Snapshot {
+    /// The revision that was read.
+    pub revision: Revision,
+    /// When it was read.
+    pub time: Moment,
+    /// The open wards of open facilities.
+    pub wards: Vec<WardRow>,
+    /// The facilities that have published slots.
+    pub clinics: u32,
+    /// The bed referrals that are looking for a bed, by area. Area 0 is the sum.
+    pub searching: BTreeMap<u8, u32>,
+    /// The bed referrals whose patient has yet to arrive, by area. Area 0 is the sum.
+    pub travelling: BTreeMap<u8, u32>,
+}
+
+impl Snapshot {
+    /// Scans a view.
+    pub fn take(view: &View, now: Moment) -> Self {
+        let (mut wards, mut clinics) = (Vec::new(), 0);
+        let facilities = view.facilities_from(FacilityId(0));
+        for (id, facility) in facilities.filter(|(_, item)| item.status == FacilityStatus::Open) {
+            let services = facility.services.iter().filter_map(|(_, id)| view.service(*id));
+            let mut has_slots = false;
+            for service in services.filter(|service| service.status == ServiceStatus::Open) {
+                has_slots |= !service.agendas.is_empty();
+                if let (ServiceKind::Bed(bed), Some(ward)) = (service.profile.kind, &service.ward) {
+                    wards.push(WardRow {
+                        facility: id,
+                        clues: facility.clues,
+                        institution: facility.profile.institution,
+                        area: bed.area as u8,
+                        totals: Totals::of(ward, freshness(ward, now), bed.ventilator),
+                    });
+                }
+            }
+            clinics += u32::from(has_slots);
+        }
+        let searching = count_referrals(view, [Stage::Requested, Stage::Searching, Stage::Offered]);
+        let travelling =
+            count_referrals(view, [Stage::Accepted, Stage::TransportArranged, Stage::Departed]);
+        Self { revision: view.revision(), time: now, wards, clinics, searching, travelling }
+    }
+}
+
+fn count_referrals(view: &View, stages: [Stage; 3]) -> BTreeMap<u8, u32> {
+    let mut counts = BTreeMap::new();
+    for (_, referral) in stages.into_iter().flat_map(|stage| view.referrals_at_stage(stage)) {
+        if let NeedKind::Bed { area, .. } = referral.need.kind {
+            *counts.entry(area as u8).or_default() += 1;
+            *counts.entry(0).or_default() += 1;
+        }
+    }
+    counts
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use ledger::model::{AddedField, BedCount, WardReport};
+
+    #[test]
+    fn beds_of_a_silent_or_unconfirmed_ward_are_not_free() {
+        let report = WardReport {
+            sequence: 1,
+            beds: BedCount { free: 3, occupied: 7, ..BedCount::default() },
+            available: 3,
+            accounted_through: 0,
+            exceptions: [].into(),
+            reported_through: AddedField(None),
+        };
+        let (counted, stale) =
+            (Beds { reporting: 10, free: 3, stale: 0 }, Beds { stale: 10, ..Beds::default() });
+        for (registered, freshness, beds, late_wards) in [
+            (Registered::Confirmed(10), Freshness::Fresh, counted, 0),
+            (Registered::Confirmed(10), Freshness::Aged, counted, 1),
+            (Registered::Confirmed(10), Freshness::Silent, stale, 1),
+            (Registered::Proposed(10), Freshness::Fresh, stale, 0),
+        ] {
+            let (report, last_heard) = (Some(report.clone()), Moment::from_seconds(1));
+            let ward = Ward { registered, report, last_heard, ..Ward::default() };
+            let totals = Totals { beds, late_wards, free_ventilators: beds.free, overcommitted: 0 };
+            assert_eq!(Totals::of(&ward, freshness, true), totals, "{freshness:?}");
+        }
+    }
+}

@@ -1,0 +1,171 @@
+//! The current occupancy of a region and its parts.
+
+use super::selection::{Selection, beds_message, parse_area, rounded, sum};
+use crate::admission::CallContext;
+use crate::bed_monitor::snapshot::Totals;
+use crate::errors::ApiError;
+use crate::limits::NEAREST_HOSPITALS;
+use crate::state::GatewayState;
+use ledger::model::{FacilityId, Position};
+use occupancy::outlook::{Spread, Thresholds};
+use occupancy::{History, Region};
+use std::cmp::Reverse;
+use wire::convert::place;
+use wire::{names, time, v1};
+
+pub(super) async fn get_current(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::GetOccupancyRequest,
+) -> Result<v1::GetOccupancyResponse, ApiError> {
+    let area = parse_area(input.area, input.all_areas)?;
+    let near = input.near.as_ref().map(|near| place::position("near", near)).transpose()?;
+    let selection = Selection::read(gateway, call, &input.region, area, input.consistency).await?;
+    let (snapshot, history) = (&selection.snapshot, gateway.bed_monitor.history());
+    let days = history.state_days(area, snapshot.time.seconds());
+    let thresholds = &gateway.settings.occupancy_thresholds;
+    let record = thresholds.track_record(&days);
+    let report =
+        Report { selection: &selection, history: &history, spread: Spread::of(&days), thresholds };
+    let total = report.region(selection.sum_by(|_| ()).remove(&()).unwrap_or_default());
+    let areas = sum(selection.all_wards(), |ward| ward.area).into_iter().map(|(area, totals)| {
+        let (name, display_name) = (total.name.clone(), total.display_name.clone());
+        v1::RegionOccupancy { name, display_name, ..totals_message(area, totals) }
+    });
+    Ok(v1::GetOccupancyResponse {
+        revision: snapshot.revision.0,
+        time: time::timestamp(snapshot.time),
+        areas: areas.collect(),
+        total: Some(total),
+        states: if selection.region == Region::Country { report.states() } else { Vec::new() },
+        institutions: report.institutions(),
+        hospitals: match (near, &selection.region) {
+            (Some(near), _) => report.nearest_hospitals(near),
+            (None, Region::State(_)) => report.hospitals(),
+            (None, _) => Vec::new(),
+        },
+        searching_referrals: snapshot.searching.get(&area).copied().unwrap_or_default(),
+        travelling_referrals: snapshot.travelling.get(&area).copied().unwrap_or_default(),
+        clinics: snapshot.clinics,
+        past_warnings: record.warnings,
+        past_warnings_right: record.right,
+    })
+}
+
+/// Builds the parts of one response.
+struct Report<'a> {
+    selection: &'a Selection,
+    history: &'a History,
+    spread: Option<Spread>,
+    thresholds: &'a Thresholds,
+}
+
+impl Report<'_> {
+    fn region(&self, totals: Totals) -> v1::RegionOccupancy {
+        match (&self.selection.region, self.selection.facility) {
+            (_, Some(facility)) => self.hospital(facility, totals),
+            (Region::State(code), _) => self.state(code, totals),
+            _ => self.with_day_before(Region::Country, totals),
+        }
+    }
+
+    fn with_day_before(&self, region: Region, totals: Totals) -> v1::RegionOccupancy {
+        let Selection { area, snapshot, .. } = self.selection;
+        let series = self.history.0.get(&(region, *area));
+        let before = series.and_then(|series| series.day_before(snapshot.time.seconds()));
+        v1::RegionOccupancy {
+            day_before: before.map(beds_message),
+            ..totals_message(*area, totals)
+        }
+    }
+
+    fn state(&self, code: &str, totals: Totals) -> v1::RegionOccupancy {
+        let outlook = totals.beds.percent().map(|percent| {
+            let range = self.spread.map(|spread| spread.range(percent).map(rounded));
+            // The marks follow the rounded figure, so that "90 %" is never shown as below 90.
+            v1::OccupancyOutlook {
+                low_percent: range.map(|[low, _]| low),
+                high_percent: range.map(|[_, high]| high),
+                near_limit_percent: self.thresholds.near(percent.round()),
+                reached_limit_percent: self.thresholds.reached(percent.round()),
+            }
+        });
+        v1::RegionOccupancy {
+            name: code.to_owned(),
+            display_name: geography::find_state(code).map_or(code, |state| state.name).to_owned(),
+            outlook,
+            ..self.with_day_before(Region::State(code.to_owned()), totals)
+        }
+    }
+
+    fn states(&self) -> Vec<v1::RegionOccupancy> {
+        let sums = self.selection.sum_by(|ward| ward.clues.state()).into_iter();
+        fullest_first(sums.map(|(code, totals)| self.state(code, totals)).collect())
+    }
+
+    fn institutions(&self) -> Vec<v1::RegionOccupancy> {
+        let mut sums = Vec::from_iter(self.selection.sum_by(|ward| ward.institution));
+        sums.sort_by_key(|(_, Totals { beds, .. })| Reverse(beds.reporting + beds.stale));
+        let message = |(code, totals)| {
+            let found = self.selection.view.institutions().find(|(other, _)| *other == code);
+            v1::RegionOccupancy {
+                name: names::institution_name(code),
+                display_name: found.map(|(_, item)| item.name.to_string()).unwrap_or_default(),
+                ..totals_message(self.selection.area, totals)
+            }
+        };
+        sums.into_iter().map(message).collect()
+    }
+
+    fn hospital(&self, id: FacilityId, totals: Totals) -> v1::RegionOccupancy {
+        let Selection { view, area, .. } = self.selection;
+        let Some(facility) = view.facility(id) else { return totals_message(*area, totals) };
+        let profile = &facility.profile;
+        v1::RegionOccupancy {
+            name: names::facility_name(view, id),
+            display_name: profile.name.to_string(),
+            institution: names::institution_name(profile.institution),
+            telephone: profile.telephone.0.as_ref().map(ToString::to_string).unwrap_or_default(),
+            address: profile.address.0.as_ref().map(ToString::to_string).unwrap_or_default(),
+            position: Some(place::position_message(profile.position)),
+            ..totals_message(*area, totals)
+        }
+    }
+
+    fn hospitals(&self) -> Vec<v1::RegionOccupancy> {
+        let sums = self.selection.sum_by(|ward| ward.facility).into_iter();
+        fullest_first(sums.map(|(id, totals)| self.hospital(id, totals)).collect())
+    }
+
+    fn nearest_hospitals(&self, near: Position) -> Vec<v1::RegionOccupancy> {
+        let with_distance = |(id, totals)| {
+            let position = self.selection.view.facility(id)?.profile.position;
+            Some((router::distance_metres(near, position), id, totals))
+        };
+        let sums = self.selection.sum_by(|ward| ward.facility).into_iter();
+        let mut all: Vec<_> = sums.filter_map(with_distance).collect();
+        all.sort_by_key(|(metres, ..)| *metres);
+        let message = |(metres, id, totals)| v1::RegionOccupancy {
+            distance_metres: Some(metres),
+            ..self.hospital(id, totals)
+        };
+        all.into_iter().take(NEAREST_HOSPITALS).map(message).collect()
+    }
+}
+
+/// Sorts by occupancy and then by size. Regions without reports come last.
+fn fullest_first(mut regions: Vec<v1::RegionOccupancy>) -> Vec<v1::RegionOccupancy> {
+    regions.sort_by_key(|region| Reverse(region.beds.map(|beds| (beds.percent, beds.reporting))));
+    regions
+}
+
+fn totals_message(area: u8, totals: Totals) -> v1::RegionOccupancy {
+    v1::RegionOccupancy {
+        area: area.into(),
+        beds: Some(beds_message(totals.beds)),
+        free_ventilators: totals.free_ventilators,
+        late_wards: totals.late_wards,
+        overcommitted: totals.overcommitted,
+        ..Default::default()
+    }
+}

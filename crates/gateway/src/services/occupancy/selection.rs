@@ -1,0 +1,107 @@
+//! The wards that a request is about: those of one region and area.
+
+use crate::admission::CallContext;
+use crate::bed_monitor::snapshot::{Snapshot, Totals, WardRow};
+use crate::errors::ApiError;
+use crate::state::GatewayState;
+use i18n::t;
+use ledger::View;
+use ledger::model::{BedArea, FacilityId};
+use occupancy::{Beds, Region};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use wire::convert::service;
+use wire::v1::consistency::Want;
+use wire::{FieldError, Problem, names, v1};
+
+/// A region and an area, with the state to read them from.
+pub(super) struct Selection {
+    /// The view, for the catalogue.
+    pub view: Arc<View>,
+    /// The wards.
+    pub snapshot: Arc<Snapshot>,
+    /// The region.
+    pub region: Region,
+    /// The region's facility, if it is a hospital.
+    pub facility: Option<FacilityId>,
+    /// The area's number; 0 for all.
+    pub area: u8,
+}
+
+/// Returns the number of the requested area; 0 for all.
+pub(super) fn parse_area(area: i32, all_areas: bool) -> Result<u8, FieldError> {
+    match (area, all_areas) {
+        (0, true) => Ok(0),
+        (0, false) => Ok(BedArea::Intensive as u8),
+        (_, true) => {
+            Err(FieldError::new("area", Problem::MutuallyExclusive { other: "all_areas" }))
+        }
+        (area, false) => Ok(service::area("area", area)? as u8),
+    }
+}
+
+impl Selection {
+    /// Reads the state, and resolves the region's name.
+    pub async fn read(
+        gateway: &GatewayState,
+        call: &CallContext,
+        region: &str,
+        area: u8,
+        consistency: Option<v1::Consistency>,
+    ) -> Result<Self, ApiError> {
+        let view = gateway.read(call, consistency.as_ref()).await?;
+        let (region, facility) = if region.is_empty() {
+            (Region::Country, None)
+        } else if region.starts_with("facilities/") {
+            let id = names::facility(&view, "region", region)?;
+            let clues = view.facility(id).map(|facility| facility.clues.to_string());
+            (Region::Hospital(clues.unwrap_or_default()), Some(id))
+        } else {
+            let problem = || Problem::MalformedValue(t!("occupancy-region-unknown").into());
+            let state = geography::find_state(&region.to_ascii_uppercase());
+            let state = state.ok_or_else(|| FieldError::new("region", problem()))?;
+            (Region::State(state.clues_prefix.to_owned()), None)
+        };
+        let want = consistency.and_then(|consistency| consistency.want);
+        let is_exact = matches!(want, Some(Want::Linearizable(_) | Want::MinRevision(_)));
+        let snapshot = gateway.bed_monitor.snapshot(&view, gateway.now(&view), is_exact).await;
+        Ok(Self { view, snapshot, region, facility, area })
+    }
+
+    /// Returns the region's wards in every area.
+    pub fn all_wards(&self) -> impl Iterator<Item = &WardRow> {
+        self.snapshot.wards.iter().filter(|ward| match &self.region {
+            Region::Country => true,
+            Region::State(code) => ward.clues.state() == code,
+            Region::Hospital(_) => Some(ward.facility) == self.facility,
+        })
+    }
+
+    /// Adds up the selected wards by a key.
+    pub fn sum_by<'a, K: Ord>(&'a self, key: impl Fn(&'a WardRow) -> K) -> BTreeMap<K, Totals> {
+        sum(self.all_wards().filter(|ward| self.area == 0 || ward.area == self.area), key)
+    }
+}
+
+/// Adds up wards by a key.
+pub(super) fn sum<'a, K: Ord>(
+    wards: impl Iterator<Item = &'a WardRow>,
+    key: impl Fn(&'a WardRow) -> K,
+) -> BTreeMap<K, Totals> {
+    let mut sums = BTreeMap::<K, Totals>::new();
+    for ward in wards {
+        *sums.entry(key(ward)).or_default() += ward.totals;
+    }
+    sums
+}
+
+/// Rounds a percentage.
+pub(super) fn rounded(percent: f64) -> u32 {
+    percent.round() as u32
+}
+
+/// Converts beds to their message.
+pub(super) fn beds_message(beds: Beds) -> v1::BedTotals {
+    let Beds { reporting, free, stale } = beds;
+    v1::BedTotals { reporting, free, stale, percent: beds.percent().map(rounded) }
+}

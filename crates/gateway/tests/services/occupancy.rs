@@ -1,0 +1,132 @@
+//! Bed totals, their history and the early warning.
+
+use crate::schedules::eventually;
+use crate::world::{World, book, clock, hospital, ward};
+use gateway::Settings;
+use occupancy::limits::DAY_SECONDS;
+use occupancy::{Beds, History};
+use std::path::Path;
+use tonic::{Code, Status};
+use wire::v1;
+use wire::v1::occupancy_service_client::OccupancyServiceClient;
+
+const OAXACA: &str = "OCIMB000011";
+const SILENT: &str = "OCIMB000023";
+const FULL: &str = "DFIMB000035";
+const GENERAL: i32 = v1::BedArea::General as i32;
+const LINEARIZABLE: Option<v1::Consistency> =
+    Some(v1::Consistency { want: Some(v1::consistency::Want::Linearizable(true)) });
+
+async fn start(directory: &Path) -> World {
+    let settings = Settings { occupancy_directory: Some(directory.into()), ..Settings::default() };
+    World::with_settings(1, settings).await
+}
+
+fn request(region: &str) -> v1::GetOccupancyRequest {
+    let (region, consistency) = (region.to_owned(), LINEARIZABLE);
+    v1::GetOccupancyRequest { area: GENERAL, region, consistency, ..Default::default() }
+}
+
+async fn get(
+    world: &World,
+    request: v1::GetOccupancyRequest,
+) -> Result<v1::GetOccupancyResponse, Status> {
+    let response = OccupancyServiceClient::new(world.channel(0).await).get_occupancy(request).await;
+    response.map(tonic::Response::into_inner)
+}
+
+async fn daily(world: &World, region: &str) -> Vec<Option<u32>> {
+    let (region, consistency) = (region.to_owned(), LINEARIZABLE);
+    let request =
+        v1::GetOccupancyHistoryRequest { area: GENERAL, all_areas: false, region, consistency };
+    let mut client = OccupancyServiceClient::new(world.channel(0).await);
+    let history = client.get_occupancy_history(request).await.expect("read the history");
+    history.into_inner().daily.iter().map(|sample| sample.beds?.percent).collect()
+}
+
+fn summary(regions: &[v1::RegionOccupancy]) -> Vec<(&str, Option<u32>)> {
+    let percent = |region: &v1::RegionOccupancy| region.beds?.percent;
+    regions.iter().map(|item| (wire::names::last_segment(&item.name), percent(item))).collect()
+}
+
+#[tokio::test]
+async fn totals_count_neither_reserved_nor_unreported_beds_as_free() {
+    let world = World::new(1).await;
+    let position = v1::Position { latitude: 19.43, longitude: -99.13 };
+    let full = v1::FacilityRecord { position: Some(position), ..hospital(FULL, 10) };
+    world.import(vec![hospital(OAXACA, 10), hospital(SILENT, 30), full]).await;
+    world.report(OAXACA, 1, 5).await;
+    world.report(FULL, 1, 0).await;
+    get(&world, request("")).await.expect("fill the cache");
+    world.booking().await.book(book(&ward(OAXACA))).await.expect("book a bed");
+
+    let country = get(&world, request("")).await.expect("read the country");
+    let beds = v1::BedTotals { reporting: 20, free: 4, stale: 30, percent: Some(80) };
+    assert_eq!(country.total.and_then(|total| total.beds), Some(beds));
+    assert_eq!(summary(&country.states), [("DF", Some(100)), ("OC", Some(60))]);
+    assert_eq!(summary(&country.institutions), [("IMB", Some(80))]);
+    let state = get(&world, request("oc")).await.expect("read a state");
+    assert_eq!(summary(&state.hospitals), [(OAXACA, Some(60)), (SILENT, None)]);
+    let near = v1::GetOccupancyRequest { near: Some(position), ..request("") };
+    let nearest = get(&world, near).await.expect("read the nearest").hospitals;
+    assert_eq!((summary(&nearest)[0], nearest[0].distance_metres), ((FULL, Some(100)), Some(0)));
+    let default = v1::GetOccupancyRequest { area: 0, ..request("") };
+    let intensive = get(&world, default).await.expect("read the default area");
+    assert_eq!((intensive.states.len(), intensive.areas.len()), (0, 1));
+}
+
+#[tokio::test]
+async fn invalid_selection_is_rejected() {
+    let world = World::new(1).await;
+    for (request, code) in [
+        (request("XX"), Code::InvalidArgument),
+        (request("facilities/OCIMB000011"), Code::NotFound),
+        (v1::GetOccupancyRequest { area: 99, ..request("") }, Code::InvalidArgument),
+        (v1::GetOccupancyRequest { all_areas: true, ..request("") }, Code::InvalidArgument),
+    ] {
+        let status = get(&world, request.clone()).await.expect_err("the request is invalid");
+        assert_eq!(status.code(), code, "{request:?}");
+    }
+}
+
+#[tokio::test]
+async fn corrupt_history_is_replaced_and_survives_a_restart() {
+    let directory = tempfile::tempdir().expect("a directory");
+    std::fs::write(directory.path().join(occupancy::file::NAME), "corrupt").expect("writable");
+    let mut world = start(directory.path()).await;
+    world.hospital(OAXACA, 10).await;
+    world.report(OAXACA, 1, 2).await;
+    eventually(async || occupancy::file::load(directory.path()).ok()).await;
+    world.stop(0).await;
+
+    // The new node has no wards, so the figure can come only from the file.
+    let world = start(directory.path()).await;
+    assert_eq!(eventually(async || daily(&world, "OC").await.pop()).await, Some(80));
+}
+
+#[tokio::test]
+async fn state_near_its_limit_gets_a_mark_and_a_range() {
+    let (directory, now) = (tempfile::tempdir().expect("a directory"), clock::current().now());
+    let mut history = History::default();
+    for day in (1..=55).rev() {
+        let beds = Beds { reporting: 100, free: 50 + 4 * (day as u32 % 2), stale: 0 };
+        history.record(now.seconds() - day * DAY_SECONDS, [(OAXACA, 1, beds)]);
+    }
+    occupancy::file::save(directory.path(), &history).expect("writable");
+    let world = start(directory.path()).await;
+    world.hospital(OAXACA, 100).await;
+    world.report(OAXACA, 1, 13).await;
+    let outlook = eventually(async || {
+        let outlook = get(&world, request("OC")).await.ok()?.total?.outlook;
+        outlook.filter(|outlook| outlook.low_percent.is_some())
+    });
+    let expected = v1::OccupancyOutlook {
+        low_percent: Some(83),
+        high_percent: Some(91),
+        near_limit_percent: Some(90),
+        reached_limit_percent: Some(70),
+    };
+    assert_eq!(outlook.await, expected);
+    let days = daily(&world, &format!("facilities/{OAXACA}")).await;
+    assert_eq!((days[0], days.last()), (Some(46), Some(&Some(87))));
+}
