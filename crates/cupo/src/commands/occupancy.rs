@@ -1,0 +1,108 @@
+//! `cupo occupancy`.
+
+use super::{CommandError, Context};
+use clap::{Args, Subcommand, ValueEnum};
+use errors::Exit;
+use i18n::{localize, t};
+use input::values::{self, Location};
+use ledger::model::Clues;
+use output::tables::occupancy as tables;
+use wire::v1::occupancy_service_client::OccupancyServiceClient;
+use wire::v1::{GetOccupancyHistoryRequest, GetOccupancyRequest, Position};
+
+/// Subcommands for bed occupancy.
+#[derive(Debug, Subcommand)]
+pub enum OccupancyCommand {
+    #[command(about = localize(t!("occupancy-help-show")))]
+    Show {
+        #[command(flatten)]
+        wards: Wards,
+        #[arg(long, value_enum, value_name = "total|institution|area",
+            hide_possible_values = true, help = localize(t!("occupancy-help-by")))]
+        by: Option<Grouping>,
+        #[arg(long, value_name = "LAT,LON", value_parser = input::location::parse_position,
+            allow_hyphen_values = true, conflicts_with = "by",
+            help = localize(t!("occupancy-help-near")))]
+        near: Option<Location>,
+    },
+    #[command(about = localize(t!("occupancy-help-history")))]
+    History {
+        #[command(flatten)]
+        wards: Wards,
+        #[arg(long, conflicts_with = "hospital", help = localize(t!("occupancy-help-recent")))]
+        recent: bool,
+    },
+}
+
+/// The rows of `cupo occupancy show`, in place of the region's states or hospitals.
+#[derive(Clone, Copy, Debug, ValueEnum)]
+pub enum Grouping {
+    Total,
+    Institution,
+    Area,
+}
+
+/// The options that select wards.
+#[derive(Debug, Args)]
+pub struct Wards {
+    #[arg(long, value_name = "OC", value_parser = values::parse_state,
+        help = localize(t!("help-only-state-first-two")))]
+    state: Option<String>,
+    #[arg(long, value_name = "CLUES", value_parser = values::clues, conflicts_with = "state",
+        help = localize(t!("occupancy-help-hospital")))]
+    hospital: Option<Clues>,
+    #[arg(long, value_name = "general|intensive|…", value_parser = values::parse_bed_area,
+        help = localize(t!("occupancy-help-area")))]
+    area: Option<i32>,
+    #[arg(long, conflicts_with = "area", help = localize(t!("occupancy-help-all-areas")))]
+    all_areas: bool,
+}
+
+impl Wards {
+    fn region(&self) -> String {
+        let hospital = self.hospital.map(|clues| format!("facilities/{clues}"));
+        hospital.or_else(|| self.state.clone()).unwrap_or_default()
+    }
+}
+
+/// Runs a subcommand.
+///
+/// # Errors
+/// Fails if the call fails.
+pub async fn run(context: &Context, command: OccupancyCommand) -> Result<Exit, CommandError> {
+    match command {
+        OccupancyCommand::Show { wards, by, near } => {
+            let request = GetOccupancyRequest {
+                area: wards.area.unwrap_or_default(),
+                all_areas: wards.all_areas,
+                region: wards.region(),
+                near: near.map(|at| Position { latitude: at.latitude, longitude: at.longitude }),
+                consistency: None,
+            };
+            let found = request!(context, read, OccupancyServiceClient::get_occupancy, request)?;
+            let regions = match by {
+                Some(Grouping::Institution) => found.institutions,
+                Some(Grouping::Area) => found.areas,
+                None if near.is_some() || wards.state.is_some() => found.hospitals,
+                None if wards.hospital.is_none() => found.states,
+                None | Some(Grouping::Total) => Vec::from_iter(found.total),
+            };
+            let rows: Vec<_> = regions.iter().map(tables::region).collect();
+            context.print_table(&tables::REGION, &rows)?;
+        }
+        OccupancyCommand::History { wards, recent } => {
+            let request = GetOccupancyHistoryRequest {
+                area: wards.area.unwrap_or_default(),
+                all_areas: wards.all_areas,
+                region: wards.region(),
+                consistency: None,
+            };
+            let found =
+                request!(context, read, OccupancyServiceClient::get_occupancy_history, request)?;
+            let samples = if recent { found.recent } else { found.daily };
+            let rows: Vec<_> = samples.iter().map(tables::sample).collect();
+            context.print_table(&tables::SAMPLE, &rows)?;
+        }
+    }
+    Ok(Exit::Success)
+}

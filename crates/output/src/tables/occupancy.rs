@@ -1,0 +1,75 @@
+//! The tables of bed occupancy, for the CLI and for the web UI's exports.
+
+use super::{labels, times};
+use crate::formats::Cell;
+use crate::sheet;
+use i18n::t;
+use wire::names::last_segment;
+use wire::v1;
+
+fn count(number: Option<u32>) -> Cell {
+    number.map_or(Cell::Empty, |number| Cell::Count(number.into()))
+}
+
+sheet! {
+    /// The columns of bed totals.
+    BEDS beds(beds: &v1::BedTotals) {
+        "percent" t!("occupancy-column-percent") => count(beds.percent);
+        "free" t!("occupancy-column-free") => Cell::Count(beds.free.into());
+        "reporting" t!("occupancy-column-reporting") => Cell::Count(beds.reporting.into());
+        "stale" t!("occupancy-column-stale") => Cell::Count(beds.stale.into());
+    }
+}
+
+sheet! {
+    /// The columns that name a region and an area.
+    NAME name(region: &v1::RegionOccupancy) {
+        "region" t!("occupancy-column-region") => Cell::text(last_segment(&region.name));
+        "display_name" t!("occupancy-column-name") => Cell::text(&region.display_name);
+        "area" t!("occupancy-column-area") =>
+            if region.area == 0 { Cell::Empty } else { labels::area(region.area) };
+    }
+}
+
+sheet! {
+    /// The columns of a region's warnings, and its distance.
+    WARNINGS warnings(region: &v1::RegionOccupancy) {
+        let outlook = region.outlook.unwrap_or_default();
+        "late_wards" t!("occupancy-column-late") => Cell::Count(region.late_wards.into());
+        "overcommitted" t!("occupancy-column-overcommitted") =>
+            Cell::Count(region.overcommitted.into());
+        "low_percent" t!("occupancy-column-low") => count(outlook.low_percent);
+        "high_percent" t!("occupancy-column-high") => count(outlook.high_percent);
+        "near_limit_percent" t!("occupancy-column-near") => count(outlook.near_limit_percent);
+        "reached_limit_percent" t!("occupancy-column-reached") =>
+            count(outlook.reached_limit_percent);
+        "distance_metres" t!("occupancy-column-distance") => region
+            .distance_metres
+            .map_or(Cell::Empty, |metres| Cell::Distance { metres: metres.into() });
+    }
+}
+
+sheet! {
+    /// A table row for the current occupancy of a region.
+    pub REGION region(region: &v1::RegionOccupancy) = {
+        NAME name(region);
+        BEDS region.beds.as_ref().map(beds);
+        WARNINGS warnings(region);
+    }
+}
+
+sheet! {
+    /// The column of a sample's time.
+    TIME time(sample: &v1::OccupancySample) {
+        "time" t!("occupancy-column-time") =>
+            times::moment(sample.time.as_ref(), times::NO_FACILITY);
+    }
+}
+
+sheet! {
+    /// A table row for one sample of the history.
+    pub SAMPLE sample(sample: &v1::OccupancySample) = {
+        TIME time(sample);
+        BEDS sample.beds.as_ref().map(beds);
+    }
+}
