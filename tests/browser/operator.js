@@ -1,4 +1,6 @@
-// An operator's tasks.
+// An operator's tasks, and the first page.
+
+import assert from "node:assert/strict";
 
 /** @type {Record<string, (fixture: import("./steps.js").Fixture) => Promise<void>>} */
 export const operatorTasks = {
@@ -10,13 +12,80 @@ export const operatorTasks = {
     await desk.submit("UCI adulto con aislamiento y ventilador, rojo");
     await desk.expectText(/Ninguna unidad médica.*Sin aislamiento/, "desk-nothing");
     await desk.activate("Referir");
-    await operator.expectUpdate(/con plazo vencido 1.*Hospital/, "operations-country");
-    await operator.activate("Ags");
-    await operator.activate("Cuidados intensivos", "nav");
-    await operator.expectText("Aguascalientes · Cuidados intensivos", "operations-state");
+    await operator.expectUpdate(/con plazo vencido 1.*Hospital/, "operations-wall-overdue");
+    await operator.activate("Ver todas");
+    await operator.activate("Aguascalientes", "#beds");
+    await operator.expectText(
+      /con plazo vencido 1.*Siguiente paso.*Hospital/,
+      "operations-overdue",
+    );
     await desk.expand("Cerrar la referencia");
     await desk.activate("Fue a otra parte");
     await operator.expectUpdate("con plazo vencido 0");
     await operator.open("/");
   },
+
+  async "the wall fits one screen and is legible"({ operator: { page, ...operator } }) {
+    const viewport = page.viewportSize() ?? assert.fail("the page has a viewport");
+    for (const language of ["en", "es"]) {
+      await operator.open(`/web/operator/?lang=${language}`);
+      await page.setViewportSize({ width: 1920, height: 1080 });
+      assert.deepEqual(await page.evaluate(measureWall), { size: [1920, 1080], small: [] });
+    }
+    await page.setViewportSize(viewport);
+    await operator.expectText(/Ocupación nacional\d+\s%.*\d+–\d+\s%/, "operations-wall");
+    assert.equal(await page.locator(".map path").count(), 32);
+    assert.equal(await page.locator("#fullest tbody tr").count(), 5);
+    await operator.open("/");
+  },
+
+  async "an operator drills down from the wall and exports the history"({ operator }) {
+    await operator.open("/web/operator/");
+    await operator.activate("Hospitalización", "nav");
+    await operator.activate("Ver todos");
+    await operator.expectText("Todo el país · Hospitalización", "operations-country");
+    assert.match(await operator.download("Descargar cifras"), /^SR,Sonora,general,\d+,/m);
+    await operator.activate("Sonora", "#beds");
+    await operator.expectText(/Sonora · Hospitalización.*4 de cada 5 veces/, "operations-state");
+    await operator.activate("Hospital", "#beds");
+    await operator.expectText(/Últimas ocho semanas.*Por área/, "operations-hospital");
+    const [header, ...days] = (await operator.download("Descargar historial")).trim().split("\n");
+    assert.equal(header, "time,time_local,percent,free,reporting,stale");
+    assert.equal(days.length, 57);
+    await operator.open("/");
+  },
+
+  async "a visitor finds emergency rooms from the first page"({ citizen, script }) {
+    const { page } = citizen;
+    await citizen.open("/");
+    await citizen.expectText(/\d camas libres.*Cuidados intensivos al \d+/);
+    await citizen.activate("Urgencias cerca de mí");
+    await citizen.expectText("Llamar al 911", "emergency-where");
+    if (script) {
+      await page.context().grantPermissions(["geolocation"]);
+      await page.context().setGeolocation({ latitude: 29.0892, longitude: -110.9613 });
+      await citizen.activate("Usar mi ubicación");
+      assert.match(page.url(), /emergency\?&near=29\.09,-110\.96$/);
+      await page.context().clearPermissions();
+    }
+    await page.selectOption("#near", { label: "Tijuana" });
+    await citizen.activate("Buscar urgencias");
+    await citizen.expectText(/Llamar al 911.*Tijuana.*en línea recta/, "emergency-rooms");
+    assert.equal(await page.locator('.rooms a[href^="tel:"]').count(), 8);
+    await citizen.open("/web/emergency?near=here");
+    assert.equal(await page.locator("main [role=alert]").count(), 1);
+    await citizen.open("/");
+  },
 };
+
+/** Returns the page's size, and its texts that are drawn smaller than 22 px. */
+function measureWall() {
+  const { scrollWidth, scrollHeight } = document.documentElement;
+  const small = Array.from(document.querySelectorAll("body *")).filter((item) => {
+    const hasText = Array.from(item.childNodes).some((node) => node instanceof Text);
+    const scale = item instanceof SVGTextElement ? (item.getScreenCTM()?.a ?? 1) : 1;
+    const size = Number.parseFloat(getComputedStyle(item).fontSize) * scale;
+    return hasText && item.checkVisibility() && size < 22;
+  });
+  return { size: [scrollWidth, scrollHeight], small: small.map((item) => item.outerHTML) };
+}

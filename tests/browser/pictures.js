@@ -1,4 +1,4 @@
-// Generates the README's two screenshots: node tests/browser/pictures.js
+// Generates the README's screenshots: node tests/browser/pictures.js
 
 import { join } from "node:path";
 import { root, startBrowser, startDemo } from "./demo.js";
@@ -15,6 +15,11 @@ try {
   await user.activate("Demo patient");
   await user.submit("ICU adult with ventilator, red");
   await user.page.screenshot({ path: join(root, "crates/web/desk.png") });
+
+  await user.page.setViewportSize({ width: 1920, height: 1080 });
+  await user.open("/?lang=en");
+  await user.activate("Operations room");
+  await user.page.screenshot({ path: join(root, "crates/web/wall.png") });
 
   await user.page.setViewportSize({ width: 360, height: 740 });
   await user.open("/?lang=es");

@@ -1,0 +1,43 @@
+### Web UI: the first page, the map and the nearest emergency rooms.
+
+web-front-slogan = Room for you.
+web-front-demo = Demo with made-up data
+web-front-emergency = Emergency rooms near me
+web-front-book = Book an appointment
+web-front-no-sign-in = Find an emergency room without signing in. If a life is at risk, call
+web-front-now = Across the country
+web-front-age = as of { $age } ago
+web-front-free-beds = free beds
+web-front-free-intensive = free in intensive care
+web-front-clinics = clinics taking appointments
+web-front-intensive-at = Intensive care at { $percent }
+web-front-map = Occupancy by state
+web-front-no-data = No data
+
+web-front-what = What do you need to do?
+web-front-citizen-for = For you and your family
+web-front-citizen = Book, move or cancel a visit, in person or by video.
+web-front-desk-for = For referring staff
+web-front-desk = Find the nearest suitable bed and reserve it.
+web-front-ward-for = For hospitals and clinics
+web-front-ward = Accept transfers, report your beds and run the day's appointments.
+web-front-operator-for = For coordinators
+web-front-operator = See the country's occupancy and which states are near their limit.
+web-front-auditor-for = For oversight
+web-front-auditor = Review who saw each record, and on what legal basis.
+
+web-front-life-at-risk = If a life is at risk, do not wait.
+web-front-call = Call { $number }
+web-front-go-nearest = In a serious emergency go to the nearest hospital, even if it is full or belongs to another institution.
+web-front-no-rooms = No emergency rooms are registered yet.
+web-front-distance = { $distance } in a straight line
+web-front-free = Free beds: { $free }
+web-front-full = No free beds
+web-front-unreported = No recent report
+web-front-see-map = See on the map
+web-front-elsewhere = Search somewhere else
+web-front-locate = Use my location
+web-front-not-located = We could not get your location. Choose a town.
+web-front-town = Nearest town
+web-front-choose = Choose one
+web-front-search = Find emergency rooms

@@ -1,0 +1,43 @@
+### Web UI: the first page, the map and the nearest emergency rooms.
+
+web-front-slogan = Hay cupo.
+web-front-demo = Demostración con datos ficticios
+web-front-emergency = Urgencias cerca de mí
+web-front-book = Agendar una cita
+web-front-no-sign-in = Busca urgencias sin iniciar sesión. Si una vida peligra, llama al
+web-front-now = Ahora en el país
+web-front-age = datos de hace { $age }
+web-front-free-beds = camas libres
+web-front-free-intensive = libres en cuidados intensivos
+web-front-clinics = unidades con agenda abierta
+web-front-intensive-at = Cuidados intensivos al { $percent }
+web-front-map = Ocupación por estado
+web-front-no-data = Sin datos
+
+web-front-what = ¿Qué necesitas hacer?
+web-front-citizen-for = Para ti y tu familia
+web-front-citizen = Agenda, cambia o cancela una consulta, presencial o a distancia.
+web-front-desk-for = Para quien refiere
+web-front-desk = Encuentra la cama adecuada más cercana y resérvala.
+web-front-ward-for = Para hospitales y clínicas
+web-front-ward = Acepta traslados, reporta tus camas y atiende las citas del día.
+web-front-operator-for = Para quien coordina
+web-front-operator = Mira la ocupación del país y qué estados se acercan a su límite.
+web-front-auditor-for = Para quien supervisa
+web-front-auditor = Revisa quién consultó cada dato y con qué fundamento legal.
+
+web-front-life-at-risk = Si una vida peligra, no esperes.
+web-front-call = Llamar al { $number }
+web-front-go-nearest = En una urgencia grave ve al hospital más cercano, aunque esté lleno o no sea de tu institución.
+web-front-no-rooms = Aún no hay salas de urgencias registradas.
+web-front-distance = A { $distance } en línea recta
+web-front-free = Camas libres: { $free }
+web-front-full = Sin camas libres
+web-front-unreported = Sin reporte reciente
+web-front-see-map = Ver en el mapa
+web-front-elsewhere = Buscar en otro lugar
+web-front-locate = Usar mi ubicación
+web-front-not-located = No pudimos obtener tu ubicación. Elige una ciudad.
+web-front-town = Ciudad más cercana
+web-front-choose = Elige una
+web-front-search = Buscar urgencias

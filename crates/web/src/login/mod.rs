@@ -18,28 +18,6 @@ use maud::html;
 use tonic::Code;
 use tonic::body::Body;
 
-/// Renders the front page, with the five portals.
-pub async fn front_page(context: &RequestContext<'_>) -> PageResult {
-    let is_demo = demo_token(context, Portal::Citizen).await.is_some();
-    let body = html! {
-        p {
-            (t!(context, "web-login-beds-appointments-teleconsultations"))
-            @if is_demo { " " (t!(context, "web-login-demo-sign-role")) }
-        }
-        @if is_demo {
-            ul.choices { @for portal in Portal::ALL {
-                @let action = portal.path() + "sign-in";
-                li { (forms::button(&action, with("trial", 1), context.translate(*portal))) }
-            } }
-        } @else {
-            (forms::link_list(
-                Portal::ALL.iter().map(|portal| (context.translate(*portal), portal.path()))
-            ))
-        }
-    };
-    context.page(t!(context, "web-login-find-bed-appointment"), body)
-}
-
 /// Authenticates the user. Returns `None` if the requested page may be served, or else the response
 /// to send instead, such as a redirect to the sign-in page.
 pub async fn authenticate(

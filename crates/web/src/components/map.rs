@@ -1,0 +1,98 @@
+//! The map of the states, coloured by occupancy.
+
+use crate::components::occupancy::{STEPS, colour_class};
+use crate::request::context::RequestContext;
+use geography::{MAP_SIZE, Outline};
+use i18n::t;
+use maud::{Markup, html};
+use wire::v1;
+
+/// The states that are too small for a label, and the point at sea where each one's label begins.
+/// In the west it ends there.
+const CALLOUTS: [(&str, [u32; 2]); 10] = [
+    ("AS", [300, 450]),
+    ("CM", [350, 550]),
+    ("MC", [450, 600]),
+    ("MS", [540, 650]),
+    ("QT", [650, 362]),
+    ("HG", [660, 398]),
+    ("DF", [672, 434]),
+    ("TL", [690, 470]),
+    ("TC", [770, 508]),
+    ("NT", [300, 400]),
+];
+
+/// Formats a percentage, or a dash if it is unknown.
+pub fn percent_text(percent: Option<u32>) -> String {
+    percent.map_or_else(|| "–".to_owned(), |percent| format!("{percent}\u{a0}%"))
+}
+
+/// Renders the map, and its figures as text for screen readers. `link` may give each state's page.
+/// Those links are only for the pointer, so the page must also list the states.
+pub fn render(
+    context: &RequestContext<'_>,
+    states: &[v1::RegionOccupancy],
+    link: impl Fn(&str) -> Option<String>,
+) -> Markup {
+    let with_percent = |outline: Outline| {
+        let state = states.iter().find(|state| state.name == outline.state.clues_prefix);
+        (outline, state.and_then(|state| state.beds?.percent))
+    };
+    let outlines: Vec<_> = geography::outlines().map(with_percent).collect();
+    html! {
+        svg.map viewBox={ "0 0 " (MAP_SIZE[0]) " " (MAP_SIZE[1]) } aria-hidden="true" {
+            @for (outline, percent) in &outlines {
+                @let shape = html! {
+                    path class=[percent.map(colour_class)] d=(outline.path) {
+                        title { (outline.state.name) }
+                    }
+                };
+                @match link(outline.state.clues_prefix) {
+                    Some(to) => a href=(to) tabindex="-1" { (shape) },
+                    None => (shape),
+                }
+            }
+            @for (outline, percent) in &outlines { (label(outline, *percent)) }
+        }
+        p.unseen {
+            (t!(context, "web-front-map")) ": "
+            @for state in states {
+                (state.display_name) " "
+                (percent_text(state.beds.and_then(|beds| beds.percent))) ". "
+            }
+        }
+    }
+}
+
+fn label(outline: &Outline, percent: Option<u32>) -> Markup {
+    let ([x, y], code) = (outline.centre, outline.state.clues_prefix);
+    let number = percent.map_or_else(|| "–".to_owned(), |percent| percent.to_string());
+    html! {
+        @if let Some((_, [to_x, to_y])) = CALLOUTS.iter().find(|(small, _)| *small == code) {
+            line x1=(x) y1=(y) x2=(to_x) y2=(to_y) {}
+            circle cx=(x) cy=(y) r="3" {}
+            @let (side, gap) = if *to_x < x { ("west", -6) } else { ("east", 6) };
+            text class=(side) x=(to_x) y=(to_y) dx=(gap) { (outline.abbreviation) " " (number) }
+        } @else {
+            text class=[percent.map(colour_class)] x=(x) y=(y) { (number) }
+        }
+    }
+}
+
+/// Renders the key to the map's colours.
+pub fn legend(context: &RequestContext<'_>) -> Markup {
+    html! {
+        ul.legend aria-hidden="true" {
+            @for (index, from) in STEPS.iter().enumerate().rev() {
+                li class=(colour_class(*from)) {
+                    @match STEPS.get(index + 1) {
+                        Some(next) => { (from) "–" (next - 1) " %" },
+                        None => { "≥ " (from) " %" },
+                    }
+                }
+            }
+            li class=(colour_class(0)) { "< " (STEPS[0]) " %" }
+            li { (t!(context, "web-front-no-data")) }
+        }
+    }
+}

@@ -1,0 +1,110 @@
+//! The nearest emergency rooms, without sign-in. They are listed by distance alone, because a full
+//! emergency room still treats a patient in danger.
+
+use crate::components::{forms, places};
+use crate::request::calls::allow_stale;
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
+use crate::request::fields::with;
+use geography::Town;
+use i18n::t;
+use maud::{Markup, html};
+use output::Cell;
+use wire::v1;
+
+/// Renders the town picker, and the rooms near the `near` field if there is one.
+pub async fn page(context: &RequestContext<'_>) -> PageResult {
+    let rooms = if context.fields.has("near") { Some(nearest(context).await) } else { None };
+    let body = html! {
+        p.urgent {
+            (t!(context, "web-front-life-at-risk")) " "
+            a.button href="tel:911" { (t!(context, "web-front-call", number = "911")) }
+        }
+        @match &rooms {
+            None => {},
+            Some(Err(failure)) => (forms::alert(&failure.message(context))),
+            Some(Ok(rooms)) => {
+                @if rooms.is_empty() {
+                    p { (t!(context, "web-front-no-rooms")) }
+                } @else {
+                    p.hint { (t!(context, "web-front-go-nearest")) }
+                    ol.rooms { @for room in rooms { (render_room(context, room)) } }
+                }
+                h2 { (t!(context, "web-front-elsewhere")) }
+            },
+        }
+        (picker(context))
+    };
+    context.page(t!(context, "web-front-emergency"), body)
+}
+
+async fn nearest(context: &RequestContext<'_>) -> Result<Vec<v1::RegionOccupancy>, PageError> {
+    let near = input::location::parse_position(context.fields.text("near"));
+    let near = near.map_err(|error| context.invalid_input(&error))?;
+    let found = rpc!(
+        context,
+        Occupancy.get_occupancy(GetOccupancyRequest {
+            area: v1::BedArea::Emergency.into(),
+            near: Some(v1::Position { latitude: near.latitude, longitude: near.longitude }),
+            consistency: allow_stale(),
+        })
+    )?;
+    Ok(found.hospitals)
+}
+
+fn render_room(context: &RequestContext<'_>, room: &v1::RegionOccupancy) -> Markup {
+    let (beds, position) = (room.beds.unwrap_or_default(), room.position.unwrap_or_default());
+    let metres = room.distance_metres.unwrap_or_default().into();
+    let distance = context.cell_text(Cell::Distance { metres });
+    // Nothing is sent to the external map unless the user follows the link, and then only the
+    // hospital's position.
+    let map = with("mlat", position.latitude).with("mlon", position.longitude).with("zoom", 16);
+    html! {
+        li.card {
+            h2 { (room.display_name) }
+            p {
+                strong { (t!(context, "web-front-distance", distance)) }
+                " · " (places::institution_label(&room.institution))
+                @if !room.address.is_empty() { br; (room.address) }
+            }
+            div.row {
+                @match (beds.reporting, beds.free) {
+                    (0, _) => span.tag.plain { (t!(context, "web-front-unreported")) },
+                    (_, 0) => span.tag.warn { (t!(context, "web-front-full")) },
+                    (_, free) => span.tag { (t!(context, "web-front-free", free)) },
+                }
+                span.end { (forms::telephone_link(&room.telephone)) }
+                a.button href=(map.to_url("https://www.openstreetmap.org/")) {
+                    (t!(context, "web-front-see-map"))
+                }
+            }
+        }
+    }
+}
+
+fn picker(context: &RequestContext<'_>) -> Markup {
+    let position = |town: &Town| {
+        let degrees = |hundredths| f64::from(hundredths) / 100.0;
+        format!("{:.2},{:.2}", degrees(town.north_centidegrees), degrees(-town.west_centidegrees))
+    };
+    html! {
+        p { button.wide type="button" data-locate=(t!(context, "web-front-not-located")) {
+            (t!(context, "web-front-locate"))
+        } }
+        form action="emergency" {
+            label for="near" { (t!(context, "web-front-town")) }
+            select id="near" name="near" required {
+                option value="" { (t!(context, "web-front-choose")) }
+                @for state in &geography::STATES {
+                    optgroup label=(state.name) { @for town in state.towns {
+                        @let value = position(town);
+                        option value=(value) selected[value == context.fields.text("near")] {
+                            (town.name)
+                        }
+                    } }
+                }
+            }
+            p { button.main.wide { (t!(context, "web-front-search")) } }
+        }
+    }
+}

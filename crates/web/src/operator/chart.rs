@@ -1,0 +1,145 @@
+//! The curve of occupancy over time. Only the line stretches with the page; the labels are placed
+//! in percentages, so that they keep the size of the text around them.
+
+use crate::components::datetime::{self, DAY_SECONDS};
+use crate::components::map::percent_text;
+use crate::request::context::RequestContext;
+use i18n::t;
+use ledger::model::Moment;
+use maud::{Markup, html};
+use std::fmt::Write;
+use wire::v1;
+
+/// The time that a chart covers, up to now.
+#[derive(Clone, Copy)]
+pub enum Period {
+    /// 24 hours.
+    Day,
+    /// Eight weeks.
+    Weeks,
+}
+
+impl Period {
+    /// Returns, in seconds, the period's length and the longest gap that the line still crosses.
+    const fn length_and_gap(self) -> (u64, u64) {
+        match self {
+            Self::Day => (DAY_SECONDS, 3_600),
+            Self::Weeks => (56 * DAY_SECONDS, 2 * DAY_SECONDS),
+        }
+    }
+}
+
+/// A time in seconds, and the occupancy then in percent.
+type Point = (u64, f64);
+
+/// Renders a chart with its heading.
+pub fn render(
+    context: &RequestContext<'_>,
+    period: Period,
+    samples: &[v1::OccupancySample],
+) -> Markup {
+    let point = |sample: &v1::OccupancySample| {
+        let beds = sample.beds.filter(|beds| beds.reporting > 0)?;
+        let free = f64::from(beds.free) / f64::from(beds.reporting);
+        Some((datetime::moment(sample.time).seconds(), 100.0 * (1.0 - free)))
+    };
+    let points: Vec<Point> = samples.iter().filter_map(point).collect();
+    html! {
+        h2 { @match period {
+            Period::Day => (t!(context, "web-operator-last-day")),
+            Period::Weeks => (t!(context, "web-operator-last-weeks")),
+        } }
+        @if points.len() < 2 {
+            p.hint { (t!(context, "web-operator-no-history")) }
+        } @else {
+            (plot(context, period, &points))
+        }
+    }
+}
+
+fn plot(context: &RequestContext<'_>, period: Period, points: &[Point]) -> Markup {
+    let ((length, gap), now) = (period.length_and_gap(), context.now.seconds());
+    let values = points.iter().map(|(_, percent)| percent.round() as u32);
+    let (least, most) = (values.clone().min().unwrap_or(0), values.max().unwrap_or(0));
+    let [bottom, top] = axis(least, most);
+    let x = |time: u64| 100.0 - 100.0 * now.saturating_sub(time).min(length) as f64 / length as f64;
+    let y = |percent: f64| 100.0 * (f64::from(top) - percent) / f64::from(top - bottom);
+    let (mut line, mut shade) = (String::new(), String::new());
+    for run in points.chunk_by(|before, after| after.0 <= before.0 + gap) {
+        let mut path = String::new();
+        for (time, percent) in run {
+            let _ = write!(path, "{:.1} {:.1} ", x(*time), y(*percent));
+        }
+        let _ = write!(line, "M{path}h0");
+        let _ = write!(shade, "M{:.1} 100 {path}V100z", x(run[0].0));
+    }
+    let (time, last) = points[points.len() - 1];
+    let last_text = percent_text(Some(last.round() as u32));
+    let share = |value: f64| format!("{value:.1}%");
+    let summary = t!(context, "web-operator-chart", least, most, last = last_text);
+    html! {
+        div.chart { svg role="img" aria-label=(summary) {
+            @for level in [bottom, bottom.midpoint(top), top] {
+                @let height = share(y(level.into()));
+                line x2="100%" y1=(height) y2=(height) {}
+                text.level dx="-0.5em" y=(height) { (percent_text(Some(level))) }
+            }
+            @for (time, label) in ticks(context, period) {
+                text.tick x=(share(x(time))) y="100%" dy="1.3em" { (label) }
+            }
+            svg viewBox="0 0 100 100" preserveAspectRatio="none" {
+                path.shade d=(shade) {}
+                path.curve d=(line) {}
+            }
+            circle cx=(share(x(time))) cy=(share(y(last))) r="6" {}
+            text.last x="100%" dx="0.6em" y=(share(y(last))) { (last_text) }
+        } }
+    }
+}
+
+/// Returns the ends of the vertical axis. They and their middle are multiples of five.
+fn axis(least: u32, most: u32) -> [u32; 2] {
+    let bottom = least / 5 * 5;
+    let span = (most - bottom).div_ceil(10).max(1) * 10;
+    let top = (bottom + span).min(100);
+    [top - span, top]
+}
+
+/// Returns the labelled times: every sixth hour or every second week, and now.
+fn ticks(context: &RequestContext<'_>, period: Period) -> Vec<(u64, String)> {
+    let (now, step) = (context.now.seconds(), period.length_and_gap().0 / 4);
+    let newest = match period {
+        // Leave room for the label of the present.
+        Period::Day => now.saturating_sub(step * 3 / 4) / step * step,
+        Period::Weeks => now.saturating_sub(step),
+    };
+    let label = |seconds| {
+        let time = wire::time::timestamp(Moment::from_seconds(seconds));
+        if matches!(period, Period::Day) {
+            return datetime::format_hour(time, "");
+        }
+        let date = datetime::exact_time(time, "");
+        let number = |range| date.get(range).and_then(|part: &str| part.parse().ok()).unwrap_or(1);
+        let month = t!(context, "web-january-february-march").split(' ').nth(number(5..7) - 1);
+        format!("{} {:.3}", number(8..10), month.unwrap_or_default())
+    };
+    let times = (0..4).map(|index| newest.saturating_sub(index * step));
+    let earlier = times.filter(|time| time + 4 * step >= now).map(|time| (time, label(time)));
+    earlier.chain([(now, t!(context, "web-operator-now").to_owned())]).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn axis_holds_the_values_and_stays_within_a_hundred() {
+        assert_eq!(axis(71, 77), [70, 80]);
+        for most in 0..=100 {
+            for least in 0..=most {
+                let [bottom, top] = axis(least, most);
+                assert!(bottom <= least && most <= top && bottom < top && top <= 100);
+            }
+        }
+    }
+}

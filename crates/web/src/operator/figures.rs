@@ -1,0 +1,78 @@
+//! The figures of a region that the wall and the detail pages share.
+
+use crate::components::map::percent_text;
+use crate::components::occupancy::STEPS;
+use crate::request::context::RequestContext;
+use i18n::t;
+use maud::{Markup, html};
+use output::Cell;
+use wire::v1;
+
+/// Formats a count with thousands separators.
+pub fn count(context: &RequestContext<'_>, number: u32) -> String {
+    context.cell_text(Cell::Count(number.into()))
+}
+
+/// Returns a region's occupancy, if any of its wards reports.
+pub fn percent(region: &v1::RegionOccupancy) -> Option<u32> {
+    region.beds?.percent
+}
+
+/// Renders a card with one large figure.
+pub fn tile(title: &str, figure: &Markup, note: &str) -> Markup {
+    html! { section.card.tile { h2 { (title) } p.figure { (figure) } p.hint { (note) } } }
+}
+
+/// Renders the tiles of a region's occupancy and free beds.
+pub fn bed_tiles(context: &RequestContext<'_>, title: &str, total: &v1::RegionOccupancy) -> Markup {
+    let beds = total.beds.unwrap_or_default();
+    let occupancy = html! {
+        b { (percent_text(beds.percent)) }
+        @if let (Some(now), Some(before)) = (beds.percent, total.day_before.and_then(|b| b.percent))
+            && now != before
+        {
+            " " span {
+                (t!(context, "web-operator-points", change = change(now, before)))
+                small { (t!(context, "web-operator-in-day")) }
+            }
+        }
+    };
+    let (taken, all) =
+        (count(context, beds.reporting.saturating_sub(beds.free)), count(context, beds.reporting));
+    let free = html! { b.free { (count(context, beds.free)) } };
+    let ventilators = count(context, total.free_ventilators);
+    html! {
+        (tile(title, &occupancy, &t!(context, "web-operator-of-beds", taken, all)))
+        (tile(t!(context, "web-operator-free-beds"), &free,
+            &t!(context, "web-operator-ventilators", ventilators)))
+    }
+}
+
+/// Formats a change as `▲ 3` or `▼ 3`, or as nothing if there is none.
+pub fn change(now: u32, before: u32) -> String {
+    match now.abs_diff(before) {
+        0 => String::new(),
+        size => format!("{}\u{a0}{size}", if now < before { '▼' } else { '▲' }),
+    }
+}
+
+/// Formats a state's range for three days from now.
+pub fn range(state: &v1::RegionOccupancy) -> String {
+    let outlook = state.outlook.unwrap_or_default();
+    let high = percent_text(outlook.high_percent);
+    outlook.low_percent.map_or_else(|| high.clone(), |low| format!("{low}–{high}"))
+}
+
+/// Renders a state's mark, if it is near a limit or has reached one.
+pub fn mark(context: &RequestContext<'_>, state: &v1::RegionOccupancy) -> Markup {
+    let outlook = state.outlook.unwrap_or_default();
+    html! {
+        @if let Some(limit) = outlook.near_limit_percent {
+            span.tag.warn { (t!(context, "web-operator-near-limit", limit)) }
+        } @else if let Some(limit) = outlook.reached_limit_percent {
+            span.tag.warn[percent(state) >= STEPS.last().copied()] {
+                (t!(context, "web-operator-reached-limit", limit))
+            }
+        }
+    }
+}

@@ -1,0 +1,197 @@
+//! The details of the country, a state or a hospital: its history, its parts, and their export.
+
+use super::chart::{self, Period};
+use super::figures::{self, count, percent};
+use super::selection::{Selection, area_label, area_url, region_url};
+use super::{health, overdue};
+use crate::components::datetime::{self, DAY_SECONDS};
+use crate::components::layout::{self, Layout};
+use crate::components::map::percent_text;
+use crate::components::{forms, occupancy, places};
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
+use i18n::{Message, t};
+use maud::{Markup, html};
+use output::tables::occupancy as tables;
+use output::{Format, Printer, Rows};
+use wire::names::last_segment;
+use wire::v1::{self, RegionOccupancy};
+
+/// Renders a region's page.
+pub async fn page(context: &RequestContext<'_>, selection: &Selection) -> PageResult {
+    let (found, history) = (selection.current(context).await?, selection.history(context).await?);
+    let total = found.total.clone().unwrap_or_default();
+    let (health, is_hospital) = (health::render(context).await?, total.position.is_some());
+    let overdue = match is_hospital {
+        true => None,
+        false => Some(overdue::list(context, &selection.region).await?),
+    };
+    let export = |page| context.fields.only(&["state", "hospital", "area"]).to_url(page);
+    let body = html! {
+        div.row {
+            (breadcrumbs(context, &total))
+            a.button.end href=(export("occupancy.csv")) { (t!(context, "web-operator-export")) }
+            a.button href=(export("history.csv")) { (t!(context, "web-operator-export-history")) }
+        }
+        div.tiles id="totals" data-live { (tiles(context, &total)) }
+        div.charts id="charts" data-live {
+            section.card { (chart::render(context, Period::Weeks, &history.daily)) }
+            @if !is_hospital {
+                section.card { (chart::render(context, Period::Day, &history.recent)) }
+            }
+        }
+        div id="beds" data-live { (parts(context, &found, is_hospital)) }
+        @if let Some(overdue) = overdue { div id="late" data-live { (overdue) } }
+        div.hint id="health" data-live { (health) }
+    };
+    let name = match total.display_name.as_str() {
+        "" => t!(context, "web-operator-whole-country"),
+        name => name,
+    };
+    let title = format!("{name} · {}", area_label(context, selection.area));
+    let (stream, header) = (Some("live"), selection.tabs(context));
+    let layout = Layout { stream, header, class: "region", ..Layout::default() };
+    Ok(context.render_layout(&title, &layout, &body))
+}
+
+fn breadcrumbs(context: &RequestContext<'_>, total: &RegionOccupancy) -> Markup {
+    let clues = total.name.strip_prefix("facilities/");
+    html! {
+        @if !total.name.is_empty() {
+            a href=(region_url(context, "")) { (t!(context, "web-operator-whole-country")) }
+        }
+        @if let Some(clues) = clues {
+            @if let Some(state) = clues.get(..2).and_then(geography::find_state) {
+                "›" a href=(region_url(context, state.clues_prefix)) { (state.name) }
+            }
+            "›" span { (clues) " · " (contact(total)) }
+        }
+    }
+}
+
+fn contact(hospital: &RegionOccupancy) -> Markup {
+    html! {
+        (places::institution_label(&hospital.institution))
+        @if !hospital.telephone.is_empty() { " · " (forms::telephone_link(&hospital.telephone)) }
+    }
+}
+
+fn tiles(context: &RequestContext<'_>, total: &RegionOccupancy) -> Markup {
+    let stale = html! { b { (count(context, total.beds.unwrap_or_default().stale)) } };
+    html! {
+        (figures::bed_tiles(context, t!(context, "web-operator-occupancy"), total))
+        (figures::tile(t!(context, "web-operator-stale"), &stale,
+            t!(context, "web-operator-stale-hint")))
+        @if let Some(outlook) = total.outlook {
+            @let range = html! { b { (figures::range(total)) } (figures::mark(context, total)) };
+            @let note = match outlook.low_percent {
+                Some(_) => t!(context, "web-operator-range-hint"),
+                None => t!(context, "web-operator-no-history"),
+            };
+            (figures::tile(t!(context, "web-operator-in-three-days"), &range, note))
+        }
+    }
+}
+
+/// Renders the tables of a region's states or hospitals, its institutions and its areas.
+fn parts(context: &RequestContext<'_>, found: &v1::GetOccupancyResponse, is_leaf: bool) -> Markup {
+    let link = |item: &RegionOccupancy| {
+        html! {
+            a href=(region_url(context, &item.name)) { (item.display_name) }
+            @if !item.institution.is_empty() { " " small { (contact(item)) } }
+        }
+    };
+    let institution = |item: &RegionOccupancy| html! { (places::institution_label(&item.name)) };
+    let area = |item: &RegionOccupancy| {
+        html! { a href=(area_url(context, item.area)) { (area_label(context, item.area)) } }
+    };
+    let duration = datetime::format_duration((DAY_SECONDS / 60) as u32);
+    html! {
+        (table(context, t!("web-operator-free-beds-state"), &found.states, &link))
+        @if !found.states.is_empty() {
+            p.hint { (t!(context, "web-operator-fewer-bed-ten-free", duration)) }
+            @if found.past_warnings > 0 {
+                p.hint {
+                    (t!(context, "web-operator-track-record",
+                        warnings = found.past_warnings, right = found.past_warnings_right))
+                }
+            }
+        }
+        (table(context, t!("web-operator-hospitals-fullest-first"), &found.hospitals, &link))
+        @if !is_leaf {
+            (table(context, t!("web-operator-institution"), &found.institutions, &institution))
+        }
+        (table(context, t!("web-operator-by-area"), &found.areas, &area))
+    }
+}
+
+fn table(
+    context: &RequestContext<'_>,
+    title: Message,
+    regions: &[RegionOccupancy],
+    name: &dyn Fn(&RegionOccupancy) -> Markup,
+) -> Markup {
+    let has_outlook = regions.iter().any(|region| region.outlook.is_some());
+    let mut headings = vec![
+        t!(context, "web-operator-name-2"),
+        t!(context, "web-operator-occupancy"),
+        t!(context, "web-operator-free"),
+        t!(context, "web-operator-beds"),
+        t!(context, "web-operator-stale"),
+        t!(context, "web-operator-late-reports"),
+        t!(context, "web-operator-bookings-without-bed"),
+    ];
+    if has_outlook {
+        headings.push(t!(context, "web-operator-in-three-days"));
+        headings.push(t!(context, "web-operator-warning"));
+    }
+    let number = |number| count(context, number);
+    let rows = html! { @for region in regions { tr {
+        @let beds = region.beds.unwrap_or_default();
+        th scope="row" { (name(region)) }
+        td { div.gauge {
+            (occupancy::bar(percent(region).unwrap_or_default())) b { (percent_text(beds.percent)) }
+        } }
+        td {
+            @if let Some(before) = region.day_before {
+                small { (figures::change(beds.free, before.free)) } " "
+            }
+            span.late[u64::from(beds.free) * 10 < beds.reporting.into()] { (number(beds.free)) }
+        }
+        td { (number(beds.reporting)) }
+        @for value in [beds.stale, region.late_wards, region.overcommitted] {
+            td { span.late[value > 0] { (number(value)) } }
+        }
+        @if has_outlook { td { (figures::range(region)) } td { (figures::mark(context, region)) } }
+    } } };
+    html! { @if !regions.is_empty() { (forms::table(context.translate(title), &headings, rows)) } }
+}
+
+/// Exports the current figures of the country's states, a state's hospitals or a hospital's areas.
+pub async fn export_current(context: &RequestContext<'_>) -> PageResult {
+    let selection = Selection::parse(context)?;
+    let found = selection.current(context).await?;
+    let parts = match context.fields.has("hospital") {
+        true => found.areas,
+        false => [found.states, found.hospitals].concat(),
+    };
+    let rows = tables::REGION.with_rows(parts.iter().map(tables::region));
+    download(context, "occupancy", found.total.unwrap_or_default().name.as_str(), &rows)
+}
+
+/// Exports a region's daily history.
+pub async fn export_history(context: &RequestContext<'_>) -> PageResult {
+    let selection = Selection::parse(context)?;
+    let daily = selection.history(context).await?.daily;
+    let rows = tables::SAMPLE.with_rows(daily.iter().map(tables::sample));
+    download(context, "occupancy-history", &selection.region, &rows)
+}
+
+fn download(context: &RequestContext<'_>, kind: &str, region: &str, rows: &Rows) -> PageResult {
+    let mut bytes = Vec::new();
+    let printed = Printer::new(&mut bytes, Format::Csv, context.language).print_rows(rows);
+    printed.map_err(|error| PageError::Rpc(tonic::Status::internal(error.to_string())))?;
+    let region = if region.is_empty() { "MX" } else { last_segment(region) };
+    let text = String::from_utf8_lossy(&bytes).into_owned();
+    layout::download("text/csv; charset=utf-8", &format!("{kind}-{region}.csv"), text)
+}
