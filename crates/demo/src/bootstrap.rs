@@ -240,13 +240,14 @@ async fn report_wards(
     let incarnation = feed.incarnation().await?;
     let mut items = Vec::new();
     for establishment in batch {
+        let occupancy = synthetic::usual_occupancy(establishment.record.clues.state());
         for service in &establishment.record.services {
             let (ServiceKind::Bed(_), Some(beds)) = (service.profile.kind, service.beds) else {
                 continue;
             };
             let name =
                 format!("facilities/{}/services/{}", establishment.record.clues, service.code);
-            let mut simulated = SimulatedWard::new(beds, rng);
+            let mut simulated = SimulatedWard::with_occupancy(beds, occupancy, rng);
             // Use the current time in seconds as the report's sequence number, so that it is higher
             // than those sent by an earlier demo run in the same data directory.
             simulated.resume(now.seconds(), 0);
