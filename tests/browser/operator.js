@@ -50,7 +50,7 @@ export const operatorTasks = {
     await operator.activate("Hospital", "#beds");
     await operator.expectText(/Últimas ocho semanas.*Por área/, "operations-hospital");
     const [header, ...days] = (await operator.download("Descargar historial")).trim().split("\n");
-    assert.equal(header, "time,time_local,percent,free,reporting,stale");
+    assert.equal(header, "time,percent,free,reporting,stale,time_local");
     assert.equal(days.length, 57);
     await operator.open("/");
   },

@@ -129,3 +129,26 @@ fn role_card(context: &RequestContext<'_>, portal: Portal, is_demo: bool) -> Mar
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use crate::{Settings, WebUi};
+    use http_body_util::BodyExt;
+    use ledger::model::Moment;
+    use tonic::body::Body;
+    use tonic::service::Routes;
+
+    #[tokio::test]
+    async fn public_pages_are_useful_when_every_service_fails() {
+        let site = WebUi::new(Settings::default(), || Moment::ZERO, |_| None);
+        for (path, link) in
+            [("/web/", "/web/desk/"), ("/web/emergency?near=17.06,-96.72", "tel:911")]
+        {
+            let request = http::Request::get(path).body(Body::empty()).expect("a valid request");
+            let response = site.handle(Routes::default(), request).await;
+            assert_eq!(response.status(), 200, "{path}");
+            let page = response.into_body().collect().await.expect("a body").to_bytes();
+            assert!(String::from_utf8_lossy(&page).contains(&format!("href=\"{link}\"")), "{path}");
+        }
+    }
+}

@@ -70,7 +70,8 @@ pub fn mark(context: &RequestContext<'_>, state: &v1::RegionOccupancy) -> Markup
         @if let Some(limit) = outlook.near_limit_percent {
             span.tag.warn { (t!(context, "web-operator-near-limit", limit)) }
         } @else if let Some(limit) = outlook.reached_limit_percent {
-            span.tag.warn[percent(state) >= STEPS.last().copied()] {
+            @let is_fullest = percent(state) >= STEPS.last().copied();
+            span.tag.warn[is_fullest].plain[!is_fullest] {
                 (t!(context, "web-operator-reached-limit", limit))
             }
         }
