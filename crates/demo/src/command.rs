@@ -91,6 +91,8 @@ pub async fn run(demo: &Demo, language: Language, now: Moment) -> Result<Exit, D
     let layout = Layout::create(&directory)?;
     let logins = Logins::create(&layout)?;
     let phone = super::phone::start(&layout, language).await?;
+    let country = SyntheticCountry { seed: demo.seed, facilities: demo.facilities };
+    super::past_occupancy::write(&layout, country, now)?;
     let (event_sender, events) = mpsc::unbounded_channel();
     let servers = Servers::start(&layout, RESTART_PAUSE, &event_sender)?;
     let demo_run = DemoRun {

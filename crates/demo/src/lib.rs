@@ -20,6 +20,7 @@ pub mod history;
 mod layout;
 mod lock;
 mod logins;
+mod past_occupancy;
 pub mod people;
 mod samples;
 mod phone;

@@ -29,6 +29,7 @@ mod failure;
 mod hold;
 mod login;
 mod message;
+mod occupancy;
 pub(crate) mod options;
 mod order;
 mod person;
@@ -143,6 +144,8 @@ pub enum OnlineCommand {
     Facility(FacilityCommand),
     #[command(subcommand, about = localize(t!("help-ward-about")))]
     Ward(WardCommand),
+    #[command(subcommand, about = localize(t!("occupancy-help-about")))]
+    Occupancy(occupancy::OccupancyCommand),
     #[command(subcommand, about = localize(t!("help-place-about")))]
     Place(PlaceCommand),
     #[command(subcommand, about = localize(t!("help-schedule-about")))]
@@ -249,6 +252,7 @@ async fn run_online(context: &Context, command: OnlineCommand) -> Result<Exit, C
         OnlineCommand::Cluster(subcommand) => cluster::run(context, subcommand).await,
         OnlineCommand::Facility(subcommand) => facility::run(context, subcommand).await,
         OnlineCommand::Ward(subcommand) => ward::run(context, subcommand).await,
+        OnlineCommand::Occupancy(subcommand) => occupancy::run(context, subcommand).await,
         OnlineCommand::Place(subcommand) => place::run(context, subcommand).await,
         OnlineCommand::Schedule(subcommand) => schedule::run(context, &subcommand).await,
         OnlineCommand::Hold(subcommand) => hold::run(context, subcommand).await,
