@@ -27,6 +27,26 @@ pub const PAGES_MAX: usize = 200;
 /// The number of places that a search shows: as many as fit on a desk's screen.
 pub const PLACES_SHOWN: i32 = 6;
 
+/// The number of days that a patient chooses among on one page: two rows on a phone.
+pub const DAYS_SHOWN: i32 = 8;
+
+/// Maximum number of a day's times on a patient's page, so that it stays within 40 KB.
+pub const TIMES_SHOWN: usize = 64;
+
+/// The number of slots fetched to fill that page: the largest page of `ListSlots`. Several
+/// practitioners' slots can start at the same time.
+pub const SLOTS_FETCHED: i32 = 1_000;
+
+/// The number of each relative's appointments on the home page. Their own page has the rest.
+pub const RELATIVE_VISITS_SHOWN: usize = 2;
+
+/// The number of lines on a page of a patient's access log, so that it stays within 40 KB.
+pub const ACCESS_LINES_SHOWN: usize = 30;
+
+/// Maximum number of result pages fetched for those lines. Most events are the patient's own page
+/// views, which are not shown.
+pub const ACCESS_PAGES_MAX: usize = 4;
+
 /// How far ahead appointments are searched, in days.
 pub const SEARCH_AHEAD_DAYS: u64 = 180;
 

@@ -81,7 +81,7 @@ impl WebUi {
         }
         let is_allowed = match portal {
             _ if context.subject_key.is_empty() => true,
-            Portal::Citizen => citizen::act_for(context)?,
+            Portal::Citizen => Box::pin(citizen::act_for(context)).await?,
             Portal::Desk => desk::enter_case(context),
             _ => return Err(PageError::NotFound),
         };

@@ -20,8 +20,8 @@ use qrcode::{Color, EcLevel, QrCode};
 /// 18004, 6.3.8.
 const QR_BORDER_MODULES: u32 = 4;
 
-/// A credential's QR code: its text in alphanumeric mode, with 15 % error correction to tolerate
-/// worn cards.
+/// The QR code of a credential or a booking number, with 15 % error correction to tolerate worn
+/// cards and slips.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct QrImage {
     /// The number of modules (the code's square dots) per side, excluding the blank border.
@@ -42,10 +42,21 @@ impl QrImage {
         }
         let code = QrCode::with_error_correction_level(text, EcLevel::M)
             .map_err(|_| PictureError::Malformed { bytes })?;
+        Ok(Self::from_code(&code))
+    }
+
+    /// Encodes a number as its decimal digits, which a scanner types like a keyboard.
+    #[must_use]
+    pub fn encode_number(number: u64) -> Self {
+        let code = QrCode::with_error_correction_level(number.to_string(), EcLevel::M);
+        Self::from_code(&code.expect("twenty digits fit in a QR code"))
+    }
+
+    fn from_code(code: &QrCode) -> Self {
         let modules =
             u32::try_from(code.width()).expect("a QR code has at most 177 modules per side");
         let dark_modules = code.to_colors().into_iter().map(|color| color == Color::Dark).collect();
-        Ok(Self { modules, dark_modules })
+        Self { modules, dark_modules }
     }
 
     /// Returns the number of modules (the code's square dots) per side, including the blank border.

@@ -24,6 +24,16 @@ fn scan(side: usize, is_dark: impl Fn(usize, usize) -> bool) -> String {
 }
 
 #[test]
+fn a_number_is_scanned_as_plain_digits() {
+    for number in [7, 5_307, u64::MAX] {
+        let picture = QrImage::encode_number(number);
+        let side = picture.side_modules() as usize * 4;
+        let text = scan(side, |x, y| picture.is_dark(x as u32 / 4, y as u32 / 4));
+        assert_eq!(text, number.to_string());
+    }
+}
+
+#[test]
 fn png_qr_code_can_be_scanned() {
     let signed = signed(1);
     let picture = QrImage::encode(&signed).expect("valid credential");
