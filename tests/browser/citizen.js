@@ -1,16 +1,21 @@
 // A citizen's tasks.
 
 import assert from "node:assert/strict";
+import { citizenDetailsTasks } from "./citizen-details.js";
 import { cancelBooking, getBooking, HOUR, LAST_DAY, OWN_INSTITUTION } from "./steps.js";
 
 /** @typedef {import("./steps.js").Visitor} Visitor */
 
-/** @param {Visitor} citizen @param {string} card */
-async function pickSlot(citizen, card, patient = "Para mí") {
+/**
+ * Searches for a slot, for the user or for the relative whose row has the text `patient`.
+ * @param {Visitor} citizen @param {string} card
+ */
+async function pickSlot(citizen, card, patient = "") {
   await citizen.open("/web/citizen/");
-  await citizen.activate("Agendar una cita");
-  await citizen.expectText("¿Para quién", "citizen-whom");
-  await citizen.activate(patient);
+  if (patient) await citizen.activate("Agendar:", `.family li:has-text("${patient}")`);
+  else await citizen.activate("Agendar una cita");
+  const elsewhere = "Otra especialidad u otra unidad";
+  if (await citizen.page.getByText(elsewhere).count()) await citizen.activate(elsewhere);
   await citizen.expectText("¿Para qué", "citizen-what");
   await citizen.activate("Pediatría");
   await citizen.expectText("¿Dónde buscamos?", "citizen-near");
@@ -21,7 +26,7 @@ async function pickSlot(citizen, card, patient = "Para mí") {
   await citizen.activate("Lo antes posible");
   await citizen.expectText("de camino", "citizen-places");
   await citizen.activate(/lugar/, `${card} ${LAST_DAY}`);
-  await citizen.expectText("¿A qué hora?", "citizen-hours");
+  await citizen.expectText("Elige día y hora", "citizen-hours");
   await citizen.activate(HOUR, ".hours li:nth-child(2)");
   await citizen.expectText("Revisa tu cita", "citizen-check");
 }
@@ -33,7 +38,7 @@ export async function bookSlot(citizen, card, patient) {
 }
 
 /** @param {Visitor} citizen */
-async function revokeConsent(citizen, home = "/web/citizen/") {
+export async function revokeConsent(citizen, home = "/web/citizen/") {
   await citizen.open(`${home}permissions`);
   await citizen.expectText("Reservas que dependen de él: 1", "citizen-permissions");
   await citizen.activate("Revocar este consentimiento");
@@ -69,9 +74,8 @@ export const citizenTasks = {
     await citizen.activate("Confirmar mi asistencia");
     await citizen.expectText("Ya confirmaste");
     await citizen.activate("Reprogramar la cita");
-    await citizen.activate("Lo antes posible");
-    await citizen.activate("Ver más días en esta unidad");
-    await citizen.expectText("¿Qué día?", "citizen-days");
+    await citizen.activate("Más días");
+    await citizen.expectText("Primeros días", "citizen-days");
     await citizen.activate(/lugar/, LAST_DAY);
     await citizen.activate(HOUR, ".hours li:nth-child(4)");
     await citizen.expectText("Sustituye a tu cita");
@@ -112,7 +116,7 @@ export const citizenTasks = {
   async "a parent books and consents for their child"({ citizen, demo }) {
     await bookSlot(citizen, '.card:has-text("otra institución")', "Tu hija o hijo");
     await citizen.activate("Sí, autorizo");
-    await citizen.expectText(/hasta 20\d8.*Cita confirmada/, "citizen-child");
+    await citizen.expectText(/(en nombre de|hasta 20\d8).*Cita confirmada/, "citizen-child");
     const { represents } = await demo.call("citizen", "caller");
     assert.equal((await getBooking(demo, citizen.id())).person, represents[0].person);
     const childHome = new URL(".", citizen.page.url()).pathname;
@@ -156,12 +160,19 @@ export const citizenTasks = {
       "no facility offers the specialty",
     );
     await citizen.open("/web/citizen/wait?for=48&near=17.06,-96.72");
-    await citizen.expectText("Ninguna unidad");
+    await citizen.expectText(/Ninguna unidad.*Buscar cerca de otra ciudad/);
     await citizen.open("/web/citizen/wait?for=4&near=19.36,-99.09");
     await citizen.expectText("Anotarme aquí", "citizen-wait");
     await citizen.activate("Anotarme aquí");
     await citizen.open("/web/citizen/waiting");
     await citizen.expectText("Tu lugar en la lista: 1", "citizen-waiting");
+    await citizen.expectText(/puedes llamar a la unidad.*Cómo te avisamos/);
+    await citizen.activate("Buscar en otras unidades cercanas");
+    await citizen.expectText("¿Dónde y qué día?");
+    await citizen.page.goBack();
+    await citizen.activate("Ver los días libres");
+    await citizen.expectText("Elige día y hora");
+    await citizen.page.goBack();
     await citizen.activate("Salir de la lista");
     await citizen.expectText("No estás en ninguna");
   },
@@ -185,7 +196,7 @@ export const citizenTasks = {
       taken.push(response.grants[0].name);
     }
     await citizen.activate("Agendar esta cita");
-    await citizen.expectText(/¿A qué hora\?.*ya no está disponible/, "citizen-taken");
+    await citizen.expectText(/Elige día y hora.*ya no está disponible/, "citizen-taken");
     await citizen.open(page);
     await citizen.expectText("ya no está disponible");
     for (const name of taken) await demo.call("operator", `${name}:cancel`, {});
@@ -203,4 +214,6 @@ export const citizenTasks = {
     await citizen.expectText("quedó desactivado", "citizen-subscription");
     assert.equal((await fetch(address)).status, 404);
   },
+
+  ...citizenDetailsTasks,
 };

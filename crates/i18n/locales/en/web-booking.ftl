@@ -1,6 +1,9 @@
 ### Web UI: booking pages.
 
 web-booking-number = Number
+web-booking-patient = Patient
+web-booking-seen-by = Seen by
+web-booking-room = Room
 web-booking-what = What
 web-booking-when = When
 web-booking-where = Where

@@ -1,6 +1,9 @@
 ### Web UI: booking pages.
 
 web-booking-number = Folio
+web-booking-patient = Paciente
+web-booking-seen-by = Atiende
+web-booking-room = Consultorio
 web-booking-what = Qué
 web-booking-when = Cuándo
 web-booking-where = Dónde

@@ -1,19 +1,27 @@
 //! The page of one appointment: its slip and the patient's actions.
 
+use super::{book, clinic, details, family};
 use crate::components::booking::{self, BookingView};
-use crate::components::{consent, forms, layout, teleconsultation};
+use crate::components::layout::{self, Layout};
+use crate::components::{consent, datetime, forms, teleconsultation};
 use crate::request::context::RequestContext;
-use crate::request::error::PageResult;
+use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
 use crate::request::portal::HOME;
+use crate::translation::capitalize;
 use i18n::t;
 use maud::{Markup, html};
+use output::drawing::QrImage;
 use wire::names::last_segment;
-use wire::v1::{CommitmentStatus as Status, Disposal};
+use wire::v1::{self, CommitmentStatus as Status, Disposal};
 
 /// Renders the page of the booking in the `id` field.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
-    let booking = BookingView::from_id_field(context).await?;
+    let mut booking = BookingView::from_id_field(context).await?;
+    let details = details::fetch_own(context).await;
+    if booking.commitment.person == context.caller.person {
+        booking.patient_name.clone_from(&details.full_name);
+    }
     let (commitment, id) = (&booking.commitment, with("id", booking.commitment.id));
     let remote = teleconsultation::details(context, &booking).await?;
     let mut successor = None;
@@ -24,30 +32,32 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         successor =
             own.find(|entry| last_segment(&entry.transferred_from) == commitment.id.to_string());
     }
+    let is_confirmed = commitment.status() == Status::Booked
+        && !commitment.stranded
+        && commitment.undecided_time.is_none();
     let body = html! {
+        @if is_confirmed { (confirmation(context, &booking)) }
+        @if context.fields.has("clinic") {
+            (forms::success(t!(context, "web-citizen-clinic-saved")))
+        }
         @if let Some(new) = successor {
             @let label = t!(context, "web-booking-see-new-appointment-number", successor = new.id);
             p { a.button.main href=(booking::url(new.id)) { (label) } }
         }
-        @if commitment.undecided_time.is_some() {
-            @let times =
-                [commitment.undecided_time, commitment.slot_start_time].into_iter().flatten();
-            @let due = context.date_time(times.min_by_key(|time| time.seconds), booking.zone());
-            (forms::alert(&t!(context, "web-citizen-consent-coverage-booking", due)))
-            div.actions {
-                (forms::main_button("decide", id.clone().with("keep", 1),
-                    t!(context, "web-citizen-keep")))
-                (forms::button("decide", id.clone(), t!(context, "web-citizen-release")))
-            }
-        }
-        (booking.slip(context))
+        @if commitment.undecided_time.is_some() { (keep_or_release(context, &booking)) }
+        @if is_confirmed && !booking.is_from_home() {
+            (booking.slip_with_number(context, &number_with_code(context, commitment.id)))
+        } @else { (booking.slip(context)) }
         (remote)
         (consent::request_card(context, &booking))
         @if commitment.status() == Status::Held && booking.pending_consent_request().is_none() {
             (booking.hold_buttons(context))
         }
-        @if commitment.status() == Status::Booked { (actions(context, &booking)) }
-        @if super::family::is_page_available(context, "receipt") {
+        @if commitment.status() == Status::Booked {
+            (actions(context, &booking))
+            (shortcuts(context, &booking, &details))
+        }
+        @if family::is_page_available(context, "receipt") {
             p.screen {
                 a href=(id.to_url("receipt")) {
                     (t!(context, "web-citizen-download-signed-receipt"))
@@ -56,13 +66,80 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         }
         p.screen { a href=(HOME) { (t!(context, "web-citizen-back-my-appointments")) } }
     };
-    context.page(&booking.title(context), body)
+    let layout = Layout { hides_title: is_confirmed, ..Layout::default() };
+    Ok(context.render_layout(&booking.title(context), &layout, &body))
+}
+
+fn confirmation(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
+    let start = booking.commitment.slot_start_time;
+    html! { div.confirmed {
+        // The page's heading already says this to screen readers.
+        p.large aria-hidden="true" { (booking.title(context)) }
+        @if start.is_some() { p { (capitalize(&context.date_time(start, booking.zone()))) } }
+    } }
+}
+
+fn number_with_code(context: &RequestContext<'_>, id: u64) -> Markup {
+    html! { dd.ticket {
+        img src=(with("id", id).to_url("slip.png")) width="116" height="116"
+            alt=(t!(context, "web-citizen-slip-qr-code", id));
+        span.large { (id) }
+        small { (t!(context, "web-citizen-show-code-reception")) }
+    } }
+}
+
+/// Returns the QR code of the number `id` as a PNG. It reads no booking, and so discloses nothing.
+pub async fn qr_code(context: &RequestContext<'_>) -> PageResult {
+    let picture = QrImage::encode_number(context.required_field("id")?).png(8);
+    Ok(layout::content_response("image/png", picture.map_err(|_| PageError::NotFound)?))
+}
+
+fn keep_or_release(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
+    let (commitment, id) = (&booking.commitment, with("id", booking.commitment.id));
+    let times = [commitment.undecided_time, commitment.slot_start_time].into_iter().flatten();
+    let due = context.date_time(times.min_by_key(|time| time.seconds), booking.zone());
+    html! {
+        (forms::alert(&t!(context, "web-citizen-consent-coverage-booking", due)))
+        div.actions {
+            (forms::main_button("decide", id.clone().with("keep", 1),
+                t!(context, "web-citizen-keep")))
+            (forms::button("decide", id, t!(context, "web-citizen-release")))
+        }
+    }
+}
+
+/// Renders what would make the next booking easier: a phone for reminders, and a usual clinic.
+fn shortcuts(
+    context: &RequestContext<'_>,
+    booking: &BookingView,
+    details: &v1::PersonDetails,
+) -> Markup {
+    let facility = &booking.facility;
+    let is_other_clinic = details.home_facility != facility.name
+        && clinic::is_outpatient(facility, &booking.commitment.service);
+    html! { @if family::is_page_available(context, "details") { div.screen {
+        @if is_other_clinic {
+            @let fields = with("facility", &facility.name).with("id", booking.commitment.id);
+            (forms::form("clinic", fields, html! {
+                button.wide { (t!(context, "web-citizen-make-my-clinic")) }
+            }))
+        }
+        @if details.phone.is_empty() && details.email.is_empty() {
+            p { a href="details" { (t!(context, "web-citizen-add-contact")) } }
+        }
+    } } }
+}
+
+/// Returns the URL of the other times of an appointment's service.
+pub fn reschedule_url(commitment: &v1::Commitment) -> String {
+    with("service", &commitment.service).with("move", commitment.id).to_url("hours")
 }
 
 fn actions(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
     let calendar = with("id", booking.commitment.id).to_url("calendar");
     let commitment = &booking.commitment;
-    let is_remote = booking.is_from_home();
+    let (is_remote, is_appointment) =
+        (booking.is_from_home(), commitment.slot_start_time.is_some());
     html! {
         @if !is_remote { p { (t!(context, "web-citizen-bring-credential-curp")) } }
         @if !commitment.transferred_from.is_empty() {
@@ -74,22 +151,12 @@ fn actions(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
         @if commitment.attending_time.is_some() {
             (forms::success(t!(context, "web-citizen-confirmed-attendance")))
         }
-        div.actions {
-            @if let Some(to) = super::book::reschedule_url(booking) {
-                @if !commitment.stranded {
-                    a.button.main href=(calendar) { (t!(context, "web-citizen-add-my-calendar")) }
-                    @if commitment.attending_time.is_none() {
-                        (forms::button("attend", with("id", commitment.id),
-                            t!(context, "web-citizen-confirm-my-attendance")))
-                    }
-                }
-                a.button.main[commitment.stranded] href=(to) {
-                    (t!(context, "web-citizen-reschedule-appointment"))
-                }
-                @let start =
-                    crate::components::datetime::moment(commitment.slot_start_time).seconds();
-                a.button href={ (to) "&part=0&before=" (start) } {
-                    (t!(context, "web-citizen-look-earlier-date"))
+        div.actions.pairs {
+            @if is_appointment && !commitment.stranded {
+                a.button.main href=(calendar) { (t!(context, "web-citizen-add-my-calendar")) }
+                @if commitment.attending_time.is_none() {
+                    (forms::button("attend", with("id", commitment.id),
+                        t!(context, "web-citizen-confirm-my-attendance")))
                 }
             }
             @if let Some(position) = booking.destination().position.filter(|_| !is_remote) {
@@ -100,6 +167,18 @@ fn actions(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
                     .with("zoom", 16);
                 a.button href=(map.to_url("https://www.openstreetmap.org/")) { (t!(context,
                     "web-citizen-directions-map")) }
+            }
+            @if is_appointment {
+                a.button.main[commitment.stranded] href=(reschedule_url(commitment)) {
+                    (t!(context, "web-citizen-reschedule-appointment"))
+                }
+            }
+            @if let Some(search) = book::search_near(&booking.facility, &commitment.service) {
+                @let start = datetime::moment(commitment.slot_start_time).seconds();
+                @let search = search.with("move", commitment.id).with("before", start);
+                a.button href=(search.to_url("book")) {
+                    (t!(context, "web-citizen-look-earlier-date"))
+                }
             }
             (booking.print_cancel_buttons(context))
         }

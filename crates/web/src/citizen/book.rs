@@ -1,12 +1,11 @@
 //! The booking wizard, one question per page. The answers so far are in the URL, so Back and links
 //! work.
 
-use crate::components::booking::{self, BookingView};
+use super::{clinic, dates, details, family, location};
 use crate::components::datetime::{self, DAY_SECONDS};
 use crate::components::hours::{self, TimePreference};
-use crate::components::{forms, layout, places};
+use crate::components::{forms, places};
 use crate::limits::{PLACES_SHOWN, SEARCH_AHEAD_DAYS};
-use crate::request::calls::single_candidate;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, with};
@@ -14,7 +13,7 @@ use i18n::t;
 use maud::{Markup, html};
 use output::tables::labels;
 use wire::v1::need::Kind;
-use wire::v1::{self, BasisKind, ErrorReason, Specialty};
+use wire::v1::{self, BasisKind, Specialty, service_kind};
 
 /// The most common specialties, listed first.
 const COMMON_SPECIALTIES: [Specialty; 5] = [
@@ -25,18 +24,8 @@ const COMMON_SPECIALTIES: [Specialty; 5] = [
     Specialty::Dentistry,
 ];
 
-/// The rejection reasons that concern only the chosen slot, so that the user can try another.
-const SLOT_UNAVAILABLE: [ErrorReason; 7] = [
-    ErrorReason::PractitionerBusy,
-    ErrorReason::Taken,
-    ErrorReason::Blocked,
-    ErrorReason::SlotBegun,
-    ErrorReason::UnknownSlot,
-    ErrorReason::UnknownAgenda,
-    ErrorReason::SideCannotFollow,
-];
-
-fn answers(context: &RequestContext<'_>) -> Fields {
+/// Returns the answers so far.
+pub fn answers(context: &RequestContext<'_>) -> Fields {
     context.fields.only(&["for", "remote", "near", "part", "move", "before", "also"])
 }
 
@@ -48,11 +37,11 @@ fn next_url(context: &RequestContext<'_>, name: &str, answer: impl std::fmt::Dis
 /// Renders the booking wizard's first unanswered question.
 pub async fn next_question(context: &RequestContext<'_>) -> PageResult {
     if !context.fields.has("for") {
-        specialty_page(context, "for")
+        first_question(context).await
     } else if context.fields.has("more") {
         specialty_page(context, "also")
     } else if !context.fields.has("near") {
-        location_page(context)
+        location_page(context).await
     } else if !context.fields.has("part") {
         let parts = TimePreference::ALL.iter().zip(0..);
         let parts = parts
@@ -61,6 +50,55 @@ pub async fn next_question(context: &RequestContext<'_>) -> PageResult {
     } else {
         places_page(context).await
     }
+}
+
+/// Offers the services of the patient's own clinic, each of which leads straight to its free times.
+/// Without a clinic, or on request, it asks for a specialty to search for.
+async fn first_question(context: &RequestContext<'_>) -> PageResult {
+    if ["elsewhere", "remote", "near"].iter().any(|name| context.fields.has(name)) {
+        return specialty_page(context, "for");
+    }
+    let Some(clinic) = clinic::fetch_own(context, &details::fetch_own(context).await).await else {
+        return specialty_page(context, "for");
+    };
+    let mut services: Vec<_> = clinic::outpatient_services(&clinic)
+        .map(|(service, specialty)| {
+            let rank = COMMON_SPECIALTIES.iter().position(|common| i32::from(*common) == specialty);
+            (rank.unwrap_or(usize::MAX), context.kind_label(service.kind), &service.name)
+        })
+        .collect();
+    services.sort();
+    let link = |(_, label, service)| (label, with("service", service).to_url("hours"));
+    let (remote_label, remote_url) = toggle_remote_link(context);
+    let body = html! {
+        p {
+            (t!(context, "web-citizen-at-your-clinic")) " " strong { (clinic.display_name) }
+            @if family::is_page_available(context, "clinic") {
+                " · " a href=(clinic::CHOOSE_URL) { (t!(context, "web-citizen-change-clinic")) }
+            }
+        }
+        (forms::link_list(services.into_iter().map(link)))
+        h2 { (t!(context, "web-citizen-something-else")) }
+        (forms::link_list([
+            (t!(context, "web-citizen-search-other-facilities"), "book?elsewhere=1".to_owned()),
+            (remote_label, remote_url),
+            (t!(context, "web-citizen-another-person"), "whom".to_owned()),
+        ]))
+    };
+    context.page(t!(context, "web-citizen-appointment"), body)
+}
+
+async fn location_page(context: &RequestContext<'_>) -> PageResult {
+    let details = details::fetch_own(context).await;
+    let position = clinic::fetch_own(context, &details).await.and_then(|clinic| clinic.position);
+    let body = html! {
+        @if let Some(position) = position {
+            @let to = next_url(context, "near", location::format_position(position));
+            p { a.button.wide href=(to) { (t!(context, "web-citizen-near-my-clinic")) } }
+        }
+        (location::question(context, "book", &answers(context), &details.postcode))
+    };
+    context.page(t!(context, "web-citizen-where-should-we-search"), body)
 }
 
 fn toggle_remote_link(context: &RequestContext<'_>) -> (&'static str, String) {
@@ -102,35 +140,9 @@ fn specialty_page(context: &RequestContext<'_>, field: &str) -> PageResult {
     context.page(context.translate(title), body)
 }
 
-fn location_page(context: &RequestContext<'_>) -> PageResult {
-    let body = html! {
-        p { button.wide type="button" data-locate=(t!(context, "web-citizen-we-could-not-get")) {
-            (t!(context, "web-citizen-use-my-location"))
-        } }
-        form action="book" {
-            (forms::hidden(&answers(context)))
-            label for="near" { (t!(context, "web-citizen-nearest-town")) }
-            select id="near" name="near" required {
-                option value="" { (t!(context, "web-citizen-choose")) }
-                @for state in &geography::STATES {
-                    optgroup label=(state.name) { @for town in state.towns {
-                        @let degrees = |hundredths| f64::from(hundredths) / 100.0;
-                        @let (north, east) =
-                            (degrees(town.north_centidegrees), degrees(-town.west_centidegrees));
-                        option value=(format!("{north:.2},{east:.2}")) { (town.name) }
-                    } }
-                }
-            }
-            p { button.main.wide { (t!(context, "web-citizen-continue")) } }
-        }
-    };
-    context.page(t!(context, "web-citizen-where-should-we-search"), body)
-}
-
 /// Builds the care need from the answers so far.
 pub fn need_from_answers(context: &RequestContext<'_>) -> Result<v1::Need, PageError> {
-    let position = input::location::parse_position(context.fields.text("near"));
-    let position = position.map_err(|error| context.invalid_input(&error))?;
+    let position = location::requested_position(context)?;
     let before = context.fields.parsed("before").map(ledger::model::Moment::from_seconds);
     let latest = before.unwrap_or(context.now.plus_seconds(SEARCH_AHEAD_DAYS * DAY_SECONDS));
     let latest_time = wire::time::timestamp(latest);
@@ -140,7 +152,6 @@ pub fn need_from_answers(context: &RequestContext<'_>) -> Result<v1::Need, PageE
         ..Default::default()
     };
     let kind = if context.fields.has("remote") { Kind::Teleconsultation } else { Kind::Outpatient };
-    let position = v1::Position { latitude: position.latitude, longitude: position.longitude };
     Ok(v1::Need { kind: Some(kind(slot)), near: Some(position), ..Default::default() })
 }
 
@@ -271,7 +282,7 @@ fn candidate_card(
                 @let to = slot(place).with("then", slot(other)).to_url("check");
                 p { a.button href=(to) { (t!(context, "web-citizen-choose-two")) } }
             } @else {
-                (hours::render_free_days(context, &query, &place.days))
+                (dates::day_picker(context, &query, &place.days, None))
                 p {
                     a href=(query.to_url("hours")) {
                         (t!(context, "web-citizen-more-days-facility"))
@@ -282,121 +293,13 @@ fn candidate_card(
     }
 }
 
-/// Renders the days and times of one service.
-pub async fn hours(context: &RequestContext<'_>) -> PageResult {
-    hours::page(context, |slot, hour| html! { a.button href=(slot.to_url("check")) { (hour) } })
-        .await
-}
-
-/// Renders the page on which the user reviews the chosen slot before booking it. A user who returns
-/// here after booking is redirected to the booking.
-pub async fn check(context: &RequestContext<'_>) -> PageResult {
-    let (slot, own) =
-        (hours::find_slot(context).await?, super::own_permissions(context).await?.commitments);
-    if let Some(taken) = own.iter().find(|candidate| {
-        slot.as_ref().is_some_and(|slot_found| slot_found.name == candidate.place)
-    }) {
-        return layout::redirect(&booking::url(taken.id));
-    }
-    let facility = context.facility(context.fields.text("service")).await?;
-    let start = ledger::model::Moment::from_micros(context.required_field("start")?);
-    let day = datetime::zone(&facility.time_zone).to_local(start).date;
-    let query = context.fields.only(&["service", "ask", "move", "following", "then", "second"]);
-    let query = query.with("day", day);
-    let Some(slot) = slot.filter(|slot| !slot.blocked && slot.available > 0) else {
-        return redirect_to_other_slots(&query);
+/// Returns the answers of a search for the same kind of appointment near a service's facility.
+pub fn search_near(facility: &v1::Facility, service: &str) -> Option<Fields> {
+    let (specialty, remote) = match places::service_kind(facility, service)?.kind? {
+        service_kind::Kind::Bed(_) => return None,
+        service_kind::Kind::Outpatient(specialty) => (specialty, ""),
+        service_kind::Kind::Teleconsultation(specialty) => (specialty, "1"),
     };
-    let replaced = BookingView::from_move_field(context).await?;
-    let submit_button =
-        html! { button.main.wide { (t!(context, "web-citizen-book-appointment")) } };
-    let body = html! {
-        @if query.has("second") { (forms::success(t!(context, "web-first-appointment-booked"))) }
-        @if let Some(old) = &replaced {
-            dl.slip { (old.slip_after_move(context, &facility, &slot)) }
-            @let was = context.date_time(old.commitment.slot_start_time, old.zone());
-            p {
-                (t!(context, "web-citizen-replaces-appointment", was,
-                    clocks = context.zone_label(old.zone())))
-            }
-        } @else {
-            dl.slip { (booking::slip_lines(context, &facility, &slot.service, slot.start_time)) }
-        }
-        @if query.has("following") { p { (t!(context, "web-following-visits-series")) } }
-        @if query.has("then") { p { (t!(context, "web-citizen-confirm-other-appointment")) } }
-        @if query.has("ask") { p { (t!(context, "web-citizen-belongs-another")) } }
-        (forms::form("check", query.clone().with("place", &slot.name), submit_button))
-        p {
-            a href=(query.to_url("hours")) { (t!(context, "web-citizen-choose-another-day-time")) }
-        }
-    };
-    context.page(t!(context, "web-citizen-check-appointment"), body)
-}
-
-/// Redirects from a slot that is no longer available to the other slots of its day.
-fn redirect_to_other_slots(query: &Fields) -> PageResult {
-    let query = query.only(&["service", "ask", "move", "following", "day", "second"]);
-    layout::redirect(&query.with("taken", 1).to_url("hours"))
-}
-
-/// Books or moves an appointment, or holds the slot while consent is requested.
-pub async fn submit(context: &RequestContext<'_>) -> PageResult {
-    let place = context.fields.text("place");
-    let (legs, person) =
-        (vec![v1::Leg { candidates: single_candidate(place) }], context.caller.person.clone());
-    let grant_url = |granted: v1::GrantResponse| booking::grant_url(&granted);
-    let result = if context.fields.has("move") {
-        booking::move_to(context, place).await
-    } else if context.fields.has("ask") {
-        rpc_write!(
-            context,
-            Bookings.create_hold(CreateHoldRequest { legs, person, ask_person: true })
-        )
-        .map(grant_url)
-    } else {
-        rpc_write!(context, Bookings.book(BookRequest { legs, person })).map(grant_url)
-    };
-    let booked = match result {
-        Err(failure)
-            if failure.reason().is_some_and(|reason| SLOT_UNAVAILABLE.contains(&reason)) =>
-        {
-            return redirect_to_other_slots(&context.fields);
-        }
-        Err(failure) if context.fields.has("second") => {
-            let message = format!(
-                "{} {}",
-                t!(context, "web-first-appointment-booked"),
-                failure.message(context)
-            );
-            return Err(PageError::InvalidInput(message));
-        }
-        result => result?,
-    };
-    let then = Fields::read(context.fields.text("then").as_bytes()).with("second", 1);
-    layout::redirect(&match (then.has("start"), context.fields.has("second")) {
-        (true, _) => then.to_url("check"),
-        (false, true) => crate::request::portal::HOME.to_owned(),
-        (false, false) => booked,
-    })
-}
-
-/// Returns the URL for choosing a new slot for an appointment, starting near its current facility.
-pub fn reschedule_url(booking: &BookingView) -> Option<String> {
-    use v1::service_kind::Kind;
-    let (specialty, remote) =
-        match places::service_kind(&booking.facility, &booking.commitment.service)?.kind? {
-            Kind::Bed(_) => return None,
-            Kind::Outpatient(specialty) => (specialty, ""),
-            Kind::Teleconsultation(specialty) => (specialty, "1"),
-        };
-    let position = booking
-        .facility
-        .position
-        .map(|position| format!("{:.4},{:.4}", position.latitude, position.longitude));
-    let query = Fields::default().with("for", specialty).with("remote", remote);
-    Some(
-        query
-            .with("near", position.unwrap_or_default())
-            .with("move", booking.commitment.id)
-            .to_url("book"),
-    )
+    let near = facility.position.map(location::format_position).unwrap_or_default();
+    Some(with("for", specialty).with("remote", remote).with("near", near).with("part", 0))
 }

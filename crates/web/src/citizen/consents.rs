@@ -1,12 +1,10 @@
-//! A patient's consents, and the log of who accessed their data.
+//! A patient's consents and the judicial orders about them.
 
-use crate::components::{consent, events, forms, layout};
-use crate::limits::EVENTS_SHOWN;
+use crate::components::{consent, forms, layout};
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::request::fields::with;
 use crate::request::portal::HOME;
-use crate::translation::capitalize;
 use i18n::t;
 use maud::{Markup, html};
 use std::cmp::Reverse;
@@ -86,66 +84,4 @@ pub async fn dispute(context: &RequestContext<'_>) -> PageResult {
     let id = context.required_field("id")?;
     rpc_write!(context, Consents.dispute_consent(DisputeConsentRequest { id }))?;
     layout::redirect("permissions?reported=1")
-}
-
-/// Lists the events in which other people read the patient's data or made decisions about the
-/// patient.
-pub async fn access_log(context: &RequestContext<'_>) -> PageResult {
-    let (mut all, mut from) = (Vec::new(), context.fields.text("from").to_owned());
-    // Fetch several pages, because most events are the patient's own and are filtered out. Every
-    // time the patient views a page, that is logged as a read.
-    for _ in 0..10 {
-        let (person, page_size) = (context.caller.person.clone(), EVENTS_SHOWN as i32);
-        let page =
-            rpc!(context, Audit.who_saw(WhoSawRequest { person, page_size, page_token: from }))?;
-        all.extend(page.events.into_iter().filter(|entry| entry.author != context.caller.author));
-        from = page.next_page_token;
-        if from.is_empty() || all.len() >= EVENTS_SHOWN / 5 {
-            break;
-        }
-    }
-    let directory = events::fetch_facilities(context, &all).await?;
-    let row = |entry: &v1::Event| {
-        let [author_facility, target_facility] =
-            [&entry.author_facility, &entry.facility].map(|name| directory.get(name));
-        let zone = if author_facility.name.is_empty() {
-            &entry.time_zone
-        } else {
-            &author_facility.time_zone
-        };
-        html! { li { p {
-            strong {
-                (events::role_label(context, entry.author))
-                @if !author_facility.name.is_empty() { ", " (author_facility.display_name) }
-            }
-            br; (events::describe(context, entry))
-            @if !target_facility.name.is_empty() { ": " (target_facility.display_name) }
-            @if let Some(basis) = events::legal_basis(context, entry) {
-                br; (t!(context, "web-citizen-legal-basis", right = basis))
-            }
-            br; span.hint {
-                (capitalize(&context.date_time(entry.time, zone))) ", " (context.zone_label(zone))
-            }
-        } } }
-    };
-    let mut rows: Vec<Markup> = all.iter().map(row).collect();
-    rows.dedup_by(|entry, other| entry.0 == other.0);
-    let body = html! {
-        p {
-            (context.translate(if all.is_empty() {
-                t!("web-citizen-no-access-others-part")
-            } else {
-                t!("web-citizen-newest-first-excluding-own")
-            }))
-        }
-        ul.rows { @for row in rows { (row) } }
-        @if !from.is_empty() {
-            p {
-                a href=(with("from", &from).to_url("seen")) {
-                    (t!(context, "web-citizen-see-older-entries"))
-                }
-            }
-        }
-    };
-    context.page(t!(context, "web-citizen-accessed-data"), body)
 }

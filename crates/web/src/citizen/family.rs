@@ -1,7 +1,7 @@
 //! Lets a citizen act for a child, a parent or a dependant. The usual citizen pages are then served
-//! under `for-KEY/`, where `CA_KEY_FILE` identifies the representation.
+//! under `for-KEY/`, where `KEY` identifies the representation.
 
-use super::credential;
+use super::{credential, details};
 use crate::components::representatives::{self as shared, url_key};
 use crate::components::{forms, layout};
 use crate::request::context::RequestContext;
@@ -10,23 +10,24 @@ use crate::request::fields::Fields;
 use i18n::{Message, t};
 use maud::{Markup, html};
 use uuid::Uuid;
-use wire::v1::RepresentationKind;
+use wire::v1::{self, RepresentationKind};
 
 /// Pages that a user may open only for their own account, not for a person they represent. For
 /// example, that person's credential would let the user sign in as them.
 const OWN_ACCOUNT_PAGES: [&str; 6] =
     ["credential", "code.png", "subscription", "family", "dismiss", "whom"];
 
-/// Pages about consents and history. A representative of the kind `Helper`, who may only book,
-/// cannot open them.
-const HELPER_DENIED_PAGES: [&str; 4] = ["permissions", "seen", "receipt", "verify"];
+/// Pages about consents, history and details. A representative of the kind `Helper`, who may only
+/// book, cannot open them.
+const HELPER_DENIED_PAGES: [&str; 9] =
+    ["permissions", "seen", "receipt", "verify", "details", "forget", "clinic", "code", "phone"];
 /// Pages that need a verified account.
-const VERIFIED_PAGES: [&str; 6] =
-    ["subscription", "credential", "family", "permissions", "seen", "receipt"];
+const VERIFIED_PAGES: [&str; 8] =
+    ["subscription", "credential", "family", "permissions", "seen", "receipt", "details", "clinic"];
 
 /// Switches the request to act for the represented person that its `for-KEY/` path identifies.
 /// Returns whether the requested page is available to representatives.
-pub fn act_for(context: &mut RequestContext<'_>) -> Result<bool, PageError> {
+pub async fn act_for(context: &mut RequestContext<'_>) -> Result<bool, PageError> {
     let representation = context
         .caller
         .represents
@@ -36,6 +37,18 @@ pub fn act_for(context: &mut RequestContext<'_>) -> Result<bool, PageError> {
     let representation = representation.ok_or_else(|| {
         PageError::InvalidInput(t!(context, "web-citizen-not-represent-person").to_owned())
     })?;
+    switch_to(context, representation);
+    if !context.caller.verified && HELPER_DENIED_PAGES.contains(&context.page.as_str()) {
+        return Err(PageError::InvalidInput(t!(context, "web-citizen-only-patient").to_owned()));
+    }
+    let is_available = !OWN_ACCOUNT_PAGES.contains(&context.page.as_str());
+    if is_available {
+        context.caller.display_name = details::fetch_own(context).await.full_name;
+    }
+    Ok(is_available)
+}
+
+fn switch_to(context: &mut RequestContext<'_>, representation: v1::Representation) {
     context.acting_for = Some(representation.clone());
     context.present_patient = Uuid::from_slice(&representation.person).unwrap_or_default().into();
     // A representative of the kind `Helper` cannot give consent, so treat them like an unverified
@@ -43,10 +56,57 @@ pub fn act_for(context: &mut RequestContext<'_>) -> Result<bool, PageError> {
     context.caller.verified = representation.kind() != RepresentationKind::Helper;
     context.caller.person = representation.person;
     context.caller.represents.clear();
-    if !context.caller.verified && HELPER_DENIED_PAGES.contains(&context.page.as_str()) {
-        return Err(PageError::InvalidInput(t!(context, "web-citizen-only-patient").to_owned()));
+}
+
+/// A person whom the user represents.
+pub struct Relative<'a> {
+    /// A copy of the request's context whose calls act for this person.
+    pub context: RequestContext<'a>,
+    /// The user's authority to act for them.
+    pub representation: v1::Representation,
+    /// Their details, as far as any are stored and the user may see them.
+    pub details: v1::PersonDetails,
+}
+
+impl<'a> Relative<'a> {
+    /// Fetches the people of these representations.
+    pub async fn fetch_all(own: &RequestContext<'a>, all: &[v1::Representation]) -> Vec<Self> {
+        let mut relatives = Vec::new();
+        for representation in all.iter().cloned() {
+            let mut context = RequestContext::new(own.site, own.services.clone(), own.head.clone());
+            (context.token, context.caller) = (own.token.clone(), own.caller.clone());
+            switch_to(&mut context, representation.clone());
+            let details = details::fetch_own(&context).await;
+            relatives.push(Self { context, representation, details });
+        }
+        relatives
     }
-    Ok(!OWN_ACCOUNT_PAGES.contains(&context.page.as_str()))
+
+    /// Returns their name or, without one, their relationship and short ID.
+    pub fn label(&self) -> String {
+        match self.details.full_name.as_str() {
+            "" => shared::represented_label(&self.context, &self.representation),
+            name => name.to_owned(),
+        }
+    }
+
+    /// Returns the relationship and age to show beside a name; empty without a name.
+    pub fn description(&self) -> String {
+        if self.details.full_name.is_empty() {
+            return String::new();
+        }
+        let relationship = shared::relationship(&self.context, &self.representation);
+        let age_years = details::age_years(&self.context, &self.details);
+        match self.context.age_and_sex(&v1::CaseSummary { age_years, ..Default::default() }) {
+            age if age.is_empty() => relationship.to_owned(),
+            age => format!("{relationship}, {age}"),
+        }
+    }
+
+    /// Returns the URL of one of their pages.
+    pub fn url(&self, page: &str) -> String {
+        format!("for-{}/{page}", url_key(&self.representation))
+    }
 }
 
 /// Returns whether a page is available to the user, who may be acting for another person.
@@ -60,19 +120,11 @@ pub fn is_page_available(context: &RequestContext<'_>, page: &str) -> bool {
     }
 }
 
-/// Returns a link to this page for each person that the user represents.
-pub fn represented_links(context: &RequestContext<'_>, page: &str) -> Vec<(String, String)> {
-    let all = context.caller.represents.iter();
-    all.map(|entry| {
-        (shared::represented_label(context, entry), format!("for-{}/{page}", url_key(entry)))
-    })
-    .collect()
-}
-
-/// Asks who the appointment is for. It is the first question for representatives.
+/// Asks who the appointment is for.
 pub async fn choose_patient(context: &RequestContext<'_>) -> PageResult {
     let mut all = vec![(t!(context, "web-citizen-me").to_owned(), "book".to_owned())];
-    all.extend(represented_links(context, "book"));
+    let relatives = Relative::fetch_all(context, &context.caller.represents).await;
+    all.extend(relatives.iter().map(|relative| (relative.label(), relative.url("book"))));
     let body = html! {
         (forms::link_list(all)) p.hint { (t!(context, "web-citizen-book-child-mother-another")) }
     };
@@ -86,6 +138,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     // to date.
     let represented =
         crate::request::caller::fetch_caller(context, &context.token).await?.represents;
+    let relatives = Relative::fetch_all(context, &represented).await;
     let list = |title: Message, cards: Vec<Markup>| {
         html! {
             h2 { (context.translate(title)) }
@@ -94,8 +147,13 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         }
     };
     let card = |title: String, entry| shared::card(context, &title, entry, Fields::default());
-    let others =
-        represented.iter().map(|entry| card(shared::represented_label(context, entry), entry));
+    let others = relatives.iter().map(|relative| {
+        let title = match relative.description() {
+            description if description.is_empty() => relative.label(),
+            description => format!("{} · {description}", relative.label()),
+        };
+        card(title, &relative.representation)
+    });
     let own = representatives
         .iter()
         .map(|entry| card(shared::representative_label(context, entry), entry));

@@ -1,70 +1,48 @@
 //! The patient's waiting lists. A slot offered from a waiting list is held for the patient, and
 //! appears on the home page like any other hold.
 
-use super::{book, credential};
+use super::{book, details, family, location};
 use crate::components::{booking, forms, layout, places};
 use crate::limits::PLACES_SHOWN;
 use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
-use crate::request::fields::with;
+use crate::request::error::PageResult;
+use crate::request::fields::{Fields, with};
+use crate::request::portal::HOME;
 use calendar::LocalDate;
-use geography::STATES;
 use i18n::t;
 use maud::{Markup, html};
 use wire::v1;
-
-/// Returns an approximate distance for sorting, accurate enough within a state.
-fn approximate_distance(from: v1::Position, latitude: f64, longitude: f64) -> u64 {
-    let east = (longitude - from.longitude) * from.latitude.to_radians().cos();
-    (((latitude - from.latitude).powi(2) + east.powi(2)).sqrt() * 1e4) as u64
-}
 
 /// Lists the nearest facilities of the user's institution that offer the service, whether or not
 /// they have free slots.
 pub async fn nearby_facilities(context: &RequestContext<'_>) -> PageResult {
     let need = book::need_from_answers(context)?;
     let (need_label, from) = (context.need_label(Some(&need)), need.near.unwrap_or_default());
-    let town = |item: &geography::Town| {
-        approximate_distance(
-            from,
-            f64::from(item.north_centidegrees) / 100.0,
-            f64::from(-item.west_centidegrees) / 100.0,
-        )
-    };
-    let state = STATES.iter().min_by_key(|state| state.towns.iter().map(town).min());
-    let state = state.ok_or(PageError::NotFound)?;
-    let institutions = credential::fetch_own_person(context).await?.institution_codes;
-    let mut all = rpc_list!(
-        context,
-        Catalogue
-            .list_facilities(ListFacilitiesRequest { state: state.clues_prefix.to_owned() })
-            .facilities
-    );
-    all.retain(|item| {
-        institutions.is_empty()
-            || institutions.contains(&wire::names::last_segment(&item.institution).to_owned())
-    });
-    all.sort_by_key(|item| {
-        item.position
-            .map(|location| approximate_distance(from, location.latitude, location.longitude))
-    });
+    let (state, all) = location::own_facilities_near(context, from).await?;
     let offers = |item: &&v1::Service| {
         item.status() == v1::ServiceStatus::Open && context.kind_label(item.kind) == need_label
     };
     let matches =
         all.iter().filter_map(|location| Some((location, location.services.iter().find(offers)?)));
     let matches: Vec<_> = matches.take(PLACES_SHOWN as usize).collect();
+    let answers = book::answers(context);
+    let other_ways = [
+        (t!(context, "web-citizen-search-near-another-town"), answers.clone().with("near", "")),
+        (t!(context, "web-citizen-search-time"), answers.with("part", 0).with("before", "")),
+        (t!(context, "web-citizen-book-another-appointment"), Fields::default()),
+    ];
     let body = html! {
         @if matches.is_empty() {
             p { (t!(context, "web-citizen-no-facility-institution", state = state.name)) }
-            p { a href="book" { (t!(context, "web-citizen-book-another-appointment")) } }
         } @else { p { (t!(context, "web-citizen-when-slot-frees-up")) } }
         @for (location, service) in matches {
             @let join = with("service", &service.name).with("join", 1);
             (card(context, location, &service.name,
                 forms::button("wait", join, t!(context, "web-citizen-join-list"))))
         }
+        h2 { (t!(context, "web-citizen-other-ways")) }
+        (forms::link_list(other_ways.map(|(label, query)| (label, query.to_url("book")))))
     };
     context.page(t!(context, "web-citizen-waiting-list-want-join"), body)
 }
@@ -91,6 +69,7 @@ pub async fn my_lists(context: &RequestContext<'_>) -> PageResult {
         let Some(entry) = list.waiters.first() else { continue };
         let last_date = LocalDate::parse(&entry.last_date)
             .map_or_else(|_| entry.last_date.clone(), |date| context.format_day(date));
+        let facility = context.facility(&name).await?;
         let content = html! {
             p { strong { (t!(context, "web-citizen-position", position = entry.position)) } }
             p { (t!(context, "web-citizen-we-offer-slots-up", last_date)) }
@@ -101,18 +80,67 @@ pub async fn my_lists(context: &RequestContext<'_>) -> PageResult {
                     }
                 }
             }
+            h3 { (t!(context, "web-citizen-meanwhile")) }
+            (next_steps(context, &facility, &name))
             (forms::button("wait", with("service", &name),
                 t!(context, "web-citizen-leave-list")))
         };
-        cards.push(card(context, &context.facility(&name).await?, &name, content));
+        cards.push(card(context, &facility, &name, content));
     }
-    let about = if cards.is_empty() {
-        t!("web-citizen-not-waiting-list")
-    } else {
-        t!("web-citizen-when-slot-frees-up")
+    let details = details::fetch_own(context).await;
+    let body = html! {
+        @if cards.is_empty() {
+            p { (t!(context, "web-citizen-not-waiting-list")) }
+            p { a.button.main.wide href="book" { (t!(context, "web-citizen-book-appointment-2")) } }
+        } @else {
+            @for card in cards { (card) }
+            h2 { (t!(context, "web-citizen-how-offer-arrives")) }
+            p { (t!(context, "web-citizen-when-slot-frees-up")) }
+            (offer_channels(context, &details))
+        }
+        p { a href=(HOME) { (t!(context, "web-citizen-back-my-appointments")) } }
     };
-    let body = html! { p { (context.translate(about)) } @for card in cards { (card) } };
     context.page(t!(context, "web-citizen-my-waiting-lists"), body)
+}
+
+/// Renders the ways to get an appointment without waiting for an offer.
+fn next_steps(context: &RequestContext<'_>, facility: &v1::Facility, service: &str) -> Markup {
+    html! { ul.choices {
+        li { a href=(with("service", service).to_url("hours")) {
+            (t!(context, "web-citizen-see-free-days"))
+        } }
+        @if let Some(search) = book::search_near(facility, service) {
+            li { a href=(search.to_url("book")) {
+                (t!(context, "web-citizen-search-nearby-facilities"))
+            } }
+        }
+    } (call_facility(context, facility)) }
+}
+
+/// Renders the suggestion to call a facility, if it has a telephone.
+pub fn call_facility(context: &RequestContext<'_>, facility: &v1::Facility) -> Markup {
+    html! { @if !facility.telephone.is_empty() { p {
+        (t!(context, "web-citizen-call-facility")) " " (forms::telephone_link(&facility.telephone))
+    } } }
+}
+
+/// Says where a message about an offer goes, or that there is nowhere to send one.
+fn offer_channels(context: &RequestContext<'_>, details: &v1::PersonDetails) -> Markup {
+    let has_contact = !details.phone.is_empty() || !details.email.is_empty();
+    html! {
+        @if !details.phone.is_empty() {
+            @let digits = details::last_digits(details);
+            p { (t!(context, "web-citizen-offer-by-phone", digits)) }
+        }
+        @if !details.email.is_empty() {
+            p { (t!(context, "web-citizen-offer-by-email", email = details.email)) }
+        }
+        @if !has_contact { p { strong { (t!(context, "web-citizen-offer-no-contact")) } } }
+        @if family::is_page_available(context, "details") { p { a href="details" {
+            @if has_contact { (t!(context, "web-citizen-change-contact")) }
+            @else { (t!(context, "web-citizen-add-contact")) }
+        } } }
+    }
 }
 
 /// Joins or leaves the waiting list of `service`.

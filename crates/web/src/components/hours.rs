@@ -5,7 +5,7 @@ use crate::components::{datetime, forms, places};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::Fields;
-use crate::request::portal::{HOME, Portal};
+use crate::request::portal::HOME;
 use crate::translation::capitalize;
 use calendar::LocalDate;
 use i18n::{Message, t};
@@ -38,16 +38,19 @@ impl From<TimePreference> for Message {
     }
 }
 
+/// The minute of the day at which the afternoon shift begins.
+pub const AFTERNOON_MINUTE: u32 = 14 * 60;
+
 /// The page sizes of the list of days (14) and of the list of times within a day (48).
 const PAGE_SIZES: [i32; 2] = [14, 48];
 
 /// Returns the hours filter selected by the `part` field, an index into [`TimePreference`].
 pub fn preferred_hours(context: &RequestContext<'_>) -> Option<v1::Hours> {
-    let (change_of_shift, all) = (14 * 60, v1::Hours::default());
+    let all = v1::Hours::default();
     Some(match TimePreference::ALL.get(context.fields.parsed::<usize>("part")?)? {
         TimePreference::Any => return None,
-        TimePreference::Morning => v1::Hours { until_minute: change_of_shift, ..all },
-        TimePreference::Afternoon => v1::Hours { from_minute: change_of_shift, ..all },
+        TimePreference::Morning => v1::Hours { until_minute: AFTERNOON_MINUTE, ..all },
+        TimePreference::Afternoon => v1::Hours { from_minute: AFTERNOON_MINUTE, ..all },
         TimePreference::Weekend => {
             v1::Hours { weekdays: vec![Weekday::Saturday.into(), Weekday::Sunday.into()], ..all }
         }
@@ -82,11 +85,7 @@ pub fn local_time_suffix(
 }
 
 /// Renders the days with free slots, each linked to its times.
-pub fn render_free_days(
-    context: &RequestContext<'_>,
-    query: &Fields,
-    days: &[v1::FreeDay],
-) -> Markup {
+fn render_free_days(context: &RequestContext<'_>, query: &Fields, days: &[v1::FreeDay]) -> Markup {
     forms::link_list(days.iter().map(|day| {
         let name = capitalize(&context.day_of(day.start_time, &day.time_zone));
         let label = match day.free {
@@ -108,7 +107,7 @@ pub async fn page(
     let zone = &facility.time_zone;
     let day = LocalDate::parse(context.fields.text("day")).ok();
     let midnight = |day| datetime::zone(zone).midnight(day);
-    let mut response = rpc!(
+    let response = rpc!(
         context,
         Capacities.list_slots(ListSlotsRequest {
             parent: parent.clone(),
@@ -124,18 +123,10 @@ pub async fn page(
         })
     )?;
     let query = context.fields.clone().with("from", "").with("lang", "").with("taken", "");
-    if context.portal == Some(Portal::Citizen) {
-        // Show each start time only once, even if several practitioners have a slot then, because a
-        // practitioner's number means nothing to a patient.
-        response.slots.dedup_by_key(|slot| slot.start_time);
-    }
     let moving = BookingView::from_move_field(context).await?;
     let display_zone =
         moving.as_ref().and_then(BookingView::home_facility).map_or(zone, |unit| &unit.time_zone);
-    let hour = |time| match context.day_of(time, display_zone) == context.day_of(time, zone) {
-        true => datetime::format_hour(time, display_zone),
-        false => context.date_time(time, display_zone),
-    };
+    let hour = |time| time_label(context, time, zone, display_zone);
     let body = html! {
         (taken_notice(context, &query))
         @if query.has("following") { p { (t!(context, "web-following-visits-series")) } }
@@ -170,8 +161,21 @@ pub async fn page(
         .page(context.translate(if day.is_some() { t!("web-time") } else { t!("web-day") }), body)
 }
 
+/// Formats a slot's time in `display_zone`, with the date if it differs from that in `zone`.
+pub fn time_label(
+    context: &RequestContext<'_>,
+    time: Option<prost_types::Timestamp>,
+    zone: &str,
+    display_zone: &str,
+) -> String {
+    match context.day_of(time, display_zone) == context.day_of(time, zone) {
+        true => datetime::format_hour(time, display_zone),
+        false => context.date_time(time, display_zone),
+    }
+}
+
 /// Renders the alert that the chosen time was taken, if it was.
-fn taken_notice(context: &RequestContext<'_>, query: &Fields) -> Markup {
+pub fn taken_notice(context: &RequestContext<'_>, query: &Fields) -> Markup {
     html! {
         @if context.fields.has("taken") {
             (forms::alert(t!(context, "web-time-no-longer-available")))

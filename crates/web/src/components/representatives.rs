@@ -1,5 +1,5 @@
-//! Displays and ends representations, for citizens and desks. The registry stores no names, so
-//! people are labelled by relationship and short ID.
+//! Displays and ends representations, for citizens and desks. A person without a stored name is
+//! labelled by relationship and short ID.
 
 use crate::components::{card, forms};
 use crate::request::calls::reference_by_id;
@@ -21,16 +21,29 @@ pub fn url_key(representation: &v1::Representation) -> String {
     digest[..4].iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
-/// Returns the label of the represented person, as shown to their representative.
+/// Returns what the represented person is to their representative, such as `Tu hija o hijo`.
+pub fn relationship(
+    context: &RequestContext<'_>,
+    representation: &v1::Representation,
+) -> &'static str {
+    context.translate(match representation.kind() {
+        Kind::Parent => t!("web-child"),
+        Kind::Guardian => t!("web-person-under-guardianship"),
+        Kind::Helper | Kind::Unspecified => t!("web-person-help"),
+    })
+}
+
+/// Returns the label of the represented person, as shown to their representative. While acting for
+/// that person, it is their name if they have one.
 pub fn represented_label(
     context: &RequestContext<'_>,
     representation: &v1::Representation,
 ) -> String {
-    let label = context.translate(match representation.kind() {
-        Kind::Parent => t!("web-child"),
-        Kind::Guardian => t!("web-person-under-guardianship"),
-        Kind::Helper | Kind::Unspecified => t!("web-person-help"),
-    });
+    let name = &context.caller.display_name;
+    if context.acting_for.as_ref() == Some(representation) && !name.is_empty() {
+        return t!(context, "web-citizen-acting-for", name);
+    }
+    let label = relationship(context, representation);
     // For a child, show the year in which they come of age, which tells siblings apart.
     let label = match representation
         .until_date

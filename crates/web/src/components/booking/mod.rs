@@ -1,12 +1,18 @@
-//! The page of one hold or booking, shared by the patient and desk portals.
+//! The page of one hold or booking, shared by the patient and staff portals.
 
-use crate::components::{forms, layout, places, teleconsultation};
+mod changes;
+mod slip;
+
+pub use changes::{cancel, confirm, confirm_cancellation, move_to, release};
+pub use slip::{practitioner_lines, slip_lines};
+
+use crate::components::staff::practitioner_resource;
+use crate::components::{forms, places};
 use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult, if_permitted};
+use crate::request::error::{PageError, if_permitted};
 use crate::request::fields::with;
 use crate::request::portal::Portal;
-use crate::translation::capitalize;
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::{labels, schedules};
@@ -21,6 +27,12 @@ pub struct BookingView {
     pub facility: v1::Facility,
     /// The teleconsultation that the booking belongs to, if any.
     pub teleconsultation: Option<v1::Teleconsultation>,
+    /// The patient's name; empty if it is unknown or the user may not see it.
+    pub patient_name: String,
+    /// The patient's age and sex, for staff.
+    patient_summary: Option<v1::CaseSummary>,
+    /// The name and room of the slot's practitioner, if the facility has recorded them.
+    pub practitioner: Option<v1::DisplayName>,
     /// The facility on the patient's end of a teleconsultation. Unset in the ward portal, where
     /// each facility sees its own booking.
     patient_facility: Option<v1::Facility>,
@@ -56,8 +68,8 @@ impl BookingView {
         Self::fetch(context, id).await.map(Some)
     }
 
-    /// Fetches a hold or booking by ID. For a hold, also fetches the other holds that were granted
-    /// together with it.
+    /// Fetches a hold or booking by ID, with its practitioner and, for staff, its patient. For a
+    /// hold, also fetches the other holds that were granted together with it.
     pub async fn fetch_with_group(
         context: &RequestContext<'_>,
         id: u64,
@@ -71,7 +83,25 @@ impl BookingView {
         for other in all.filter(|other| is_held && *other != id) {
             fetched.group_holds.extend(if_permitted(Self::fetch(context, other).await)?);
         }
+        Self::name_practitioners(context, std::slice::from_mut(&mut fetched)).await;
+        if matches!(context.portal, Some(Portal::Desk | Portal::Ward)) {
+            let case = &fetched.commitment.name;
+            let patients = context.fetch_patients(vec![case]).await;
+            fetched.patient_name = patients.name(case).unwrap_or_default().to_owned();
+            fetched.patient_summary = patients.summary(case).cloned();
+        }
         Ok(fetched)
+    }
+
+    async fn name_practitioners(context: &RequestContext<'_>, all: &mut [Self]) {
+        let resource = |Self { commitment, .. }: &Self| match commitment.practitioner {
+            0 => String::new(),
+            number => practitioner_resource(&commitment.service, number),
+        };
+        let names = context.fetch_staff_names(all.iter().map(resource).collect()).await;
+        for booking in all {
+            booking.practitioner = names.get(&resource(booking)).cloned();
+        }
     }
 
     /// Creates a view for use in a list, without teleconsultation details or related holds.
@@ -80,6 +110,9 @@ impl BookingView {
             commitment,
             facility,
             teleconsultation: None,
+            patient_name: String::new(),
+            patient_summary: None,
+            practitioner: None,
             patient_facility: None,
             group_holds: Vec::new(),
         }
@@ -128,6 +161,7 @@ impl BookingView {
                 fetched.push(entry);
             }
         }
+        Self::name_practitioners(context, &mut fetched).await;
         Ok(fetched)
     }
 
@@ -152,19 +186,6 @@ impl BookingView {
         self.patient_facility
             .as_ref()
             .filter(|_| has_own_unit && self.commitment.modality() != Modality::InPerson)
-    }
-
-    /// Renders the slip lines (service, time and place) that the booking would have if it were
-    /// moved to `slot`.
-    pub fn slip_after_move(
-        &self,
-        context: &RequestContext<'_>,
-        facility: &v1::Facility,
-        slot: &v1::Slot,
-    ) -> Markup {
-        let (unit, is_from_home) = (self.home_facility().unwrap_or(facility), self.is_from_home());
-        let (destination, time) = (if is_from_home { facility } else { unit }, slot.start_time);
-        render_slip_lines(context, destination, slot.kind, (time, &unit.time_zone), is_from_home)
     }
 
     /// Returns the kind of service; for a teleconsultation, the specialist's.
@@ -224,66 +245,6 @@ impl BookingView {
         })
     }
 
-    /// Renders the booking's slip: its number, service, time and place.
-    pub fn slip(&self, context: &RequestContext<'_>) -> Markup {
-        let commitment = &self.commitment;
-        let until = match commitment.status() {
-            Status::Held => Some(t!("web-booking-hold-expires")),
-            Status::Booked if commitment.slot_start_time.is_none() => {
-                Some(t!("web-booking-arrive"))
-            }
-            _ => None,
-        };
-        html! {
-            @if commitment.stranded {
-                (forms::alert(t!(context, "web-booking-facility-closed-slot")))
-            }
-            dl.slip {
-                dt { (t!(context, "web-booking-number")) } dd.large { (commitment.id) }
-                @let time = (commitment.slot_start_time, self.zone());
-                (render_slip_lines(
-                    context, self.destination(), self.kind(), time, self.is_from_home()
-                ))
-                @if commitment.practitioner > 0 && context.portal != Some(Portal::Citizen) {
-                    dt {
-                        (t!(context, "web-booking-practitioner"))
-                    } dd { (commitment.practitioner) }
-                }
-                @if let Some(until) = until.filter(|_| commitment.deadline_time.is_some()) {
-                    dt { (context.translate(until)) }
-                    dd {
-                        @let zone = self.zone();
-                        (context.date_time(commitment.deadline_time, zone))
-                        ", " (context.zone_label(zone))
-                    }
-                }
-                @if let Some(basis) = commitment.basis.filter(|_| commitment.end_time.is_none()) {
-                    dt { (t!(context, "web-booking-legal-basis")) }
-                    dd { (context.cell_title(labels::basis_kind(basis.kind))) }
-                }
-            }
-            (self.follow_ups(context))
-        }
-    }
-
-    /// Renders the next steps for an ended booking: a link to the booking that replaced it or, for
-    /// staff, a button to undo the cancellation.
-    fn follow_ups(&self, context: &RequestContext<'_>) -> Markup {
-        let (commitment, successor) =
-            (&self.commitment, last_segment(&self.commitment.transferred_to));
-        let is_staff = matches!(context.portal, Some(Portal::Desk | Portal::Ward));
-        html! {
-            @if !successor.is_empty() {
-                @let label = t!(context, "web-booking-see-new-appointment-number", successor);
-                p { a.button.main href=(url(successor)) { (label) } }
-            }
-            @if is_staff && commitment.status() == Status::Cancelled {
-                (forms::button("cancel", with("id", commitment.id).with("undo", 1),
-                    t!(context, "web-booking-cancelled-mistake")))
-            }
-        }
-    }
-
     /// Renders the buttons of a hold.
     pub fn hold_buttons(&self, context: &RequestContext<'_>) -> Markup {
         if !self.commitment.referral.is_empty() {
@@ -326,154 +287,4 @@ impl BookingView {
             }
         }
     }
-}
-
-/// Renders the service, time and place as slip lines.
-pub fn slip_lines(
-    context: &RequestContext<'_>,
-    facility: &v1::Facility,
-    service: &str,
-    start: Option<prost_types::Timestamp>,
-) -> Markup {
-    let kind = places::service_kind(facility, service);
-    render_slip_lines(
-        context,
-        facility,
-        kind,
-        (start, &facility.time_zone),
-        places::is_remote(kind),
-    )
-}
-
-fn render_slip_lines(
-    context: &RequestContext<'_>,
-    facility: &v1::Facility,
-    kind: Option<v1::ServiceKind>,
-    (start, zone): (Option<prost_types::Timestamp>, &str),
-    is_from_home: bool,
-) -> Markup {
-    html! {
-        dt { (t!(context, "web-booking-what")) } dd { (context.kind_label(kind)) }
-        @if start.is_some() {
-            dt { (t!(context, "web-booking-when")) }
-            dd {
-                strong { (capitalize(&context.date_time(start, zone))) }
-                br; (context.zone_label(zone))
-                @if is_from_home { (teleconsultation::in_other_zones(context, start, zone)) }
-            }
-        }
-        dt {
-            (context.translate(if is_from_home {
-                t!("web-booking-attending")
-            } else {
-                t!("web-booking-where")
-            }))
-        }
-        dd {
-            strong { (facility.display_name) } br;
-            (places::institution_label(&facility.institution))
-            @if !facility.address.is_empty() && !is_from_home { br; (facility.address) }
-        }
-        @if !facility.telephone.is_empty() {
-            dt { (t!(context, "web-booking-telephone")) } dd {
-                (forms::telephone_link(&facility.telephone))
-            }
-        }
-    }
-}
-
-fn redirect_to_booking(context: &RequestContext<'_>) -> PageResult {
-    layout::redirect(&url(context.fields.text("id")))
-}
-
-/// Confirms a hold, turning it into a booking.
-pub async fn confirm(context: &RequestContext<'_>) -> PageResult {
-    let (name, fencing) = (requested_booking_name(context)?, context.required_field("fencing")?);
-    rpc_write!(context, Bookings.confirm_hold(ConfirmHoldRequest { name, fencing }))?;
-    redirect_to_booking(context)
-}
-
-/// Releases a hold.
-pub async fn release(context: &RequestContext<'_>) -> PageResult {
-    let (name, fencing) = (requested_booking_name(context)?, context.required_field("fencing")?);
-    rpc_write!(context, Bookings.release_hold(ReleaseHoldRequest { name, fencing }))?;
-    redirect_to_booking(context)
-}
-
-/// Asks for confirmation before cancelling, since someone else may take the place as soon as it is
-/// free.
-pub async fn confirm_cancellation(context: &RequestContext<'_>) -> PageResult {
-    let booking = BookingView::from_id_field(context).await?;
-    if booking.commitment.status() != Status::Booked {
-        return redirect_to_booking(context);
-    }
-    let body = html! {
-        (booking.slip(context))
-        div.actions {
-            (forms::main_button("cancel", with("id", booking.commitment.id),
-                t!(context, "web-booking-yes-cancel")))
-            @if !booking.commitment.series.is_empty() {
-                @let all = with("id", booking.commitment.id).with("following", 1);
-                (forms::button("cancel", all, t!(context, "web-booking-cancel-following-visits")))
-            }
-            a.button href=(url(booking.commitment.id)) { (t!(context, "web-booking-no-keep")) }
-        }
-    };
-    context.page(t!(context, "web-booking-cancel-booking-2"), body)
-}
-
-/// Cancels a booking, optionally with the `following` visits of its series, or undoes a
-/// cancellation if `undo` is set.
-pub async fn cancel(context: &RequestContext<'_>) -> PageResult {
-    let name = requested_booking_name(context)?;
-    if context.fields.has("undo") {
-        return undo_cancellation(context, name).await;
-    }
-    if context.fields.has("following") {
-        rpc_write!(context, Bookings.cancel_series(CancelSeriesRequest { name }))?;
-    } else {
-        rpc_write!(context, Bookings.cancel_booking(CancelBookingRequest { name }))?;
-    }
-    redirect_to_booking(context)
-}
-
-async fn undo_cancellation(context: &RequestContext<'_>, name: String) -> PageResult {
-    let (recorded, reason) =
-        (Status::Cancelled.into(), t!(context, "web-booking-cancelled-mistake-2").to_owned());
-    let response = rpc_write!(
-        context,
-        Bookings.correct_booking(CorrectBookingRequest { name, recorded, reason })
-    )?;
-    if response.still_cancelled.is_empty() {
-        return redirect_to_booking(context);
-    }
-    let numbers: Vec<_> = response.still_cancelled.iter().map(|name| last_segment(name)).collect();
-    let body = html! {
-        (forms::alert(&t!(context, "web-booking-visits-series-remain",
-            numbers = numbers.join(", "))))
-        p {
-            a.button.main href=(url(context.fields.text("id"))) {
-                (t!(context, "web-booking-view-appointment"))
-            }
-        }
-    };
-    context.page(t!(context, "web-booking-booking-restored"), body)
-}
-
-/// Moves the booking in the `move` field to a place, optionally with the `following` visits of its
-/// series. Returns the URL of the new booking.
-pub async fn move_to(context: &RequestContext<'_>, place: &str) -> Result<String, PageError> {
-    let name = format!("bookings/{}", context.required_field::<u64>("move")?);
-    if context.fields.has("following") {
-        let place = place.to_owned();
-        let response =
-            rpc_write!(context, Bookings.transfer_series(TransferSeriesRequest { name, place }))?;
-        return Ok(url(response.bookings.first().map_or(0, |first| first.id)));
-    }
-    let candidates = crate::request::calls::single_candidate(place);
-    let response = rpc_write!(
-        context,
-        Bookings.transfer_booking(TransferBookingRequest { name, candidates })
-    )?;
-    Ok(grant_url(&response))
 }

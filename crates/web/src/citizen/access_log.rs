@@ -1,0 +1,252 @@
+//! The log of who read a patient's data or made decisions about them, summarised by viewer.
+
+use super::dates;
+use crate::components::staff::{StaffNames, login_resource};
+use crate::components::{datetime, events};
+use crate::limits::{ACCESS_LINES_SHOWN, ACCESS_PAGES_MAX};
+use crate::request::calls::FacilityDirectory;
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
+use crate::request::fields::with;
+use crate::translation::capitalize;
+use client::limits::HISTORY_PAGE_MAX;
+use i18n::t;
+use maud::{Markup, html};
+use std::cmp::Reverse;
+use wire::v1::commitment_change::Kind;
+use wire::v1::list_booking_history_request::By;
+use wire::v1::{self, CommitmentStatus, Role, event::Happening};
+
+/// An action, which one viewer took one or more times on one day.
+struct Line {
+    /// The latest of those events.
+    event: v1::Event,
+    description: String,
+    count: usize,
+}
+
+impl Line {
+    fn viewer(&self) -> (Option<v1::Author>, &str) {
+        (self.event.author, &self.event.author_facility)
+    }
+
+    fn repeats(&self, other: &Self) -> bool {
+        let day = |line: &Self| dates::local_date(line.event.time, &line.event.time_zone);
+        self.viewer() == other.viewer()
+            && self.description == other.description
+            && self.event.facility == other.event.facility
+            && day(self) == day(other)
+    }
+}
+
+/// Merges repeated actions, newest first, until a page is full. Returns the lines and, if actions
+/// are left over, the revision below which they are. A revision is never split between pages.
+fn summarise(mut all: Vec<Line>) -> (Vec<Line>, Option<u64>) {
+    all.sort_by_key(|line| Reverse(line.event.revision));
+    let (mut lines, mut revision) = (Vec::<Line>::new(), 0);
+    for line in all {
+        let is_full = lines.len() >= ACCESS_LINES_SHOWN && line.event.revision < revision;
+        let repeated = lines.iter().position(|shown| shown.repeats(&line));
+        if is_full && repeated.is_none() {
+            return (lines, Some(revision));
+        }
+        revision = line.event.revision;
+        match repeated {
+            Some(index) => lines[index].count += 1,
+            None => lines.push(line),
+        }
+    }
+    (lines, None)
+}
+
+/// The fetched part of the log.
+#[derive(Default)]
+struct Log {
+    events: Vec<v1::Event>,
+    /// The token and the oldest revision of each fetched page.
+    pages: Vec<(String, u64)>,
+    /// If older events exist, the revision from which `events` is complete.
+    complete_from: Option<u64>,
+}
+
+async fn fetch_log(context: &RequestContext<'_>) -> Result<Log, PageError> {
+    let (mut log, mut from) = (Log::default(), context.fields.text("from").to_owned());
+    for _ in 0..ACCESS_PAGES_MAX {
+        let (person, page_size) = (context.caller.person.clone(), HISTORY_PAGE_MAX);
+        let page_token = from.clone();
+        let page = rpc!(context, Audit.who_saw(WhoSawRequest { person, page_size, page_token }))?;
+        let oldest = page.events.last().map_or(0, |event| event.revision);
+        log.pages.push((std::mem::replace(&mut from, page.next_page_token), oldest));
+        log.events.extend(page.events);
+        log.complete_from = (!from.is_empty()).then_some(oldest + 1);
+        if from.is_empty() {
+            break;
+        }
+    }
+    Ok(log)
+}
+
+const fn commitment_change(event: &v1::Event) -> Option<&v1::CommitmentChange> {
+    match &event.happening {
+        Some(Happening::Commitment(change)) => Some(change),
+        _ => None,
+    }
+}
+
+/// Fetches the corrections of the patient's bookings, such as an undone cancellation. The journal
+/// files them under the booking only, so `WhoSaw` does not return them.
+async fn fetch_corrections(context: &RequestContext<'_>) -> Result<Vec<Line>, PageError> {
+    let by = Some(By::Person(context.caller.person.clone()));
+    let histories = rpc_list!(
+        context,
+        Bookings.list_booking_history(ListBookingHistoryRequest { by: by.clone() }).histories
+    );
+    let mut lines = Vec::new();
+    for history in histories {
+        let mut is_cancelled = false;
+        for event in history.events {
+            let Some(change) = commitment_change(&event) else { continue };
+            let undoes_cancellation = is_cancelled;
+            is_cancelled = change.status() == CommitmentStatus::Cancelled;
+            if change.kind() == Kind::Corrected {
+                let description = match undoes_cancellation {
+                    true => t!(context, "web-citizen-undid-cancellation", id = history.id),
+                    false => describe(context, &event),
+                };
+                lines.push(Line { event, description, count: 1 });
+            }
+        }
+    }
+    Ok(lines)
+}
+
+fn describe(context: &RequestContext<'_>, event: &v1::Event) -> String {
+    let mut text = events::describe(context, event);
+    if let Some(change) = commitment_change(event) {
+        text = t!(context, "web-booking-number-id-status", id = change.id, status = text);
+    }
+    match events::legal_basis(context, event) {
+        Some(right) => format!("{text}. {}", t!(context, "web-citizen-legal-basis", right)),
+        None => text,
+    }
+}
+
+/// Lists the other people who read the patient's data or made decisions about the patient, from
+/// the page `from` of the log and below the revision `before`.
+pub async fn page(context: &RequestContext<'_>) -> PageResult {
+    let (log, mut all) = (fetch_log(context).await?, fetch_corrections(context).await?);
+    let is_correction = |event: &v1::Event| {
+        commitment_change(event).is_some_and(|change| change.kind() == Kind::Corrected)
+    };
+    let is_shown = |event: &v1::Event| {
+        let before = context.fields.parsed("before").unwrap_or(u64::MAX);
+        event.author != context.caller.author
+            && (log.complete_from.unwrap_or(0)..before).contains(&event.revision)
+    };
+    all.retain(|line| is_shown(&line.event));
+    for event in log.events.iter().filter(|event| is_shown(event) && !is_correction(event)) {
+        all.push(Line { event: event.clone(), description: describe(context, event), count: 1 });
+    }
+    let (lines, rest) = summarise(all);
+    let older = rest.or(log.complete_from).and_then(|before| {
+        let (from, _) = log.pages.iter().find(|page| page.1 < before).or(log.pages.last())?;
+        Some(with("from", from).with("before", before).to_url("seen"))
+    });
+    let shown: Vec<_> = lines.iter().map(|line| line.event.clone()).collect();
+    let directory = events::fetch_facilities(context, &shown).await?;
+    let staff = shown.iter().filter_map(|event| event.author.as_ref());
+    let staff = staff.filter(|author| author.role() != Role::Citizen).map(login_resource);
+    let names = context.fetch_staff_names(staff.collect()).await;
+    let mut viewers: Vec<Vec<&Line>> = Vec::new();
+    for line in &lines {
+        match viewers.iter_mut().find(|viewer| viewer[0].viewer() == line.viewer()) {
+            Some(viewer) => viewer.push(line),
+            None => viewers.push(vec![line]),
+        }
+    }
+    let body = html! {
+        p.hint {
+            @if lines.is_empty() { (t!(context, "web-citizen-no-access-others-part")) }
+            @else { (t!(context, "web-citizen-newest-first-excluding-own")) }
+        }
+        @for viewer in &viewers { (viewer_card(context, viewer, &directory, &names)) }
+        @if let Some(to) = older {
+            p { a href=(to) { (t!(context, "web-citizen-see-older-entries")) } }
+        }
+        @if !lines.is_empty() {
+            p { a href="permissions" { (t!(context, "web-citizen-unknown-viewer")) } }
+        }
+    };
+    context.page(t!(context, "web-citizen-accessed-data"), body)
+}
+
+/// Renders one viewer: who they are, how often and when they last appear, and what they did.
+fn viewer_card(
+    context: &RequestContext<'_>,
+    lines: &[&Line],
+    directory: &FacilityDirectory,
+    names: &StaffNames,
+) -> Markup {
+    let latest = &lines[0].event;
+    let workplace = directory.get(&latest.author_facility);
+    let zone = if workplace.name.is_empty() { &latest.time_zone } else { &workplace.time_zone };
+    let mut role = events::role_label(context, latest.author).to_owned();
+    if !workplace.name.is_empty() {
+        role = format!("{role}, {}", workplace.display_name);
+    }
+    let name = latest.author.as_ref().and_then(|author| names.get(&login_resource(author)));
+    let (count, day) =
+        (lines.iter().map(|line| line.count).sum::<usize>(), context.day_of(latest.time, zone));
+    html! { div.card.viewer {
+        @if let Some(name) = name { h2 { (name.text) } p.hint { (role) } } @else { h2 { (role) } }
+        details {
+            summary {
+                @if count == 1 { (t!(context, "web-citizen-one-access", day)) }
+                @else { (t!(context, "web-citizen-accesses", count, day)) }
+            }
+            ul { @for Line { event, description, count } in lines { li {
+                (description)
+                small {
+                    (capitalize(&context.day_of(event.time, zone))) ", "
+                    (datetime::format_hour(event.time, zone))
+                    @if *count > 1 { " · " (t!(context, "web-citizen-times-that-day", count)) }
+                    @let facility = directory.get(&event.facility);
+                    @if !facility.name.is_empty() { " · " (facility.display_name) }
+                }
+            } } }
+            small { (capitalize(&context.zone_label(zone))) }
+        }
+    } }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn line(revision: u64, principal: u64, day: i64) -> Line {
+        let event = v1::Event {
+            revision,
+            author: Some(v1::Author { principal, role: Role::Desk.into() }),
+            time: Some(prost_types::Timestamp { seconds: (20_000 + day) * 86_400, nanos: 0 }),
+            ..Default::default()
+        };
+        Line { event, description: "read".to_owned(), count: 1 }
+    }
+
+    #[test]
+    fn one_viewers_repeats_on_one_day_are_merged() {
+        let all = vec![line(1, 7, 0), line(2, 7, 1), line(3, 8, 1), line(4, 7, 1)];
+        let (lines, rest) = summarise(all);
+        let found: Vec<_> = lines.iter().map(|line| (line.event.revision, line.count)).collect();
+        assert_eq!((found, rest), (vec![(4, 2), (3, 1), (1, 1)], None));
+    }
+
+    #[test]
+    fn a_full_page_ends_between_revisions() {
+        let count = ACCESS_LINES_SHOWN as u64;
+        let mut all: Vec<_> = (1..=count + 2).map(|revision| line(revision, revision, 0)).collect();
+        all.push(line(3, 0, 0));
+        let (lines, rest) = summarise(all);
+        assert_eq!((lines.len(), rest), (ACCESS_LINES_SHOWN + 1, Some(3)));
+    }
+}

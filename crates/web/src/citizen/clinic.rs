@@ -1,0 +1,126 @@
+//! The patient's own clinic, where booking starts: the one in their details, or else that of their
+//! last appointment.
+
+use super::{details, family, location};
+use crate::components::{booking, forms, layout, places};
+use crate::limits::PLACES_SHOWN;
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
+use crate::request::fields::with;
+use i18n::t;
+use maud::html;
+use std::cmp::Reverse;
+use wire::v1::list_booking_history_request::By;
+use wire::v1::service_kind::Kind;
+use wire::v1::{self, commitment_change, event::Happening};
+
+/// The URL of the page for choosing a clinic. It has a query because the script that locates the
+/// user appends to one.
+pub const CHOOSE_URL: &str = "clinic?choose=1";
+
+/// Returns a facility's open outpatient services, each with its specialty.
+pub fn outpatient_services(facility: &v1::Facility) -> impl Iterator<Item = (&v1::Service, i32)> {
+    let open = facility.services.iter().filter(|entry| entry.status() == v1::ServiceStatus::Open);
+    open.filter_map(|service| match service.kind?.kind? {
+        Kind::Outpatient(specialty) => Some((service, specialty)),
+        Kind::Bed(_) | Kind::Teleconsultation(_) => None,
+    })
+}
+
+/// Returns whether a service is an outpatient service of this facility.
+pub fn is_outpatient(facility: &v1::Facility, service: &str) -> bool {
+    let kind = places::service_kind(facility, service).and_then(|kind| kind.kind);
+    matches!(kind, Some(Kind::Outpatient(_)))
+}
+
+/// Fetches the patient's own clinic. Returns `None` if they have none that takes appointments, or
+/// if a call fails: they can then still book by searching.
+pub async fn fetch_own(
+    context: &RequestContext<'_>,
+    details: &v1::PersonDetails,
+) -> Option<v1::Facility> {
+    let has_services = |facility: &v1::Facility| outpatient_services(facility).next().is_some();
+    if !details.home_facility.is_empty() {
+        return context.facility(&details.home_facility).await.ok().filter(has_services);
+    }
+    for service in booked_services(context).await.ok()?.iter().take(PLACES_SHOWN as usize) {
+        let facility = context.facility(service).await.ok()?;
+        if is_outpatient(&facility, service) && has_services(&facility) {
+            return Some(facility);
+        }
+    }
+    None
+}
+
+/// Returns the services of the patient's appointments at their own institution, latest booking
+/// first. A user who may not read the history gets those of the upcoming appointments.
+async fn booked_services(context: &RequestContext<'_>) -> Result<Vec<String>, PageError> {
+    if !family::is_page_available(context, "seen") {
+        let mut all = super::own_permissions(context).await?.commitments;
+        all.retain(|entry| entry.slot_start_time.is_some() && entry.basis.is_none());
+        all.sort_by_key(|entry| Reverse(entry.id));
+        return Ok(all.into_iter().map(|entry| entry.service).collect());
+    }
+    let by = Some(By::Person(context.caller.person.clone()));
+    let history = rpc!(context, Bookings.list_booking_history(ListBookingHistoryRequest { by }))?;
+    let events = history.histories.into_iter().flat_map(|history| history.events);
+    let services = events.filter_map(|event| match event.happening? {
+        Happening::Commitment(change) => (change.kind() == commitment_change::Kind::Granted
+            && change.slot_start_time.is_some()
+            && change.basis.is_none()
+            && !change.service.is_empty())
+        .then_some(change.service),
+        _ => None,
+    });
+    Ok(services.collect())
+}
+
+/// Asks where the patient lives, and then offers the nearest clinics of their institution.
+pub async fn page(context: &RequestContext<'_>) -> PageResult {
+    let title = t!(context, "web-citizen-which-clinic");
+    if !context.fields.has("near") {
+        let postcode = details::fetch_own(context).await.postcode;
+        return context
+            .page(title, location::question(context, "clinic", &with("choose", 1), &postcode));
+    }
+    let from = location::requested_position(context)?;
+    let (state, mut all) = location::own_facilities_near(context, from).await?;
+    all.retain(|facility| outpatient_services(facility).next().is_some());
+    let (skip, count) =
+        (context.fields.parsed::<usize>("skip").unwrap_or(0), PLACES_SHOWN as usize);
+    let body = html! {
+        @if all.is_empty() {
+            p { (t!(context, "web-citizen-no-clinic-in-state", state = state.name)) }
+        }
+        @for facility in all.iter().skip(skip).take(count) { div.card {
+            h2 { (facility.display_name) }
+            p {
+                (places::institution_label(&facility.institution))
+                @if !facility.address.is_empty() { " · " (facility.address) }
+            }
+            p.hint { (t!(context, "web-citizen-service-count",
+                count = outpatient_services(facility).count())) }
+            (forms::button("clinic", with("facility", &facility.name),
+                t!(context, "web-citizen-this-is-my-clinic")))
+        } }
+        @if all.len().saturating_sub(skip) > count {
+            @let to = context.fields.only(&["near"]).with("skip", skip + count).to_url("clinic");
+            p { a href=(to) { (t!(context, "web-citizen-more-clinics")) } }
+        }
+        p { a href=(CHOOSE_URL) { (t!(context, "web-citizen-search-near-another-town")) } }
+    };
+    context.page(title, body)
+}
+
+/// Makes `facility` the patient's own clinic or, without one, forgets it. Then returns to the
+/// booking `id`, if the form came from there.
+pub async fn save(context: &RequestContext<'_>) -> PageResult {
+    let home_facility = context.fields.text("facility").to_owned();
+    let clear = home_facility.is_empty().then(|| "home_facility".to_owned());
+    let changed = v1::PersonDetails { home_facility, ..Default::default() };
+    details::put(context, changed, clear.into_iter().collect()).await?;
+    layout::redirect(&match context.fields.parsed::<u64>("id") {
+        Some(id) => format!("{}&clinic=1", booking::url(id)),
+        None => details::SAVED_URL.to_owned(),
+    })
+}

@@ -1,0 +1,282 @@
+//! The page on which a patient, or their representative, sees, changes and clears their details.
+
+use super::{clinic, phone};
+use crate::components::{datetime, forms, layout, places};
+use crate::request::calls::{linearizable, reference_by_id};
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
+use crate::request::fields::Fields;
+use calendar::{LocalDate, Zone};
+use i18n::{Language, Message, t};
+use maud::{Markup, html};
+use wire::v1::{self, PersonDetails, Sex};
+
+/// The URL of this page with the notice that a change was saved.
+pub const SAVED_URL: &str = "details?saved=1";
+
+/// The form's fields, named as in [`PersonDetails`].
+const FIELDS: [&str; 7] =
+    ["full_name", "birth_date", "sex", "phone", "email", "language", "postcode"];
+
+async fn fetch(context: &RequestContext<'_>) -> Result<v1::GetPersonDetailsResponse, PageError> {
+    let (person, consistency) = (reference_by_id(&context.caller.person), linearizable());
+    rpc!(context, Details.get_person_details(GetPersonDetailsRequest { person, consistency }))
+}
+
+/// Fetches the patient's details for a page that also works without them. They are empty if none
+/// are stored, the user may not see them, or the call fails.
+pub async fn fetch_own(context: &RequestContext<'_>) -> PersonDetails {
+    if !context.caller.verified && context.acting_for.is_none() {
+        return PersonDetails::default();
+    }
+    fetch(context).await.ok().and_then(|response| response.details).unwrap_or_default()
+}
+
+/// Stores the non-empty fields of `changed`, and clears the fields named in `clear`.
+pub async fn put(
+    context: &RequestContext<'_>,
+    changed: PersonDetails,
+    clear: Vec<String>,
+) -> Result<(), PageError> {
+    let (person, details) = (reference_by_id(&context.caller.person), Some(changed));
+    rpc_write!(
+        context,
+        Details.put_person_details(PutPersonDetailsRequest { person, details, clear })
+    )
+    .map(drop)
+}
+
+/// Returns the last two digits of the phone number.
+pub fn last_digits(details: &PersonDetails) -> &str {
+    details.phone.get(details.phone.len().saturating_sub(2)..).unwrap_or_default()
+}
+
+/// Returns the person's age in whole years.
+pub fn age_years(context: &RequestContext<'_>, details: &PersonDetails) -> Option<u32> {
+    let number = |date: &str| date.replace('-', "").parse::<u32>().ok();
+    let today = Zone::MEXICO_CITY.to_local(context.now).date.to_string();
+    // As YYYYMMDD, two dates differ by 10,000 for each whole year between them.
+    Some(number(&today)?.checked_sub(number(&details.birth_date)?)? / 10_000)
+}
+
+/// Returns the page's title.
+pub const fn title(context: &RequestContext<'_>) -> Message {
+    match context.acting_for {
+        None => t!("web-citizen-my-details"),
+        Some(_) => t!("web-citizen-their-details"),
+    }
+}
+
+fn to_fields(details: &PersonDetails) -> Fields {
+    let sex = if details.sex == 0 { String::new() } else { details.sex.to_string() };
+    let PersonDetails { full_name, birth_date, phone, email, language, postcode, .. } = details;
+    let values = [full_name, birth_date, &sex, phone, email, language, postcode];
+    FIELDS.iter().zip(values).fold(Fields::default(), |all, (name, value)| all.with(name, value))
+}
+
+fn from_fields(fields: &Fields) -> PersonDetails {
+    let text = |name| fields.text(name).to_owned();
+    PersonDetails {
+        full_name: text("full_name"),
+        birth_date: text("birth_date"),
+        sex: fields.parsed("sex").unwrap_or_default(),
+        phone: text("phone"),
+        email: text("email"),
+        language: text("language"),
+        postcode: text("postcode"),
+        ..Default::default()
+    }
+}
+
+/// Compares a submitted form with the stored values. Returns the fields that have a new value, and
+/// the names of those that were emptied.
+fn changes(stored: &Fields, form: &Fields) -> (Fields, Vec<String>) {
+    let (mut changed, mut emptied) = (Fields::default(), Vec::new());
+    for name in FIELDS {
+        match form.text(name).trim() {
+            value if value == stored.text(name) => {}
+            "" => emptied.push(name.to_owned()),
+            value => changed = changed.with(name, value),
+        }
+    }
+    (changed, emptied)
+}
+
+/// Renders the details as a form.
+pub async fn page(context: &RequestContext<'_>) -> PageResult {
+    render(context, fetch(context).await?, None).await
+}
+
+/// Saves the fields that changed. After a rejection, it shows the form again as it was submitted.
+pub async fn save(context: &RequestContext<'_>) -> PageResult {
+    let stored = fetch(context).await?;
+    let stored_fields = stored.details.as_ref().map(to_fields).unwrap_or_default();
+    let (changed, emptied) = changes(&stored_fields, &context.fields);
+    if changed.iter().next().is_none() && emptied.is_empty() {
+        return layout::redirect(SAVED_URL);
+    }
+    match put(context, from_fields(&changed), emptied).await {
+        Ok(()) => layout::redirect(SAVED_URL),
+        Err(failure) if failure.is_retryable() => Err(failure),
+        Err(failure) => {
+            let mut response = render(context, stored, Some(&failure)).await?;
+            *response.status_mut() = failure.status();
+            Ok(response)
+        }
+    }
+}
+
+/// Clears all of the patient's details.
+pub async fn clear(context: &RequestContext<'_>) -> PageResult {
+    let all = FIELDS.into_iter().chain(["home_facility"]).map(str::to_owned).collect();
+    put(context, PersonDetails::default(), all).await?;
+    layout::redirect("details?cleared=1")
+}
+
+async fn render(
+    context: &RequestContext<'_>,
+    stored: v1::GetPersonDetailsResponse,
+    failure: Option<&PageError>,
+) -> PageResult {
+    let details = stored.details.unwrap_or_default();
+    let clinic = match details.home_facility.as_str() {
+        "" => None,
+        name => Some(context.facility(name).await?),
+    };
+    let rejected = failure.and_then(PageError::rejected_field).unwrap_or_default();
+    let form = Form {
+        context,
+        values: if failure.is_some() { context.fields.clone() } else { to_fields(&details) },
+        rejected: FIELDS.into_iter().find(|name| rejected.ends_with(name)),
+        error: failure.map(|failure| failure.message(context)).unwrap_or_default(),
+    };
+    let notices = [
+        ("saved", t!("web-citizen-details-saved")),
+        ("cleared", t!("web-citizen-details-cleared")),
+        ("verified", t!("web-citizen-phone-now-verified")),
+    ];
+    let body = html! {
+        @for (field, text) in notices {
+            @if context.fields.has(field) { (forms::success(context.translate(text))) }
+        }
+        @if failure.is_some() && form.rejected.is_none() { (forms::alert(&form.error)) }
+        p.hint { (t!(context, "web-citizen-details-purpose")) }
+        (phone::status(context, &details))
+        div.card { (forms::form("details", Fields::default(), form.render())) }
+        (clinic_card(context, clinic.as_ref()))
+        h2 { (t!(context, "web-citizen-how-long-kept")) }
+        p { (retention(context, stored.expire_time)) }
+        p { a href="seen" { (t!(context, "web-citizen-accessed-data")) } }
+        @if details != PersonDetails::default() { details {
+            summary { (t!(context, "web-citizen-clear-details")) }
+            p { (t!(context, "web-citizen-clear-details-effect")) }
+            (forms::button("forget", Fields::default(), t!(context, "web-citizen-yes-clear")))
+        } }
+    };
+    context.page(context.translate(title(context)), body)
+}
+
+fn retention(context: &RequestContext<'_>, expiry: Option<prost_types::Timestamp>) -> String {
+    let date: LocalDate = Zone::MEXICO_CITY.to_local(datetime::moment(expiry)).date;
+    match expiry {
+        Some(_) => t!(context, "web-citizen-kept-until", day = context.format_day(date)),
+        None => t!(context, "web-citizen-kept-limited").to_owned(),
+    }
+}
+
+fn clinic_card(context: &RequestContext<'_>, clinic: Option<&v1::Facility>) -> Markup {
+    html! { div.card {
+        h2 { (t!(context, "web-citizen-usual-clinic")) }
+        @if let Some(clinic) = clinic {
+            p { (places::facility_label(clinic)) }
+            div.pairs {
+                a.button href=(clinic::CHOOSE_URL) { (t!(context, "web-citizen-change-clinic")) }
+                (forms::button("clinic", Fields::default(), t!(context, "web-citizen-remove")))
+            }
+        } @else {
+            p { (t!(context, "web-citizen-no-clinic-chosen")) }
+            p { a.button href=(clinic::CHOOSE_URL) { (t!(context, "web-citizen-choose-clinic")) } }
+        }
+    } }
+}
+
+/// The details form, with the error of the field that the service rejected.
+struct Form<'a> {
+    context: &'a RequestContext<'a>,
+    values: Fields,
+    rejected: Option<&'static str>,
+    error: String,
+}
+
+impl Form<'_> {
+    fn render(&self) -> Markup {
+        let context = self.context;
+        let sexes = [
+            (i32::from(Sex::Female).to_string(), t!(context, "web-citizen-female")),
+            (i32::from(Sex::Male).to_string(), t!(context, "web-citizen-male")),
+        ];
+        let languages = [Language::Es, Language::En]
+            .map(|language| (language.code().to_owned(), t!(language, "web-english")));
+        html! {
+            (self.input("full_name", t!("web-citizen-full-name"), "text", "name"))
+            (self.input("birth_date", t!("web-citizen-birth-date"), "date", "bday"))
+            (self.select("sex", t!("web-citizen-sex"), &sexes))
+            (self.input("phone", t!("web-citizen-mobile"), "tel", "tel"))
+            (self.input("email", t!("web-citizen-email"), "email", "email"))
+            (self.select("language", t!("web-citizen-message-language"), &languages))
+            (self.input("postcode", t!("web-citizen-postcode"), "text", "postal-code"))
+            p { button.main.wide { (t!(context, "web-citizen-save")) } }
+        }
+    }
+
+    fn label(&self, name: &str, label: Message) -> Markup {
+        html! {
+            label for=(name) { (self.context.translate(label)) }
+            @if self.rejected == Some(name) { div id="error" { (forms::alert(&self.error)) } }
+        }
+    }
+
+    fn input(&self, name: &str, label: Message, kind: &str, autocomplete: &str) -> Markup {
+        let is_rejected = self.rejected == Some(name);
+        // The browser would fill in the representative's own details.
+        let autocomplete = if self.context.acting_for.is_some() { "off" } else { autocomplete };
+        html! {
+            (self.label(name, label))
+            input id=(name) name=(name) type=(kind) value=(self.values.text(name))
+                autocomplete=(autocomplete) autofocus[is_rejected]
+                aria-invalid=[is_rejected.then_some("true")]
+                aria-describedby=[is_rejected.then_some("error")];
+        }
+    }
+
+    fn select(&self, name: &str, label: Message, options: &[(String, &str)]) -> Markup {
+        html! {
+            (self.label(name, label))
+            select id=(name) name=(name) {
+                option value="" { (t!(self.context, "web-citizen-not-given")) }
+                @for (value, text) in options {
+                    option value=(value) selected[self.values.text(name) == value] { (text) }
+                }
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_edited_fields_are_sent() {
+        let stored = Fields::read(b"full_name=Ana&phone=%2B525500000001&email=a%40example.org");
+        let form = Fields::read(b"full_name=Ana+&phone=%2B525500000001&email=+&sex=1&request=7");
+        let (changed, emptied) = changes(&stored, &form);
+        assert_eq!((changed.to_string(), emptied), ("sex=1".to_owned(), vec!["email".to_owned()]));
+    }
+
+    #[test]
+    fn every_form_field_survives_a_round_trip() {
+        let all = FIELDS.iter().zip(1..).fold(Fields::default(), |all, (n, v)| all.with(n, v));
+        assert_eq!(to_fields(&from_fields(&all)).to_string(), all.to_string());
+    }
+}

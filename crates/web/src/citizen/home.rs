@@ -1,0 +1,180 @@
+//! The home page: the patient's appointments, those of their family, and the other pages.
+
+use super::family::{self, Relative};
+use super::{appointment, consents, dates, details};
+use crate::components::booking::{self, BookingView};
+use crate::components::layout::Layout;
+use crate::components::{datetime, teleconsultation};
+use crate::limits::RELATIVE_VISITS_SHOWN;
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult, if_permitted};
+use crate::translation::capitalize;
+use i18n::{Message, t};
+use maud::{Markup, html};
+use output::tables::labels;
+use wire::v1::{self, CommitmentStatus as Status, ReferralStage as Stage};
+
+/// Returns the action that a booking needs from its patient, if any.
+fn required_action(entry: &v1::Commitment) -> Option<Message> {
+    let awaits_consent = entry.basis.unwrap_or_default().kind() == v1::BasisKind::ConsentRequest;
+    let needs_answer = entry.status() == Status::Held
+        && (awaits_consent || entry.referral.is_empty())
+        || entry.undecided_time.is_some();
+    needs_answer
+        .then_some(t!("web-citizen-needs-answer"))
+        .or(entry.stranded.then_some(t!("web-citizen-must-rescheduled")))
+}
+
+/// Returns a patient's visits: those that need an action, and then the rest by date.
+async fn visits(
+    context: &RequestContext<'_>,
+    mut all: Vec<v1::Commitment>,
+) -> Result<Vec<BookingView>, PageError> {
+    all.sort_by_key(|entry| {
+        (required_action(entry).is_none(), datetime::moment(entry.slot_start_time))
+    });
+    BookingView::group_into_visits(context, all).await
+}
+
+/// Renders the home page of the user, or of the person whom they act for.
+pub async fn page(context: &RequestContext<'_>) -> PageResult {
+    let permissions = super::own_permissions(context).await?;
+    let all = visits(context, permissions.commitments).await?;
+    let without_people = true;
+    let mut referrals = rpc_list!(
+        context,
+        Referrals.list_referrals(ListReferralsRequest { without_people }).referrals
+    );
+    referrals.retain(|entry| entry.stage() < Stage::Accepted);
+    let (title, full_name) = match context.acting_for {
+        None => (t!("web-citizen-my-appointments"), details::fetch_own(context).await.full_name),
+        Some(_) => (t!("web-citizen-appointments"), String::new()),
+    };
+    let (name, family) = (full_name.split_whitespace().next(), family_section(context).await?);
+    let body = html! {
+        // The name stays out of the title, which browsers keep in their history.
+        @if let Some(name) = name { p.greeting { (t!(context, "web-citizen-hello", name)) } }
+        (consents::staff_consent_notice(context, &permissions.consents))
+        @if all.is_empty() { p.empty { (t!(context, "web-citizen-no-appointments")) } }
+        @for entry in &all { (card(context, entry)) }
+        @for entry in &referrals {
+            div.card {
+                h2 { (t!(context, "web-citizen-we-looking-place")) }
+                p {
+                    (context.need_label(entry.need.as_ref())) ": "
+                    (context.cell_text(labels::referral_stage(entry.stage)))
+                }
+            }
+        }
+        p { a.button.main.wide href="book" { (t!(context, "web-citizen-book-appointment-2")) } }
+        (family)
+        h2 { (t!(context, "web-citizen-more")) }
+        (menu(context, permissions.waiting_services.len()))
+    };
+    let layout = Layout { hides_title: name.is_some(), ..Layout::default() };
+    Ok(context.render_layout(context.translate(title), &layout, &body))
+}
+
+fn menu(context: &RequestContext<'_>, waiting_lists: usize) -> Markup {
+    let pages = [
+        (details::title(context), "details"),
+        (t!("web-citizen-my-credential"), "credential"),
+        (t!("web-citizen-my-waiting-lists"), "waiting"),
+        (t!("web-appointments-calendar"), "subscription"),
+        (t!("web-citizen-consents"), "permissions"),
+        (t!("web-citizen-accessed-data"), "seen"),
+        (t!("web-citizen-my-family"), "family"),
+        (t!("web-verify-receipt"), "verify"),
+    ];
+    html! { ul.choices.pairs { @for (label, to) in pages {
+        @if family::is_page_available(context, to) { li { a href=(to) {
+            (context.translate(label))
+            @if to == "waiting" && waiting_lists > 0 { " " span.count { (waiting_lists) } }
+        } } }
+    } } }
+}
+
+fn card(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
+    let (entry, zone) = (&booking.commitment, booking.zone());
+    let (start, url) = (entry.slot_start_time, booking::url(entry.id));
+    let date = start.map(|_| dates::local_date(start, zone));
+    html! { div.card {
+        @if let Some(text) = required_action(entry) { p.late { (context.translate(text)) } }
+        div.visit {
+            @if let Some(date) = date { (dates::tile(context, date)) }
+            div {
+                @if let Some(text) = date.and_then(|date| dates::days_until(context, date, zone)) {
+                    span.tag { (text) }
+                }
+                h2 { a href=(url) {
+                    @if let Some(date) = date {
+                        span.unseen { (capitalize(&context.format_day(date))) ", " }
+                        (datetime::format_hour(start, zone))
+                    } @else { (t!(context, "web-booking-number")) " " (entry.id) }
+                } }
+                @if booking.is_from_home() { p {
+                    (capitalize(&context.zone_label(zone)))
+                    (teleconsultation::in_other_zones(context, start, zone))
+                } }
+                strong { (context.kind_label(booking.kind())) }
+                small { (booking.destination().display_name) }
+                @if let Some(practitioner) = &booking.practitioner { small { (practitioner.text) } }
+            }
+        }
+        @if date.is_some() && entry.status() == Status::Booked { div.pairs {
+            a.button href=(url) { (t!(context, "web-booking-view-appointment")) }
+            a.button href=(appointment::reschedule_url(entry)) {
+                (t!(context, "web-citizen-change"))
+            }
+        } }
+    } }
+}
+
+/// Renders the people whom the user represents, each with their next appointments.
+async fn family_section(context: &RequestContext<'_>) -> Result<Markup, PageError> {
+    let mut rows = Vec::new();
+    for relative in Relative::fetch_all(context, &context.caller.represents).await {
+        // The representation may have ended since the user was authenticated.
+        if let Some(permissions) = if_permitted(super::own_permissions(&relative.context).await)? {
+            let all = visits(&relative.context, permissions.commitments).await?;
+            rows.push(relative_row(context, &relative, &all));
+        }
+    }
+    Ok(html! { @if !rows.is_empty() {
+        h2 { (t!(context, "web-citizen-my-family")) }
+        ul.rows.family { @for row in rows { li { (row) } } }
+    } })
+}
+
+fn relative_row(
+    context: &RequestContext<'_>,
+    relative: &Relative<'_>,
+    visits: &[BookingView],
+) -> Markup {
+    let (name, hidden) = (relative.label(), visits.len().saturating_sub(RELATIVE_VISITS_SHOWN));
+    html! {
+        div {
+            a href=(relative.url("")) { strong { (name) } }
+            small { (relative.description()) }
+            @if visits.is_empty() { small { (t!(context, "web-citizen-no-appointments")) } }
+        }
+        a.button href=(relative.url("book")) {
+            (t!(context, "web-citizen-book")) span.unseen { ": " (name) }
+        }
+        @for visit in visits.iter().take(RELATIVE_VISITS_SHOWN) { p {
+            @let entry = &visit.commitment;
+            @if let Some(text) = required_action(entry) {
+                span.late { (context.translate(text)) } br;
+            }
+            a href=(relative.url(&booking::url(entry.id))) {
+                @if entry.slot_start_time.is_some() {
+                    (capitalize(&context.date_time(entry.slot_start_time, visit.zone())))
+                } @else { (t!(context, "web-booking-number")) " " (entry.id) }
+            }
+            small { (context.kind_label(visit.kind())) " · " (visit.destination().display_name) }
+        } }
+        @if hidden > 0 {
+            p { a href=(relative.url("")) { (t!(context, "web-citizen-more-visits", hidden)) } }
+        }
+    }
+}

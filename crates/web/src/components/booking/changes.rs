@@ -1,0 +1,107 @@
+//! Confirms, releases, cancels, restores and moves holds and bookings.
+
+use super::{BookingView, grant_url, requested_booking_name, url};
+use crate::components::{forms, layout};
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
+use crate::request::fields::with;
+use i18n::t;
+use maud::html;
+use wire::names::last_segment;
+use wire::v1::CommitmentStatus as Status;
+
+fn redirect_to_booking(context: &RequestContext<'_>) -> PageResult {
+    layout::redirect(&url(context.fields.text("id")))
+}
+
+/// Confirms a hold, turning it into a booking.
+pub async fn confirm(context: &RequestContext<'_>) -> PageResult {
+    let (name, fencing) = (requested_booking_name(context)?, context.required_field("fencing")?);
+    rpc_write!(context, Bookings.confirm_hold(ConfirmHoldRequest { name, fencing }))?;
+    redirect_to_booking(context)
+}
+
+/// Releases a hold.
+pub async fn release(context: &RequestContext<'_>) -> PageResult {
+    let (name, fencing) = (requested_booking_name(context)?, context.required_field("fencing")?);
+    rpc_write!(context, Bookings.release_hold(ReleaseHoldRequest { name, fencing }))?;
+    redirect_to_booking(context)
+}
+
+/// Asks for confirmation before cancelling, since someone else may take the place as soon as it is
+/// free.
+pub async fn confirm_cancellation(context: &RequestContext<'_>) -> PageResult {
+    let booking = BookingView::from_id_field(context).await?;
+    if booking.commitment.status() != Status::Booked {
+        return redirect_to_booking(context);
+    }
+    let body = html! {
+        (booking.slip(context))
+        div.actions {
+            (forms::main_button("cancel", with("id", booking.commitment.id),
+                t!(context, "web-booking-yes-cancel")))
+            @if !booking.commitment.series.is_empty() {
+                @let all = with("id", booking.commitment.id).with("following", 1);
+                (forms::button("cancel", all, t!(context, "web-booking-cancel-following-visits")))
+            }
+            a.button href=(url(booking.commitment.id)) { (t!(context, "web-booking-no-keep")) }
+        }
+    };
+    context.page(t!(context, "web-booking-cancel-booking-2"), body)
+}
+
+/// Cancels a booking, optionally with the `following` visits of its series, or undoes a
+/// cancellation if `undo` is set.
+pub async fn cancel(context: &RequestContext<'_>) -> PageResult {
+    let name = requested_booking_name(context)?;
+    if context.fields.has("undo") {
+        return undo_cancellation(context, name).await;
+    }
+    if context.fields.has("following") {
+        rpc_write!(context, Bookings.cancel_series(CancelSeriesRequest { name }))?;
+    } else {
+        rpc_write!(context, Bookings.cancel_booking(CancelBookingRequest { name }))?;
+    }
+    redirect_to_booking(context)
+}
+
+async fn undo_cancellation(context: &RequestContext<'_>, name: String) -> PageResult {
+    let (recorded, reason) =
+        (Status::Cancelled.into(), t!(context, "web-booking-cancelled-mistake-2").to_owned());
+    let response = rpc_write!(
+        context,
+        Bookings.correct_booking(CorrectBookingRequest { name, recorded, reason })
+    )?;
+    if response.still_cancelled.is_empty() {
+        return redirect_to_booking(context);
+    }
+    let numbers: Vec<_> = response.still_cancelled.iter().map(|name| last_segment(name)).collect();
+    let body = html! {
+        (forms::alert(&t!(context, "web-booking-visits-series-remain",
+            numbers = numbers.join(", "))))
+        p {
+            a.button.main href=(url(context.fields.text("id"))) {
+                (t!(context, "web-booking-view-appointment"))
+            }
+        }
+    };
+    context.page(t!(context, "web-booking-booking-restored"), body)
+}
+
+/// Moves the booking in the `move` field to a place, optionally with the `following` visits of its
+/// series. Returns the URL of the new booking.
+pub async fn move_to(context: &RequestContext<'_>, place: &str) -> Result<String, PageError> {
+    let name = format!("bookings/{}", context.required_field::<u64>("move")?);
+    if context.fields.has("following") {
+        let place = place.to_owned();
+        let response =
+            rpc_write!(context, Bookings.transfer_series(TransferSeriesRequest { name, place }))?;
+        return Ok(url(response.bookings.first().map_or(0, |first| first.id)));
+    }
+    let candidates = crate::request::calls::single_candidate(place);
+    let response = rpc_write!(
+        context,
+        Bookings.transfer_booking(TransferBookingRequest { name, candidates })
+    )?;
+    Ok(grant_url(&response))
+}

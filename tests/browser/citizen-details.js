@@ -1,0 +1,189 @@
+// A citizen's tasks that involve their details: their own clinic, their family and who saw them.
+
+import assert from "node:assert/strict";
+import { cancelBooking, getBooking, HOUR, LAST_DAY } from "./steps.js";
+
+/** @typedef {import("./steps.js").Visitor} Visitor */
+/** @typedef {import("./steps.js").Fixture} Fixture */
+
+const HOME = "/web/citizen/";
+const TAPS_MAX = 5;
+
+/** @param {Fixture["demo"]} demo */
+async function ownDetails(demo) {
+  const { person } = await demo.call("citizen", "caller");
+  const { details } = await demo.call("citizen", "people:getDetails", {
+    person: { number: person },
+  });
+  return details ?? {};
+}
+
+/**
+ * Runs a task, and then gives the citizen their earlier details back.
+ * @param {Fixture["demo"]} demo @param {() => Promise<void>} task
+ */
+async function keepingDetails(demo, task) {
+  const { phoneVerified: _, ...details } = await ownDetails(demo);
+  const person = { number: (await demo.call("citizen", "caller")).person };
+  await task();
+  await demo.call("citizen", "people:putDetails", { person, clear: ALL_FIELDS });
+  if (Object.values(details).some((value) => value && value !== "SEX_UNSPECIFIED")) {
+    await demo.call("citizen", "people:putDetails", { person, details });
+  }
+}
+const ALL_FIELDS = "full_name birth_date sex phone email language home_facility postcode".split(
+  " ",
+);
+
+/** @param {Visitor} citizen @param {Record<string, string>} values */
+async function saveDetails(citizen, values) {
+  for (const [name, value] of Object.entries(values)) await citizen.page.fill(`#${name}`, value);
+  await citizen.activate("Guardar");
+}
+
+/** Chooses the nearest clinic on the details page, and returns its name. @param {Visitor} citizen */
+async function chooseClinic(citizen) {
+  await citizen.activate(/Elegir clínica|Cambiar de clínica/);
+  await citizen.expectText("¿Cuál es tu clínica?", "citizen-clinic-near");
+  await citizen.page.selectOption("select", { label: "Iztapalapa" });
+  await citizen.activate("Continuar");
+  await citizen.expectText("Esta es mi clínica", "citizen-clinics");
+  const name = await citizen.page.locator(".card h2").first().innerText();
+  await citizen.activate("Esta es mi clínica");
+  await citizen.expectText(`Clínica habitual${name}`);
+  return name;
+}
+
+/**
+ * Books the first service of the patient's own clinic on a later day, and counts the taps.
+ * @param {Visitor} citizen @param {string} start the label of the home page's link
+ */
+async function bookAtOwnClinic(citizen, start, within = "main") {
+  await citizen.open(HOME);
+  let taps = 0;
+  const count = () => taps++;
+  citizen.page.on("load", count);
+  await citizen.activate(start, within);
+  await citizen.expectText("En tu clínica", "citizen-own-clinic");
+  await citizen.activate(/./, "main .choices");
+  await citizen.activate(/lugar/, LAST_DAY);
+  await citizen.activate(HOUR, ".hours");
+  await citizen.activate("Agendar esta cita");
+  await citizen.expectText("Cita confirmada");
+  citizen.page.off("load", count);
+  assert.ok(taps > 0 && taps <= TAPS_MAX, `${taps} taps`);
+}
+
+/** @type {Record<string, (fixture: Fixture) => Promise<void>>} */
+export const citizenDetailsTasks = {
+  "a citizen books at their own clinic in five taps": ({ citizen, demo }) =>
+    keepingDetails(demo, async () => {
+      await citizen.open(`${HOME}details`);
+      await saveDetails(citizen, { full_name: "Laura Ejemplo Muestra" });
+      const clinic = await chooseClinic(citizen);
+      await bookAtOwnClinic(citizen, "Agendar una cita");
+      const id = citizen.id();
+      const { service, practitioner } = await getBooking(demo, id);
+      assert.ok(service.startsWith((await ownDetails(demo)).homeFacility));
+      await citizen.expectText(new RegExp(`Folio${id}.*PacienteLaura Ejemplo Muestra`));
+      assert.ok(await citizen.page.getByRole("link", { name: "Cómo llegar" }).count());
+      const code = citizen.page.getByAltText(`Código QR del folio ${id}`);
+      assert.ok(
+        await code.evaluate((image) => /** @type {HTMLImageElement} */ (image).naturalWidth),
+      );
+      if (practitioner) await citizen.expectText(/Atiende.*Consultorio/);
+      await citizen.expectText(clinic, "citizen-slip");
+      await citizen.open(HOME);
+      await citizen.expectText("Hola, Laura", "citizen-home-named");
+      assert.doesNotMatch(await citizen.page.title(), /Laura/);
+
+      // Without a chosen clinic, that of the last booking is offered, and can be saved from it.
+      await citizen.activate("Mis datos");
+      await citizen.activate("Quitar");
+      await citizen.open(`${HOME}book`);
+      await citizen.expectText(`En tu clínica: ${clinic}`);
+      await citizen.open(`${HOME}booking?id=${id}`);
+      await citizen.activate("Guardar como mi clínica");
+      await citizen.expectText("Guardamos esta unidad");
+      assert.ok(service.startsWith((await ownDetails(demo)).homeFacility));
+      await cancelBooking(citizen);
+    }),
+
+  "a citizen changes, corrects and clears their details": ({ citizen, demo }) =>
+    keepingDetails(demo, async () => {
+      await citizen.open(HOME);
+      await citizen.activate("Mis datos");
+      const typed = { full_name: "Ana <b>Prueba</b>", phone: "55", postcode: "68000" };
+      const before = await ownDetails(demo);
+      await saveDetails(citizen, typed);
+      await citizen.expectText("Mis datos", "citizen-details-error");
+      assert.equal(await citizen.page.getAttribute("#phone", "aria-invalid"), "true");
+      assert.equal(await citizen.page.inputValue("#full_name"), typed.full_name);
+      assert.deepEqual(await ownDetails(demo), before, "a rejected form changes nothing");
+      await citizen.page.selectOption("#language", "en");
+      await saveDetails(citizen, { phone: "5500000142", email: "ana@example.org" });
+      await citizen.expectText(/Guardamos los cambios.*se borran el/, "citizen-details");
+      const { fullName, phone, language } = await ownDetails(demo);
+      assert.deepEqual([fullName, phone, language], [typed.full_name, "+525500000142", "en"]);
+      await saveDetails(citizen, { email: "" });
+      assert.ok(!(await ownDetails(demo)).email);
+
+      await citizen.open(`${HOME}book?for=4`);
+      await citizen.expectText("¿Dónde buscamos?", "citizen-near-postcode");
+      assert.ok(await citizen.page.getByRole("link", { name: /^Oaxaca/ }).count());
+
+      await citizen.open(`${HOME}details`);
+      await citizen.expand("Borrar todos estos datos");
+      await citizen.activate("Sí, borrarlos");
+      await citizen.expectText("Borramos los datos");
+      assert.ok(!(await ownDetails(demo)).fullName);
+      await citizen.open(HOME);
+      assert.doesNotMatch(await citizen.page.innerText("main"), /Hola/);
+    }),
+
+  async "a parent sees their child by name, with the child's appointments"({ citizen }) {
+    const row = '.family li:has-text("Tu hija o hijo")';
+    await citizen.open(HOME);
+    await citizen.activate(/./, row);
+    await citizen.activate("Sus datos");
+    const name = (await citizen.page.inputValue("#full_name")) || "Diego Ejemplo Muestra";
+    await saveDetails(citizen, { full_name: name });
+    await chooseClinic(citizen);
+    await bookAtOwnClinic(citizen, "Agendar:", row);
+    await citizen.expectText(`Paciente${name}`);
+    const id = citizen.id();
+    await citizen.open(`${HOME}whom`);
+    await citizen.expectText(name, "citizen-whom");
+    await citizen.open(HOME);
+    await citizen.expectText(`Mi familia${name}`, "citizen-home-family");
+    await citizen.activate(/\d\d:\d\d/, `${row} p:has([href$="id=${id}"])`);
+    assert.equal(citizen.id(), id);
+    await cancelBooking(citizen);
+  },
+
+  async "the access log names each viewer, and shows an undone cancellation"({ citizen, demo }) {
+    const { person } = await demo.call("citizen", "caller");
+    const search = "places:search?need.outpatient.specialty=SPECIALTY_PAEDIATRICS&days=3";
+    const { place } = (await demo.call("citizen", search)).candidates[0].days[2];
+    const legs = [{ candidates: [{ name: place }] }];
+    const [{ name, id }] = (await demo.call("citizen", "bookings", { legs, person })).grants;
+    await demo.call("operator", `${name}:cancel`, {});
+    const correction = { recorded: "COMMITMENT_STATUS_CANCELLED", reason: "Por error" };
+    await demo.call("operator", `${name}:correct`, correction);
+    const { author, displayName } = await demo.call("operator", "caller");
+    const text = displayName || "Olga Prueba Soto";
+    const login = `staff/operator:${author.principal}`;
+    await demo.call("operator", "displayNames:put", { name: login, displayName: { text } });
+    await citizen.open(HOME);
+    await citizen.activate("Quién consultó los datos");
+    const viewer = citizen.page.locator(".viewer", { hasText: text });
+    assert.equal(await viewer.count(), 1);
+    await citizen.expand("registros", `.viewer:has-text("${text}")`);
+    assert.match(
+      await viewer.innerText(),
+      new RegExp(`Deshizo la cancelación del folio ${id}.*Folio ${id}: .*ancelad`, "s"),
+    );
+    await citizen.expectText("Operador del servicio", "citizen-viewers");
+    await demo.call("citizen", `${name}:cancel`, {});
+  },
+};
