@@ -44,12 +44,12 @@ async function saveDetails(citizen, values) {
 /** Chooses the nearest clinic on the details page, and returns its name. @param {Visitor} citizen */
 async function chooseClinic(citizen) {
   await citizen.activate(/Elegir clínica|Cambiar de clínica/);
-  await citizen.expectText("¿Cuál es tu clínica?", "citizen-clinic-near");
+  await citizen.expectText("¿Cuál es la clínica habitual?", "citizen-clinic-near");
   await citizen.page.selectOption("select", { label: "Iztapalapa" });
   await citizen.activate("Continuar");
-  await citizen.expectText("Esta es mi clínica", "citizen-clinics");
+  await citizen.expectText("Elegir esta clínica", "citizen-clinics");
   const name = await citizen.page.locator(".card h2").first().innerText();
-  await citizen.activate("Esta es mi clínica");
+  await citizen.activate("Elegir esta clínica");
   await citizen.expectText(`Clínica habitual${name}`);
   return name;
 }
@@ -64,7 +64,7 @@ async function bookAtOwnClinic(citizen, start, within = "main") {
   const count = () => taps++;
   citizen.page.on("load", count);
   await citizen.activate(start, within);
-  await citizen.expectText("En tu clínica", "citizen-own-clinic");
+  await citizen.expectText("Clínica habitual", "citizen-own-clinic");
   await citizen.activate(/./, "main .choices");
   await citizen.activate(/lugar/, LAST_DAY);
   await citizen.activate(HOUR, ".hours");
@@ -101,9 +101,9 @@ export const citizenDetailsTasks = {
       await citizen.activate("Mis datos");
       await citizen.activate("Quitar");
       await citizen.open(`${HOME}book`);
-      await citizen.expectText(`En tu clínica: ${clinic}`);
+      await citizen.expectText(`Clínica habitual: ${clinic}`);
       await citizen.open(`${HOME}booking?id=${id}`);
-      await citizen.activate("Guardar como mi clínica");
+      await citizen.activate("Guardar como clínica");
       await citizen.expectText("Guardamos esta unidad");
       assert.ok(service.startsWith((await ownDetails(demo)).homeFacility));
       await cancelBooking(citizen);

@@ -108,6 +108,7 @@ web-citizen-leave-list = Leave the list
 
 web-citizen-hello = Hello, { $name }
 web-citizen-acting-for = You are acting for { $name }
+web-citizen-emergency-rooms = Emergency rooms near me
 web-citizen-today = Today
 web-citizen-tomorrow = Tomorrow
 web-citizen-in-days = In { $days } days
@@ -115,10 +116,10 @@ web-citizen-change = Change
 web-citizen-book = Book
 web-citizen-more-visits = See all their appointments ({ $hidden } more)
 
-web-citizen-at-your-clinic = At your clinic:
+web-citizen-at-usual-clinic = Usual clinic:
 web-citizen-something-else = Need something else?
 web-citizen-search-other-facilities = Another specialty or facility
-web-citizen-near-my-clinic = Near my clinic
+web-citizen-near-usual-clinic = Near the usual clinic
 web-citizen-choose-day-time = Choose a day and time
 web-citizen-one-slot = 1 slot
 web-citizen-slots = { $count } slots
@@ -133,8 +134,8 @@ web-citizen-call-facility = You can also call the facility:
 
 web-citizen-slip-qr-code = QR code of number { $id }
 web-citizen-show-code-reception = Show this code at reception.
-web-citizen-make-my-clinic = Save as my usual clinic
-web-citizen-clinic-saved = We saved this facility as your usual clinic.
+web-citizen-save-usual-clinic = Save as the usual clinic
+web-citizen-clinic-saved = We saved this facility as the usual clinic.
 web-citizen-add-contact = Add a mobile number or e-mail address to get messages
 
 web-citizen-other-ways = Other options
@@ -148,7 +149,7 @@ web-citizen-change-contact = Change the mobile number or e-mail address
 
 web-citizen-my-details = My details
 web-citizen-their-details = Their details
-web-citizen-details-purpose = All are optional. They are used to recognise you and send you messages. Only you, your representatives and the staff who attend you can see them.
+web-citizen-details-purpose = All are optional. They identify the patient and say where to send messages. Only the patient, their representatives and the staff who attend them can see them.
 web-citizen-full-name = Full name
 web-citizen-birth-date = Date of birth
 web-citizen-sex = Sex
@@ -170,14 +171,14 @@ web-citizen-clear-details-effect = Appointments are kept, but messages stop and 
 web-citizen-yes-clear = Yes, clear them
 
 web-citizen-usual-clinic = Usual clinic
-web-citizen-no-clinic-chosen = Until you choose one, we suggest that of your last appointment.
+web-citizen-no-clinic-chosen = Until you choose one, we suggest that of the last appointment.
 web-citizen-choose-clinic = Choose a clinic
 web-citizen-change-clinic = Change clinic
 web-citizen-remove = Remove
-web-citizen-which-clinic = Which is your clinic?
+web-citizen-which-clinic = Which is the usual clinic?
 web-citizen-no-clinic-in-state = Your institution has no outpatient facility in { $state }.
 web-citizen-service-count = Outpatient services: { $count }
-web-citizen-this-is-my-clinic = This is my clinic
+web-citizen-choose-this-clinic = Choose this clinic
 web-citizen-more-clinics = See more facilities
 
 web-citizen-verify-phone = Verify the mobile number

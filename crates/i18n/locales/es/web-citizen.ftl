@@ -108,6 +108,7 @@ web-citizen-leave-list = Salir de la lista
 
 web-citizen-hello = Hola, { $name }
 web-citizen-acting-for = Actúas en nombre de { $name }
+web-citizen-emergency-rooms = Urgencias cerca de mí
 web-citizen-today = Hoy
 web-citizen-tomorrow = Mañana
 web-citizen-in-days = En { $days } días
@@ -115,10 +116,10 @@ web-citizen-change = Cambiar
 web-citizen-book = Agendar
 web-citizen-more-visits = Ver todas sus citas ({ $hidden } más)
 
-web-citizen-at-your-clinic = En tu clínica:
+web-citizen-at-usual-clinic = Clínica habitual:
 web-citizen-something-else = ¿Necesitas otra cosa?
 web-citizen-search-other-facilities = Otra especialidad u otra unidad
-web-citizen-near-my-clinic = Cerca de mi clínica
+web-citizen-near-usual-clinic = Cerca de la clínica habitual
 web-citizen-choose-day-time = Elige día y hora
 web-citizen-one-slot = 1 lugar
 web-citizen-slots = { $count } lugares
@@ -133,8 +134,8 @@ web-citizen-call-facility = También puedes llamar a la unidad:
 
 web-citizen-slip-qr-code = Código QR del folio { $id }
 web-citizen-show-code-reception = Muestra este código en la recepción.
-web-citizen-make-my-clinic = Guardar como mi clínica habitual
-web-citizen-clinic-saved = Guardamos esta unidad como tu clínica habitual.
+web-citizen-save-usual-clinic = Guardar como clínica habitual
+web-citizen-clinic-saved = Guardamos esta unidad como clínica habitual.
 web-citizen-add-contact = Agrega un celular o un correo para recibir avisos
 
 web-citizen-other-ways = Otras opciones
@@ -148,7 +149,7 @@ web-citizen-change-contact = Cambiar el celular o el correo
 
 web-citizen-my-details = Mis datos
 web-citizen-their-details = Sus datos
-web-citizen-details-purpose = Todos son opcionales. Sirven para reconocerte y enviarte avisos, y solo los ven tú, tus representantes y el personal que te atiende.
+web-citizen-details-purpose = Todos son opcionales. Sirven para identificar al paciente y enviarle avisos. Solo los ven el paciente, sus representantes y el personal que lo atiende.
 web-citizen-full-name = Nombre completo
 web-citizen-birth-date = Fecha de nacimiento
 web-citizen-sex = Sexo
@@ -170,14 +171,14 @@ web-citizen-clear-details-effect = Las citas se conservan, pero ya no llegarán 
 web-citizen-yes-clear = Sí, borrarlos
 
 web-citizen-usual-clinic = Clínica habitual
-web-citizen-no-clinic-chosen = Mientras no elijas una, te proponemos la de tu última cita.
+web-citizen-no-clinic-chosen = Mientras no elijas una, te proponemos la de la última cita.
 web-citizen-choose-clinic = Elegir clínica
 web-citizen-change-clinic = Cambiar de clínica
 web-citizen-remove = Quitar
-web-citizen-which-clinic = ¿Cuál es tu clínica?
+web-citizen-which-clinic = ¿Cuál es la clínica habitual?
 web-citizen-no-clinic-in-state = Tu institución no tiene unidades con consulta en { $state }.
 web-citizen-service-count = Tipos de consulta: { $count }
-web-citizen-this-is-my-clinic = Esta es mi clínica
+web-citizen-choose-this-clinic = Elegir esta clínica
 web-citizen-more-clinics = Ver más unidades
 
 web-citizen-verify-phone = Verifica el celular

@@ -121,7 +121,7 @@ fn shortcuts(
         @if is_other_clinic {
             @let fields = with("facility", &facility.name).with("id", booking.commitment.id);
             (forms::form("clinic", fields, html! {
-                button.wide { (t!(context, "web-citizen-make-my-clinic")) }
+                button.wide { (t!(context, "web-citizen-save-usual-clinic")) }
             }))
         }
         @if details.phone.is_empty() && details.email.is_empty() {

@@ -72,7 +72,7 @@ async fn first_question(context: &RequestContext<'_>) -> PageResult {
     let (remote_label, remote_url) = toggle_remote_link(context);
     let body = html! {
         p {
-            (t!(context, "web-citizen-at-your-clinic")) " " strong { (clinic.display_name) }
+            (t!(context, "web-citizen-at-usual-clinic")) " " strong { (clinic.display_name) }
             @if family::is_page_available(context, "clinic") {
                 " · " a href=(clinic::CHOOSE_URL) { (t!(context, "web-citizen-change-clinic")) }
             }
@@ -94,7 +94,7 @@ async fn location_page(context: &RequestContext<'_>) -> PageResult {
     let body = html! {
         @if let Some(position) = position {
             @let to = next_url(context, "near", location::format_position(position));
-            p { a.button.wide href=(to) { (t!(context, "web-citizen-near-my-clinic")) } }
+            p { a.button.wide href=(to) { (t!(context, "web-citizen-near-usual-clinic")) } }
         }
         (location::question(context, "book", &answers(context), &details.postcode))
     };

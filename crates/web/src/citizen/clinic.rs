@@ -101,7 +101,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
             p.hint { (t!(context, "web-citizen-service-count",
                 count = outpatient_services(facility).count())) }
             (forms::button("clinic", with("facility", &facility.name),
-                t!(context, "web-citizen-this-is-my-clinic")))
+                t!(context, "web-citizen-choose-this-clinic")))
         } }
         @if all.len().saturating_sub(skip) > count {
             @let to = context.fields.only(&["near"]).with("skip", skip + count).to_url("clinic");

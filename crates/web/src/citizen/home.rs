@@ -8,6 +8,7 @@ use crate::components::{datetime, teleconsultation};
 use crate::limits::RELATIVE_VISITS_SHOWN;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, if_permitted};
+use crate::request::portal::ROOT;
 use crate::translation::capitalize;
 use i18n::{Message, t};
 use maud::{Markup, html};
@@ -68,6 +69,9 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         }
         p { a.button.main.wide href="book" { (t!(context, "web-citizen-book-appointment-2")) } }
         (family)
+        p { a.button.wide href={ (ROOT) "emergency" } {
+            (t!(context, "web-citizen-emergency-rooms"))
+        } }
         h2 { (t!(context, "web-citizen-more")) }
         (menu(context, permissions.waiting_services.len()))
     };
