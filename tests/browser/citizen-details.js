@@ -116,7 +116,7 @@ export const citizenDetailsTasks = {
       const typed = { full_name: "Ana <b>Prueba</b>", phone: "55", postcode: "68000" };
       const before = await ownDetails(demo);
       await saveDetails(citizen, typed);
-      await citizen.expectText("Mis datos", "citizen-details-error");
+      await citizen.expectText(/Celular.*Celular.*diez dígitos/, "citizen-details-error");
       assert.equal(await citizen.page.getAttribute("#phone", "aria-invalid"), "true");
       assert.equal(await citizen.page.inputValue("#full_name"), typed.full_name);
       assert.deepEqual(await ownDetails(demo), before, "a rejected form changes nothing");

@@ -6,7 +6,8 @@ use crate::request::calls::{linearizable, reference_by_id};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::Fields;
-use calendar::{LocalDate, Zone};
+use crate::translation::capitalize;
+use calendar::Zone;
 use i18n::{Language, Message, t};
 use maud::{Markup, html};
 use wire::v1::{self, PersonDetails, Sex};
@@ -177,7 +178,7 @@ async fn render(
 }
 
 fn retention(context: &RequestContext<'_>, expiry: Option<prost_types::Timestamp>) -> String {
-    let date: LocalDate = Zone::MEXICO_CITY.to_local(datetime::moment(expiry)).date;
+    let date = Zone::MEXICO_CITY.to_local(datetime::moment(expiry)).date;
     match expiry {
         Some(_) => t!(context, "web-citizen-kept-until", day = context.format_day(date)),
         None => t!(context, "web-citizen-kept-limited").to_owned(),
@@ -230,9 +231,15 @@ impl Form<'_> {
     }
 
     fn label(&self, name: &str, label: Message) -> Markup {
+        let label = self.context.translate(label);
         html! {
-            label for=(name) { (self.context.translate(label)) }
-            @if self.rejected == Some(name) { div id="error" { (forms::alert(&self.error)) } }
+            label for=(name) { (label) }
+            @if self.rejected == Some(name) {
+                // The service names the field as the API does.
+                @let path = format!("details.{name}");
+                @let error = self.error.replace(&capitalize(&path), label).replace(&path, label);
+                div id="error" { (forms::alert(&error)) }
+            }
         }
     }
 
