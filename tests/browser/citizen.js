@@ -113,6 +113,16 @@ export const citizenTasks = {
     await revokeConsent(citizen);
   },
 
+  async "a slot of another institution asks for consent, even without a search"({ citizen }) {
+    await pickSlot(citizen, '.card:has-text("otra institución")');
+    await citizen.open(citizen.page.url().replace("ask=1&", ""));
+    assert.doesNotMatch(await citizen.page.innerText("main"), /otra institución/);
+    await citizen.activate("Agendar esta cita");
+    await citizen.expectText("Necesitamos tu consentimiento");
+    await citizen.activate("No autorizo");
+    await citizen.expectText("negado o revocado");
+  },
+
   async "a parent books and consents for their child"({ citizen, demo }) {
     await bookSlot(citizen, '.card:has-text("otra institución")', "Tu hija o hijo");
     await citizen.activate("Sí, autorizo");
