@@ -2,8 +2,10 @@
 //! [`STATES`] and [`outlines`].
 
 mod outlines;
+mod postcodes;
 mod states;
 
+pub use postcodes::state_of_postcode;
 pub use outlines::{MAP_SIZE, Outline, outlines};
 pub use states::{STATES, State, Town};
 
