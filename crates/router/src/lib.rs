@@ -30,3 +30,4 @@ pub use ranking::{Ranking, rank};
 pub use referrals::dispatch_queue::{DispatchQueue, PlannedOffers};
 pub use referrals::nearer::plan_nearer_bed;
 pub use referrals::plan::{RecomputedCandidate, is_ordered, plan, plan_initial_offers, recompute};
+pub use referrals::preferred::plan_preferred_ward;

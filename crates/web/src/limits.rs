@@ -27,6 +27,10 @@ pub const PAGES_MAX: usize = 200;
 /// The number of places that a search shows: as many as fit on a desk's screen.
 pub const PLACES_SHOWN: i32 = 6;
 
+/// The most characters of a case's reason that a desk can enter. Spanish text of this length fits
+/// in the 200 bytes that the service accepts.
+pub const REASON_CHARACTERS_MAX: usize = 160;
+
 /// How far ahead appointments are searched, in days.
 pub const SEARCH_AHEAD_DAYS: u64 = 180;
 

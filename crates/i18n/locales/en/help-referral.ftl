@@ -25,6 +25,7 @@ help-referral-offers = List the offers that a facility has to answer
 help-referral-returns = List the pending counter-referrals
 help-referral-returns-by = CLUES of the facility that has to refer the patient back
 help-referral-request-known-at = CLUES of the facility that already treats the person [default: the referring one]
+help-referral-request-ward = In an emergency, the ward to book if it still has a bed [default: the nearest]
 help-referral-list-asked = CLUES of the facility that got the offer or the patient
 help-referral-list-stage = Only at this stage
 help-referral-list-escalated = Only those past their deadline

@@ -58,7 +58,9 @@ input-specify-urgency-triage = specify the urgency by its triage colour: red, or
 input-red-orange-cannot-wait = red and orange cannot wait for an appointment: request a bed, like “emergency red”
 input-specify-only-triage-colour = specify only one triage colour, one age and one sex
 input-not-recognised = “{ $words }” is not recognised:{ " " }
-input-specify-bed-type-icu = { $prefix }specify a bed type (ICU, emergency) or a specialty; for the age, write adult or child
+input-specify-bed-type-icu = { $prefix }specify a bed type (ICU, emergency) or a specialty; write an age as “70 years”, and any other text at the end, after “reason:”
+input-triage-misspelt = “{ $word }” looks like { $level }, but a triage level is never guessed: correct the word or choose the colour
+input-age-too-high = the age must be { $max } years or less
 
 input-file-not-valid-policy = the file is not a valid policy
 input-compare-output = compare it with the output of: cupo policy sample

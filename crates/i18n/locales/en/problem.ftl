@@ -22,6 +22,7 @@ problem-export-chain = the batch's content does not match its hash
 problem-export-events = the events contradict their batch: { $said }
 problem-export-signature = the signature does not match the signed data
 problem-export-stranger = signed by an untrusted key
+problem-preferred-ward-needs-emergency = a ward can be chosen only for an emergency that needs a bed; set an emergency triage level, or omit the ward
 problem-export-head = a signed head does not match the preceding batches: they were modified together with their hashes
 problem-export-end = the end record does not match the preceding content
 problem-export-where = at byte { $offset }, from revision { $first }

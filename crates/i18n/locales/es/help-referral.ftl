@@ -25,6 +25,7 @@ help-referral-offers = Lista las ofertas que una unidad médica debe responder
 help-referral-returns = Lista las contrarreferencias pendientes
 help-referral-returns-by = CLUES de la unidad que debe contrarreferir
 help-referral-request-known-at = CLUES de la unidad que ya atiende a la persona [predeterminado: la de origen]
+help-referral-request-ward = En una urgencia, el servicio que se reserva si aún tiene cama [predeterminado: el más cercano]
 help-referral-list-asked = CLUES de la unidad que recibió la oferta o al paciente
 help-referral-list-stage = Solo en esta etapa
 help-referral-list-escalated = Solo las que excedieron su plazo

@@ -58,7 +58,9 @@ input-specify-urgency-triage = indica la urgencia con su color de triage: rojo, 
 input-red-orange-cannot-wait = un paciente en rojo o naranja no puede esperar una cita: pide una cama, como «urgencias rojo»
 input-specify-only-triage-colour = indica un solo color de triage, una edad y un sexo
 input-not-recognised = no se reconoce «{ $words }»:{ " " }
-input-specify-bed-type-icu = { $prefix }indica un tipo de cama (UCI, urgencias) o una especialidad; para la edad, escribe adulto o niño
+input-specify-bed-type-icu = { $prefix }indica un tipo de cama (UCI, urgencias) o una especialidad; escribe la edad como «70 años» y cualquier otro texto al final, después de «motivo:»
+input-triage-misspelt = «{ $word }» se parece a { $level }, pero el triage nunca se adivina: corrige la palabra o elige el color
+input-age-too-high = la edad debe ser de { $max } años o menos
 
 input-file-not-valid-policy = el archivo no es una política válida
 input-compare-output = compáralo con la salida de: cupo policy sample

@@ -22,6 +22,7 @@ problem-export-chain = el contenido del lote no coincide con su hash
 problem-export-events = los eventos no coinciden con su lote
 problem-export-signature = la firma no corresponde a lo firmado
 problem-export-stranger = está firmado con una llave que no es de confianza
+problem-preferred-ward-needs-emergency = solo se puede elegir el servicio en una urgencia que necesita cama; indica un triage de urgencia u omite el servicio
 problem-export-head = una cabecera firmada no coincide con los lotes anteriores: se alteraron junto con sus hashes
 problem-export-end = el registro final no coincide con el contenido anterior
 problem-export-where = en el byte { $offset }, desde la revisión { $first }

@@ -6,5 +6,6 @@ pub(crate) mod freed;
 pub(crate) mod nearer;
 pub(crate) mod overcapacity;
 pub(crate) mod plan;
+pub(crate) mod preferred;
 pub(crate) mod search;
 pub(crate) mod search_radius;

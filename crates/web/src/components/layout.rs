@@ -1,6 +1,6 @@
 //! The common page layout, and responses other than pages.
 
-use crate::components::forms;
+use crate::components::{card, forms};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::Fields;
@@ -110,6 +110,9 @@ impl RequestContext<'_> {
                 a.name href=(ROOT) { img src=(logo) alt=""; (self.site.settings.config.name) }
                 @if let Some(workplace) = self.portal {
                     a href=(self.home_path()) { (self.translate(workplace)) }
+                }
+                @if self.portal == Some(Portal::Desk) && navigation.0.is_empty() {
+                    (card::search_box(self, false))
                 }
                 (navigation)
                 div.account {

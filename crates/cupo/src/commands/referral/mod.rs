@@ -143,6 +143,9 @@ pub struct ReferralRequest {
     #[arg(long, value_parser = values::clues, value_name = "CLUES",
         help = localize(t!("help-referral-request-known-at")))]
     pub known_at: Option<Clues>,
+    #[arg(long, value_name = "PLACE", requires = "triage",
+        help = localize(t!("help-referral-request-ward")))]
+    pub ward: Option<String>,
     #[arg(long, value_parser = choices::triage, value_name = "COLOUR",
         help = localize(t!("help-triage-level")))]
     pub triage: Option<i32>,
@@ -356,6 +359,7 @@ pub(super) fn create_request(args: &ReferralRequest) -> v1::CreateReferralReques
     v1::CreateReferralRequest {
         origin: facility_name_or_empty(args.origin),
         known_at: facility_name_or_empty(args.known_at),
+        preferred_ward: args.ward.clone().unwrap_or_default(),
         person: person.unwrap_or_default(),
         need: Some(need::to_need_message(&args.need)),
         triage: args.triage.unwrap_or_default(),
