@@ -29,7 +29,7 @@ macro_rules! enum_parsers {
 }
 
 /// The enum numbers to try when matching a label. The range covers the largest enum.
-const ENUM_NUMBERS: std::ops::Range<i32> = 1..200;
+pub(super) const ENUM_NUMBERS: std::ops::Range<i32> = 1..200;
 
 /// Common synonyms and the codes they stand for.
 const SYNONYMS: [(&str, &str); 22] = [
@@ -106,8 +106,13 @@ pub(crate) fn match_label(
 
 /// Splits text into words and strips their gender and plural endings.
 fn word_stems(text: &str) -> Vec<String> {
-    let stem = |word: &str| word.trim_end_matches(['A', 'E', 'O', 'S']).to_owned();
-    normalize(text).split(' ').map(stem).filter(|stem| !stem.is_empty()).collect()
+    let text = normalize(text);
+    text.split(' ').map(stem).filter(|stem| !stem.is_empty()).map(str::to_owned).collect()
+}
+
+/// Strips the gender and plural endings of a normalised word.
+pub(super) fn stem(word: &str) -> &str {
+    word.trim_end_matches(['A', 'E', 'O', 'S'])
 }
 
 enum_parsers! {
