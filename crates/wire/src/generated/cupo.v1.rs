@@ -19913,6 +19913,8 @@ pub struct CreateReferralRequest {
     pub findings: ::core::option::Option<Findings>,
     #[prost(string, tag = "7")]
     pub known_at: ::prost::alloc::string::String,
+    #[prost(string, tag = "8")]
+    pub preferred_ward: ::prost::alloc::string::String,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]

@@ -8,7 +8,8 @@ use crate::errors::ApiError;
 use crate::ownership::check::{CareParties, Resource};
 use crate::search::explain;
 use crate::state::{AppliedChange, GatewayState};
-use ledger::model::{Purpose, ReferralId, Revision};
+use i18n::t;
+use ledger::model::{NeedKind, Purpose, ReferralId, Revision, ServiceId};
 use ledger::operations::{InitialOffering, RequestReferral, TriageReferral};
 use ledger::{Done, Operation, View};
 use replica::Consistency;
@@ -42,7 +43,7 @@ impl ReferralService for Referrals {
             let initial_offering = advice.clone();
             Ok(Operation::RequestReferral(RequestReferral {
                 initial_offering,
-                ..referral_request(view, input)?
+                ..referral_request(view, input)?.0
             }))
         };
         let changed = self.0.change(&call, &input, operation).await;
@@ -184,9 +185,12 @@ impl Referrals {
             view = newest;
             built = referral_request(&view, input);
         }
-        let Ok(operation) = built else { return InitialOffering::default() };
-        let index = self.0.service_index.get(&view).await;
-        router::plan_initial_offers(&index, &view, &operation, author, self.0.now(&view))
+        let Ok((operation, preferred)) = built else { return InitialOffering::default() };
+        let (index, now) = (self.0.service_index.get(&view).await, self.0.now(&view));
+        match preferred {
+            Some(ward) => router::plan_preferred_ward(&index, &view, &operation, author, ward, now),
+            None => router::plan_initial_offers(&index, &view, &operation, author, now),
+        }
     }
 
     /// When a patient's triage level becomes urgent, looks for a bed nearer to them than the one
@@ -217,14 +221,23 @@ impl Referrals {
     }
 }
 
-/// Builds the `RequestReferral` operation from the request. The caller fills in `initial_offering`
-/// (the first places to offer) afterwards.
+/// Builds the `RequestReferral` operation from the request, and resolves its preferred ward. The
+/// caller fills in `initial_offering` (the first places to offer) afterwards.
 fn referral_request(
     view: &View,
     input: &v1::CreateReferralRequest,
-) -> Result<RequestReferral, InputError> {
+) -> Result<(RequestReferral, Option<ServiceId>), InputError> {
     let made = request::creation_time(request::uuid("request_id", &input.request_id)?);
-    referral::parse_request(view, input, made)
+    let operation = referral::parse_request(view, input, made)?;
+    if input.preferred_ward.is_empty() {
+        return Ok((operation, None));
+    }
+    let is_emergency = operation.triage.is_some_and(|triage| view.is_emergency(triage));
+    if !is_emergency || !matches!(operation.need.kind, NeedKind::Bed { .. }) {
+        let texts = t!("problem-preferred-ward-needs-emergency").into();
+        return Err(FieldError::new("preferred_ward", Problem::Inconsistent(texts)).into());
+    }
+    Ok((operation, Some(names::service(view, "preferred_ward", &input.preferred_ward)?)))
 }
 
 /// Returns the triage level suggested by the clinical findings. Errors are ignored here, because
