@@ -1,0 +1,162 @@
+//! A care need as a clerk types it: `UCI mujer 70 años infarto rojo`.
+
+mod parser;
+mod vocabulary;
+
+use crate::values::error::{ValueError, invalid};
+use i18n::{Language, Texts, t};
+use output::tables::labels;
+use wire::v1::need::Kind;
+use wire::v1::{AgeGroup, BedArea, BedNeed, CaseSummary, Need, Sex, SlotNeed, Triage};
+
+/// Maximum length of a need, in characters.
+pub const NEED_CHARACTERS_MAX: usize = 120;
+
+/// The age of majority, from which a patient gets an adult bed.
+const ADULT_YEARS: u32 = 18;
+
+/// What a typed need says. It may be incomplete: [`TypedNeed::to_need`] reports what is missing.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct TypedNeed {
+    /// The bed's requirements. The area is 0 if no type of bed was named.
+    pub bed: BedNeed,
+    /// The specialty of an appointment; 0 for none.
+    pub specialty: i32,
+    /// Whether the appointment is a teleconsultation.
+    pub is_remote: bool,
+    /// The triage level; 0 for none. It is never inferred from other words.
+    pub triage: i32,
+    /// The patient's age and sex and the reason, which are personal data.
+    pub summary: CaseSummary,
+    /// Each misspelt word, and the word that it was read as.
+    pub corrections: Vec<(String, String)>,
+    /// Why a word about urgency was not taken as a triage level.
+    unclear_triage: Option<ValueError>,
+}
+
+impl TypedNeed {
+    /// Parses words in Spanish or English, in any order. Everything after `motivo` or `reason` is
+    /// the reason.
+    ///
+    /// # Errors
+    /// Fails on an unknown or contradictory word. No word is ignored.
+    pub fn parse(text: &str) -> Result<Self, ValueError> {
+        if text.chars().count() > NEED_CHARACTERS_MAX {
+            return Err(invalid(t!("input-use-120-characters-fewer")));
+        }
+        parser::parse(text)
+    }
+
+    /// Describes a stored need, without its patient.
+    #[must_use]
+    pub fn from_need(need: &Need, triage: i32) -> Self {
+        let (bed, specialty) = match need.kind {
+            Some(Kind::Bed(bed)) => (bed, 0),
+            Some(Kind::Outpatient(slot) | Kind::Teleconsultation(slot)) => {
+                (BedNeed::default(), slot.specialty)
+            }
+            None => Default::default(),
+        };
+        let is_remote = matches!(need.kind, Some(Kind::Teleconsultation(_)));
+        Self { bed, specialty, is_remote, triage, ..Self::default() }
+    }
+
+    /// Asks for a bed in this area, instead of any other bed or appointment.
+    pub const fn set_area(&mut self, area: BedArea) {
+        (self.bed.area, self.specialty, self.is_remote) = (area as i32, 0, false);
+    }
+
+    /// Sets the triage level, which settles any unclear word about urgency.
+    pub fn set_triage(&mut self, triage: Triage) {
+        (self.triage, self.unclear_triage) = (triage.into(), None);
+    }
+
+    /// Returns the error for a word about urgency that is not a triage level.
+    #[must_use]
+    pub const fn unclear_triage(&self) -> Option<&ValueError> {
+        self.unclear_triage.as_ref()
+    }
+
+    /// Returns the need to search for.
+    ///
+    /// # Errors
+    /// Fails if neither a bed nor a specialty was named, or if the urgency is unclear or too high
+    /// for an appointment.
+    pub fn to_need(&self) -> Result<Need, ValueError> {
+        if let Some(error) = &self.unclear_triage {
+            return Err(error.clone());
+        }
+        let slot = SlotNeed { specialty: self.specialty, ..SlotNeed::default() };
+        let kind = if self.bed.area != 0 {
+            Kind::Bed(BedNeed { age_group: self.age_group().into(), ..self.bed })
+        } else if self.specialty == 0 {
+            return Err(unknown_words_error(""));
+        } else if [Triage::Red, Triage::Orange].map(i32::from).contains(&self.triage) {
+            return Err(invalid(t!("input-red-orange-cannot-wait")));
+        } else if self.is_remote {
+            Kind::Teleconsultation(slot)
+        } else {
+            Kind::Outpatient(slot)
+        };
+        Ok(Need { kind: Some(kind), sex: self.summary.sex, ..Need::default() })
+    }
+
+    /// Returns the age group that was named, or else that of the patient's age. Labour and newborn
+    /// wards do not admit by age group.
+    #[must_use]
+    pub fn age_group(&self) -> AgeGroup {
+        use BedArea::{Labour, NeonatalIntensive, Newborn};
+        match (self.bed.age_group(), self.summary.age_years) {
+            (named, _) if matches!(self.bed.area(), Labour | Newborn | NeonatalIntensive) => named,
+            (AgeGroup::Unspecified, Some(..ADULT_YEARS)) => AgeGroup::Paediatric,
+            (AgeGroup::Unspecified, Some(_)) => AgeGroup::Adult,
+            (named, _) => named,
+        }
+    }
+
+    /// Returns a copy without the patient's age, sex and reason.
+    #[must_use]
+    pub fn without_summary(&self) -> Self {
+        let bed = BedNeed { age_group: self.age_group().into(), ..self.bed };
+        Self { bed, summary: CaseSummary::default(), corrections: Vec::new(), ..self.clone() }
+    }
+
+    /// Writes the need in words that [`TypedNeed::parse`] reads back.
+    #[must_use]
+    pub fn to_text(&self, language: Language) -> String {
+        let word = |es: &str, en: &str| Texts { es, en }.into_language(language).to_owned();
+        let (bed, summary) = (self.bed, &self.summary);
+        let has_bed = self.specialty == 0;
+        let words = [
+            self.is_remote.then(|| word("teleconsulta", "teleconsultation")),
+            match bed.area() {
+                BedArea::Unspecified => None,
+                BedArea::General => Some(word("cama", "bed")),
+                BedArea::Intensive => Some(word("UCI", "ICU")),
+                _ => Some(labels::area(bed.area).to_display_text(language)),
+            },
+            (!has_bed).then(|| labels::specialty(self.specialty).to_display_text(language)),
+            (has_bed && bed.age_group() == AgeGroup::Adult).then(|| word("adulto", "adult")),
+            (has_bed && bed.age_group() == AgeGroup::Paediatric).then(|| word("niño", "child")),
+            bed.ventilator.then(|| word("ventilador", "ventilator")),
+            bed.isolation.then(|| word("aislamiento", "isolation")),
+            (summary.sex() == Sex::Female).then(|| word("mujer", "female")),
+            (summary.sex() == Sex::Male).then(|| word("hombre", "male")),
+            summary.age_years.map(|years| format!("{years} {}", word("años", "years"))),
+            (self.triage != 0).then(|| labels::triage(self.triage).to_display_text(language)),
+            (!summary.reason.is_empty())
+                .then(|| format!("{}: {}", word("motivo", "reason"), summary.reason)),
+        ];
+        words.into_iter().flatten().collect::<Vec<_>>().join(" ")
+    }
+}
+
+/// Builds the error for words that were not understood, or for a need that names no place.
+fn unknown_words_error(words: &str) -> ValueError {
+    let prefix =
+        if words.is_empty() { Texts::default() } else { t!("input-not-recognised", words) };
+    ValueError::FormattedMessage(t!("input-specify-bed-type-icu", prefix))
+}
+
+#[cfg(test)]
+mod tests;

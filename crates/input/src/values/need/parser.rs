@@ -1,0 +1,245 @@
+//! Reads the words of a typed need.
+
+use super::vocabulary::{self, Meaning};
+use super::{ADULT_YEARS, TypedNeed, unknown_words_error};
+use crate::normalize::normalize;
+use crate::values;
+use crate::values::error::{ValueError, invalid};
+use i18n::{Texts, t};
+use output::tables::labels;
+use wire::v1::{AgeGroup, BedArea};
+
+/// The highest age that a case summary accepts, in years.
+const AGE_YEARS_MAX: u32 = 130;
+
+/// The age from which a minor may be sent to an adult bed, in years.
+const ADOLESCENT_YEARS: u32 = 12;
+
+/// One word of the input.
+struct Word<'a> {
+    typed: &'a str,
+    /// The normalised word, with its spelling corrected.
+    key: String,
+    meaning: Option<Meaning>,
+}
+
+impl Word<'_> {
+    const fn is_reason(&self) -> bool {
+        matches!(self.meaning, Some(Meaning::Reason | Meaning::NameOrReason))
+    }
+}
+
+pub(super) fn parse(text: &str) -> Result<TypedNeed, ValueError> {
+    let (mut words, free_text) = split(text);
+    let mut need = TypedNeed::default();
+    read_phrases(&mut words, &mut need)?;
+    correct_spelling(&mut words, &mut need)?;
+    for word in &words {
+        apply(word, &mut need)?;
+    }
+    match (need.bed.age_group(), need.summary.age_years) {
+        (AgeGroup::Adult, Some(..ADOLESCENT_YEARS))
+        | (AgeGroup::Paediatric, Some(ADULT_YEARS..)) => return Err(contradiction()),
+        _ => {}
+    }
+    read_place(&mut words, &mut need)?;
+    let reasons = [reason(&words), free_text.to_owned()];
+    need.summary.reason = reasons.join(" ").trim().to_owned();
+    Ok(need)
+}
+
+/// Splits the text into words, a number apart from its unit, and the free text after `motivo`.
+fn split(text: &str) -> (Vec<Word<'_>>, &str) {
+    let is_separator =
+        |letter: char| letter.is_whitespace() || letter.is_ascii_punctuation() || letter == '·';
+    let (mut words, mut rest) = (Vec::new(), text.trim_start_matches(is_separator));
+    while !rest.is_empty() {
+        let end = match rest.starts_with(|letter: char| letter.is_ascii_digit()) {
+            true => rest.find(|letter: char| !letter.is_ascii_digit()),
+            false => rest.find(is_separator),
+        };
+        let (typed, after) = rest.split_at(end.unwrap_or(rest.len()));
+        let key = normalize(typed);
+        rest = after.trim_start_matches(is_separator);
+        if ["MOTIVO", "REASON", "DX"].contains(&key.as_str()) {
+            break;
+        }
+        words.push(Word { typed, meaning: vocabulary::meaning(&key), key });
+    }
+    (words, rest)
+}
+
+/// Reads the pairs of words that mean something else together: ages, durations and negations.
+fn read_phrases(words: &mut [Word<'_>], need: &mut TypedNeed) -> Result<(), ValueError> {
+    for second in 1..words.len() {
+        let (before, [one, other, ..]) = words.split_at_mut(second - 1) else { continue };
+        let previous = before.iter().rfind(|word| word.meaning != Some(Meaning::Filler));
+        let previous = previous.filter(|word| word.is_reason()).map(|word| word.key.as_str());
+        let meaning = match (one.key.as_str(), other.key.as_str()) {
+            ("FIEBRE", "AMARILLA") | ("YELLOW", "FEVER") => Meaning::Reason,
+            ("COVID", "19") | ("TIPO" | "GRADO", "1" | "2" | "3" | "4") => Meaning::Reason,
+            _ if one.meaning == Some(Meaning::Negation) => match other.meaning {
+                Some(Meaning::Ventilator | Meaning::Isolation) => Meaning::Filler,
+                _ if other.is_reason() => Meaning::Reason,
+                _ => continue,
+            },
+            (count, unit) if one.meaning.is_none() => {
+                let Ok(count) = count.parse() else { continue };
+                let Some((meaning, years)) = read_period(count, unit, previous) else { continue };
+                years.map_or(Ok(()), |years| set_age(need, years))?;
+                meaning
+            }
+            _ => continue,
+        };
+        (one.meaning, other.meaning) = (Some(meaning), Some(meaning));
+    }
+    Ok(())
+}
+
+/// Returns the meaning of a period of time, and the age in years if it is one. After the word
+/// `reason` a short period is a duration: `fiebre 3 días`. An infant's exact age is kept in the
+/// reason, because a summary has only whole years.
+fn read_period(count: u32, unit: &str, reason: Option<&str>) -> Option<(Meaning, Option<u32>)> {
+    let is_pregnancy = reason.is_some_and(|word| word.starts_with("EMBARAZ") || word == "PREGNANT");
+    let years = match unit {
+        "A" | "ANO" | "ANOS" | "ANIOS" | "YO" | "YEAR" | "YEARS" => {
+            return Some((Meaning::Filler, Some(count)));
+        }
+        "MES" | "MESES" | "MONTH" | "MONTHS" => (!is_pregnancy).then_some(count / 12),
+        "DIA" | "DIAS" | "DAY" | "DAYS" => reason.is_none().then_some(count / 365),
+        "SEMANA" | "SEMANAS" | "SDG" | "WEEK" | "WEEKS" | "HORA" | "HORAS" | "HOURS" => None,
+        _ => return None,
+    };
+    Some((Meaning::Reason, years))
+}
+
+fn set_age(need: &mut TypedNeed, years: u32) -> Result<(), ValueError> {
+    if years > AGE_YEARS_MAX {
+        return Err(ValueError::FormattedMessage(t!("input-age-too-high", max = AGE_YEARS_MAX)));
+    }
+    match need.summary.age_years.replace(years) {
+        Some(before) if before != years => Err(contradiction()),
+        _ => Ok(()),
+    }
+}
+
+/// Corrects the unknown words, except those that resemble a triage level. A reason stays as typed.
+fn correct_spelling(words: &mut [Word<'_>], need: &mut TypedNeed) -> Result<(), ValueError> {
+    let mut unknown = Vec::new();
+    for word in words.iter_mut().filter(|word| word.meaning.is_none()) {
+        let Some(spelling) = vocabulary::correct(&word.key) else {
+            unknown.push(word.typed);
+            continue;
+        };
+        word.key = normalize(spelling);
+        word.meaning = vocabulary::meaning(&word.key);
+        match word.meaning {
+            Some(Meaning::Triage(level)) => {
+                let level =
+                    Texts::from_fn(|language| labels::triage(level).to_display_text(language));
+                let texts = t!("input-triage-misspelt", word = word.typed, level);
+                need.unclear_triage = Some(ValueError::FormattedMessage(texts));
+                word.meaning = Some(Meaning::Filler);
+            }
+            Some(Meaning::Reason) => {}
+            _ => need.corrections.push((word.typed.to_owned(), spelling.to_owned())),
+        }
+    }
+    if unknown.is_empty() { Ok(()) } else { Err(unknown_words_error(&unknown.join(" "))) }
+}
+
+fn apply(word: &Word<'_>, need: &mut TypedNeed) -> Result<(), ValueError> {
+    match word.meaning {
+        Some(Meaning::Negation) => return Err(unknown_words_error(word.typed)),
+        Some(Meaning::Urgent) => {
+            need.unclear_triage = Some(invalid(t!("input-specify-urgency-triage")));
+        }
+        Some(Meaning::Remote) => need.is_remote = true,
+        Some(Meaning::Ventilator) => need.bed.ventilator = true,
+        Some(Meaning::Isolation) => need.bed.isolation = true,
+        Some(Meaning::Sex(sex)) => set_once(&mut need.summary.sex, sex.into())?,
+        Some(Meaning::AgeGroup(group)) => set_once(&mut need.bed.age_group, group.into())?,
+        Some(Meaning::Triage(level)) => set_once(&mut need.triage, level)?,
+        _ => {}
+    }
+    Ok(())
+}
+
+/// Sets the bed area or specialty. Words that can be part of a name or of the reason are first
+/// tried in the name, unless they stand only beside other reasons, as in `dolor abdominal`.
+fn read_place(words: &mut [Word<'_>], need: &mut TypedNeed) -> Result<(), ValueError> {
+    let has = |meaning| words.iter().any(|word| word.meaning == Some(meaning));
+    let is_name = (has(Meaning::Name) || !has(Meaning::Reason)) && find_place(words, need).is_ok();
+    for word in words.iter_mut().filter(|word| word.meaning == Some(Meaning::NameOrReason)) {
+        word.meaning = Some(if is_name { Meaning::Name } else { Meaning::Reason });
+    }
+    if is_name { Ok(()) } else { find_place(words, need) }
+}
+
+fn find_place(words: &[Word<'_>], need: &mut TypedNeed) -> Result<(), ValueError> {
+    let has = |meaning| words.iter().any(|word| word.meaning == Some(meaning));
+    let is_bed = has(Meaning::Bed) || need.bed.ventilator || need.bed.isolation;
+    let is_name =
+        |word: &&Word<'_>| matches!(word.meaning, Some(Meaning::Name | Meaning::NameOrReason));
+    let keys = words.iter().filter(is_name).map(|word| match word.key.as_str() {
+        "ICU" => "UCI",
+        "PARTO" => "LABOR",
+        "TRAUMA" => "TRAUMATOLOGIA",
+        "NEONATO" | "NEONATALES" => "NEONATAL",
+        key => key,
+    });
+    let name = keys.collect::<Vec<_>>().join(" ");
+    let area = match name.as_str() {
+        "" if is_bed => Some(BedArea::General.into()),
+        "" => return Ok(()),
+        "PEDIATRIA" if is_bed => {
+            set_once(&mut need.bed.age_group, AgeGroup::Paediatric.into())?;
+            Some(BedArea::General.into())
+        }
+        "UCI NEONATAL" | "NEONATAL UCI" | "NICU" => Some(BedArea::NeonatalIntensive.into()),
+        name => values::parse_bed_area(name).ok(),
+    };
+    let unknown = || {
+        let typed: Vec<_> = words.iter().filter(is_name).map(|word| word.typed).collect();
+        unknown_words_error(&typed.join(" "))
+    };
+    match area.filter(|_| !has(Meaning::Visit) && !need.is_remote) {
+        Some(area) => need.bed.area = area,
+        None if is_bed => return Err(unknown()),
+        None => {
+            let is_child = need.bed.age_group() == AgeGroup::Paediatric;
+            let for_children = [format!("{name} PEDIATRICA"), format!("PAEDIATRIC {name}")];
+            let mut for_children = for_children.iter().filter(|_| is_child);
+            let found = for_children.find_map(|name| values::specialty(name).ok());
+            // A formatted error lists the specialties that an ambiguous name could mean.
+            need.specialty = match found.map_or_else(|| values::specialty(&name), Ok) {
+                Err(ValueError::FixedMessage(_)) => return Err(unknown()),
+                found => found?,
+            };
+        }
+    }
+    Ok(())
+}
+
+/// Joins the words of the reason, with the small words between them: `dolor de pecho`.
+fn reason(words: &[Word<'_>]) -> String {
+    let is_link = |word: &Word<'_>| {
+        word.meaning == Some(Meaning::Filler)
+            && vocabulary::meaning(&word.key) == Some(Meaning::Filler)
+    };
+    let runs = words.split(|word| !word.is_reason() && !is_link(word)).filter_map(|run| {
+        run.get(run.iter().position(Word::is_reason)?..=run.iter().rposition(Word::is_reason)?)
+    });
+    runs.flatten().map(|word| word.typed).collect::<Vec<_>>().join(" ")
+}
+
+fn set_once(field: &mut i32, value: i32) -> Result<(), ValueError> {
+    match std::mem::replace(field, value) {
+        before if before == 0 || before == value => Ok(()),
+        _ => Err(contradiction()),
+    }
+}
+
+fn contradiction() -> ValueError {
+    invalid(t!("input-specify-only-triage-colour"))
+}
