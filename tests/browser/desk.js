@@ -12,7 +12,30 @@ import {
   OWN_INSTITUTION,
 } from "./steps.js";
 
-/** @type {Record<string, (fixture: import("./steps.js").Fixture) => Promise<void>>} */
+/** @typedef {import("./steps.js").Fixture} Fixture */
+
+/** @param {Fixture["demo"]} demo @param {string} id */
+const getReferral = async (demo, id) =>
+  (await demo.call("desk", `referrals/${id}?consistency.linearizable=true`)).referral;
+
+/** @param {Fixture["desk"]} desk */
+async function closeReferral(desk) {
+  await desk.expand("Cerrar la referencia");
+  await desk.activate("Fue a otra parte");
+  await desk.expectText("Cerrada");
+}
+
+/** Justifies the desk's emergencies from its home page. @param {Fixture["desk"]} desk */
+async function justifyAll(desk) {
+  while (await desk.page.locator("#list-justify a").count()) {
+    await desk.activate("justificar antes");
+    await desk.activate("No había un lugar más cercano");
+    await desk.page.waitForTimeout(300);
+    await desk.open("/web/desk/");
+  }
+}
+
+/** @type {Record<string, (fixture: Fixture) => Promise<void>>} */
 export const deskTasks = {
   async "a desk registers a helper and reschedules their booking"({ desk, citizen, demo }) {
     const { institutionCode } = await demo.call("desk", "caller");
@@ -58,21 +81,53 @@ export const deskTasks = {
     await desk.expectText("dígito", "desk-wrong-card");
     await desk.activate("Paciente sin identificar");
     await desk.expectText("¿Qué necesita el paciente?", "desk-need");
-    await desk.submit("UCI adulto con ventilador, rojo");
+    await desk.submit("UCI mujer 70 años infarto con ventilaodr, rojo");
+    await desk.expectText(/70 años · mujer.*motivo: infarto.*se leyó como «ventilador»/);
+    const stored = JSON.stringify([desk.page.url(), await desk.page.context().cookies()]);
+    assert.doesNotMatch(stored, /mujer|infarto/, "the summary is in no URL or readable cookie");
     await desk.expectText("Reservar ahora", "desk-emergency");
     await desk.submit();
     await desk.expectText(/Cama reservada.*Hospital.*Calle del Ejemplo.*Teléfono/, "desk-booked");
     const id = desk.id();
-    assert.equal((await getBooking(demo, id)).basis.kind, "BASIS_KIND_EMERGENCY");
+    const folio = (await getReferral(demo, id)).commitment.replace("bookings/", "");
+    assert.equal((await getBooking(demo, folio)).basis.kind, "BASIS_KIND_EMERGENCY");
     await auditor.open("/web/auditor/owed");
-    await auditor.expectText(`Folio ${id}`, "auditor-owed");
+    await auditor.expectText(new RegExp(`Folio ${folio}|Referencia ${id}`), "auditor-owed");
     await desk.submit();
-    await desk.activate(`Folio ${id}: justificar`);
+    await desk.activate(`Referencia ${id}: justificar`);
     await desk.expectText("¿por qué no se pidió el consentimiento?", "desk-justify");
     await desk.activate("La vida del paciente estaba en peligro");
     await desk.expectUpdate("Urgencias por justificar 0");
-    await desk.activate("UCI adulto");
-    await cancelBooking(desk);
+    await desk.submit(`folio ${folio}`);
+    await desk.expectText(`Referencia ${id}`);
+    await closeReferral(desk);
+  },
+
+  async "a desk chooses a hospital with buttons, and tracks the transfer"({ desk, demo }) {
+    await desk.open("/web/desk/");
+    await desk.submit("referencia 999999999");
+    await desk.expectText("no tiene un caso con el número 999999999");
+    await desk.activate("Paciente sin identificar");
+    await desk.submit("45 años fractura narnja");
+    await desk.expectText("el triage nunca se adivina", "desk-unclear-triage");
+    await desk.activate("Naranja");
+    await desk.activate("Hospitalización");
+    await desk.expectText(/Se entendió.*45 años.*motivo: fractura.*naranja/);
+    const places = await desk.page.locator(".places > li").count();
+    assert.equal(await desk.page.locator(".nearby .pin").count(), places);
+    const last = ".places > li:last-child";
+    const ward = await desk.page.inputValue(`${last} [name=place]`);
+    await desk.activate("Reservar ahora", last);
+    const id = desk.id();
+    assert.equal((await getReferral(demo, id)).offers[0].service, ward);
+    await desk.activate("Sale ahora");
+    await desk.expectText(/Llegada anunciada.*faltan/, "desk-transfer");
+    assert.ok((await getReferral(demo, id)).announcedTime);
+    await desk.open("/web/desk/");
+    await desk.expectText(new RegExp(`Referencia ${id}.*Llegada prevista`), "desk-transfers");
+    await justifyAll(desk);
+    await desk.activate(`Referencia ${id}`, "#list-transfers");
+    await closeReferral(desk);
   },
 
   async "a desk scans a credential and the patient consents by phone"({ desk, citizen, script }) {

@@ -12,10 +12,10 @@ addEventListener("keydown", (event) => {
     !ctrlKey &&
     !metaKey &&
     target instanceof HTMLElement &&
-    !target.matches("input")
+    !target.matches("input, select")
   ) {
     target.blur();
-    const [line] = all(".line input");
+    const line = all(".line input")[0] ?? all("#find")[0];
     line?.focus();
     if (line instanceof HTMLInputElement) line.select();
   }
@@ -23,8 +23,8 @@ addEventListener("keydown", (event) => {
   if (key === "ArrowRight" && !(target instanceof HTMLInputElement && target.value))
     all("#lists a")[0]?.focus();
   const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-  if (!step) return;
-  const stops = all(".line, .rows > li");
+  if (!step || (target instanceof HTMLElement && target.matches("label > *, select"))) return;
+  const stops = all(".find, .line, .rows > li");
   const next = stops[stops.findIndex((el) => el.contains(document.activeElement)) + step];
   if (!next) return;
   event.preventDefault();
@@ -34,7 +34,17 @@ addEventListener("keydown", (event) => {
 // Save the typed need as a draft that survives an interruption. Credentials are never stored.
 const need = document.getElementById("need");
 if (need instanceof HTMLInputElement) {
-  const key = `need ${new FormData(need.form ?? undefined).get("case")}`;
+  const [id] = `${new FormData(need.form ?? undefined).get("case")}`.split(".");
+  const key = `need ${id}`;
   need.value ||= sessionStorage.getItem(key) ?? "";
   need.oninput = () => sessionStorage.setItem(key, need.value);
+  need.form?.addEventListener("submit", () => sessionStorage.removeItem(key));
+}
+
+// Highlight the pin of the place that has the focus.
+for (const [row, place] of all(".places > li").entries()) {
+  place.addEventListener("focusin", () => {
+    for (const [nth, pin] of all(".nearby .pin").entries())
+      pin.classList.toggle("chosen", nth === row);
+  });
 }

@@ -1,11 +1,13 @@
 //! Identifies a person from a scanned credential or a typed identifier.
 
+use crate::components::forms;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::portal::Portal;
 use i18n::{Message, t};
 use identity::{Day, PresentationTime, SignedCredential};
 use input::values;
+use maud::{Markup, html};
 use prost::bytes::Bytes;
 use uuid::Uuid;
 use wire::v1::person_reference::Person;
@@ -13,6 +15,24 @@ use wire::v1::person_reference::Person;
 /// The longest input that is treated as typed: a CURP with a space after each character. Longer
 /// input is read as a scanned credential.
 const TYPED_CHARACTERS_MAX: usize = 36;
+
+/// Renders the desk's search box, once the user is signed in at a facility. It is a POST form,
+/// because what is typed may identify a person.
+pub fn search_box(context: &RequestContext<'_>, has_focus: bool) -> Markup {
+    let label = t!(context, "web-desk-search-box");
+    let (value, need) = match has_focus {
+        true => (context.fields.text("card"), context.fields.only(&["need"])),
+        false => Default::default(),
+    };
+    let line = html! {
+        input id="find" type="search" name="card" value=(value) required autofocus[has_focus]
+            autocomplete="off" spellcheck="false" aria-label=(label) placeholder=(label);
+        button { (t!(context, "web-desk-open-2")) }
+    };
+    html! { @if !context.caller.facility.is_empty() {
+        div.find role="search" { (forms::form(&context.home_path(), need, line)) }
+    } }
+}
 
 /// Returns today's date, in the form used to check a credential's validity.
 pub fn today(context: &RequestContext<'_>) -> Day {
@@ -50,8 +70,8 @@ pub fn identify(context: &RequestContext<'_>, text: &str) -> Result<(Person, u32
     ))
 }
 
-/// Returns the last digits of a person's ID, which are enough to tell apart the patients at one
-/// desk or in one family.
+/// Returns the last digits of a person's ID, which are enough to tell apart the people of one
+/// family.
 pub fn short_id(number: &[u8]) -> String {
     number.iter().skip(14).map(|byte| format!("{byte:02X}")).collect()
 }

@@ -29,6 +29,11 @@ pub fn consent_statement(context: &RequestContext<'_>) -> Option<v1::Utterance> 
     Some(v1::Utterance { channel: channel.into(), witness: clerk.map(|clerk| clerk.principal) })
 }
 
+/// Returns the one-time code that the patient read out, without spaces.
+pub fn one_time_code(context: &RequestContext<'_>) -> String {
+    context.fields.text("otp").split_whitespace().collect()
+}
+
 /// Whether staff recorded the consent, rather than the person in their own account.
 pub fn is_staff_recorded(consent: &v1::Consent) -> bool {
     match consent.evidence() {
@@ -110,17 +115,22 @@ pub fn summary(
     }
 }
 
-/// Renders a hold's consent request, if it has one. Focus is on the question, not on a button, so
-/// that a stray key press cannot give consent.
-pub fn request_card(context: &RequestContext<'_>, hold: &BookingView) -> Markup {
-    let Some(number) = hold.pending_consent_request() else { return html! {} };
+/// Returns when the consent that a hold requests would end.
+pub fn requested_until(context: &RequestContext<'_>, hold: &BookingView) -> Moment {
     let ends = datetime::moment(hold.commitment.slot_end_time.or(hold.commitment.grant_time));
     let last = context
         .acting_for
         .as_ref()
         .and_then(|entry| wire::time::parse_day("", &entry.until_date).ok());
     let last = last.map_or(Moment::MAX, |day| day.start());
-    let until = ends.plus_seconds(DAYS_AFTER_VISIT * DAY_SECONDS).min(last);
+    ends.plus_seconds(DAYS_AFTER_VISIT * DAY_SECONDS).min(last)
+}
+
+/// Renders a hold's consent request, if it has one. Focus is on the question, not on a button, so
+/// that a stray key press cannot give consent.
+pub fn request_card(context: &RequestContext<'_>, hold: &BookingView) -> Markup {
+    let Some(number) = hold.pending_consent_request() else { return html! {} };
+    let until = requested_until(context, hold);
     let day = context.day_of(timestamp(until), &hold.commitment.time_zone);
     let all: BTreeSet<_> = hold
         .awaiting_consent()
@@ -173,6 +183,7 @@ pub async fn answer(context: &RequestContext<'_>) -> PageResult {
             given: consent_statement(context),
             granted,
             until_time,
+            one_time_code: one_time_code(context),
         })
     )?;
     let hold = BookingView::from_id_field(context).await?.commitment;

@@ -1,9 +1,11 @@
 //! Consents at the desk: recording a consent that gives access to the patient's records,
 //! countersigning one that a colleague recorded, and withdrawing one.
 
+use super::{codes, patient, worklists};
 use crate::components::datetime::DAY_SECONDS;
 use crate::components::forms::{self, TextInput};
-use crate::components::{consent, layout, places};
+use crate::components::layout::{self, Layout};
+use crate::components::{consent, places};
 use crate::request::calls::reference_by_id;
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
@@ -19,11 +21,11 @@ const VALID_DAYS: u64 = 30;
 
 /// Renders the form that records a consent for the patient in `case`.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
-    form(context, &super::case::require_case(context)?, None)
+    form(context, &super::case::require_case(context)?, None).await
 }
 
 /// Renders the consent form, with an optional message above it.
-pub fn form(context: &RequestContext<'_>, case: &Case, reason: Option<&str>) -> PageResult {
+pub async fn form(context: &RequestContext<'_>, case: &Case, reason: Option<&str>) -> PageResult {
     let institution = places::institution_label(&context.caller.institution_code);
     let fields = html! {
         label for="code" { (t!(context, "web-desk-credential-code")) }
@@ -31,24 +33,19 @@ pub fn form(context: &RequestContext<'_>, case: &Case, reason: Option<&str>) -> 
         input id="code" name="code" autocomplete="off" aria-describedby="code-hint";
         div.actions { button.main { (t!(context, "web-desk-patient-consents")) } }
     };
+    let title = t!(context, "web-desk-record-consent");
     let body = html! {
-        p { strong { (case.0.text("mark")) } }
+        (patient::case_card(context, case).await)
+        h2 { (title) }
         @if let Some(reason) = reason { (forms::alert(reason)) }
         (super::case::earlier_case_links(context, case))
         p { (t!(context, "web-desk-ask-authorise-book", institution, days = VALID_DAYS)) }
-        (forms::form("consent", case.query(), fields))
-        (back_link(context, case))
-    };
-    context.page(t!(context, "web-desk-record-consent"), body)
-}
-
-fn back_link(context: &RequestContext<'_>, case: &Case) -> Markup {
-    html! {
-        p {
-            a href=(case.0.only(&["case", "need"]).to_url("case")) { (t!(context,
-                "web-desk-back-patient")) }
+        div.columns {
+            div.card { (forms::form("consent", case.query(), fields)) }
+            (codes::consent_card(context, case.query(), "consent", case.query()))
         }
-    }
+    };
+    worklists::frame(context, title, Layout::default(), body).await
 }
 
 /// Records a consent for this desk's institution.
@@ -77,6 +74,7 @@ pub async fn record(context: &RequestContext<'_>) -> PageResult {
             scope: Some(scope),
             given: consent::consent_statement(context),
             credential_code: context.fields.text("code").trim().to_owned(),
+            one_time_code: consent::one_time_code(context),
         })
     );
     match granted {
@@ -85,7 +83,7 @@ pub async fn record(context: &RequestContext<'_>) -> PageResult {
             layout::redirect(&url(granted.id))
         }
         Err(failure) if failure.is_retryable() => Err(failure),
-        Err(failure) => form(context, &case, Some(&failure.message(context))),
+        Err(failure) => Box::pin(form(context, &case, Some(&failure.message(context)))).await,
     }
 }
 
@@ -119,10 +117,10 @@ pub async fn show(context: &RequestContext<'_>) -> PageResult {
     let directory = context.fetch_directory(vec![&record.recorded_at]).await?;
     let principal = |author: Option<v1::Author>| author.map(|author| author.principal);
     let is_mine = principal(record.recorded_by) == principal(context.caller.author);
-    let case = Case::all(context).into_iter().find(|case| case.person() == record.person);
+    let case = Case::of_person(context, &record.person);
     let id = with("id", record.id);
     let body = html! {
-        (super::reservation::patient_label(context, &record.person))
+        @if let Some(case) = &case { (patient::case_card(context, case).await) }
         div.card { (consent::summary(context, &record, &directory)) }
         @if consent::is_in_force(context, &record) {
             @if consent::is_sole_attestation(&record) && is_mine {
@@ -137,7 +135,6 @@ pub async fn show(context: &RequestContext<'_>) -> PageResult {
             && case.as_ref().is_some_and(|case| case.0.has("covered")) {
             (forms::button("dispute", id, t!(context, "web-desk-patient-denies-giving")))
         }
-        @if let Some(case) = case { (back_link(context, &case)) }
     };
     context.page(&t!(context, "web-desk-consent-id", id = record.id), body)
 }

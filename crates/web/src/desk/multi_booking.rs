@@ -1,7 +1,7 @@
 //! Books several places at once: a teleconsultation together with a consulting room and a
 //! telemedicine station at the desk's facility, or a series of visits.
 
-use super::case;
+use super::{case, patient};
 use crate::components::{booking, datetime, forms, hours, places};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
@@ -63,7 +63,7 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
     };
     let body = html! {
         @if let Some(error) = error { (forms::alert(error)) }
-        p { strong { (case.0.text("mark")) } }
+        (patient::case_card(context, &case).await)
         dl.slip { (booking::slip_lines(context, &facility, &slot.service, slot.start_time)) }
         @if let Some(local_resources) = local_resources { (local_resources) }
         (forms::form("series", query, series))

@@ -53,15 +53,11 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
         button.main { (t!(context, "web-desk-record")) }
     };
     let body = html! {
-        p { a href=(case.query().to_url("case")) { (case.0.text("mark")) } }
+        (super::patient::case_card(context, &case).await)
         @for entry in &person.representatives {
             (shared::card(
                 context, &shared::representative_label(context, entry), entry, case.query()
             ))
-        }
-        p {
-            (t!(context, "web-desk-phone-representative-sees",
-                mark = card::short_id(&person.number)))
         }
         h2 { (t!(context, "web-desk-record-representative")) }
         @if let Some(error) = error { (forms::alert(error)) }

@@ -1,5 +1,6 @@
 //! The desk's pages for a hold or booking, and for justifying an emergency.
 
+use super::{codes, patient, referral, summary, worklists};
 use crate::components::booking::{self, BookingView};
 use crate::components::layout::Layout;
 use crate::components::{consent, datetime, forms, hours, layout, teleconsultation};
@@ -7,23 +8,34 @@ use crate::request::calls::{facility_of, reference_by_id};
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, if_permitted};
-use crate::request::fields::{Fields, with};
+use crate::request::fields::with;
 use crate::request::portal::HOME;
 use i18n::t;
 use maud::{Markup, html};
+use output::tables::labels;
+use wire::names::last_segment;
 use wire::v1::{self, CommitmentStatus as Status, JustificationReason as Reason};
 
 /// Renders the booking in the `id` field. The page updates live when the patient answers on their
 /// phone.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let booking = BookingView::from_id_field(context).await?;
-    let status = booking.commitment.status();
-    let case =
-        Case::all(context).into_iter().find(|case| case.person() == booking.commitment.person);
-    let referral = wire::names::last_segment(&booking.commitment.referral);
+    let commitment = &booking.commitment;
+    let patients = context.fetch_patients(vec![&commitment.name]).await;
+    let number = case_number(context, &commitment.referral, commitment.id);
+    let header =
+        patient::Header::of_item(context, &patients, &commitment.name, &commitment.person, &number);
     let remote = teleconsultation::details(context, &booking).await?;
+    let links = html! { @if !commitment.referral.is_empty() {
+        a.button href=(referral::url(last_segment(&commitment.referral))) {
+            (t!(context, "web-desk-back-referral"))
+        }
+    } @else if let Some(case) = Case::of_person(context, &commitment.person) {
+        a.button href=(case.url()) { (t!(context, "web-desk-find-another-place-patient")) }
+    } };
     let body = html! {
-        (patient_label(context, &booking.commitment.person))
+        div.card { (header.render(&links)) }
+        (summary::unsent_alert(context))
         @if let Some(other) = context.fields.parsed::<u64>("other") {
             p.alarm {
                 a href=(booking::url(other)) {
@@ -32,62 +44,90 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
             }
         }
         div id="booking" data-live {
-            @if booking.commitment.undecided_time.is_some() {
-                @let deadline =
-                    context.date_time(booking.commitment.undecided_time, booking.zone());
+            h2 { (title(context, &booking)) }
+            @if commitment.undecided_time.is_some() {
+                @let deadline = context.date_time(commitment.undecided_time, booking.zone());
                 (forms::alert(&t!(context, "web-desk-consent-booking-ended", deadline)))
             }
-            (booking.slip(context))
+            (slip(context, &booking))
             (consent::request_card(context, &booking))
-            @if status == Status::Held { (booking.hold_buttons(context)) } @else { div.actions {
-                a.button.main href=(HOME) autofocus { (t!(context, "web-desk-next-patient")) }
-                @if status == Status::Booked && booking.commitment.slot_start_time.is_some() {
-                    @let query = with("service", &booking.commitment.service)
-                        .with("move", booking.commitment.id);
-                    a.button href=(query.to_url("hours")) {
-                        (t!(context, "web-desk-change-day-time"))
-                    }
-                }
-                @if status == Status::Booked { (booking.print_cancel_buttons(context)) }
-            } }
+            (actions(context, &booking))
         }
+        (codes::request_form(context, &booking))
         (remote)
         (teleconsultation::modality_buttons(context, &booking))
-        p.screen { @if !referral.is_empty() {
-            a href=(with("id", referral).to_url("referral")) {
-                (t!(context, "web-desk-back-referral"))
-            }
-        } @else if let Some(case) = case {
-            a href=(case.0.only(&["case", "need"]).to_url("case")) {
-                (t!(context, "web-desk-find-another-place-patient"))
-            }
-        } }
-        // Let the clerk scan the next credential right away.
-        @if status != Status::Held { div.screen {
-            (forms::form(
-                HOME, Fields::default(),
-                super::credential_input(context, None).render_with_focus(false)
-            ))
-        } }
+        @if commitment.referral.is_empty() && commitment.end_time.is_none() {
+            (summary::form(context, &patients, &commitment.name))
+        }
     };
-    let stream = with("of", "booking").with("id", booking.commitment.id).to_url("live");
+    let stream = with("of", "booking").with("id", commitment.id).to_url("live");
     // Refresh the page live only while a consent request is pending, because each refresh is a read
     // that goes into the patient's access log.
     let stream = booking.pending_consent_request().map(|_| stream);
     let layout = Layout { stream: stream.as_deref(), ..Layout::default() };
-    Ok(context.render_layout(&booking.title(context), &layout, &body))
+    worklists::frame(context, &number, layout, body).await
 }
 
-/// Renders a short label for the patient: the one saved in this browser when they came to the desk,
-/// or else the last digits of their ID.
-pub fn patient_label(context: &RequestContext<'_>, person: &[u8]) -> Markup {
-    let case = Case::all(context).into_iter().find(|case| case.person() == person);
-    html! { @if !person.is_empty() { p { strong {
-        @if let Some(case) = case { (case.0.text("mark")) }
-        @else {
-            (t!(context, "web-desk-patient-mark", mark = crate::components::card::short_id(person)))
+/// Returns a case's one number: its referral's, or else its booking's.
+pub fn case_number(context: &RequestContext<'_>, referral: &str, booking: u64) -> String {
+    match last_segment(referral) {
+        "" => t!(context, "web-desk-booking-id", id = booking),
+        id => t!(context, "web-desk-referral-id", id),
+    }
+}
+
+/// Returns a booking's status, without the booking's number if its referral's stands for it.
+fn title(context: &RequestContext<'_>, booking: &BookingView) -> String {
+    let commitment = &booking.commitment;
+    match commitment.status() {
+        Status::Held | Status::Booked | Status::Cancelled => booking.title(context),
+        _ => context.cell_title(labels::commitment_status(commitment.status)),
+    }
+}
+
+/// Renders a booking's slip, with its referral's number if it has one.
+fn slip(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
+    let commitment = &booking.commitment;
+    if commitment.referral.is_empty() {
+        return booking.slip(context);
+    }
+    html! {
+        @if commitment.stranded { (forms::alert(t!(context, "web-booking-facility-closed-slot"))) }
+        dl.slip {
+            dt { (t!(context, "web-desk-referral")) }
+            dd.large { (last_segment(&commitment.referral)) }
+            (booking::slip_lines(
+                context, &booking.facility, &commitment.service, commitment.slot_start_time
+            ))
+            @if commitment.status() == Status::Held {
+                dt { (t!(context, "web-booking-hold-expires")) }
+                dd { (context.date_time(commitment.deadline_time, booking.zone())) }
+            }
+            @if let Some(basis) = commitment.basis.filter(|_| commitment.end_time.is_none()) {
+                dt { (t!(context, "web-booking-legal-basis")) }
+                dd { (context.cell_title(labels::basis_kind(basis.kind))) }
+            }
         }
-    } } } }
+    }
+}
+
+fn actions(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
+    let commitment = &booking.commitment;
+    let is_booked = commitment.status() == Status::Booked;
+    html! {
+        @if commitment.status() == Status::Held { (booking.hold_buttons(context)) }
+        @else { div.actions {
+            a.button.main href=(HOME) autofocus { (t!(context, "web-desk-next-patient")) }
+            @if is_booked && commitment.slot_start_time.is_some() {
+                @let query = with("service", &commitment.service).with("move", commitment.id);
+                a.button href=(query.to_url("hours")) { (t!(context, "web-desk-change-day-time")) }
+            }
+            @if is_booked { (booking.print_cancel_buttons(context)) }
+        } }
+        @if is_booked && !commitment.referral.is_empty() {
+            p.hint.screen { (t!(context, "web-desk-cancelling-searches-again")) }
+        }
+    }
 }
 
 /// Moves the appointment in the `move` field to the chosen slot.
@@ -103,11 +143,8 @@ pub async fn patient_bookings(context: &RequestContext<'_>) -> PageResult {
     let person = reference_by_id(&case.person());
     let response = rpc!(context, Consents.get_permissions(GetPermissionsRequest { person }));
     let Some(response) = if_permitted(response)? else {
-        return super::consents::form(
-            context,
-            &case,
-            Some(t!(context, "web-desk-see-bookings-need-consent")),
-        );
+        let reason = Some(t!(context, "web-desk-see-bookings-need-consent"));
+        return Box::pin(super::consents::form(context, &case, reason)).await;
     };
     let mut all = response.commitments;
     all.sort_by_key(|entry| datetime::moment(entry.slot_start_time));
@@ -118,33 +155,37 @@ pub async fn patient_bookings(context: &RequestContext<'_>) -> PageResult {
             @if case.0.has("covered") || is_here
                 || entry.commitment.author == context.caller.author
             {
-                a href=(to) { (entry.title(context)) }
-            } @else { strong { (entry.title(context)) } }
-            (entry.slip(context))
+                a href=(to) { (title(context, &entry)) }
+            } @else { strong { (title(context, &entry)) } }
+            (slip(context, &entry))
         } }
     });
     let mut recorded = response.consents;
     recorded.retain(|entry| case.0.has("covered") && consent::is_staff_recorded(entry));
     let links = recorded.iter().rev().map(|entry| super::consents::link(context, entry.id));
     let body = html! {
+        (patient::case_card(context, &case).await)
         (forms::counted_list(t!(context, "web-desk-bookings"), rows))
         @if !recorded.is_empty() {
             (forms::counted_list(t!(context, "web-desk-consents-staff-recorded"), links))
         }
     };
-    context.page(case.0.text("mark"), body)
+    worklists::frame(context, t!(context, "web-desk-bookings"), Layout::default(), body).await
 }
 
-/// Renders a pending justification as a row.
+/// Renders a pending justification as a row. `referral` is empty if its booking has none.
 pub fn justification_row(
     context: &RequestContext<'_>,
     entry: &v1::Justification,
+    referral: &str,
     zone: &str,
 ) -> Markup {
-    let to = with("id", entry.id).with("booking", entry.commitment_id).to_url("justify");
+    let to = with("id", entry.id).with("booking", entry.commitment_id);
+    let to = to.with("referral", last_segment(referral)).to_url("justify");
     html! {
         a href=(to) {
-            (t!(context, "web-desk-booking-justify", id = entry.commitment_id,
+            (t!(context, "web-desk-case-justify",
+                number = case_number(context, referral, entry.commitment_id),
                 deadline = context.date_time(entry.due_time, zone)))
         }
         @if entry.overdue { span.late { (t!(context, "web-desk-overdue")) } }
@@ -162,14 +203,10 @@ pub async fn justification_form(context: &RequestContext<'_>) -> PageResult {
     ];
     let reasons = reasons.map(|(reason, text)| (reason.into(), context.translate(text).to_owned()));
     let body = forms::button_per_value("justify", context.fields.only(&["id"]), "reason", reasons);
-    context.page(
-        &t!(
-            context,
-            "web-desk-booking-why-consent",
-            id = context.required_field::<u64>("booking")?
-        ),
-        body,
-    )
+    let referral = context.fields.parsed::<u64>("referral").map(|id| id.to_string());
+    let number =
+        case_number(context, &referral.unwrap_or_default(), context.required_field("booking")?);
+    context.page(&t!(context, "web-desk-case-why-consent", number), body)
 }
 
 /// Records the justification.

@@ -1,11 +1,17 @@
 //! Cases: the patients that a staff member is currently working on. The URL holds a random case ID,
 //! and only this browser's cookie maps that ID to a patient. Browser tabs therefore never mix up
 //! patients, and a URL does not reveal who the patient is.
+//!
+//! What a clerk types about the patient is encrypted in the cookie, with a random key that only the
+//! URL has: `case=ID.KEY`. Neither reveals it alone, and any server can read it.
 
 use crate::limits::{CASES_MAX, COOKIE_BYTES_MAX};
 use crate::request::context::RequestContext;
 use crate::request::fields::{Fields, with};
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
 use prost::bytes::Bytes;
+use ring::aead::{AES_128_GCM, Aad, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
 use uuid::Uuid;
 
 /// One patient that a staff member is working on, and the progress so far, as fields stored in a
@@ -34,9 +40,15 @@ impl Case {
 
     /// Returns the case that the URL or form refers to.
     pub fn from_request(context: &RequestContext<'_>) -> Option<Self> {
-        Self::all(context)
-            .into_iter()
-            .find(|entry| entry.0.text("case") == context.fields.text("case"))
+        let link = context.fields.text("case");
+        let (id, key) = link.split_once('.').unwrap_or((link, ""));
+        let case = Self::all(context).into_iter().find(|entry| entry.0.text("case") == id)?;
+        Some(case.with("key", key))
+    }
+
+    /// Returns this patient's most recently used case.
+    pub fn of_person(context: &RequestContext<'_>, person: &[u8]) -> Option<Self> {
+        Self::all(context).into_iter().find(|case| case.person() == person)
     }
 
     /// Returns the patient's ID.
@@ -46,7 +58,46 @@ impl Case {
 
     /// Returns the query fields that identify the case in a URL.
     pub fn query(&self) -> Fields {
-        self.0.only(&["case"])
+        match self.0.text("key") {
+            "" => self.0.only(&["case"]),
+            key => with("case", format!("{}.{key}", self.0.text("case"))),
+        }
+    }
+
+    /// Returns the URL of the case's page, with its last need.
+    pub fn url(&self) -> String {
+        self.query().with("need", self.0.text("need")).to_url("case")
+    }
+
+    /// Returns a copy with `need`, which must hold no personal data, and the text that it was read
+    /// from, which is encrypted.
+    pub fn with_need(&self, need: &str, typed: &str) -> Self {
+        let case = match self.key() {
+            Some(_) => self.clone(),
+            None => self.with("key", &BASE64.encode(rand::random::<[u8; 16]>())),
+        };
+        let (nonce, mut bytes) = (rand::random::<[u8; NONCE_LEN]>(), typed.as_bytes().to_vec());
+        let sealed = case.key().and_then(|key| {
+            let unique = Nonce::assume_unique_for_key(nonce);
+            key.seal_in_place_append_tag(unique, Aad::from(need), &mut bytes).ok()?;
+            Some(BASE64.encode([&nonce[..], &bytes].concat()))
+        });
+        case.with("need", need).with("typed", &sealed.unwrap_or_default())
+    }
+
+    /// Returns the text that `need` was read from, unless the URL lacks the key or the clerk has
+    /// typed another need since.
+    pub fn typed_text(&self, need: &str) -> Option<String> {
+        let mut bytes = BASE64.decode(self.0.text("typed")).ok()?;
+        let (nonce, sealed) = bytes.split_first_chunk_mut::<NONCE_LEN>()?;
+        let nonce = Nonce::assume_unique_for_key(*nonce);
+        let text = self.key()?.open_in_place(nonce, Aad::from(need), sealed).ok()?;
+        String::from_utf8(text.to_vec()).ok()
+    }
+
+    fn key(&self) -> Option<LessSafeKey> {
+        let bytes = BASE64.decode(self.0.text("key")).ok()?;
+        UnboundKey::new(&AES_128_GCM, &bytes).ok().map(LessSafeKey::new)
     }
 
     /// Returns a copy with one field set.
@@ -58,12 +109,26 @@ impl Case {
     pub fn save(&self, context: &RequestContext<'_>) {
         let mut all = Self::all(context);
         all.retain(|other| other.0.text("case") != self.0.text("case"));
-        let mut cookie = self.0.to_string();
+        let mut cookie = self.with("key", "").0.to_string();
         for other in all.iter().take(CASES_MAX - 1).map(|other| format!("|{}", other.0)) {
             if cookie.len() + other.len() <= COOKIE_BYTES_MAX {
                 cookie.push_str(&other);
             }
         }
         context.set_cookie(&context.home_path(), "cases", cookie);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn typed_text_needs_the_key_and_the_same_need() {
+        let case = Case(with("case", "1")).with_need("UCI", "UCI infarto");
+        assert!(!case.0.to_string().contains("infarto") && !case.url().contains("infarto"));
+        assert_eq!(case.typed_text("UCI").as_deref(), Some("UCI infarto"));
+        assert_eq!(case.typed_text("cama"), None);
+        assert_eq!(case.with("key", "").typed_text("UCI"), None);
     }
 }

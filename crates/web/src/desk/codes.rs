@@ -1,0 +1,82 @@
+//! One-time codes: sent to the patient's phone, and read out to the clerk.
+
+use super::{case, patient};
+use crate::components::booking::BookingView;
+use crate::components::{consent, forms, layout};
+use crate::request::calls::reference_by_id;
+use crate::request::context::RequestContext;
+use crate::request::error::PageResult;
+use crate::request::fields::{Fields, with};
+use i18n::t;
+use maud::{Markup, html};
+use wire::v1::send_code_request::Use;
+
+/// Renders a button that sends a code with the fields `send`, and a form that submits the code to
+/// `action` with `fields`.
+pub fn forms(
+    context: &RequestContext<'_>,
+    send: Fields,
+    (action, fields): (&str, Fields),
+    label: &str,
+) -> Markup {
+    let is_sent = context.fields.has("sent");
+    let entry = html! {
+        label {
+            (t!(context, "web-desk-code-received"))
+            input name="otp" inputmode="numeric" required autocomplete="off";
+        }
+        div.actions { button.main[is_sent] { (label) } }
+    };
+    html! {
+        @if is_sent { (forms::success(t!(context, "web-desk-code-sent"))) }
+        (forms::button("code", send, context.translate(match is_sent {
+            true => t!("web-desk-send-another-code"),
+            false => t!("web-desk-send-code"),
+        })))
+        (forms::form(action, fields, entry))
+    }
+}
+
+/// Renders the way to consent with a code.
+pub fn consent_card(
+    context: &RequestContext<'_>,
+    send: Fields,
+    action: &str,
+    fields: Fields,
+) -> Markup {
+    html! { div.card.code-entry.screen id="by-code" {
+        h3 { (t!(context, "web-desk-consent-by-code")) }
+        p.hint { (t!(context, "web-desk-consent-by-code-hint")) }
+        (forms(context, send, (action, fields), t!(context, "web-desk-consent-with-code")))
+    } }
+}
+
+/// Renders the way to answer a hold's consent request with a code, while it has one.
+pub fn request_form(context: &RequestContext<'_>, hold: &BookingView) -> Markup {
+    let id = with("id", hold.commitment.id);
+    let until = consent::requested_until(context, hold).seconds();
+    html! { div id="request-code" data-live {
+        @if let Some(number) = hold.pending_consent_request() {
+            @let fields = id.clone().with("question", number).with("until", until);
+            (consent_card(context, id, "answer", fields))
+        }
+    } }
+}
+
+/// Sends a code to the patient of the hold `id` or of the `case`: for a consent or, with `verify`,
+/// to verify their phone.
+pub async fn send(context: &RequestContext<'_>) -> PageResult {
+    let (person, query, page) = if context.fields.has("id") {
+        let hold = BookingView::from_id_field(context).await?.commitment;
+        (hold.person, with("id", hold.id), "booking")
+    } else {
+        let case = case::require_case(context)?;
+        let page = if context.fields.has("verify") { "details" } else { "consent" };
+        (case.person(), case.query(), page)
+    };
+    patient::mark_present(context, &person);
+    let code_use = if page == "details" { Use::ConfirmPhone } else { Use::Consent }.into();
+    let person = reference_by_id(&person);
+    rpc_write!(context, Messages.send_code(SendCodeRequest { person, code_use }))?;
+    layout::redirect(&query.with("sent", 1).to_url(page))
+}

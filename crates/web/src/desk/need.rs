@@ -1,0 +1,207 @@
+//! The patient's need: typed or chosen with buttons, and shown as it was understood.
+
+use super::{case, patient};
+use crate::components::forms::{self, TextInput};
+use crate::components::layout;
+use crate::request::cases::Case;
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
+use crate::request::fields::Fields;
+use i18n::t;
+use input::values::need::{NEED_CHARACTERS_MAX, TypedNeed};
+use maud::{Markup, html};
+use output::tables::labels;
+use wire::v1::{self, AgeGroup, BedArea, Triage};
+
+/// The types of bed that have a button. The others can be typed.
+const AREAS: [BedArea; 4] =
+    [BedArea::Intensive, BedArea::Emergency, BedArea::General, BedArea::Labour];
+
+/// A case with a complete need.
+pub struct CaseNeed {
+    pub case: Case,
+    pub need: v1::Need,
+    pub triage: i32,
+    pub summary: v1::CaseSummary,
+}
+
+impl CaseNeed {
+    /// Reads the case and need that the request names.
+    pub async fn read(context: &RequestContext<'_>) -> Result<Self, PageError> {
+        let case = case::require_case(context)?;
+        let details = patient::fetch_details(context, &case.person()).await;
+        Self::new(context, case, details.as_ref())
+    }
+
+    /// Reads the need that the request names, for a patient with these details.
+    pub fn new(
+        context: &RequestContext<'_>,
+        case: Case,
+        details: Option<&v1::PersonDetails>,
+    ) -> Result<Self, PageError> {
+        let invalid = |error| context.invalid_input(&error);
+        let typed = TypedNeed::parse(&typed_text(context, &case)).map_err(invalid)?;
+        let typed = with_details(context, typed, details);
+        let need = typed.to_need().map_err(invalid)?;
+        Ok(Self { case, need, triage: typed.triage, summary: typed.summary })
+    }
+}
+
+/// Takes the age and sex from the patient's details, unless the clerk typed them.
+fn with_details(
+    context: &RequestContext<'_>,
+    mut typed: TypedNeed,
+    details: Option<&v1::PersonDetails>,
+) -> TypedNeed {
+    let known = details.map(|details| patient::summary_of(context, details)).unwrap_or_default();
+    typed.summary.age_years = typed.summary.age_years.or(known.age_years);
+    if typed.summary.sex == 0 {
+        typed.summary.sex = known.sex;
+    }
+    typed
+}
+
+/// Returns the fields that name the case and its need in links and forms.
+pub fn query(context: &RequestContext<'_>) -> Fields {
+    context.fields.only(&["case", "need"])
+}
+
+/// Returns the text that the request's need was read from, or else the need itself.
+pub fn typed_text(context: &RequestContext<'_>, case: &Case) -> String {
+    let need = context.fields.text("need");
+    case.typed_text(need).unwrap_or_else(|| need.to_owned())
+}
+
+/// Saves a case with the text of its need, and returns the URL of its page. The URL gets only the
+/// type of place and the triage level.
+pub fn save(context: &RequestContext<'_>, case: &Case, text: &str) -> String {
+    // Keep enough of an overlong text for the page to reject it.
+    let text: String = text.trim().chars().take(NEED_CHARACTERS_MAX + 1).collect();
+    let need = TypedNeed::parse(&text).ok().filter(|typed| typed.unclear_triage().is_none());
+    let need = need.map(|typed| typed.without_summary().to_text(context.language));
+    let case = case.with_need(&need.unwrap_or_default(), &text);
+    case.save(context);
+    case.url()
+}
+
+/// Saves the typed need, changed by the button that was pressed.
+pub async fn submit(context: &RequestContext<'_>) -> PageResult {
+    let Some(case) = Case::from_request(context) else {
+        return Box::pin(case::page(context)).await;
+    };
+    let text = context.fields.text("need");
+    let changed = TypedNeed::parse(text).ok().and_then(|typed| press(&context.fields, typed));
+    let changed = changed.map(|typed| typed.to_text(context.language));
+    layout::redirect(&save(context, &case, changed.as_deref().unwrap_or(text)))
+}
+
+/// Applies the pressed button. Returns `None` if there is none, or if rewriting the text would lose
+/// an unclear word.
+fn press(fields: &Fields, mut typed: TypedNeed) -> Option<TypedNeed> {
+    if let Some(area) = fields.parsed::<i32>("area") {
+        typed.set_area(area.try_into().ok()?);
+    } else if let Some(level) = fields.parsed::<i32>("triage") {
+        typed.set_triage(level.try_into().ok()?);
+    } else {
+        let bed = &mut typed.bed;
+        match fields.text("toggle") {
+            "ventilator" => bed.ventilator ^= true,
+            "isolation" => bed.isolation ^= true,
+            "child" if bed.age_group() == AgeGroup::Paediatric => bed.age_group = 0,
+            "child" => bed.set_age_group(AgeGroup::Paediatric),
+            _ => return None,
+        }
+    }
+    typed.unclear_triage().is_none().then_some(typed)
+}
+
+/// The form for a need.
+pub struct Form<'a> {
+    pub text: &'a str,
+    pub details: Option<&'a v1::PersonDetails>,
+    pub error: Option<&'a str>,
+    pub has_focus: bool,
+}
+
+impl Form<'_> {
+    /// Renders the input, the buttons and what was understood.
+    pub fn render(&self, context: &RequestContext<'_>, case: &Case) -> Markup {
+        let [label, hint, button] =
+            [t!("web-desk-patient-need"), t!("web-desk-example-icu-adult"), t!("web-desk-search")]
+                .map(|text| context.translate(text));
+        let (value, error) = (self.text, self.error);
+        let line = TextInput { name: "need", label, hint, value, error, button };
+        let parsed = TypedNeed::parse(self.text).ok().filter(|_| !self.text.is_empty());
+        let typed = with_details(context, parsed.clone().unwrap_or_default(), self.details);
+        let content = html! { div.need {
+            div {
+                (line.render_with_focus(self.has_focus))
+                @if parsed.is_some() { (understood(context, &typed)) }
+            }
+            div { (buttons(context, &typed)) }
+        } };
+        forms::form("case", case.query(), content)
+    }
+}
+
+fn buttons(context: &RequestContext<'_>, typed: &TypedNeed) -> Markup {
+    let bed = typed.bed;
+    let is_child = typed.age_group() == AgeGroup::Paediatric;
+    let toggles = [
+        ("ventilator", t!("web-desk-ventilator"), bed.ventilator),
+        ("isolation", t!("web-desk-isolation"), bed.isolation),
+        ("child", t!("web-desk-paediatric"), is_child),
+    ];
+    // A known age decides the age group.
+    let shown = if typed.summary.age_years.is_some() { &toggles[..2] } else { &toggles[..] };
+    html! {
+        fieldset {
+            legend { (t!(context, "web-desk-bed-type")) }
+            @for area in AREAS {
+                button name="area" value=(area as i32) formnovalidate
+                    aria-pressed=(bed.area() == area) {
+                    @match area {
+                        BedArea::Intensive => (t!(context, "web-desk-icu")),
+                        BedArea::Labour => (t!(context, "web-desk-labour")),
+                        _ => (context.cell_title(labels::area(area.into()))),
+                    }
+                }
+            }
+        }
+        @if bed.area != 0 { fieldset {
+            legend { (t!(context, "web-desk-bed-requirements")) }
+            @for (name, label, is_on) in shown {
+                button name="toggle" value=(name) aria-pressed=(is_on) {
+                    (context.translate(*label))
+                }
+            }
+        } }
+        fieldset.levels {
+            legend { (t!(context, "web-desk-triage")) }
+            @for level in Triage::Red as i32..=Triage::Blue as i32 {
+                button name="triage" value=(level) formnovalidate
+                    aria-pressed=(typed.triage == level) {
+                    span class=(labels::triage(level).to_csv_field()) {}
+                    (context.cell_title(labels::triage(level)))
+                }
+            }
+        }
+    }
+}
+
+fn understood(context: &RequestContext<'_>, typed: &TypedNeed) -> Markup {
+    let (need, reason) = (typed.to_need().ok(), &typed.summary.reason);
+    let parts = [
+        context.need_label(need.as_ref()),
+        context.age_and_sex(&typed.summary),
+        if reason.is_empty() { String::new() } else { t!(context, "web-desk-reason-is", reason) },
+    ];
+    html! { p.understood role="status" {
+        small { (t!(context, "web-desk-understood")) } " "
+        @for part in parts.iter().filter(|part| !part.is_empty()) { span.tag { (part) } " " }
+        (context.triage_label(typed.triage))
+        @for (word, meant) in &typed.corrections {
+            " " span.tag.warn { (t!(context, "web-desk-read-as", word, meant)) }
+        }
+    } }
+}

@@ -1,0 +1,137 @@
+//! The patient at the top of a desk's page.
+
+use crate::components::patients::Patients;
+use crate::components::{datetime, forms};
+use crate::request::calls::reference_by_id;
+use crate::request::cases::Case;
+use crate::request::context::RequestContext;
+use crate::request::fields::Fields;
+use crate::translation::capitalize;
+use i18n::t;
+use maud::{Markup, html};
+use prost::bytes::Bytes;
+use uuid::Uuid;
+use wire::v1;
+
+/// Marks the person as present at the desk for the later calls of this request.
+pub fn mark_present(context: &RequestContext<'_>, person: &[u8]) {
+    context.present_patient.get_or_init(|| Uuid::from_slice(person).unwrap_or_default());
+}
+
+/// Fetches the details of the person at the desk. Returns `None` if there are none that the desk
+/// may see, or if the call fails: an emergency must not depend on them.
+pub async fn fetch_details(
+    context: &RequestContext<'_>,
+    person: &Bytes,
+) -> Option<v1::PersonDetails> {
+    mark_present(context, person);
+    let (person, consistency) = (reference_by_id(person), context.read_consistency());
+    let response =
+        rpc!(context, Details.get_person_details(GetPersonDetailsRequest { person, consistency }));
+    response.ok()?.details
+}
+
+/// Returns the age and sex that a person's details give.
+pub fn summary_of(context: &RequestContext<'_>, details: &v1::PersonDetails) -> v1::CaseSummary {
+    let today = datetime::zone("").to_local(context.now).date.to_string();
+    let age_years = age_on(&details.birth_date, &today);
+    v1::CaseSummary { age_years, sex: details.sex, reason: String::new() }
+}
+
+/// Returns the whole years between two dates, both written as YYYY-MM-DD.
+fn age_on(birth: &str, today: &str) -> Option<u32> {
+    let number = |date: &str| date.replace('-', "").parse::<u32>().ok();
+    Some(number(today)?.checked_sub(number(birth)?)? / 10_000)
+}
+
+/// Returns how to refer to a patient without a name: as they were identified at this computer.
+pub fn mark(context: &RequestContext<'_>, person: &[u8]) -> String {
+    let case = Case::of_person(context, person);
+    let mark = case.as_ref().map(|case| case.0.text("mark"));
+    mark.unwrap_or(t!(context, "web-patient-no-name")).to_owned()
+}
+
+/// Renders a button that opens a case for a known person.
+pub fn open_button(person: &[u8], fields: Fields, label: &str) -> Markup {
+    html! { @if let Ok(person) = Uuid::from_slice(person) {
+        (forms::button("./", fields.with("card", person), label))
+    } }
+}
+
+/// A patient's name, and a line of facts under it.
+pub struct Header {
+    name: String,
+    facts: Vec<String>,
+}
+
+impl Header {
+    /// Describes the patient at the desk.
+    pub fn of_case(
+        context: &RequestContext<'_>,
+        case: &Case,
+        details: Option<&v1::PersonDetails>,
+    ) -> Self {
+        let (details, mark) = (details.cloned().unwrap_or_default(), case.0.text("mark"));
+        let facts = vec![context.age_and_sex(&summary_of(context, &details)), details.phone];
+        let name = if details.full_name.is_empty() { mark.to_owned() } else { details.full_name };
+        Self { name, facts }
+    }
+
+    /// Describes the patient of the hold, booking or referral `item`, whose number is `number`.
+    pub fn of_item(
+        context: &RequestContext<'_>,
+        patients: &Patients,
+        item: &str,
+        person: &[u8],
+        number: &str,
+    ) -> Self {
+        let summary = patients.summary(item).cloned().unwrap_or_default();
+        let phone = patients.details(item).map(|details| details.phone.clone());
+        Self {
+            name: patients.name(item).map_or_else(|| mark(context, person), str::to_owned),
+            facts: vec![
+                number.to_owned(),
+                context.age_and_sex(&summary),
+                summary.reason,
+                phone.unwrap_or_default(),
+            ],
+        }
+    }
+
+    /// Renders the patient, with these links beside them.
+    pub fn render(mut self, links: &Markup) -> Markup {
+        self.facts.retain(|fact| !fact.is_empty());
+        html! { div.patient {
+            div { h2 { (self.name) } p.hint { (capitalize(&self.facts.join(" · "))) } }
+            div.row.end.screen { (links) }
+        } }
+    }
+}
+
+/// Renders the patient at the desk, with a link back to their case.
+pub async fn case_card(context: &RequestContext<'_>, case: &Case) -> Markup {
+    let details = fetch_details(context, &case.person()).await;
+    render_case_card(context, case, details.as_ref())
+}
+
+/// Like [`case_card`], for details that were already fetched.
+pub fn render_case_card(
+    context: &RequestContext<'_>,
+    case: &Case,
+    details: Option<&v1::PersonDetails>,
+) -> Markup {
+    let back = html! { a.button href=(case.url()) { (t!(context, "web-desk-back-patient")) } };
+    html! { div.card { (Header::of_case(context, case, details).render(&back)) } }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn age_changes_on_the_birthday() {
+        assert_eq!(age_on("2009-03-10", "2027-03-09"), Some(17));
+        assert_eq!(age_on("2009-03-10", "2027-03-10"), Some(18));
+        assert_eq!(age_on("", "2027-03-10"), None);
+    }
+}

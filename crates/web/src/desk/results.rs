@@ -1,0 +1,218 @@
+//! The places that a search found, each with the button that takes it.
+
+use super::need::{self, CaseNeed};
+use super::{case, map};
+use crate::components::{datetime, forms, hours, occupancy, places};
+use crate::limits::PLACES_SHOWN;
+use crate::request::calls::allow_stale;
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
+use crate::request::fields::Fields;
+use i18n::t;
+use maud::{Markup, html};
+use output::Cell;
+use output::tables::labels;
+use wire::v1::{self, BasisKind};
+
+/// What the rows of one search share.
+struct Rows<'a> {
+    context: &'a RequestContext<'a>,
+    origin: v1::Facility,
+    is_emergency: bool,
+    /// Whether the best place gets the focus. It does not once the patient has a place.
+    has_focus: bool,
+}
+
+/// Searches for places, and renders them with a map.
+pub async fn render(
+    context: &RequestContext<'_>,
+    case_need: &CaseNeed,
+) -> Result<Markup, PageError> {
+    let origin = context.facility(&context.caller.facility).await?;
+    let policy = rpc!(context, Policies.get_policy(GetPolicyRequest {}))?.policy;
+    let threshold = policy.map_or(v1::Triage::Orange.into(), |policy| policy.emergency_triage);
+    let is_emergency = (1..=threshold).contains(&case_need.triage);
+    let results = rpc!(
+        context,
+        Bookings.search_places(SearchPlacesRequest {
+            need: Some(v1::Need { near: origin.position, ..case_need.need.clone() }),
+            person: case_need.case.person(),
+            triage: case_need.triage,
+            ask: true,
+            limit: PLACES_SHOWN,
+        })
+    )?;
+    let has_focus = case::created_item_url(&case_need.case).is_none();
+    let rows = Rows { context, origin, is_emergency, has_focus };
+    let order = match is_emergency {
+        true => t!(context, "web-desk-ordered-by-travel"),
+        false => t!(context, "web-desk-ordered-by-cost"),
+    };
+    Ok(html! { div.results {
+        section.card {
+            div.row {
+                h2 { (context.need_label(Some(&case_need.need))) }
+                @if !results.candidates.is_empty() { small.end { (order) } }
+            }
+            @if results.candidates.is_empty() {
+                (rows.alternatives(&results.remedies.unwrap_or_default()).await)
+            } @else {
+                ol.rows.places { @for (nth, place) in results.candidates.iter().enumerate() {
+                    (rows.row(place, Some(nth), need::query(context)).await)
+                } }
+            }
+            div.row {
+                (forms::button("refer", need::query(context),
+                    t!(context, "web-desk-refer-system-searches")))
+                @if !results.candidates.is_empty() {
+                    small.end.scripted { (t!(context, "web-desk-use-choose-enter-take")) }
+                }
+            }
+            @if !results.exclusions.is_empty() { details {
+                summary { (t!(context, "web-desk-excluded-places")) }
+                ul { @for entry in &results.exclusions { li {
+                    (context.cell_title(labels::exclusion_reason(entry.reason))) ": " (entry.count)
+                } } }
+            } }
+        }
+        (map::render(context, &rows.origin, &results.candidates))
+    } })
+}
+
+impl Rows<'_> {
+    /// Renders the best places that a less demanding search finds.
+    async fn alternatives(&self, remedies: &v1::Remedies) -> Markup {
+        let context = self.context;
+        let alternatives = [
+            (t!("web-desk-without-isolation"), &remedies.without_isolation, "isolation"),
+            (t!("web-desk-without-ventilator"), &remedies.without_ventilator, "ventilator"),
+            (t!("web-desk-without-isolation-ventilator"), &remedies.without_both, "both"),
+            (t!("web-desk-later"), &remedies.later, ""),
+        ];
+        html! {
+            (forms::alert(context.translate(if remedies.nowhere {
+                t!("web-desk-no-facility-country-offers")
+            } else {
+                t!("web-desk-no-place-type-available")
+            })))
+            @for (title, place, without) in alternatives { @if let Some(place) = place {
+                h3 { (context.translate(title)) }
+                @let fields = need::query(context).with("without", without);
+                ul.rows.places { (self.row(place, None, fields).await) }
+            } }
+        }
+    }
+
+    /// Renders a place. `nth` is its index in the ranking, if it is part of it.
+    async fn row(&self, place: &v1::Candidate, nth: Option<usize>, fields: Fields) -> Markup {
+        let context = self.context;
+        let needs_consent = place.basis() == BasisKind::ConsentRequest;
+        let books_directly = self.is_emergency && !needs_consent;
+        let label = match (needs_consent, books_directly) {
+            (true, _) => t!(context, "web-desk-hold-ask-consent"),
+            (_, true) => t!(context, "web-desk-book-now"),
+            _ => t!(context, "web-desk-hold"),
+        };
+        let take =
+            fields.with("place", &place.place).with("now", if books_directly { "1" } else { "" });
+        let (id, is_first) =
+            (format!("place-{}", place.place_number), self.has_focus && nth == Some(0));
+        let button =
+            html! { button.main[is_first] autofocus[is_first] aria-describedby=(id) { (label) } };
+        html! { li {
+            span.pin { @if let Some(nth) = nth { (nth + 1) } }
+            div.facts id=(id) {
+                p.place {
+                    strong { (place.facility_display_name) }
+                    small {
+                        (places::institution_label(&place.institution)) " · "
+                        (self.basis(place))
+                    }
+                }
+                (self.travel(place))
+                @if place.start_time.is_some() { (self.slot(place)) }
+                @else { (self.beds(place).await) }
+            }
+            (forms::form("keep", take, button))
+        } }
+    }
+
+    fn basis(&self, place: &v1::Candidate) -> String {
+        let context = self.context;
+        match place.basis() {
+            BasisKind::Unspecified => t!(context, "web-desk-no-consent-needed").to_owned(),
+            BasisKind::ConsentRequest => t!(context, "web-desk-needs-consent").to_owned(),
+            _ => {
+                let basis_kind = context.cell_text(labels::basis_kind(place.basis));
+                t!(context, "web-desk-legal-basis", basis_kind)
+            }
+        }
+    }
+
+    fn travel(&self, place: &v1::Candidate) -> Markup {
+        let minutes = place.cost.unwrap_or_default().way_seconds.div_ceil(60);
+        let metres = place.distance_metres.unwrap_or_default().into();
+        html! { p {
+            @if places::is_remote(place.kind) { small { (self.context.travel_label(place)) } }
+            @else {
+                strong { (datetime::format_duration(minutes)) }
+                small { (self.context.cell_text(Cell::Distance { metres })) }
+            }
+        } }
+    }
+
+    /// Renders a ward's free beds, its occupancy and the age of its report.
+    async fn beds(&self, place: &v1::Candidate) -> Markup {
+        let (context, name, consistency) = (self.context, place.service.clone(), allow_stale());
+        let response =
+            rpc!(context, Capacities.get_capacity(GetCapacityRequest { name, consistency }));
+        let open = response.ok().and_then(|response| Some(response.capacity?.beds?.open));
+        let percent =
+            open.and_then(|open| occupancy::percent(open.saturating_sub(place.free), open));
+        html! {
+            p {
+                strong { (t!(context, "web-desk-free", free = place.free)) }
+                small { (context.report_age(place.heard_time, place.freshness())) }
+            }
+            p { @if let Some(percent) = percent {
+                small { (t!(context, "web-desk-occupied", percent)) } (occupancy::bar(percent))
+            } }
+        }
+    }
+
+    /// Renders the first free slot, with links to the others.
+    fn slot(&self, place: &v1::Candidate) -> Markup {
+        let context = self.context;
+        let to = need::query(context).with("service", &place.service);
+        let several = match places::is_remote(place.kind) {
+            true => t!(context, "web-desk-consulting-room-series"),
+            false => t!(context, "web-desk-series-visits"),
+        };
+        html! { p.slot {
+            strong {
+                (context.date_time(place.start_time, &place.time_zone))
+                (hours::local_time_suffix(
+                    context, place.start_time, &place.time_zone, &self.origin
+                ))
+                (hours::quota_suffix(context, place.quota))
+            }
+            small {
+                a href=(to.to_url("hours")) { (t!(context, "web-desk-another-day-time")) } " · "
+                a href=(to.with("several", 1).to_url("hours")) { (several) }
+            }
+        } }
+    }
+}
+
+/// Renders the days and times of one service.
+pub async fn hours(context: &RequestContext<'_>) -> PageResult {
+    if context.fields.has("several") {
+        let link =
+            |slot: Fields, hour: &str| html! { a.button href=(slot.to_url("several")) { (hour) } };
+        return hours::page(context, link).await;
+    }
+    let offer = |slot: Fields, hour: &str| {
+        forms::button(if slot.has("move") { "move" } else { "keep" }, slot, hour)
+    };
+    hours::page(context, offer).await
+}

@@ -1,0 +1,154 @@
+//! The search box: a credential, a CURP, a case's number, or the name of one of the desk's patients.
+
+use super::{case, patient, referral, worklists};
+use crate::components::booking::{self, BookingView};
+use crate::components::{forms, layout};
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
+use crate::request::fields::Fields;
+use i18n::t;
+use maud::{Markup, html};
+use wire::names::last_segment;
+use wire::v1;
+
+/// What the clerk typed.
+#[derive(Debug, PartialEq, Eq)]
+enum Query {
+    Referral(u64),
+    Booking(u64),
+    /// A referral or, if the desk cannot read such a referral, a booking.
+    Number(u64),
+    Name,
+    Identifier,
+}
+
+impl Query {
+    fn read(typed: &str) -> Self {
+        let typed = typed.to_lowercase();
+        let Some(digit) = typed.find(|letter: char| letter.is_ascii_digit()) else {
+            return if typed.is_empty() { Self::Identifier } else { Self::Name };
+        };
+        let (word, number) = typed.split_at(digit);
+        match (word.trim_end_matches([' ', '.', ':', '#']), number.parse()) {
+            ("", Ok(id)) => Self::Number(id),
+            ("folio" | "booking", Ok(id)) => Self::Booking(id),
+            ("referencia" | "referral" | "ref", Ok(id)) => Self::Referral(id),
+            _ => Self::Identifier,
+        }
+    }
+}
+
+/// Opens what the clerk typed, or shows the matches or the error on the home page.
+pub async fn submit(context: &RequestContext<'_>) -> PageResult {
+    let typed = context.fields.text("card").trim();
+    let opened = match Query::read(if context.fields.has("unknown") { "" } else { typed }) {
+        Query::Identifier => Box::pin(case::open(context)).await,
+        Query::Name => Box::pin(find_by_name(context, typed)).await,
+        Query::Referral(id) => open_referral(context, id).await,
+        Query::Booking(id) => open_booking(context, id).await,
+        Query::Number(id) => match open_referral(context, id).await {
+            Err(failure) if !failure.is_retryable() => open_booking(context, id).await,
+            opened => opened,
+        },
+    };
+    match opened {
+        Err(failure) => {
+            Box::pin(worklists::render_home(context, forms::alert(&failure.message(context)))).await
+        }
+        opened => opened,
+    }
+}
+
+async fn open_referral(context: &RequestContext<'_>, id: u64) -> PageResult {
+    referral::fetch(context, id).await.map_err(|failure| not_found(context, failure, id))?;
+    layout::redirect(&referral::url(id))
+}
+
+/// Opens a booking, or its referral if the desk may read it.
+async fn open_booking(context: &RequestContext<'_>, id: u64) -> PageResult {
+    let found = BookingView::fetch_with_group(context, id).await;
+    let commitment = found.map_err(|failure| not_found(context, failure, id))?.commitment;
+    if let Ok(referral) = last_segment(&commitment.referral).parse()
+        && let Ok(opened) = open_referral(context, referral).await
+    {
+        return Ok(opened);
+    }
+    layout::redirect(&booking::url(id))
+}
+
+fn not_found(context: &RequestContext<'_>, failure: PageError, id: u64) -> PageError {
+    match failure.status() {
+        http::StatusCode::NOT_FOUND | http::StatusCode::FORBIDDEN => {
+            PageError::InvalidInput(t!(context, "web-desk-no-such-number", id))
+        }
+        _ => failure,
+    }
+}
+
+async fn find_by_name(context: &RequestContext<'_>, name: &str) -> PageResult {
+    let query = name.to_owned();
+    let found = rpc!(context, Details.search_patients(SearchPatientsRequest { query }))?;
+    if found.matches.is_empty() {
+        return Err(PageError::InvalidInput(t!(context, "web-desk-no-such-name").to_owned()));
+    }
+    let mut rows = Vec::new();
+    for entry in &found.matches {
+        rows.push(render_match(context, entry).await);
+    }
+    let matches = html! { section.matches {
+        (forms::counted_list(t!(context, "web-desk-matching-patients"), rows.into_iter()))
+        @if found.truncated { p { (t!(context, "web-desk-more-patients-match")) } }
+    } };
+    worklists::render_home(context, matches).await
+}
+
+async fn render_match(context: &RequestContext<'_>, entry: &v1::PatientMatch) -> Markup {
+    let details = entry.details.clone().unwrap_or_default();
+    let (referrals, bookings): (Vec<_>, Vec<_>) =
+        entry.names.iter().partition(|name| name.starts_with("referrals/"));
+    let mut direct = Vec::new();
+    for id in bookings.iter().filter_map(|name| last_segment(name).parse::<u64>().ok()) {
+        // A referral's booking is listed under the referral's number only.
+        let is_listed = !referrals.is_empty()
+            && BookingView::fetch_with_group(context, id)
+                .await
+                .is_ok_and(|booking| referrals.contains(&&booking.commitment.referral));
+        direct.extend((!is_listed).then_some(id));
+    }
+    html! {
+        p {
+            strong { (details.full_name) } br;
+            small { (context.age_and_sex(&patient::summary_of(context, &details))) }
+        }
+        @for id in referrals.iter().map(|name| last_segment(name)) {
+            a.button href=(referral::url(id)) { (t!(context, "web-desk-referral-id", id)) }
+        }
+        @for id in direct {
+            a.button href=(booking::url(id)) { (t!(context, "web-desk-booking-id", id)) }
+        }
+        (patient::open_button(&entry.person, Fields::default(),
+            t!(context, "web-desk-open-patient")))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn query_is_classified_by_its_shape() {
+        for (typed, expected) in [
+            ("17", Query::Number(17)),
+            ("Folio 17", Query::Booking(17)),
+            ("folio17", Query::Booking(17)),
+            ("Referencia 0", Query::Referral(0)),
+            ("ref. 4", Query::Referral(4)),
+            ("María Ejemplo", Query::Name),
+            ("XEXA400101HDFBBB01", Query::Identifier),
+            ("99999999999999999999999", Query::Identifier),
+            ("", Query::Identifier),
+        ] {
+            assert_eq!(Query::read(typed), expected, "{typed}");
+        }
+    }
+}

@@ -1,0 +1,74 @@
+//! The age, sex and reason that a case carries to the receiving facility.
+
+use super::details;
+use crate::components::patients::Patients;
+use crate::components::{forms, layout};
+use crate::limits::REASON_CHARACTERS_MAX;
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
+use crate::request::fields::with;
+use i18n::t;
+use maud::{Markup, html};
+use wire::names::last_segment;
+use wire::v1;
+
+/// Stores the summary of a hold, booking or referral as the form's second write. Returns its
+/// revision.
+pub async fn put(
+    context: &RequestContext<'_>,
+    item: &str,
+    summary: v1::CaseSummary,
+) -> Result<u64, PageError> {
+    let (name, summary, request_id) = (item.to_owned(), Some(summary), context.request_id(1)?);
+    let response = rpc!(
+        context,
+        Details.put_case_summary(PutCaseSummaryRequest { name, summary, request_id })
+    );
+    Ok(response?.revision)
+}
+
+/// Warns that the summary did not reach the facility, if it did not.
+pub fn unsent_alert(context: &RequestContext<'_>) -> Markup {
+    html! { @if context.fields.has("unsent") {
+        (forms::alert(t!(context, "web-desk-summary-not-sent")))
+    } }
+}
+
+/// Renders the form that corrects the summary of `item`.
+pub fn form(context: &RequestContext<'_>, patients: &Patients, item: &str) -> Markup {
+    let summary = patients.summary(item).cloned().unwrap_or_default();
+    let content = html! {
+        div.numbers {
+            label {
+                (t!(context, "web-desk-age-years"))
+                input type="number" name="age" min="0" value=[summary.age_years];
+            }
+            (details::sex_select(context, summary.sex))
+        }
+        label {
+            (t!(context, "web-desk-reason"))
+            input name="reason" value=(summary.reason) maxlength=(REASON_CHARACTERS_MAX)
+                autocomplete="off";
+        }
+        p.hint { (t!(context, "web-desk-reason-hint")) }
+        div.actions { button { (t!(context, "web-desk-send-summary")) } }
+    };
+    // A case's path serves only the pages of `enter_case`.
+    html! { @if context.subject_key.is_empty() { details.screen id="summary" {
+        summary { (t!(context, "web-desk-correct-summary")) }
+        (forms::form("summary", with("item", item), content))
+    } } }
+}
+
+/// Replaces the summary of the hold, booking or referral in the `item` field.
+pub async fn save(context: &RequestContext<'_>) -> PageResult {
+    let (fields, item) = (&context.fields, context.fields.text("item"));
+    let age_years = fields.parsed("age");
+    if fields.has("age") && age_years.is_none() {
+        return Err(PageError::InvalidInput(t!(context, "web-desk-age-not-number").to_owned()));
+    }
+    let (sex, reason) = (fields.parsed("sex").unwrap_or(0), fields.text("reason").trim().into());
+    let revision = put(context, item, v1::CaseSummary { age_years, sex, reason }).await?;
+    let page = if item.starts_with("referrals/") { "referral" } else { "booking" };
+    layout::redirect(&with("id", last_segment(item)).with("at", revision).to_url(page))
+}

@@ -1,0 +1,262 @@
+//! A referral's page: its progress, its place, its offers, and the desk's next actions.
+
+use super::{patient, referral, summary, worklists};
+use crate::components::layout::{self, Layout};
+use crate::components::patients::Patients;
+use crate::components::{booking, datetime, forms, places, staff};
+use crate::request::calls::FacilityDirectory;
+use crate::request::context::RequestContext;
+use crate::request::error::PageResult;
+use crate::request::fields::with;
+use crate::request::portal::HOME;
+use i18n::t;
+use input::values::need::TypedNeed;
+use maud::{Markup, html};
+use output::tables::labels;
+use wire::names::last_segment;
+use wire::v1::{self, CloseReason, OfferAnswer, ReferralStage as Stage};
+
+/// The choices offered for the patient's remaining travel time, in minutes.
+const TRAVEL_MINUTES: [u16; 6] = [15, 30, 60, 120, 240, 480];
+
+/// Renders the referral in the `id` field.
+pub async fn page(context: &RequestContext<'_>) -> PageResult {
+    let item = referral::fetch_referral(context).await?;
+    let names = item.offers.iter().map(|offer| &offer.service).chain([&item.owner_facility]);
+    let directory = context.fetch_directory(names.collect()).await?;
+    let patients = context.fetch_patients(vec![&item.name]).await;
+    let author = item.author.as_ref().map(staff::login_resource).unwrap_or_default();
+    let staff = context.fetch_staff_names(vec![author.clone()]).await;
+    let number = t!(context, "web-desk-referral-id", id = item.id);
+    let header = patient::Header::of_item(context, &patients, &item.name, &item.person, &number);
+    let body = html! {
+        div.card { (header.render(&reopen_button(context, &item, &patients))) }
+        @if context.fields.has("missed") { (forms::alert(t!(context, "web-desk-chosen-bed-taken"))) }
+        (summary::unsent_alert(context))
+        div id="referral" data-live {
+            (render_steps(context, &item))
+            (render_warnings(context, &item))
+            div.columns {
+                div { (render_place(context, &item, &directory)) }
+                div.screen {
+                    div.card { (referral::row(context, &item, &directory, None)) }
+                    (actions(context, &item))
+                    (render_offers(context, &item, &directory))
+                }
+            }
+        }
+        @if item.stage() != Stage::Closed { (summary::form(context, &patients, &item.name)) }
+        p.hint.screen {
+            @if let Some(name) = staff.get(&author) {
+                (t!(context, "web-desk-requested-by", name = name.text)) " "
+            }
+            (t!(context, "web-desk-hand-over-colleague-give"))
+        }
+    };
+    let stream = with("of", "referral").with("id", item.id).to_url("live");
+    let layout = Layout { stream: Some(&stream), ..Layout::default() };
+    worklists::frame(context, &number, layout, body).await
+}
+
+/// Renders a button that opens a case for the referral's patient, with the same need. A colleague
+/// who takes over can thus correct the patient's details or choose another place.
+fn reopen_button(context: &RequestContext<'_>, item: &v1::Referral, patients: &Patients) -> Markup {
+    let stored = item.need.clone().unwrap_or_default();
+    let mut need = TypedNeed::from_need(&stored, item.urgency);
+    need.summary = patients.summary(&item.name).cloned().unwrap_or_default();
+    let text = need.to_text(context.language);
+    html! { @if context.subject_key.is_empty() && item.stage() != Stage::Closed {
+        (patient::open_button(&item.person, with("need", text),
+            t!(context, "web-desk-open-patient-places")))
+    } }
+}
+
+/// Returns the offer whose place is booked for the patient.
+fn accepted_offer(item: &v1::Referral) -> Option<&v1::Offer> {
+    let accepted = item.offers.iter().rfind(|offer| offer.answer() == OfferAnswer::Accepted);
+    accepted.filter(|_| (Stage::Accepted..=Stage::ReturnOwed).contains(&item.stage()))
+}
+
+fn render_steps(context: &RequestContext<'_>, item: &v1::Referral) -> Markup {
+    let steps = [
+        (Stage::Requested, t!("web-desk-step-requested")),
+        (Stage::Accepted, t!("web-desk-step-booked")),
+        (Stage::Departed, t!("web-desk-step-departed")),
+        (Stage::Arrived, t!("web-desk-step-arrived")),
+    ];
+    let current = steps.iter().rposition(|(stage, _)| *stage <= item.stage());
+    html! { @if item.stage() != Stage::Closed { ol.steps.screen {
+        @for (nth, (_, label)) in steps.into_iter().enumerate() {
+            li.reached[Some(nth) <= current] aria-current=[(Some(nth) == current).then_some("step")]
+            { (context.translate(label)) }
+        }
+    } } }
+}
+
+fn render_warnings(context: &RequestContext<'_>, item: &v1::Referral) -> Markup {
+    html! {
+        @if !item.waits_for.is_empty() {
+            @let other = last_segment(&item.waits_for);
+            p.alarm {
+                a href=(referral::url(other)) { (t!(context, "web-desk-search-paused", other)) }
+            }
+        }
+        @for other in item.in_the_way.iter().map(|name| last_segment(name)) {
+            p.alarm {
+                a href=(booking::url(other)) {
+                    (t!(context, "web-desk-patient-already-another", other))
+                }
+            }
+        }
+    }
+}
+
+/// Renders where the patient goes, or why there is no place yet.
+fn render_place(
+    context: &RequestContext<'_>,
+    item: &v1::Referral,
+    directory: &FacilityDirectory,
+) -> Markup {
+    let Some(offer) = accepted_offer(item) else {
+        return html! { div.card {
+            h2 { (context.cell_title(labels::referral_stage(item.stage))) }
+            @if item.stage() == Stage::Searching && item.waits_for.is_empty() { p {
+                (t!(context, "web-desk-no-place-type-available-within"))
+                @if let Some(before) = item.queue_position {
+                    " " (t!(context, "web-desk-referrals-ahead-nationwide", before))
+                }
+            } } @else { p { (referral::status(context, item, directory)) } }
+        } };
+    };
+    let (is_bed, is_due) = (offer.place == offer.service, item.stage() < Stage::Arrived);
+    html! {
+        @if is_bed && is_due { p.done { (t!(context, "web-booking-bed-booked")) } }
+        dl.slip {
+            (booking::slip_lines(context, directory.get(&offer.service), &offer.service, None))
+            @if item.announced_time.is_some() && is_due {
+                dt { (t!(context, "web-desk-announced-arrival")) }
+                dd {
+                    span.large { (context.short_time(item.announced_time, &item.time_zone)) } " "
+                    small { (t!(context, "web-desk-time-left")) " "
+                        (context.render_countdown(item.announced_time)) }
+                }
+            }
+            @if item.expected_time.is_some() && is_due && is_bed {
+                dt { (t!(context, "web-booking-arrive")) }
+                dd { (context.date_time(item.expected_time, &item.time_zone)) }
+            }
+            @if let Some(basis) = offer.basis {
+                dt { (t!(context, "web-booking-legal-basis")) }
+                dd { (context.cell_title(labels::basis_kind(basis.kind))) }
+            }
+        }
+        @if is_due { div.actions {
+            a.button.main href=(HOME) autofocus { (t!(context, "web-desk-next-patient")) }
+            @if is_bed { button type="button" data-print { (t!(context, "web-booking-print")) } }
+        } }
+    }
+}
+
+fn render_offers(
+    context: &RequestContext<'_>,
+    item: &v1::Referral,
+    directory: &FacilityDirectory,
+) -> Markup {
+    let offers = item.offers.iter().rev().map(|offer| {
+        html! { p {
+            (places::facility_label(directory.get(&offer.service))) br;
+            strong { (context.cell_title(labels::offer_answer(offer.answer))) }
+            @if offer.refusal != 0 {
+                ": " (context.cell_text(labels::offer_refusal(offer.refusal)))
+            }
+            @if offer.answer() == OfferAnswer::Open {
+                ", "
+                (t!(context, "web-desk-deadline-time",
+                    time = context.short_time(offer.deadline_time, &item.time_zone)))
+            }
+        } }
+    });
+    forms::counted_list(t!(context, "web-desk-facilities-contacted"), offers)
+}
+
+/// Returns the estimated travel time to the booked bed, in minutes.
+fn travel_minutes(item: &v1::Referral) -> Option<u32> {
+    let offer = accepted_offer(item).filter(|offer| offer.place == offer.service)?;
+    let row = item.decision.as_ref()?.rows.iter().find(|row| row.service == offer.service)?;
+    Some(row.way_seconds.div_ceil(60).max(1))
+}
+
+fn actions(context: &RequestContext<'_>, item: &v1::Referral) -> Markup {
+    use CloseReason::{Died, Improved, TakenElsewhere, Withdrawn};
+    let (id, stage, place) = (with("id", item.id), item.stage(), last_segment(&item.commitment));
+    let next_stages = [
+        (Stage::TransportArranged, t!("web-desk-transport-arranged")),
+        (Stage::Departed, t!("web-desk-patient-left")),
+    ];
+    let levels =
+        (1..=v1::Triage::Blue.into()).map(|item| (item, context.cell_title(labels::triage(item))));
+    let reasons = [Withdrawn, Improved, TakenElsewhere, Died].map(i32::from);
+    let reasons = reasons.map(|item| (item, context.cell_title(labels::close_reason(item))));
+    let awaits_consent = (item.offers.iter())
+        .any(|offer| offer.commitment == item.commitment && referral::needs_consent(offer));
+    html! {
+        div.actions {
+            @if let Some(minutes) = travel_minutes(item).filter(|_| stage < Stage::Departed) {
+                @let fields =
+                    id.clone().with("stage", Stage::Departed as i32).with("minutes", minutes);
+                (forms::button("referral", fields, &t!(context, "web-desk-leaves-now",
+                    duration = datetime::format_duration(minutes))))
+            }
+            @if !place.is_empty() { a.button href=(booking::url(place)) {
+                @if awaits_consent && stage == Stage::Offered {
+                    (t!(context, "web-desk-ask-patient-consent"))
+                }
+                @else { (t!(context, "web-desk-see-booking")) }
+            } }
+        }
+        @for (next, text) in next_stages { @if (Stage::Accepted..=next).contains(&stage) {
+            details id={ "stage-" (next as i32) } {
+                summary {
+                    @if stage == Stage::Departed { (t!(context, "web-desk-correct-arrival")) }
+                    @else { (context.translate(text)) }
+                }
+                @let arrivals = TRAVEL_MINUTES.map(|minutes| {
+                    (minutes.into(), t!(context, "web-desk-arrives-duration",
+                        duration = datetime::format_duration(minutes.into())))
+                });
+                (forms::button_per_value(
+                    "referral", id.clone().with("stage", next as i32), "minutes", arrivals
+                ))
+            }
+        } }
+        @if stage < Stage::Arrived {
+            details id="triage" open[stage == Stage::Requested] {
+                summary { (t!(context, "web-desk-set-triage-level")) }
+                (forms::button_per_value("referral", id.clone(), "triage", levels))
+            }
+            details id="close" {
+                summary { (t!(context, "web-desk-close-referral")) }
+                (forms::button_per_value("referral", id, "close", reasons))
+            }
+        }
+    }
+}
+
+/// Sets the referral's `triage`, advances it to a `stage`, or closes it.
+pub async fn change(context: &RequestContext<'_>) -> PageResult {
+    let name = format!("referrals/{}", context.required_field::<u64>("id")?);
+    let changed = if let Some(triage) = context.fields.parsed("triage") {
+        rpc_write!(context, Referrals.triage_referral(TriageReferralRequest { name, triage }))
+    } else if let Some(stage) = context.fields.parsed("stage") {
+        let travel_seconds = u64::from(context.required_field::<u16>("minutes")?) * 60;
+        let expected_time = wire::time::timestamp(context.now.plus_seconds(travel_seconds));
+        rpc_write!(
+            context,
+            Referrals.advance_referral(AdvanceReferralRequest { name, stage, expected_time })
+        )
+    } else {
+        let reason = context.required_field("close")?;
+        rpc_write!(context, Referrals.close_referral(CloseReferralRequest { name, reason }))
+    };
+    layout::redirect(&referral::url(changed?.id))
+}

@@ -1,0 +1,247 @@
+//! The desk's worklists: in full on the home page, and as counts beside the other pages.
+
+use super::{case, referral, reservation};
+use crate::components::layout::Layout;
+use crate::components::patients::Patients;
+use crate::components::{card, datetime, forms};
+use crate::limits::ROWS_MAX;
+use crate::request::calls::FacilityDirectory;
+use crate::request::cases::Case;
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
+use crate::request::fields::Fields;
+use crate::request::portal::HOME;
+use i18n::{Message, t};
+use ledger::model::Moment;
+use maud::{Markup, html};
+use wire::names::last_segment;
+use wire::v1::{self, ReferralStage as Stage};
+
+/// The referral lists, with their anchors. [`list_of`] returns an index into them.
+const LISTS: [(&str, Message); 5] = [
+    ("overdue", t!("web-desk-overdue-2")),
+    ("triage", t!("web-desk-waiting-triage")),
+    ("searching", t!("web-desk-searching-place")),
+    ("transfers", t!("web-desk-awaiting-transfer-transit")),
+    ("arrived", t!("web-desk-arrived")),
+];
+
+fn list_of(referral: &v1::Referral) -> usize {
+    match referral.stage() {
+        _ if referral.escalate_time.is_some() => 0,
+        Stage::Requested => 1,
+        Stage::Searching | Stage::Offered => 2,
+        Stage::Accepted | Stage::TransportArranged | Stage::Departed => 3,
+        _ => 4,
+    }
+}
+
+/// The facility's open referrals by list, oldest first, and the clerk's pending justifications.
+struct Worklists {
+    referrals: [Vec<v1::Referral>; LISTS.len()],
+    unjustified: Vec<v1::Justification>,
+}
+
+impl Worklists {
+    async fn fetch(context: &RequestContext<'_>) -> Result<Self, PageError> {
+        // List the referrals of the facility's whole state, because a citizen's self-referral has
+        // no referring facility and is shown at every desk in its state.
+        let facility = context.facility(&context.caller.facility).await?.name;
+        let state = last_segment(&facility).get(..2).unwrap_or_default();
+        let mut all = rpc_list!(
+            context,
+            Referrals
+                .list_referrals(ListReferralsRequest {
+                    state: state.to_owned(),
+                    without_people: true
+                })
+                .referrals
+        );
+        all.retain(|entry| entry.origin.is_empty() || entry.origin == facility);
+        all.sort_by_key(|entry| datetime::moment(entry.request_time));
+        let unjustified = rpc_list!(
+            context,
+            Policies.list_justifications(ListJustificationsRequest {}).justifications
+        );
+        let mut lists = Self { referrals: Default::default(), unjustified };
+        all.into_iter().for_each(|entry| lists.referrals[list_of(&entry)].push(entry));
+        Ok(lists)
+    }
+
+    fn shown(&self) -> impl Iterator<Item = &v1::Referral> {
+        self.referrals.iter().flat_map(|list| list.iter().take(ROWS_MAX))
+    }
+
+    fn render_counts(&self, context: &RequestContext<'_>) -> Markup {
+        let counts = LISTS.into_iter().zip(self.referrals.iter().map(Vec::len));
+        let unjustified = (("justify", t!("web-desk-emergencies-justify")), self.unjustified.len());
+        html! { @for ((anchor, title), count) in counts.chain([unjustified]) {
+            a href={ (context.home_path()) "#list-" (anchor) } {
+                (context.translate(title)) " "
+                strong.tag.warn[anchor == "overdue" && count > 0].plain[count == 0] { (count) }
+            }
+        } }
+    }
+
+    fn render(
+        &self,
+        context: &RequestContext<'_>,
+        patients: &Patients,
+        directory: &FacilityDirectory,
+        zone: &str,
+    ) -> Markup {
+        let cases = Case::all(context);
+        let justification = |entry: &v1::Justification| {
+            let booking = entry.commitment_id.to_string();
+            let referral = self.shown().find(|item| last_segment(&item.commitment) == booking);
+            let referral = referral.map_or("", |referral| &referral.name);
+            reservation::justification_row(context, entry, referral, zone)
+        };
+        html! {
+            @for ((anchor, title), list) in LISTS.into_iter().zip(&self.referrals) {
+                @let rows = list.iter().map(|item| row(context, item, patients, directory, &cases));
+                section id={ "list-" (anchor) } hidden[list.is_empty()] {
+                    (forms::counted_list(context.translate(title), rows))
+                }
+            }
+            @if self.shown().next().is_none() { p.card { (t!(context, "web-desk-no-referrals")) } }
+            section id="list-justify" hidden[self.unjustified.is_empty()] {
+                (forms::counted_list(t!(context, "web-desk-emergencies-justify"),
+                    self.unjustified.iter().map(justification)))
+            }
+        }
+    }
+}
+
+fn row(
+    context: &RequestContext<'_>,
+    item: &v1::Referral,
+    patients: &Patients,
+    directory: &FacilityDirectory,
+    cases: &[Case],
+) -> Markup {
+    let to = referral::url(item.id);
+    let case = cases.iter().find(|case| case.0.text("made") == to);
+    let name = patients.name(&item.name).or(case.map(|case| case.0.text("mark")));
+    let summary = patients.summary(&item.name).cloned().unwrap_or_default();
+    let facts = [context.age_and_sex(&summary), summary.reason];
+    html! {
+        p {
+            a href=(to) {
+                strong { (name.unwrap_or(t!(context, "web-patient-no-name"))) } " · "
+                (t!(context, "web-desk-referral-id", id = item.id))
+            }
+            " " (context.triage_label(item.urgency))
+            br; (context.need_label(item.need.as_ref()))
+            @for fact in facts.iter().filter(|fact| !fact.is_empty()) { " · " (fact) }
+            br; small { (referral::status(context, item, directory)) }
+        }
+        div.when {
+            @if item.announced_time.is_some() && item.stage() < Stage::Arrived {
+                strong {
+                    (t!(context, "web-desk-expected-arrival",
+                        time = context.short_time(item.announced_time, &item.time_zone)))
+                } br;
+            }
+            small {
+                (context.render_elapsed(|age| t!(context, "web-desk-age", age), item.request_time))
+            }
+        }
+    }
+}
+
+/// Renders a page beside the worklists' counts, or without them if they cannot be read.
+pub async fn frame(
+    context: &RequestContext<'_>,
+    title: &str,
+    layout: Layout<'_>,
+    body: Markup,
+) -> PageResult {
+    let lists = Box::pin(Worklists::fetch(context)).await;
+    let counts = lists.map(|lists| lists.render_counts(context)).unwrap_or_default();
+    Ok(context.render_layout(title, &framed(layout), &with_counts(context, &counts, &body)))
+}
+
+fn framed(layout: Layout<'_>) -> Layout<'_> {
+    Layout { class: "framed", hides_title: true, ..layout }
+}
+
+fn with_counts(context: &RequestContext<'_>, counts: &Markup, body: &Markup) -> Markup {
+    let title = t!(context, "web-desk-pending-work");
+    html! { div.frame {
+        div { (body) }
+        nav.screen id="counts" data-live aria-label=(title) { small { (title) } (counts) }
+    } }
+}
+
+/// Renders the home page.
+pub async fn home(context: &RequestContext<'_>) -> PageResult {
+    render_home(context, Markup::default()).await
+}
+
+/// Renders the worklists, under what the search box `found`.
+pub async fn render_home(context: &RequestContext<'_>, found: Markup) -> PageResult {
+    let facility = context.facility(&context.caller.facility).await?;
+    let (lists, cases) = (Box::pin(Worklists::fetch(context)).await?, Case::all(context));
+    let directory =
+        context.fetch_directory(lists.shown().map(|entry| &entry.owner_facility).collect()).await?;
+    let made: Vec<_> = cases.iter().map(created_item).collect();
+    let items = lists.shown().map(|entry| &entry.name).chain(&made);
+    let patients = context.fetch_patients(items.collect()).await;
+    let (need, zone) = (context.fields.only(&["need"]), &facility.time_zone);
+    let recent = cases.iter().map(|case| render_recent_case(context, case, &patients, zone));
+    let body = html! {
+        div.card.patient {
+            div {
+                h2 { (facility.display_name) }
+                p.hint {
+                    strong { (t!(context, "web-desk-credential-curp")) ": " }
+                    (t!(context, "web-desk-scan-type-press-enter"))
+                }
+            }
+            div.row.end {
+                (forms::button(HOME, need.clone().with("unknown", 1),
+                    t!(context, "web-desk-unidentified-patient")))
+                @if let Some(person) = card::demo_person(context).await {
+                    (forms::button(HOME, need.with("card", person),
+                        t!(context, "web-demo-patient")))
+                }
+            }
+        }
+        (found)
+        div.home {
+            div id="lists" data-live { (lists.render(context, &patients, &directory, zone)) }
+            div {
+                (forms::counted_list(t!(context, "web-desk-served-computer"), recent))
+                p { a href="permit" { (t!(context, "web-desk-countersign-withdraw")) } }
+            }
+        }
+    };
+    let header = card::search_box(context, true);
+    let layout = framed(Layout { stream: Some("live"), header, ..Layout::default() });
+    let body = with_counts(context, &lists.render_counts(context), &body);
+    Ok(context.render_layout(&facility.display_name, &layout, &body))
+}
+
+/// Returns the name of the booking or referral that a case created, or an empty string.
+fn created_item(case: &Case) -> String {
+    let Some((page, query)) = case.0.text("made").split_once('?') else { return String::new() };
+    format!("{page}s/{}", Fields::read(query.as_bytes()).text("id"))
+}
+
+fn render_recent_case(
+    context: &RequestContext<'_>,
+    case: &Case,
+    patients: &Patients,
+    zone: &str,
+) -> Markup {
+    let opened = case.0.parsed("opened").map(Moment::from_seconds).and_then(wire::time::timestamp);
+    let need = match case.0.text("need") {
+        "" => t!(context, "web-desk-no-need-entered-yet"),
+        need => need,
+    };
+    let name = patients.name(&created_item(case)).unwrap_or(case.0.text("mark"));
+    html! { a href=(case::created_item_url(case).unwrap_or_else(|| case.url())) {
+        (name) br; small { (context.short_time(opened, zone)) " · " (need) }
+    } }
+}
