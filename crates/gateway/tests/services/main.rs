@@ -12,6 +12,7 @@ mod facility;
 mod json;
 mod outsider;
 mod people;
+mod preferred_ward;
 mod quotas;
 mod reads;
 mod referrals;
