@@ -1,7 +1,10 @@
 // A referral desk's tasks.
 
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { join } from "node:path";
 import { bookSlot } from "./citizen.js";
+import { binary } from "./demo.js";
 import {
   CURP,
   cancelBooking,
@@ -11,6 +14,7 @@ import {
   MOTHER,
   OWN_INSTITUTION,
 } from "./steps.js";
+import { createVisitor } from "./visitor.js";
 
 /** @typedef {import("./steps.js").Fixture} Fixture */
 
@@ -23,6 +27,18 @@ async function closeReferral(desk) {
   await desk.expand("Cerrar la referencia");
   await desk.activate("Fue a otra parte");
   await desk.expectText("Cerrada");
+}
+
+/** Signs in another clerk of the desk's facility. @param {Fixture} fixture */
+async function signInColleague({ desk, demo, script }) {
+  const clues = (await demo.call("desk", "caller")).facility.replace("facilities/", "");
+  const keys = join(demo.data, "logins/token-keys.toml");
+  const flags = ["token", "issue", "--keys", keys, "--for", "desk:77", "--facility", clues];
+  const browser = desk.page.context().browser() ?? assert.fail("the desk has no browser");
+  const colleague = await createVisitor(browser, demo.address, { script });
+  const value = execFileSync(binary, flags, { encoding: "utf8" }).trim();
+  await colleague.page.context().addCookies([{ name: "cupo_login", value, url: demo.address }]);
+  return colleague;
 }
 
 /** Justifies the desk's emergencies from its home page. @param {Fixture["desk"]} desk */
@@ -103,7 +119,8 @@ export const deskTasks = {
     await closeReferral(desk);
   },
 
-  async "a desk chooses a hospital with buttons, and tracks the transfer"({ desk, demo }) {
+  async "a desk chooses a hospital with buttons, and a colleague takes over"(fixture) {
+    const { desk, demo } = fixture;
     await desk.open("/web/desk/");
     await desk.submit("referencia 999999999");
     await desk.expectText("no tiene un caso con el número 999999999");
@@ -120,14 +137,21 @@ export const deskTasks = {
     await desk.activate("Reservar ahora", last);
     const id = desk.id();
     assert.equal((await getReferral(demo, id)).offers[0].service, ward);
-    await desk.activate("Sale ahora");
-    await desk.expectText(/Llegada anunciada.*faltan/, "desk-transfer");
-    assert.ok((await getReferral(demo, id)).announcedTime);
     await desk.open("/web/desk/");
-    await desk.expectText(new RegExp(`Referencia ${id}.*Llegada prevista`), "desk-transfers");
     await justifyAll(desk);
-    await desk.activate(`Referencia ${id}`, "#list-transfers");
-    await closeReferral(desk);
+
+    const colleague = await signInColleague(fixture);
+    await colleague.open("/web/desk/");
+    await colleague.activate(`Referencia ${id}`, "#list-transfers");
+    await colleague.activate("Sale ahora");
+    await colleague.expectText(/Llegada anunciada.*faltan/, "desk-transfer");
+    assert.ok((await getReferral(demo, id)).announcedTime);
+    await desk.expectUpdate(new RegExp(`Referencia ${id}.*Llegada prevista`), "desk-transfers");
+    await colleague.activate("buscar otro lugar");
+    await colleague.activate("Reservar ahora");
+    assert.equal((await getReferral(demo, id)).stage, "REFERRAL_STAGE_CLOSED", "one bed only");
+    await closeReferral(colleague);
+    await colleague.close();
   },
 
   async "a desk scans a credential and the patient consents by phone"({ desk, citizen, script }) {

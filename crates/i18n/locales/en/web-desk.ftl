@@ -137,6 +137,7 @@ web-desk-matching-patients = Patients with that name
 web-desk-more-patients-match = More patients have that name. Add a surname.
 web-desk-open-patient = Open their record
 web-desk-open-patient-places = Open their record or find another place
+web-desk-name-unavailable = Name not available
 web-desk-booking-id = Booking { $id }
 web-desk-referral = Referral
 web-desk-pending-work = The facility's open work

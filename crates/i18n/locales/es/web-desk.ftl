@@ -137,6 +137,7 @@ web-desk-matching-patients = Pacientes con ese nombre
 web-desk-more-patients-match = Hay más pacientes con ese nombre. Escribe también un apellido.
 web-desk-open-patient = Abrir su registro
 web-desk-open-patient-places = Abrir su registro o buscar otro lugar
+web-desk-name-unavailable = Nombre no disponible
 web-desk-booking-id = Folio { $id }
 web-desk-referral = Referencia
 web-desk-pending-work = Pendientes de la unidad

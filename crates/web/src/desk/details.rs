@@ -32,7 +32,9 @@ async fn render(
         (card)
         h2 { (title) }
         @if let Some(failure) = &failure { (forms::alert(&failure.message(context))) }
-        @else if context.fields.has("at") { (forms::success(t!(context, "web-desk-details-saved"))) }
+        @else if context.fields.has("at") {
+            (forms::success(t!(context, "web-desk-details-saved")))
+        }
         div.columns {
             div.card {
                 @let invalid = failure.and_then(|failure| failure.rejected_field());

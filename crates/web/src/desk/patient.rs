@@ -48,7 +48,7 @@ fn age_on(birth: &str, today: &str) -> Option<u32> {
 pub fn mark(context: &RequestContext<'_>, person: &[u8]) -> String {
     let case = Case::of_person(context, person);
     let mark = case.as_ref().map(|case| case.0.text("mark"));
-    mark.unwrap_or(t!(context, "web-patient-no-name")).to_owned()
+    mark.unwrap_or(t!(context, "web-desk-name-unavailable")).to_owned()
 }
 
 /// Renders a button that opens a case for a known person.

@@ -1,4 +1,4 @@
-//! The search box: a credential, a CURP, a case's number, or the name of one of the desk's patients.
+//! The search box: a credential, a CURP, a case's number, or a patient's name.
 
 use super::{case, patient, referral, worklists};
 use crate::components::booking::{self, BookingView};

@@ -31,7 +31,9 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let header = patient::Header::of_item(context, &patients, &item.name, &item.person, &number);
     let body = html! {
         div.card { (header.render(&reopen_button(context, &item, &patients))) }
-        @if context.fields.has("missed") { (forms::alert(t!(context, "web-desk-chosen-bed-taken"))) }
+        @if context.fields.has("missed") {
+            (forms::alert(t!(context, "web-desk-chosen-bed-taken")))
+        }
         (summary::unsent_alert(context))
         div id="referral" data-live {
             (render_steps(context, &item))

@@ -128,7 +128,7 @@ fn row(
     html! {
         p {
             a href=(to) {
-                strong { (name.unwrap_or(t!(context, "web-patient-no-name"))) } " · "
+                strong { (name.unwrap_or(t!(context, "web-desk-name-unavailable"))) } " · "
                 (t!(context, "web-desk-referral-id", id = item.id))
             }
             " " (context.triage_label(item.urgency))
