@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
-import { bookSlot } from "./citizen.js";
+import { bookSlot, revokeConsent } from "./citizen.js";
 import { binary } from "./demo.js";
 import {
   CURP,
@@ -137,6 +137,12 @@ export const deskTasks = {
     await desk.activate("Reservar ahora", last);
     const id = desk.id();
     assert.equal((await getReferral(demo, id)).offers[0].service, ward);
+    await desk.activate("buscar otro lugar");
+    const second = ".places > li:nth-child(2)";
+    const otherWard = await desk.page.inputValue(`${second} [name=place]`);
+    await desk.activate("Reservar ahora", second);
+    assert.equal(desk.id(), id, "the case keeps its number");
+    assert.equal((await getReferral(demo, id)).offers[0].service, otherWard);
     await desk.open("/web/desk/");
     await justifyAll(desk);
 
@@ -148,10 +154,45 @@ export const deskTasks = {
     assert.ok((await getReferral(demo, id)).announcedTime);
     await desk.expectUpdate(new RegExp(`Referencia ${id}.*Llegada prevista`), "desk-transfers");
     await colleague.activate("buscar otro lugar");
+    await colleague.activate("Rojo");
     await colleague.activate("Reservar ahora");
-    assert.equal((await getReferral(demo, id)).stage, "REFERRAL_STAGE_CLOSED", "one bed only");
+    await colleague.expectText("el paciente ya tiene esta cama");
+    assert.equal(colleague.id(), id, "there is no second bed");
     await closeReferral(colleague);
     await colleague.close();
+  },
+
+  async "a desk records a patient's details and finds them by name"({ desk }) {
+    await desk.open("/web/desk/");
+    await desk.activate("Paciente sin identificar");
+    await desk.submit("cama hombre 45 años motivo: herida en el pie");
+    await desk.activate("Rojo");
+    await desk.activate("Reservar ahora");
+    const id = desk.id();
+    await desk.expectText(/45 años · hombre · herida en el pie/);
+    await desk.activate("Abrir su registro");
+    await desk.activate("Sus datos");
+    await desk.page.fill("[name=full_name]", "Íñigo Prueba Muestra");
+    await desk.page.fill("[name=phone]", "55");
+    await desk.submit();
+    assert.equal(await desk.page.locator("[name=phone][aria-invalid]").count(), 1);
+    await desk.page.fill("[name=phone]", "555 555 0100");
+    await desk.submit();
+    await desk.expectText(/Íñigo Prueba Muestra.*Datos guardados.*Verificar/, "desk-details");
+    await desk.page.fill("[name=phone]", "");
+    await desk.submit();
+    assert.equal(await desk.page.inputValue("[name=phone]"), "");
+    await desk.open("/web/desk/");
+    await justifyAll(desk);
+    await desk.submit("inigo prue");
+    await desk.expectText(/Pacientes con ese nombre 1\s*Íñigo/, "desk-matches");
+    await desk.activate(`Referencia ${id}`, ".matches");
+    await desk.expand("Corregir la edad");
+    await desk.page.fill("[name=age]", "54");
+    await desk.submit();
+    await desk.expectText(/Íñigo Prueba Muestra.*54 años/, "desk-named");
+    assert.doesNotMatch(await desk.page.title(), /Prueba/);
+    await closeReferral(desk);
   },
 
   async "a desk scans a credential and the patient consents by phone"({ desk, citizen, script }) {

@@ -28,17 +28,17 @@ async fn book(client: &mut Client, request: v1::CreateReferralRequest) -> (Strin
 }
 
 #[tokio::test]
-async fn new_choice_replaces_the_bed_and_a_retry_changes_nothing() {
-    let (_world, mut client) = newest().await;
-    let mut names = Vec::new();
+async fn chosen_ward_is_booked_once() {
     for clues in HOSPITALS {
-        let request = request(clues, Triage::Red);
-        let booked = book(&mut client, request.clone()).await;
+        let (_world, mut client) = newest().await;
+        let first = request(clues, Triage::Red);
+        let booked = book(&mut client, first.clone()).await;
         assert_eq!(booked.1, ward(clues));
-        assert_eq!(book(&mut client, request).await, booked);
-        names.push(booked.0);
+        assert_eq!(book(&mut client, first).await, booked, "a retry changes nothing");
+        let second = client.create_referral(request(clues, Triage::Red)).await;
+        let second = second.expect("create another referral").into_inner();
+        assert_eq!(get(&mut client, &second.name).await.waits_for, booked.0);
     }
-    assert_eq!(get(&mut client, &names[0]).await.stage(), ReferralStage::Closed);
 }
 
 #[tokio::test]

@@ -164,6 +164,7 @@ web-desk-occupied = { $percent } % occupied
 web-desk-map = Map of the listed places, with their distance from this facility
 
 web-desk-chosen-bed-taken = The hospital that you chose no longer had a bed. Check the destination before moving the patient.
+web-desk-bed-kept = Nothing was changed: the patient already has this bed. If they need another, close this referral and book again.
 web-desk-step-requested = Requested
 web-desk-step-booked = Place booked
 web-desk-step-departed = Departure

@@ -164,6 +164,7 @@ web-desk-occupied = { $percent } % ocupado
 web-desk-map = Mapa de los lugares de la lista, con su distancia desde esta unidad
 
 web-desk-chosen-bed-taken = El hospital que elegiste ya no tenía cama. Revisa el destino antes de trasladar al paciente.
+web-desk-bed-kept = No se cambió nada: el paciente ya tiene esta cama. Si necesita otra, cierra esta referencia y reserva de nuevo.
 web-desk-step-requested = Solicitud
 web-desk-step-booked = Lugar reservado
 web-desk-step-departed = Salida

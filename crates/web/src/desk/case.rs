@@ -15,9 +15,11 @@ use wire::names::last_segment;
 use wire::v1::person_reference::Person;
 use wire::v1::{self, ErrorReason};
 
-/// Opens a case from a scanned credential or a CURP, registering the patient if needed.
+/// Opens a case from a scanned credential or a CURP, registering the patient if needed. The case
+/// continues the referral in the `referral` field, if any.
 pub async fn open(context: &RequestContext<'_>) -> PageResult {
-    let case = identify(context).await?;
+    let made = context.fields.parsed::<u64>("referral").map(referral::url);
+    let case = identify(context).await?.with("made", &made.unwrap_or_default());
     layout::redirect(&need::save(context, &case, context.fields.text("need")))
 }
 

@@ -8,7 +8,7 @@ use crate::request::fields::with;
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::labels;
-use wire::v1;
+use wire::v1::{self, OfferAnswer, ReferralStage as Stage};
 
 /// Returns the URL of a referral's page.
 pub fn url(id: impl std::fmt::Display) -> String {
@@ -30,6 +30,12 @@ pub async fn fetch(context: &RequestContext<'_>, id: u64) -> Result<v1::Referral
 /// Returns whether an offer needs the patient's consent.
 pub fn needs_consent(offer: &v1::Offer) -> bool {
     offer.basis.unwrap_or_default().kind() == v1::BasisKind::ConsentRequest
+}
+
+/// Returns the offer whose place is booked for the patient.
+pub fn accepted_offer(item: &v1::Referral) -> Option<&v1::Offer> {
+    let accepted = item.offers.iter().rfind(|offer| offer.answer() == OfferAnswer::Accepted);
+    accepted.filter(|_| (Stage::Accepted..=Stage::ReturnOwed).contains(&item.stage()))
 }
 
 /// Renders a referral as a list row: its need, its age, and the party that must act next.
@@ -65,7 +71,7 @@ pub fn status(
             ": " (context.cell_text(labels::close_reason(item.close_reason)))
         }
         @if item.offers.iter()
-            .any(|item| item.answer() == v1::OfferAnswer::Agreed && needs_consent(item))
+            .any(|item| item.answer() == OfferAnswer::Agreed && needs_consent(item))
         {
             "; " strong { (t!(context, "web-desk-hospital-accepts")) }
         } @else if item.owner != 0 {
@@ -73,7 +79,7 @@ pub fn status(
             (t!(context, "web-desk-next-step",
                 referral_owner = context.cell_text(labels::referral_owner(item.owner))))
         }
-        @if !item.owner_facility.is_empty() {
+        @if !item.owner_facility.is_empty() && item.owner_facility != context.caller.facility {
             ": " (places::facility_label(directory.get(&item.owner_facility)))
         }
     }

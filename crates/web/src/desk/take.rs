@@ -5,10 +5,10 @@ use super::{referral, summary};
 use crate::components::{hours, layout};
 use crate::request::calls::single_candidate;
 use crate::request::context::RequestContext;
-use crate::request::error::PageResult;
+use crate::request::error::{PageResult, if_permitted};
 use crate::request::fields::{Fields, with};
 use wire::names::last_segment;
-use wire::v1::{self, need::Kind};
+use wire::v1::{self, ReferralStage as Stage, need::Kind};
 
 /// Holds a place, requesting consent if needed. In an emergency, books it at once. An emergency bed
 /// is booked through a referral, which tracks the transfer and which colleagues can continue.
@@ -24,7 +24,10 @@ pub async fn hold(context: &RequestContext<'_>) -> PageResult {
         let without = context.fields.text("without");
         bed.isolation &= !["isolation", "both"].contains(&without);
         bed.ventilator &= !["ventilator", "both"].contains(&without);
-        return create_referral(context, &case_need, &place).await;
+        return match referral_to_move(context, &case_need).await {
+            Some(item) => Box::pin(move_bed(context, &case_need, &item, &place)).await,
+            None => Box::pin(create_referral(context, &case_need, &place)).await,
+        };
     }
     let all = [&place, context.fields.text("room"), context.fields.text("station")];
     let all = all.into_iter().filter(|place| !place.is_empty());
@@ -42,6 +45,43 @@ pub async fn hold(context: &RequestContext<'_>) -> PageResult {
     let grant = granted.grants.first().cloned().unwrap_or_default();
     let query = with("id", grant.id).with("other", other);
     finish(context, &case_need, &grant.name, query, "booking").await
+}
+
+/// Returns the case's referral, if it has a bed for the same need and the patient has not arrived.
+async fn referral_to_move(
+    context: &RequestContext<'_>,
+    case_need: &CaseNeed,
+) -> Option<v1::Referral> {
+    let id = case_need.case.0.text("made").strip_prefix("referral?id=")?;
+    let item = referral::fetch(context, id.parse().ok()?).await.ok()?;
+    let is_same = item.person == case_need.case.person()
+        && item.urgency == case_need.triage
+        && item.need.as_ref()?.kind == case_need.need.kind;
+    (is_same && (Stage::Accepted..Stage::Arrived).contains(&item.stage())).then_some(item)
+}
+
+/// Moves a referral's bed to another ward, so that the case keeps its number. Only the clerk who
+/// booked it may, and only where the booking's legal basis holds.
+async fn move_bed(
+    context: &RequestContext<'_>,
+    case_need: &CaseNeed,
+    item: &v1::Referral,
+    ward: &str,
+) -> PageResult {
+    let query = with("id", item.id);
+    if referral::accepted_offer(item).is_none_or(|offer| offer.service != ward) {
+        let moved = rpc_write!(
+            context,
+            Bookings.transfer_booking(TransferBookingRequest {
+                name: item.commitment.clone(),
+                candidates: single_candidate(ward),
+            })
+        );
+        if if_permitted(moved)?.is_none() {
+            return layout::redirect(&query.with("kept", 1).to_url("referral"));
+        }
+    }
+    finish(context, case_need, &item.name, query, "referral").await
 }
 
 /// Creates a referral, so that the cluster searches and sends offers to hospitals.
@@ -64,10 +104,25 @@ async fn create_referral(
             preferred_ward: ward.to_owned(),
         })
     )?;
-    let is_missed = !ward.is_empty()
-        && referral::fetch(context, created.id)
-            .await
-            .is_ok_and(|referral| referral.offers.iter().all(|offer| offer.service != ward));
+    let item = match ward {
+        "" => None,
+        _ => referral::fetch(context, created.id).await.ok(),
+    };
+    // If another emergency referral has a bed for the patient, this one would wait and book a
+    // second bed later.
+    if let Some(other) = item.as_ref().and_then(|item| last_segment(&item.waits_for).parse().ok())
+        && referral::fetch(context, other).await.is_ok()
+    {
+        let (name, reason) = (created.name, v1::CloseReason::Withdrawn.into());
+        let request_id = context.request_id(2)?;
+        rpc!(context, Referrals.close_referral(CloseReferralRequest { name, reason, request_id }))?;
+        return layout::redirect(&with("id", other).with("kept", 1).to_url("referral"));
+    }
+    let is_missed = item.is_some_and(|item| {
+        item.stage() != Stage::Closed
+            && item.waits_for.is_empty()
+            && item.offers.iter().all(|offer| offer.service != ward)
+    });
     let query = with("id", created.id).with("missed", if is_missed { "1" } else { "" });
     finish(context, case_need, &created.name, query, "referral").await
 }

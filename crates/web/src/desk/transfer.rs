@@ -34,6 +34,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         @if context.fields.has("missed") {
             (forms::alert(t!(context, "web-desk-chosen-bed-taken")))
         }
+        @if context.fields.has("kept") { (forms::alert(t!(context, "web-desk-bed-kept"))) }
         (summary::unsent_alert(context))
         div id="referral" data-live {
             (render_steps(context, &item))
@@ -68,15 +69,9 @@ fn reopen_button(context: &RequestContext<'_>, item: &v1::Referral, patients: &P
     need.summary = patients.summary(&item.name).cloned().unwrap_or_default();
     let text = need.to_text(context.language);
     html! { @if context.subject_key.is_empty() && item.stage() != Stage::Closed {
-        (patient::open_button(&item.person, with("need", text),
+        (patient::open_button(&item.person, with("need", text).with("referral", item.id),
             t!(context, "web-desk-open-patient-places")))
     } }
-}
-
-/// Returns the offer whose place is booked for the patient.
-fn accepted_offer(item: &v1::Referral) -> Option<&v1::Offer> {
-    let accepted = item.offers.iter().rfind(|offer| offer.answer() == OfferAnswer::Accepted);
-    accepted.filter(|_| (Stage::Accepted..=Stage::ReturnOwed).contains(&item.stage()))
 }
 
 fn render_steps(context: &RequestContext<'_>, item: &v1::Referral) -> Markup {
@@ -119,7 +114,7 @@ fn render_place(
     item: &v1::Referral,
     directory: &FacilityDirectory,
 ) -> Markup {
-    let Some(offer) = accepted_offer(item) else {
+    let Some(offer) = referral::accepted_offer(item) else {
         return html! { div.card {
             h2 { (context.cell_title(labels::referral_stage(item.stage))) }
             @if item.stage() == Stage::Searching && item.waits_for.is_empty() { p {
@@ -183,7 +178,7 @@ fn render_offers(
 
 /// Returns the estimated travel time to the booked bed, in minutes.
 fn travel_minutes(item: &v1::Referral) -> Option<u32> {
-    let offer = accepted_offer(item).filter(|offer| offer.place == offer.service)?;
+    let offer = referral::accepted_offer(item).filter(|offer| offer.place == offer.service)?;
     let row = item.decision.as_ref()?.rows.iter().find(|row| row.service == offer.service)?;
     Some(row.way_seconds.div_ceil(60).max(1))
 }
