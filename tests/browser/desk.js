@@ -1,7 +1,10 @@
 // A referral desk's tasks.
 
 import assert from "node:assert/strict";
-import { bookSlot } from "./citizen.js";
+import { execFileSync } from "node:child_process";
+import { join } from "node:path";
+import { bookSlot, revokeConsent } from "./citizen.js";
+import { binary } from "./demo.js";
 import {
   CURP,
   cancelBooking,
@@ -11,8 +14,44 @@ import {
   MOTHER,
   OWN_INSTITUTION,
 } from "./steps.js";
+import { createVisitor } from "./visitor.js";
 
-/** @type {Record<string, (fixture: import("./steps.js").Fixture) => Promise<void>>} */
+/** @typedef {import("./steps.js").Fixture} Fixture */
+
+/** @param {Fixture["demo"]} demo @param {string} id */
+const getReferral = async (demo, id) =>
+  (await demo.call("desk", `referrals/${id}?consistency.linearizable=true`)).referral;
+
+/** @param {Fixture["desk"]} desk */
+async function closeReferral(desk) {
+  await desk.expand("Cerrar la referencia");
+  await desk.activate("Fue a otra parte");
+  await desk.expectText("Cerrada");
+}
+
+/** Signs in another clerk of the desk's facility. @param {Fixture} fixture */
+async function signInColleague({ desk, demo, script }) {
+  const clues = (await demo.call("desk", "caller")).facility.replace("facilities/", "");
+  const keys = join(demo.data, "logins/token-keys.toml");
+  const flags = ["token", "issue", "--keys", keys, "--for", "desk:77", "--facility", clues];
+  const browser = desk.page.context().browser() ?? assert.fail("the desk has no browser");
+  const colleague = await createVisitor(browser, demo.address, { script });
+  const value = execFileSync(binary, flags, { encoding: "utf8" }).trim();
+  await colleague.page.context().addCookies([{ name: "cupo_login", value, url: demo.address }]);
+  return colleague;
+}
+
+/** Justifies the desk's emergencies from its home page. @param {Fixture["desk"]} desk */
+async function justifyAll(desk) {
+  while (await desk.page.locator("#list-justify a").count()) {
+    await desk.activate("justificar antes");
+    await desk.activate("No había un lugar más cercano");
+    await desk.page.waitForTimeout(300);
+    await desk.open("/web/desk/");
+  }
+}
+
+/** @type {Record<string, (fixture: Fixture) => Promise<void>>} */
 export const deskTasks = {
   async "a desk registers a helper and reschedules their booking"({ desk, citizen, demo }) {
     const { institutionCode } = await demo.call("desk", "caller");
@@ -58,21 +97,102 @@ export const deskTasks = {
     await desk.expectText("dígito", "desk-wrong-card");
     await desk.activate("Paciente sin identificar");
     await desk.expectText("¿Qué necesita el paciente?", "desk-need");
-    await desk.submit("UCI adulto con ventilador, rojo");
+    await desk.submit("UCI mujer 70 años infarto con ventilaodr, rojo");
+    await desk.expectText(/70 años · mujer.*motivo: infarto.*se leyó como «ventilador»/);
+    const stored = JSON.stringify([desk.page.url(), await desk.page.context().cookies()]);
+    assert.doesNotMatch(stored, /mujer|infarto/, "the summary is in no URL or readable cookie");
     await desk.expectText("Reservar ahora", "desk-emergency");
     await desk.submit();
     await desk.expectText(/Cama reservada.*Hospital.*Calle del Ejemplo.*Teléfono/, "desk-booked");
     const id = desk.id();
-    assert.equal((await getBooking(demo, id)).basis.kind, "BASIS_KIND_EMERGENCY");
+    const folio = (await getReferral(demo, id)).commitment.replace("bookings/", "");
+    assert.equal((await getBooking(demo, folio)).basis.kind, "BASIS_KIND_EMERGENCY");
     await auditor.open("/web/auditor/owed");
-    await auditor.expectText(`Folio ${id}`, "auditor-owed");
+    await auditor.expectText(new RegExp(`Folio ${folio}|Referencia ${id}`), "auditor-owed");
     await desk.submit();
-    await desk.activate(`Folio ${id}: justificar`);
+    await desk.activate(`Referencia ${id}: justificar`);
     await desk.expectText("¿por qué no se pidió el consentimiento?", "desk-justify");
     await desk.activate("La vida del paciente estaba en peligro");
     await desk.expectUpdate("Urgencias por justificar 0");
-    await desk.activate("UCI adulto");
-    await cancelBooking(desk);
+    await desk.submit(`folio ${folio}`);
+    await desk.expectText(`Referencia ${id}`);
+    await closeReferral(desk);
+  },
+
+  async "a desk chooses a hospital with buttons, and a colleague takes over"(fixture) {
+    const { desk, demo } = fixture;
+    await desk.open("/web/desk/");
+    await desk.submit("referencia 999999999");
+    await desk.expectText("no tiene un caso con el número 999999999");
+    await desk.activate("Paciente sin identificar");
+    await desk.submit("45 años fractura narnja");
+    await desk.expectText("el triage nunca se adivina", "desk-unclear-triage");
+    await desk.activate("Naranja");
+    await desk.activate("Hospitalización");
+    await desk.expectText(/Se entendió.*45 años.*motivo: fractura.*naranja/);
+    const places = await desk.page.locator(".places > li").count();
+    assert.equal(await desk.page.locator(".nearby .pin").count(), places);
+    const last = ".places > li:last-child";
+    const ward = await desk.page.inputValue(`${last} [name=place]`);
+    await desk.activate("Reservar ahora", last);
+    const id = desk.id();
+    assert.equal((await getReferral(demo, id)).offers[0].service, ward);
+    await desk.activate("buscar otro lugar");
+    const second = ".places > li:nth-child(2)";
+    const otherWard = await desk.page.inputValue(`${second} [name=place]`);
+    await desk.activate("Reservar ahora", second);
+    assert.equal(desk.id(), id, "the case keeps its number");
+    assert.equal((await getReferral(demo, id)).offers[0].service, otherWard);
+    await desk.open("/web/desk/");
+    await justifyAll(desk);
+
+    const colleague = await signInColleague(fixture);
+    await colleague.open("/web/desk/");
+    await colleague.activate(`Referencia ${id}`, "#list-transfers");
+    await colleague.activate("Sale ahora");
+    await colleague.expectText(/Llegada anunciada.*faltan/, "desk-transfer");
+    assert.ok((await getReferral(demo, id)).announcedTime);
+    await desk.expectUpdate(new RegExp(`Referencia ${id}.*Llegada prevista`), "desk-transfers");
+    await colleague.activate("buscar otro lugar");
+    await colleague.activate("Rojo");
+    await colleague.activate("Reservar ahora");
+    await colleague.expectText("el paciente ya tiene esta cama");
+    assert.equal(colleague.id(), id, "there is no second bed");
+    await closeReferral(colleague);
+    await colleague.close();
+  },
+
+  async "a desk records a patient's details and finds them by name"({ desk }) {
+    await desk.open("/web/desk/");
+    await desk.activate("Paciente sin identificar");
+    await desk.submit("cama hombre 45 años motivo: herida en el pie");
+    await desk.activate("Rojo");
+    await desk.activate("Reservar ahora");
+    const id = desk.id();
+    await desk.expectText(/45 años · hombre · herida en el pie/);
+    await desk.activate("Abrir su registro");
+    await desk.activate("Sus datos");
+    await desk.page.fill("[name=full_name]", "Íñigo Prueba Muestra");
+    await desk.page.fill("[name=phone]", "55");
+    await desk.submit();
+    assert.equal(await desk.page.locator("[name=phone][aria-invalid]").count(), 1);
+    await desk.page.fill("[name=phone]", "555 555 0100");
+    await desk.submit();
+    await desk.expectText(/Íñigo Prueba Muestra.*Datos guardados.*Verificar/, "desk-details");
+    await desk.page.fill("[name=phone]", "");
+    await desk.submit();
+    assert.equal(await desk.page.inputValue("[name=phone]"), "");
+    await desk.open("/web/desk/");
+    await justifyAll(desk);
+    await desk.submit("inigo prue");
+    await desk.expectText(/Pacientes con ese nombre 1\s*Íñigo/, "desk-matches");
+    await desk.activate(`Referencia ${id}`, ".matches");
+    await desk.expand("Corregir la edad");
+    await desk.page.fill("[name=age]", "54");
+    await desk.submit();
+    await desk.expectText(/Íñigo Prueba Muestra.*54 años/, "desk-named");
+    assert.doesNotMatch(await desk.page.title(), /Prueba/);
+    await closeReferral(desk);
   },
 
   async "a desk scans a credential and the patient consents by phone"({ desk, citizen, script }) {

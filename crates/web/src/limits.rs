@@ -47,6 +47,10 @@ pub const ACCESS_LINES_SHOWN: usize = 30;
 /// views, which are not shown.
 pub const ACCESS_PAGES_MAX: usize = 4;
 
+/// The most characters of a case's reason that a desk can enter. Spanish text of this length fits
+/// in the 200 bytes that the service accepts.
+pub const REASON_CHARACTERS_MAX: usize = 160;
+
 /// How far ahead appointments are searched, in days.
 pub const SEARCH_AHEAD_DAYS: u64 = 180;
 

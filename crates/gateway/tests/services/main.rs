@@ -13,6 +13,7 @@ mod json;
 mod occupancy;
 mod outsider;
 mod people;
+mod preferred_ward;
 mod quotas;
 mod reads;
 mod referrals;
