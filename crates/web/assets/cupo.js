@@ -70,11 +70,15 @@ function live(address) {
     }
     busy = false;
     due ||= failed;
+    // A hidden tab's timers may run only once a minute.
+    if (document.hidden && !failed) refresh();
   }
-  // A hidden tab closes its connection, because browsers allow only six over HTTP/1.1.
+  // A hidden tab closes its connection, because browsers allow only six over HTTP/1.1. A page
+  // that must alert its user opts out with `data-background`.
+  const isPaused = () => document.hidden && !all("[data-background]").length;
   function open() {
     stream?.close();
-    if (document.hidden) return;
+    if (isPaused()) return;
     receivedAt = Date.now();
     stream = new EventSource(address);
     stream.onmessage = ({ data }) => {
@@ -92,7 +96,7 @@ function live(address) {
     pressedAt = Date.now();
   });
   setInterval(() => {
-    if (document.hidden) return;
+    if (isPaused()) return;
     const closed = stream?.readyState === EventSource.CLOSED;
     all("#stale")[0].hidden = !failed && !closed;
     if (Date.now() - receivedAt > (closed ? 5000 : 45000)) {

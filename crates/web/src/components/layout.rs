@@ -1,6 +1,6 @@
 //! The common page layout, and responses other than pages.
 
-use crate::components::forms;
+use crate::components::{forms, tabs};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::Fields;
@@ -108,7 +108,9 @@ impl RequestContext<'_> {
             header.top {
                 a.skip href="#main" { (t!(self, "web-skip-content")) }
                 a.name href=(ROOT) { img src=(logo) alt=""; (self.site.settings.config.name) }
-                @if let Some(workplace) = self.portal {
+                @if let Some(tabs) = tabs::render(self) {
+                    (tabs)
+                } @else if let Some(workplace) = self.portal {
                     a href=(self.home_path()) { (self.translate(workplace)) }
                 }
                 (navigation)

@@ -18,4 +18,5 @@ pub(crate) mod receipt;
 pub(crate) mod representatives;
 pub(crate) mod staff;
 pub(crate) mod subscription;
+pub(crate) mod tabs;
 pub(crate) mod teleconsultation;
