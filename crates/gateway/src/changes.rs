@@ -10,6 +10,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use tokio::sync::watch;
 use tokio::time::Instant;
+use wire::convert::referral_message;
 use wire::names;
 
 /// The subscribers, by resource name.
@@ -105,8 +106,14 @@ fn changed_resources(view: &View, event: &Event) -> Vec<String> {
     changed.extend(event.kind.commitment().map(names::booking_name));
     if let EventKind::Referral { referral, .. } = event.kind {
         changed.push(format!("referrals/{}", referral.0));
-        let origin = view.referral(referral).and_then(|record| record.origin);
+        let record = view.referral(referral);
+        let origin = record.and_then(|record| record.origin);
         changed.extend(origin.map(|origin| format!("{}/referrals", facility(origin))));
+        // The facilities that are asked for a place or expect the patient show the referral too.
+        let asked = record.into_iter().flat_map(|record| record.open_offers());
+        let asked = asked.filter_map(|offer| Some(view.service(offer.service)?.facility));
+        let receiver = record.and_then(|record| referral_message::receiving_facility(view, record));
+        changed.extend(asked.chain(receiver).map(facility));
     }
     changed
 }
