@@ -1,4 +1,5 @@
-// Guards the ward's buttons against double taps.
+// Announces new patients with a sound and in the tab's title, and guards the ward's buttons against
+// double taps and outdated pages.
 
 /** The time at which rows last shifted. */
 let shiftedAt = Date.now();
@@ -9,6 +10,80 @@ addEventListener("shift", () => {
 // The second tap of a double tap would hit the row that has just replaced the first one.
 addEventListener("click", (event) => {
   const { target, detail } = event;
-  const isButton = target instanceof HTMLElement && target.matches("main button");
+  const isButton = target instanceof HTMLElement && target.closest("main form button");
   if (detail && isButton && Date.now() - shiftedAt < 700) event.preventDefault();
 });
+
+// A page that Back restores from memory has outdated numbers and request IDs that were used.
+addEventListener("pageshow", ({ persisted }) => {
+  if (persisted && document.querySelector("[data-stream]")) location.reload();
+});
+
+// The URL keeps a ward open after a report. Once the user closes it, live updates must not reopen it.
+addEventListener(
+  "toggle",
+  ({ target }) => {
+    const open = new URLSearchParams(location.search).get("open");
+    if (target instanceof HTMLDetailsElement && !target.open && target.id === `report-${open}`)
+      history.replaceState(null, "", location.pathname);
+  },
+  { capture: true },
+);
+
+/**
+ * Sets up the sound button. Browsers play nothing until the user has interacted with the site, so
+ * the button offers to turn the sound on whenever it could not be heard.
+ * @param {HTMLElement} button
+ * @returns {() => void} A function that plays the chime unless it is muted.
+ */
+function createChime(button) {
+  const audio = new AudioContext();
+  const isAudible = () => audio.state === "running" && !localStorage.getItem("muted");
+  function updateLabel() {
+    button.textContent = (isAudible() ? button.dataset.mute : button.dataset.enable) ?? "";
+    button.classList.toggle("main", !isAudible());
+  }
+  function play() {
+    if (!isAudible()) return;
+    for (const [nth, frequency] of [660, 880, 660, 880].entries()) {
+      const start = audio.currentTime + nth * 0.25;
+      const [tone, volume] = [new OscillatorNode(audio, { frequency }), new GainNode(audio)];
+      volume.gain.setValueAtTime(0.4, start).exponentialRampToValueAtTime(0.001, start + 0.4);
+      tone.connect(volume).connect(audio.destination);
+      tone.start(start);
+      tone.stop(start + 0.4);
+    }
+  }
+  addEventListener("click", async ({ target }) => {
+    if (target === button) localStorage.setItem("muted", isAudible() ? "yes" : "");
+    await audio.resume();
+    updateLabel();
+    if (target === button) play();
+  });
+  audio.onstatechange = updateLabel;
+  addEventListener("storage", updateLabel);
+  updateLabel();
+  return play;
+}
+
+/** Returns the keys of the patients who ask for a place or are on their way. */
+const currentCases = () =>
+  document.querySelector("[data-cases]")?.getAttribute("data-cases")?.match(/\S+/g) ?? [];
+
+/** Puts the number of requests before the title that the server sent. */
+function updateTitle() {
+  const requests = document.querySelector("[data-title]")?.getAttribute("data-title");
+  if (requests) document.title = `${requests} · ${document.title}`;
+}
+
+const soundButton = document.getElementById("sound");
+if (soundButton) {
+  const chime = createChime(soundButton);
+  let known = new Set(currentCases());
+  updateTitle();
+  addEventListener("refresh", () => {
+    if (currentCases().some((key) => !known.has(key))) chime();
+    known = new Set(currentCases());
+    updateTitle();
+  });
+}

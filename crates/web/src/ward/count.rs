@@ -2,6 +2,7 @@
 //! by pressing a button.
 
 use i18n::{Message, t};
+use ledger::limits::BEDS_PER_SERVICE_MAX;
 use wire::v1::{self, CommitmentStatus};
 
 /// The state of a bed. Each bed is in exactly one.
@@ -24,7 +25,7 @@ impl BedState {
 impl From<BedState> for Message {
     fn from(state: BedState) -> Self {
         match state {
-            BedState::Free => t!("web-ward-free"),
+            BedState::Free => t!("web-ward-empty-beds"),
             BedState::Occupied => t!("web-ward-occupied"),
             BedState::Dirty => t!("web-ward-dirty"),
             BedState::Cleaning => t!("web-ward-being-cleaned"),
@@ -107,10 +108,35 @@ impl BedCounts {
         self.by_state.map(|beds| beds.to_string()).join("-")
     }
 
+    /// Encodes everything that a report replaces, for [`BedCounts::restored`].
+    pub fn snapshot(&self) -> String {
+        format!("{}-{}-{}-{}", self.version_token(), self.not_offered, self.surge, self.closed)
+    }
+
+    /// Returns the counts of a snapshot, or `None` if it is malformed or leaves an admitted patient
+    /// without a bed.
+    pub fn restored(self, snapshot: &str) -> Option<Self> {
+        let parse = |part: &str| part.parse().ok().filter(|beds| *beds <= BEDS_PER_SERVICE_MAX);
+        let numbers: Vec<u32> = snapshot.split('-').map(parse).collect::<Option<_>>()?;
+        let [by_state @ .., not_offered, surge, closed]: [u32; 9] = numbers.try_into().ok()?;
+        (by_state[BedState::Occupied as usize] >= self.booked).then_some(Self {
+            by_state,
+            not_offered,
+            surge,
+            closed,
+            ..self
+        })
+    }
+
+    /// Returns the number of counted beds.
+    pub fn total(&self) -> u32 {
+        self.by_state.iter().sum::<u32>() + self.not_offered
+    }
+
     /// Converts to a report: the bed counts and the number of available beds.
     pub fn report(&self) -> (v1::BedCount, u32) {
         let [available, occupied, dirty, cleaning, blocked, out_of_order] = self.by_state;
-        let all = self.by_state.iter().sum::<u32>() + self.not_offered;
+        let all = self.total();
         let closed = self.closed.min(all - blocked - available);
         let surge = self.surge.min(all - blocked - closed);
         let (free, open) = (available + blocked + self.not_offered, all - blocked - closed - surge);
@@ -170,6 +196,19 @@ mod tests {
         let count = BedCounts::from_report(&ward, &all);
         assert_eq!((count.by_state, count.unplaced_arrivals), ([0, 6, 0, 1, 0, 0], 1));
         assert_eq!(count.with_bed_moved(BedState::Cleaning, BedState::Free), None);
+    }
+
+    #[test]
+    fn snapshot_restores_what_a_recount_replaced() {
+        let (free, occupied, open, surge, closed) = (5, 2, 4, 2, 1);
+        let beds = v1::BedCount { free, occupied, open, surge, closed, ..Default::default() };
+        let before = BedCounts::from_report(&ward(beds, 2), &[]);
+        let after = before.recounted([9, 0, 0, 0, 0, 0]);
+        assert_eq!(after.restored(&before.snapshot()), Some(before));
+        assert_eq!(BedCounts { booked: 3, ..after }.restored(&before.snapshot()), None);
+        for malformed in ["", "1-2-3", "1-1-1-1-1-1-1-1-x", "4294967295-1-1-1-1-1-1-1-1"] {
+            assert_eq!(after.restored(malformed), None, "{malformed}");
+        }
     }
 
     #[test]

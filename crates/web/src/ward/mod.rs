@@ -1,38 +1,40 @@
-//! The ward's portal: offers and arrivals first, then beds. It shows booking numbers, never patient
-//! names.
+//! The ward's portal: offers and arrivals first, then beds, admitted patients and the clinic.
 
 mod appointments;
 mod beds;
+mod board;
+mod cases;
 mod count;
+mod incoming;
+mod notice;
+mod offers;
 mod patients;
 mod practitioner;
+mod record;
 mod schedule;
 mod shifts;
 mod stranded;
+mod wards;
 
-use crate::components::{datetime, forms, layout, live, places, teleconsultation};
-use crate::request::calls::FacilityDirectory;
+use crate::components::{live, teleconsultation};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
-use crate::request::fields::with;
-use crate::request::portal::HOME;
-use i18n::t;
-use maud::{Markup, html};
-use output::tables::labels;
-use wire::v1::{self, CommitmentStatus as Status};
+use wire::v1;
 
 routes! {
-    GET "" => home;
-    GET "refuse" => decline_form;
-    POST "offer" => answer_offer;
+    GET "" => board::page;
+    GET "refuse" => offers::decline_form;
+    POST "offer" => offers::answer;
+    GET "withdraw" => record::confirm_withdrawal;
     POST "tap" => beds::move_bed;
+    POST "restore" => beds::restore;
     POST "same" => beds::report_unchanged;
     GET "count" => beds::form;
     POST "count" => beds::submit_count;
     GET "patients" => patients::admitted;
     GET "day" => patients::today;
     GET "practitioner" => practitioner::day;
-    POST "record" => patients::record;
+    POST "record" => record::submit;
     GET "booking" => appointments::page;
     GET "cancel" => crate::components::booking::confirm_cancellation;
     POST "cancel" => crate::components::booking::cancel;
@@ -70,148 +72,4 @@ async fn fetch_active_bookings(
             })
             .commitments
     ))
-}
-
-async fn home(context: &RequestContext<'_>) -> PageResult {
-    let (facility, consistency) =
-        (context.facility(&context.caller.facility).await?, context.read_consistency());
-    let mut offers = rpc_list!(
-        context,
-        Referrals
-            .list_offers(ListOffersRequest { parent: facility.name.clone(), consistency })
-            .offers
-    );
-    offers.sort_by_key(|item| (item.urgency, datetime::moment(item.request_time)));
-    let sent = rpc_list!(
-        context,
-        Referrals
-            .list_referrals(ListReferralsRequest {
-                asked: facility.name.clone(),
-                without_people: true
-            })
-            .referrals
-    );
-    let origins =
-        offers.iter().map(|item| &item.origin).chain(sent.iter().map(|item| &item.origin));
-    let origins = origins.collect();
-    let directory = context.fetch_directory(origins).await?;
-    let sent = |item: &v1::Commitment| {
-        let referral = sent.iter().find(|sent| sent.name == item.referral)?;
-        Some((referral.urgency, directory.get(&referral.origin)))
-    };
-    let wards = rpc_list!(
-        context,
-        Capacities
-            .list_capacities(ListCapacitiesRequest { parent: facility.name.clone(), consistency })
-            .capacities
-    );
-    let commitments = fetch_active_bookings(context, consistency).await?;
-    let is_coming = |item: &&v1::Commitment| {
-        let is_offer = offers.iter().any(|offer| offer.referral == item.referral);
-        item.number > 0 && item.status() != Status::Arrived && !is_offer
-    };
-    let mut coming: Vec<_> = commitments.iter().filter(is_coming).collect();
-    coming.sort_by_key(|item| item.id);
-    let body = html! {
-        div.columns {
-            div id="offers" data-live {
-                @let rows =
-                    offers.iter().map(|item| render_offer(context, item, &facility, &directory));
-                (forms::counted_list(t!(context, "web-ward-requests-place"), rows))
-            }
-            div id="coming" data-live {
-                @let rows = coming.iter()
-                    .map(|item| patients::incoming_patient(context, item, &facility, sent(item)));
-                (forms::counted_list(t!(context, "web-ward-way"), rows))
-            }
-        }
-        div.actions {
-            a.button href="patients" { (t!(context, "web-ward-patients-booking-2")) }
-            a.button href="day" { (t!(context, "web-ward-today-appointments")) }
-            a.button href="services" { (t!(context, "web-ward-consultation-schedule")) }
-        }
-        div id="beds" data-live {
-            // A sticky link, so that a user who has scrolled to the beds notices a new offer.
-            div.calling { @if !offers.is_empty() && !wards.is_empty() {
-                a.late href="#offers" {
-                    (t!(context, "web-ward-see-requests-place", offers_count = offers.len()))
-                }
-            } }
-            (beds::render_ward_board(context, &wards, &commitments))
-        }
-    };
-    context.live_page(&facility.display_name, "live", body)
-}
-
-fn render_offer(
-    context: &RequestContext<'_>,
-    item: &v1::AskedOffer,
-    facility: &v1::Facility,
-    directory: &FacilityDirectory,
-) -> Markup {
-    let (offer, id) =
-        (item.offer.clone().unwrap_or_default(), wire::names::last_segment(&item.referral));
-    let fields = with("id", id).with("offer", offer.number);
-    html! {
-        p {
-            (context.triage_label(item.urgency)) " " strong {
-                (t!(context, "web-ward-referral-id", id)) " · "
-                (context.need_label(item.need.as_ref()))
-            }
-            @let ward = context.kind_label(places::service_kind(facility, &offer.service));
-            @if ward != context.need_label(item.need.as_ref()) {
-                br; (t!(context, "web-ward-ward", ward))
-            }
-            br;
-            (context.render_elapsed(
-                |age| t!(context, "web-ward-waiting-age", age), item.request_time
-            ))
-            " · "
-            strong {
-                (t!(context, "web-ward-answer-hour",
-                    hour = datetime::format_hour(offer.deadline_time, &offer.time_zone)))
-            }
-            (referring_facility_line(context, directory.get(&item.origin)))
-        }
-        div.actions {
-            a.button href=(fields.to_url("refuse")) { (t!(context, "web-ward-decline")) }
-            (forms::main_button("offer", fields, t!(context, "web-ward-accept")))
-        }
-    }
-}
-
-fn referring_facility_line(context: &RequestContext<'_>, origin: &v1::Facility) -> Markup {
-    html! {
-        @if !origin.name.is_empty() {
-            br; (t!(context, "web-ward-referred")) " " (places::facility_label(origin))
-        }
-    }
-}
-
-async fn decline_form(context: &RequestContext<'_>) -> PageResult {
-    let reasons = (1..).take_while(|item| v1::OfferRefusal::try_from(*item).is_ok());
-    let reasons = reasons.map(|item| (item, context.cell_title(labels::offer_refusal(item))));
-    let body =
-        forms::button_per_value("offer", context.fields.only(&["id", "offer"]), "refusal", reasons);
-    context.page(
-        &t!(
-            context,
-            "web-ward-referral-reason-declining",
-            id = context.required_field::<u64>("id")?
-        ),
-        body,
-    )
-}
-
-async fn answer_offer(context: &RequestContext<'_>) -> PageResult {
-    let response = rpc_write!(
-        context,
-        Referrals.answer_offer(AnswerOfferRequest {
-            name: format!("referrals/{}", context.required_field::<u64>("id")?),
-            offer: context.required_field("offer")?,
-            accepted: !context.fields.has("refusal"),
-            refusal: context.fields.parsed("refusal").unwrap_or_default(),
-        })
-    )?;
-    layout::redirect(&with("at", response.revision).to_url(HOME))
 }

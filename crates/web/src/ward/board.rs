@@ -1,0 +1,85 @@
+//! The portal's home page: requests for a place, incoming patients and beds.
+
+use super::cases::{CaseDetails, Cases};
+use super::wards::{self, Ward};
+use super::{incoming, offers, record};
+use crate::components::layout::Layout;
+use crate::request::context::RequestContext;
+use crate::request::error::PageResult;
+use crate::request::portal::HOME;
+use i18n::t;
+use maud::{Markup, html};
+use wire::v1;
+
+/// Renders the board.
+pub async fn page(context: &RequestContext<'_>) -> PageResult {
+    let cases = Cases::fetch(context).await?;
+    let details = CaseDetails::fetch(context, &cases).await?;
+    let capacities = rpc_list!(
+        context,
+        Capacities
+            .list_capacities(ListCapacitiesRequest {
+                parent: cases.facility.name.clone(),
+                consistency: context.read_consistency(),
+            })
+            .capacities
+    );
+    let wards: Vec<_> =
+        capacities.into_iter().map(|capacity| Ward::new(capacity, &cases.bookings)).collect();
+    let body = html! {
+        div id="totals" {
+            div.row id="occupancy" data-live { (wards::render_totals(context, &wards)) }
+            (sound_button(context))
+        }
+        (render_alert(context, &cases))
+        (record::render_notice(context))
+        (offers::render_notice(context).await?)
+        div.arrivals {
+            div id="offers" data-live { (offers::render_all(context, &cases, &details, &wards)) }
+            div id="coming" data-live { (incoming::render_all(context, &cases, &details)) }
+        }
+        div id="beds" data-live { (wards::render_all(context, &wards)) }
+    };
+    live_page(context, &cases.facility, &body)
+}
+
+/// Renders a page that follows the facility's changes.
+pub fn live_page(
+    context: &RequestContext<'_>,
+    facility: &v1::Facility,
+    body: &Markup,
+) -> PageResult {
+    let layout = Layout { stream: Some("live"), class: "board", ..Layout::default() };
+    Ok(context.render_layout(&facility.display_name, &layout, body))
+}
+
+/// Renders the button that turns the sound of new patients on and off. `ward.js` sets its label.
+pub fn sound_button(context: &RequestContext<'_>) -> Markup {
+    let enable = t!(context, "web-ward-sound-enable");
+    html! {
+        button.scripted id="sound" type="button" data-enable=(enable)
+            data-mute=(t!(context, "web-ward-sound-mute")) { (enable) }
+    }
+}
+
+/// Renders a link to the requests that stays in view, and what `ward.js` needs to announce a new
+/// patient. `data-background` keeps the page live in a hidden tab.
+pub fn render_alert(context: &RequestContext<'_>, cases: &Cases) -> Markup {
+    let requests = cases.requests();
+    // A case keeps its key when it is accepted or confirmed, so that it sounds only once.
+    let incoming = cases.incoming().map(|bed| match &*bed.referral {
+        "" => bed.id.to_string(),
+        referral => referral.to_owned(),
+    });
+    let keys: Vec<_> = requests.iter().map(|all| all[0].referral.clone()).chain(incoming).collect();
+    let board = if context.page.is_empty() { "" } else { HOME };
+    html! { div.calling id="calling" role="status" data-live data-background {
+        span hidden data-cases=(keys.join(" ")) {}
+        @if !requests.is_empty() {
+            @let title = format!("({}) {}", requests.len(), t!(context, "web-ward-requests-place"));
+            a.late href={ (board) "#offers" } data-title=(title) {
+                (t!(context, "web-ward-see-requests-place", offers_count = requests.len()))
+            }
+        }
+    } }
+}

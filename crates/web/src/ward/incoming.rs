@@ -1,0 +1,98 @@
+//! The patients who have a bed and have not arrived yet.
+
+use super::cases::{self, CaseDetails, Cases};
+use super::record::{self, Step};
+use super::{notice, patients};
+use crate::components::{datetime, forms};
+use crate::request::context::RequestContext;
+use crate::request::fields::with;
+use crate::translation::capitalize;
+use i18n::t;
+use maud::{Markup, html};
+use prost_types::Timestamp;
+use wire::v1::{self, CommitmentStatus as Status};
+
+/// Renders the incoming patients. Those with an announced arrival time come first, earliest first.
+pub fn render_all(context: &RequestContext<'_>, cases: &Cases, details: &CaseDetails) -> Markup {
+    let mut beds: Vec<_> = cases.incoming().collect();
+    beds.sort_by_key(|bed| {
+        let announced = announced_time(bed, details);
+        (announced.is_none(), datetime::moment(announced), bed.id)
+    });
+    let rows = beds.iter().map(|bed| render_patient(context, bed, &cases.facility, details));
+    html! {
+        (forms::counted_list(t!(context, "web-ward-way"), rows))
+        @if beds.is_empty() { (notice::empty(t!(context, "web-ward-no-incoming"))) }
+    }
+}
+
+fn announced_time(bed: &v1::Commitment, details: &CaseDetails) -> Option<Timestamp> {
+    details.referral(&bed.referral)?.announced_time
+}
+
+fn render_patient(
+    context: &RequestContext<'_>,
+    bed: &v1::Commitment,
+    facility: &v1::Facility,
+    details: &CaseDetails,
+) -> Markup {
+    let (referral, is_held) = (details.referral(&bed.referral), bed.status() == Status::Held);
+    let withdraw = match referral {
+        _ if !is_held => Some(with("id", bed.id).to_url("withdraw")),
+        Some(referral) => Some(with("id", referral.id).to_url("refuse")),
+        None => None,
+    };
+    html! {
+        p {
+            @if let Some(name) = details.patients.name(&bed.name) { strong.patient { (name) } " " }
+            @if let Some(referral) = referral { (context.triage_label(referral.urgency)) " " }
+            @else if bed.basis.unwrap_or_default().kind() == v1::BasisKind::Emergency {
+                span.late { (t!(context, "web-ward-emergency")) } " "
+            }
+            span.case { (patients::booking_label(context, bed, facility)) }
+            (cases::summary_line(context, &details.patients, &bed.name))
+        }
+        p.timer { (render_arrival(context, bed, announced_time(bed, details))) }
+        @if !is_held { div.steps {
+            (record::button(context, bed, Step::Arrival))
+            @if bed.overdue { (record::button(context, bed, Step::NoShow)) }
+        } }
+        p.whole { small {
+            (details.render_sender(context, &bed.referral, bed.author.as_ref())) " "
+            (context.render_elapsed(
+                |age| capitalize(&t!(context, "web-ward-booked-ago", age)),
+                bed.grant_time
+            ))
+            @if !is_held && !bed.overdue {
+                " · " (t!(context, "web-ward-expected-time",
+                    time = context.short_time(bed.deadline_time, &bed.time_zone)))
+            }
+            @if let Some(to) = withdraw {
+                " · " a href=(to) { (t!(context, "web-ward-cannot-receive")) }
+            }
+        } }
+    }
+}
+
+/// Renders the countdown to the arrival time that the sender announced.
+fn render_arrival(
+    context: &RequestContext<'_>,
+    bed: &v1::Commitment,
+    announced: Option<Timestamp>,
+) -> Markup {
+    let time = context.short_time(announced, &bed.time_zone);
+    html! {
+        @if bed.status() == Status::Held {
+            small { (t!(context, "web-ward-not-confirmed-yet")) }
+        } @else if bed.overdue {
+            span.late { (t!(context, "web-ward-overdue")) }
+        } @else if announced.is_none() {
+            small { (t!(context, "web-ward-arrival-not-announced")) }
+        } @else if datetime::moment(announced) <= context.now {
+            span.late { (t!(context, "web-ward-was-due", time)) }
+        } @else {
+            strong.large { (context.render_countdown(announced)) } " "
+            small { (t!(context, "web-ward-arrives-at", time)) }
+        }
+    }
+}

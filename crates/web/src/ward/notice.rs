@@ -1,0 +1,25 @@
+//! The message that confirms an action and says how to correct it. The action's redirect describes
+//! it in the query, with case numbers but no personal data.
+
+use crate::request::context::RequestContext;
+use i18n::t;
+use maud::{Markup, html};
+
+/// Renders a notice. `remedy` is an undo button, or says what to do instead. If the `again` field
+/// is set, the action had already been carried out.
+pub fn render(context: &RequestContext<'_>, text: &str, remedy: Markup) -> Markup {
+    let dismiss = context.home_path() + &context.page;
+    html! { div.done.row.notice {
+        p role="status" {
+            (text)
+            @if context.fields.has("again") { " " (t!(context, "web-ward-done-before")) }
+        }
+        (remedy)
+        a.end href=(dismiss) { (t!(context, "web-ward-dismiss")) }
+    } }
+}
+
+/// Renders the placeholder of an empty list.
+pub fn empty(text: &str) -> Markup {
+    html! { p.card.hint.empty { (text) } }
+}
