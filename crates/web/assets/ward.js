@@ -30,6 +30,15 @@ addEventListener(
   { capture: true },
 );
 
+// The floating link to the requests is needed only while they are out of view.
+const offers = document.getElementById("offers");
+if (offers) {
+  new IntersectionObserver(
+    (entries) => document.body.classList.toggle("offers-in-view", entries.at(-1)?.isIntersecting),
+    { rootMargin: "-120px 0px" },
+  ).observe(offers);
+}
+
 /**
  * Sets up the sound button. Browsers play nothing until the user has interacted with the site, so
  * the button offers to turn the sound on whenever it could not be heard.

@@ -89,6 +89,8 @@ web-ward-withdraw-booking = The place is freed, and no other is searched for. Te
 web-ward-yes-withdraw = Yes, cancel their place
 
 web-ward-undo = Undo
+web-ward-recent-endings = Recent departures recorded on this computer
+web-ward-no-bed-to-return-to = Undoing a discharge needs a free bed. If the patient is still in theirs, mark it as ready and undo the discharge straight away, from “Patients with a booking”.
 web-ward-dismiss = Dismiss
 web-ward-done-accepted = { $case }: accepted. The place is booked.
 web-ward-done-agreed = { $case }: accepted. The place is held until the patient consents.

@@ -89,6 +89,8 @@ web-ward-withdraw-booking = El lugar se libera y no se le busca otro. Avisa a qu
 web-ward-yes-withdraw = Sí, cancelar su lugar
 
 web-ward-undo = Deshacer
+web-ward-recent-endings = Salidas recientes registradas en este equipo
+web-ward-no-bed-to-return-to = Para deshacer un egreso hace falta una cama libre. Si el paciente sigue en la suya, márcala como lista y deshaz el egreso enseguida, desde «Pacientes con reserva».
 web-ward-dismiss = Cerrar el aviso
 web-ward-done-accepted = { $case }: aceptada. Su lugar está reservado.
 web-ward-done-agreed = { $case }: aceptada. Su lugar queda apartado hasta que el paciente dé su consentimiento.

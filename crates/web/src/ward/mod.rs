@@ -5,6 +5,7 @@ mod beds;
 mod board;
 mod cases;
 mod count;
+mod endings;
 mod incoming;
 mod notice;
 mod offers;

@@ -43,6 +43,7 @@ pub async fn admitted(context: &RequestContext<'_>) -> PageResult {
             (forms::counted_list(t!(context, "web-ward-patients-booking-2"), rows))
             @if all.is_empty() { (notice::empty(t!(context, "web-ward-no-admitted"))) }
         }
+        div id="endings" data-live { (record::render_endings(context, &cases.facility.time_zone)) }
     };
     board::live_page(context, &cases.facility, &body)
 }

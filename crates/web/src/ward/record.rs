@@ -1,8 +1,8 @@
 //! Recording what happened to a booking, and undoing it.
 
 use super::count::{BedCounts, BedState, is_counted};
-use super::{beds, cases, notice, patients};
-use crate::components::{booking, forms, layout};
+use super::{beds, cases, endings, notice, patients};
+use crate::components::{booking, datetime, forms, layout};
 use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
@@ -11,6 +11,7 @@ use crate::request::portal::HOME;
 use http::StatusCode;
 use i18n::{Message, t};
 use maud::{Markup, html};
+use prost_types::Timestamp;
 use wire::names::last_segment;
 use wire::v1::{self, CommitmentStatus as Status};
 
@@ -77,24 +78,41 @@ pub fn mistaken_arrival_button(context: &RequestContext<'_>, bed: &v1::Commitmen
     forms::button("record", fields, t!(context, "web-ward-arrival-recorded-mistake"))
 }
 
-/// Describes the step that the user has just recorded or undone.
-pub fn render_notice(context: &RequestContext<'_>) -> Markup {
-    let fields = &context.fields;
-    let (Some(step), Some(id)) = (Step::from_code(fields.text("done")), fields.parsed("id")) else {
-        return html! {};
-    };
+/// Returns the text of the notice in `fields`, and the button that undoes its step.
+fn describe(context: &RequestContext<'_>, fields: &Fields) -> Option<(String, Markup)> {
+    let (step, id) = (Step::from_code(fields.text("done"))?, fields.parsed("id")?);
     let referral = fields.parsed::<u64>("referral").map(|id| id.to_string()).unwrap_or_default();
     let (case, what) = (cases::number(context, &referral, id), context.translate(step.texts().1));
     if fields.has("undo") {
         let remedy = html! {
             @if context.page == "count" { span { (t!(context, "web-ward-recount-after-undo")) } }
         };
-        return notice::render(context, &t!(context, "web-ward-done-undone", case, what), remedy);
+        return Some((t!(context, "web-ward-done-undone", case, what), remedy));
     }
     let undo = fields.only(&["id", "left"]).with("what", step.code()).with("undo", 1);
     let undo =
         forms::button("record", undo.with("page", &context.page), t!(context, "web-ward-undo"));
-    notice::render(context, &t!(context, "web-ward-done-recorded", case, what), undo)
+    Some((t!(context, "web-ward-done-recorded", case, what), undo))
+}
+
+/// Describes the step that the user has just recorded or undone.
+pub fn render_notice(context: &RequestContext<'_>) -> Markup {
+    html! { @if let Some((text, remedy)) = describe(context, &context.fields) {
+        (notice::render(context, &text, remedy))
+    } }
+}
+
+/// Lists the discharges, no-shows and cancellations that can still be undone from this browser.
+pub fn render_endings(context: &RequestContext<'_>, zone: &str) -> Markup {
+    let row = |ending: &Fields| {
+        let (text, undo) = describe(context, ending)?;
+        let time = Some(Timestamp { seconds: ending.parsed("time")?, nanos: 0 });
+        Some(html! { p { (datetime::format_hour(time, zone)) " · " (text) } (undo) })
+    };
+    let rows: Vec<_> = endings::recent(context).iter().filter_map(row).collect();
+    html! { @if !rows.is_empty() {
+        (forms::counted_list(t!(context, "web-ward-recent-endings"), rows.into_iter()))
+    } }
 }
 
 /// Fetches the booking in the `id` field with a linearizable read, and the revision that was read.
@@ -147,22 +165,34 @@ pub async fn submit(context: &RequestContext<'_>) -> PageResult {
     if booking.status() == if is_undo { before } else { after } {
         return go_back(context, &notice.with("again", 1).with("at", read_at));
     }
-    let vacated = match (step, is_undo) {
+    let count = match (step, is_undo) {
         (Step::Discharge, false) => Box::pin(prepare_discharge(context, &booking)).await?,
+        (Step::Discharge, true) => Box::pin(prepare_readmission(context, &booking)).await?,
         _ => None,
     };
-    let revision = write(context, &booking, step, is_undo).await?;
+    let revision = write(context, &booking, step, is_undo).await.map_err(|error| {
+        // The cluster gives a restored booking a free bed, and the patient's own is still dirty.
+        match (step, error.reason()) {
+            (Step::Discharge, Some(v1::ErrorReason::GivenAway)) => {
+                PageError::InvalidInput(t!(context, "web-ward-no-bed-to-return-to").to_owned())
+            }
+            _ => error,
+        }
+    })?;
     // The services answer a repeated request ID with its first response, which precedes the read.
     if revision <= read_at {
         return confirm_repetition(context, &booking, step, is_undo);
     }
-    let notice = notice.with("at", revision);
-    if let Some(count) = vacated {
+    let mut notice = notice.with("at", revision);
+    if let Some(count) = count {
         let revision = beds::report(context, &booking.service, Some(count)).await?;
-        return go_back(context, &notice.with("at", revision).with("left", count.version_token()));
+        notice = notice.with("at", revision).with("left", count.version_token());
     }
-    if is_undo && booking.number > 0 && matches!(step, Step::Arrival | Step::Discharge) {
-        return Box::pin(correct_bed(context, &booking, notice)).await;
+    if booking.number > 0 && step != Step::Arrival {
+        endings::update(context, &notice);
+    }
+    if is_undo && count.is_none() && Box::pin(needs_recount(context, &booking, step)).await? {
+        return layout::redirect(&notice.with("ward", &booking.service).to_url("count"));
     }
     go_back(context, &notice)
 }
@@ -252,24 +282,29 @@ async fn prepare_discharge(
     Ok(after)
 }
 
-/// Corrects the ward's counts after an arrival or discharge was undone. If they are still those
-/// that the discharge left (the `left` field), the dirty bed is occupied again. If any other count
-/// includes the mistake, staff must look at the bed, so this redirects to the count form.
-async fn correct_bed(
+/// Returns the counts to report once a discharge is undone, in which the dirty bed is occupied
+/// again, if the ward still has the counts that the discharge left (the `left` field).
+async fn prepare_readmission(
     context: &RequestContext<'_>,
     booking: &v1::Commitment,
-    notice: Fields,
-) -> PageResult {
-    let ward = beds::fetch_ward(context, &booking.service).await?;
-    if !is_counted(&ward.capacity, booking) {
-        return go_back(context, &notice);
-    }
-    let is_unchanged = ward.count.version_token() == context.fields.text("left");
-    match ward.count.with_bed_moved(BedState::Dirty, BedState::Occupied).filter(|_| is_unchanged) {
-        None => layout::redirect(&notice.with("ward", &booking.service).to_url("count")),
-        count => {
-            let revision = beds::report(context, &booking.service, count).await?;
-            go_back(context, &notice.with("at", revision))
+) -> Result<Option<BedCounts>, PageError> {
+    let count = beds::fetch_ward(context, &booking.service).await?.count;
+    let is_unchanged = count.version_token() == context.fields.text("left");
+    Ok(count.with_bed_moved(BedState::Dirty, BedState::Occupied).filter(|_| is_unchanged))
+}
+
+/// Returns whether the ward's last count may include the step that was just undone. Staff must then
+/// look at the bed to know its state.
+async fn needs_recount(
+    context: &RequestContext<'_>,
+    booking: &v1::Commitment,
+    step: Step,
+) -> Result<bool, PageError> {
+    Ok(match step {
+        Step::Discharge => true,
+        Step::Arrival if booking.number > 0 => {
+            is_counted(&beds::fetch_ward(context, &booking.service).await?.capacity, booking)
         }
-    }
+        _ => false,
+    })
 }
