@@ -1,29 +1,77 @@
 // A ward's tasks.
 
 import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
 
-/** @type {Record<string, (fixture: import("./steps.js").Fixture) => Promise<void>>} */
+/** @typedef {import("./steps.js").Fixture} Fixture */
+
+const DAY = 86_400_000;
+const BEDS = "#bed-general-adult";
+
+/** Returns the general ward's available, occupied, dirty and blocked beds. @param {Fixture["demo"]} demo */
+async function reportedBeds(demo) {
+  const { facility } = await demo.call("ward", "caller");
+  const path = `${facility}/services/bed-general-adult/capacity?consistency.linearizable=true`;
+  const { reportedAvailable, beds } = (await demo.call("ward", path)).capacity;
+  return [reportedAvailable, beds.occupied, beds.dirty, beds.blocked].map((count) => count ?? 0);
+}
+
+/** Reports the general ward's beds. @param {Fixture["demo"]} demo @param {number} free */
+async function reportBeds(demo, free, occupied = 2) {
+  const { facility } = await demo.call("ward", "caller");
+  const counts = [{ name: `${facility}/services/bed-general-adult`, beds: { free, occupied } }];
+  await demo.call("ward", "capacities:report", { counts });
+}
+
+/** Submits a form as a page restored by Back would. @param {Fixture["ward"]} ward @param {string} form */
+async function resubmit(ward, form) {
+  await ward.page.locator("main").evaluate((main, html) => {
+    main.insertAdjacentHTML("beforeend", `<div id="restored">${html}</div>`);
+  }, form);
+  await ward.activate(/./, "#restored");
+}
+
+/** Returns the markup of the form with a button. @param {Fixture["ward"]} ward @param {string} row @param {string} label */
+const formOf = (ward, row, label) =>
+  ward.page
+    .locator(`${row} form`, { hasText: label })
+    .first()
+    .evaluate((form) => form.outerHTML);
+
+/** Refers a patient for a bed, with a summary, and returns the referral's ID. @param {Fixture["demo"]} demo */
+async function refer(demo) {
+  const { facility: origin } = await demo.call("desk", "caller");
+  const [clues, label] = [origin.split("/")[1], randomUUID().replaceAll("-", "")];
+  const temporary = { kind: "STANDING_UNIDENTIFIED", clues, label };
+  const { number: person } = await demo.call("desk", "people", { person: { temporary } });
+  await demo.call("desk", "consents", {
+    person: { number: person },
+    scope: { purposes: ["PURPOSE_BOOKING"], untilTime: new Date(Date.now() + DAY).toISOString() },
+    given: { channel: "CHANNEL_COUNTER", witness: "1" },
+  });
+  const { name, id = "0" } = await demo.call("desk", "referrals", {
+    origin,
+    person,
+    need: { bed: { area: "BED_AREA_GENERAL", ageGroup: "AGE_GROUP_ADULT" } },
+    triage: "TRIAGE_YELLOW",
+  });
+  const summary = { ageYears: 67, sex: "SEX_MALE", reason: "Neumonía <b>grave</b>" };
+  await demo.call("desk", "patients:putSummary", { name, summary });
+  return id;
+}
+
+/** @param {string} id */
+const caseRow = (id) => `li:has(strong:text-is("Referencia ${id}"))`;
+
+/** @type {Record<string, (fixture: Fixture) => Promise<void>>} */
 export const wardTasks = {
-  async "a referred patient arrives and the bed is not offered twice"({
-    desk,
-    ward,
-    demo,
-    script,
-  }) {
-    const { facility } = await demo.call("ward", "caller");
-    const beds = "#bed-general-adult";
-    const getCapacity = async () =>
-      (
-        await demo.call(
-          "ward",
-          `${facility}/services/bed-general-adult/capacity?consistency.linearizable=true`,
-        )
-      ).capacity;
+  async "a referred patient arrives and the bed is not offered twice"({ ward, demo }) {
     await ward.open("/web/ward/");
-    await ward.activate("Contar de nuevo", beds);
+    await ward.expand("Reportar", BEDS);
+    await ward.activate("Contar de nuevo", BEDS);
     await ward.page.fill("[name=free]", "muchas");
     await ward.submit();
-    await ward.expectText("Libres: escribe un número", "ward-count");
+    await ward.expectText("reservadas: escribe un número", "ward-count");
     for (const [name, count] of Object.entries({
       free: 12,
       occupied: 2,
@@ -36,49 +84,124 @@ export const wardTasks = {
     }
     await ward.submit();
 
-    await desk.open("/web/desk/");
-    await desk.activate("Paciente sin identificar");
-    await desk.submit("cama adulto verde");
-    await desk.activate("Referir");
-    await desk.expectUpdate("En espera de respuesta", "desk-referral");
-    const referral = desk.page.url();
-    await desk.activate("Pedir el consentimiento");
-    await desk.activate("El paciente acepta");
-    const row = `li:has(strong:text-is("Folio ${desk.id()}"))`;
-    await desk.open("/web/desk/");
-    await desk.expectText(/En búsqueda de lugar 1.*Paciente sin identificar · /, "desk-home");
-    if (script) {
-      await desk.page.keyboard.press("ArrowRight");
-      assert.equal(await desk.page.locator("#lists a:focus").count(), 1, "→ leads to the lists");
-      await desk.open("/web/desk/");
-    }
-    await desk.submit(new URL(referral).searchParams.get("id") ?? "");
-    await desk.expectText(/Unidades consultadas/);
-    await desk.open("/web/desk/");
-    await ward.expectUpdate(/Solicitudes de lugar 1.*Referencia/, "ward-home");
-    await ward.activate("Aceptar");
-    await desk.expectUpdate("Por trasladar o en camino 1");
-    await desk.open(referral);
-    await desk.expand("El paciente ya salió");
-    await desk.activate("Llega en 30 min");
-    await desk.expectText("En camino");
+    const id = await refer(demo);
+    const row = caseRow(id);
+    await ward.expectUpdate(new RegExp(`Solicitudes de lugar 1.*Referencia ${id}`));
+    await ward.expectUpdate(/67 años · hombre\s*Neumonía <b>grave/, "ward-home");
+    assert.equal(await ward.page.locator(row).count(), 1, "one card for the patient");
+    await ward.activate("Aceptar", row);
+    await ward.expectText(`Referencia ${id}: aceptada`);
+    const figure = (/** @type {string} */ name) => ward.page.textContent(`${BEDS} span.${name}`);
+    assert.deepEqual(
+      [await figure("reserved"), await figure("free")],
+      ["Reservadas 1", "Libres 11"],
+    );
+    await demo.call("desk", `referrals/${id}:advance`, {
+      stage: "REFERRAL_STAGE_DEPARTED",
+      expectedTime: new Date(Date.now() + 30 * 60_000).toISOString(),
+    });
+    await ward.expectUpdate(/[23]\d min llega: /, "ward-incoming");
 
     await ward.activate("Llegó", row);
-    await ward.activate("Iniciar limpieza", beds);
-    assert.equal((await getCapacity()).reportedAvailable, 11, "the patient's bed is occupied");
-    await ward.activate("Ya está lista", beds);
-    await ward.activate("Sin personal", beds);
+    await ward.expand("Reportar", BEDS);
+    await ward.activate("Iniciar limpieza", BEDS);
+    assert.deepEqual(await reportedBeds(demo), [11, 3, 0, 0], "the patient's bed is occupied");
+    await ward.activate("Ya está lista", BEDS);
+    await ward.activate("Sin personal", BEDS);
     await ward.activate("Todo sigue igual");
     await ward.activate("Pacientes con reserva");
     await ward.expand("Egreso", row);
     await ward.expectText("su cama queda por limpiar", "ward-patients");
     await ward.activate("Egresó", row);
-    const {
-      reportedAvailable,
-      beds: { occupied, dirty, blocked },
-    } = await getCapacity();
-    assert.deepEqual([reportedAvailable, occupied, dirty, blocked], [11, 2, 1, 1]);
-    await ward.open("/web/ward/day");
-    await ward.expectText("Citas de hoy", "ward-day");
+    assert.deepEqual(await reportedBeds(demo), [11, 2, 1, 1]);
+    await ward.activate("Cerrar el aviso");
+    await ward.expectText("Salidas recientes", "ward-endings");
+    await ward.activate("Deshacer", "#endings");
+    await ward.expectText("se deshizo el egreso");
+    assert.deepEqual(await reportedBeds(demo), [11, 3, 0, 1], "the bed is occupied again");
+    await ward.expand("Egreso", row);
+    await ward.activate("Egresó", row);
+  },
+
+  async "a ward undoes bed reports, and is told of outdated ones"({ ward, demo }) {
+    await reportBeds(demo, 12);
+    await ward.open("/web/ward/");
+    await ward.expand("Reportar", BEDS);
+    const tap = await formOf(ward, BEDS, "Ingreso sin reserva");
+    await ward.activate("Ingreso sin reserva", BEDS);
+    await ward.expectText("Se registró «Ingreso sin reserva»", "ward-moved-bed");
+    assert.deepEqual(await reportedBeds(demo), [11, 3, 0, 0]);
+    await ward.activate("Deshacer");
+    assert.deepEqual(await reportedBeds(demo), [12, 2, 0, 0]);
+    await resubmit(ward, tap);
+    await resubmit(ward, tap);
+    await ward.expectText("Los números acaban de cambiar", "ward-outdated");
+    assert.deepEqual(await reportedBeds(demo), [11, 3, 0, 0], "only the first one took effect");
+    await ward.activate("Contar de nuevo");
+    await ward.submit("4");
+    await ward.expectText("Se reportó el conteo");
+    await ward.activate("Deshacer");
+    assert.deepEqual(await reportedBeds(demo), [11, 3, 0, 0]);
+  },
+
+  async "a ward takes back its answers, and no repeated form is ignored"({ ward, demo }) {
+    await reportBeds(demo, 12);
+    await ward.open("/web/ward/");
+    const id = await refer(demo);
+    const row = caseRow(id);
+    await ward.expectUpdate(`Referencia ${id}`);
+    const accept = await formOf(ward, row, "Aceptar");
+    await ward.activate("Aceptar", row);
+    await resubmit(ward, accept);
+    await ward.expectText(/aceptada.*Ya se había hecho/);
+
+    const arrive = await formOf(ward, row, "Llegó");
+    await resubmit(ward, arrive);
+    await resubmit(ward, arrive);
+    await ward.expectText(/se registró la llegada. Ya se había hecho/);
+    await ward.activate("Deshacer");
+    await ward.expectText(/se deshizo la llegada.*En camino [1-9]/);
+    await resubmit(ward, arrive);
+    await ward.expectText("Ese botón ya se había usado", "ward-repeated");
+    await ward.activate("Registrar la llegada otra vez");
+    assert.equal(await ward.page.locator(row).count(), 0, "the patient has arrived");
+    await ward.activate("Deshacer");
+
+    await ward.activate("Ya no podemos recibirlo", row);
+    await ward.expectText("¿Cancelar el lugar", "ward-withdraw");
+    await ward.activate("Sí, cancelar");
+    await ward.expectText("se registró la cancelación");
+    await demo.call("desk", `referrals/${id}:close`, { reason: "CLOSE_REASON_WITHDRAWN" });
+    await resubmit(ward, accept);
+    await ward.expectText("No se cambió nada");
+  },
+
+  async "a ward hears a request in a hidden tab, and declines it"({ ward, demo, script }) {
+    await reportBeds(demo, 12);
+    await ward.open("/web/ward/");
+    if (script) {
+      const button = ward.page.locator("#sound");
+      await ward.page.click("h1");
+      await button.filter({ hasText: "Silenciar" }).click();
+      await button.filter({ hasText: "Activar el sonido" }).click();
+      await button.filter({ hasText: "Silenciar" }).waitFor();
+      await ward.page.evaluate(() => {
+        OscillatorNode.prototype.start = () => document.body.classList.add("heard");
+        OscillatorNode.prototype.stop = () => {};
+        Object.defineProperty(document, "hidden", { value: true });
+        document.dispatchEvent(new Event("visibilitychange"));
+      });
+    }
+    const id = await refer(demo);
+    await ward.expectUpdate(`Referencia ${id}`);
+    if (script) {
+      await ward.page.locator(".heard").waitFor();
+      assert.match(await ward.page.title(), /^\(1\) Solicitudes de lugar · Hospital/);
+    }
+    await ward.activate("Rechazar", caseRow(id));
+    await ward.expectText("no se puede deshacer", "ward-decline");
+    await ward.activate(/./, ".choices");
+    await ward.expectText(/rechazada. Si fue un error, llama.*Hospital/);
+    await demo.call("desk", `referrals/${id}:close`, { reason: "CLOSE_REASON_WITHDRAWN" });
   },
 };
