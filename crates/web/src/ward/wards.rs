@@ -242,11 +242,12 @@ pub fn render_controls(context: &RequestContext<'_>, ward: &Ward) -> Markup {
         }
     } } } };
     let (all, registered) = (count.total(), capacity.registered);
+    let has_empty_bed = count.by_state[BedState::Free as usize] > 0;
     html! {
         (forms::form("tap", fields.clone().with("seen", count.version_token()), by_state))
         @if !ward.is_reporting() {
             p.late { (t!(context, "web-ward-not-bookable")) }
-        } @else if *reserved > 0 && ward.free() == 0 && count.by_state[BedState::Free as usize] > 0 {
+        } @else if *reserved > 0 && ward.free() == 0 && has_empty_bed {
             p.late { (t!(context, "web-ward-only-reserved-left")) }
         }
         div.actions {
