@@ -19,4 +19,5 @@ pub(crate) mod receipt;
 pub(crate) mod representatives;
 pub(crate) mod staff;
 pub(crate) mod subscription;
+pub(crate) mod tabs;
 pub(crate) mod teleconsultation;

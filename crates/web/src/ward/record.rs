@@ -1,0 +1,310 @@
+//! Recording what happened to a booking, and undoing it.
+
+use super::count::{BedCounts, BedState, is_counted};
+use super::{beds, cases, endings, notice, patients};
+use crate::components::{booking, datetime, forms, layout};
+use crate::request::calls::linearizable;
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
+use crate::request::fields::{Fields, with};
+use crate::request::portal::HOME;
+use http::StatusCode;
+use i18n::{Message, t};
+use maud::{Markup, html};
+use prost_types::Timestamp;
+use wire::names::last_segment;
+use wire::v1::{self, CommitmentStatus as Status};
+
+/// Something that staff record about a booking.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Step {
+    Arrival,
+    NoShow,
+    Seen,
+    Discharge,
+    Withdrawal,
+}
+
+/// The value of the `what` field that undoes an arrival, like `arrived` with `undo`.
+const MISTAKEN_ARRIVAL: &str = "mistake";
+
+impl Step {
+    fn from_code(code: &str) -> Option<Self> {
+        let all = [Self::Arrival, Self::NoShow, Self::Seen, Self::Discharge, Self::Withdrawal];
+        all.into_iter().find(|step| step.code() == code)
+    }
+
+    const fn code(self) -> &'static str {
+        match self {
+            Self::Arrival => "arrived",
+            Self::NoShow => "absent",
+            Self::Seen => "seen",
+            Self::Discharge => "discharged",
+            Self::Withdrawal => "withdrawn",
+        }
+    }
+
+    /// Returns a booking's status before and after this step.
+    const fn statuses(self) -> (Status, Status) {
+        match self {
+            Self::Arrival => (Status::Booked, Status::Arrived),
+            Self::NoShow => (Status::Booked, Status::NoShow),
+            Self::Seen | Self::Discharge => (Status::Arrived, Status::Fulfilled),
+            Self::Withdrawal => (Status::Booked, Status::Cancelled),
+        }
+    }
+
+    /// Returns the label of the step's button, and its name in a sentence.
+    const fn texts(self) -> (Message, Message) {
+        match self {
+            Self::Arrival => (t!("web-ward-arrived"), t!("web-ward-step-arrival")),
+            Self::NoShow => (t!("web-ward-no-show"), t!("web-ward-step-no-show")),
+            Self::Seen => (t!("web-ward-seen"), t!("web-ward-step-seen")),
+            Self::Discharge => (t!("web-ward-discharged-bed-needs"), t!("web-ward-step-discharge")),
+            Self::Withdrawal => (t!("web-ward-yes-withdraw"), t!("web-ward-step-withdrawal")),
+        }
+    }
+}
+
+/// Renders the button that records a step and returns to the current page.
+pub fn button(context: &RequestContext<'_>, booking: &v1::Commitment, step: Step) -> Markup {
+    let fields = with("id", booking.id).with("what", step.code()).with("page", &context.page);
+    forms::button("record", fields, context.translate(step.texts().0))
+}
+
+/// Renders the button that undoes an admitted patient's arrival.
+pub fn mistaken_arrival_button(context: &RequestContext<'_>, bed: &v1::Commitment) -> Markup {
+    let fields = with("id", bed.id).with("what", MISTAKEN_ARRIVAL);
+    forms::button("record", fields, t!(context, "web-ward-arrival-recorded-mistake"))
+}
+
+/// Returns the text of the notice in `fields`, and the button that undoes its step.
+fn describe(context: &RequestContext<'_>, fields: &Fields) -> Option<(String, Markup)> {
+    let (step, id) = (Step::from_code(fields.text("done"))?, fields.parsed("id")?);
+    let referral = fields.parsed::<u64>("referral").map(|id| id.to_string()).unwrap_or_default();
+    let (case, what) = (cases::number(context, &referral, id), context.translate(step.texts().1));
+    if fields.has("undo") {
+        let remedy = html! {
+            @if context.page == "count" { span { (t!(context, "web-ward-recount-after-undo")) } }
+        };
+        return Some((t!(context, "web-ward-done-undone", case, what), remedy));
+    }
+    let undo = fields.only(&["id", "left"]).with("what", step.code()).with("undo", 1);
+    let undo =
+        forms::button("record", undo.with("page", &context.page), t!(context, "web-ward-undo"));
+    Some((t!(context, "web-ward-done-recorded", case, what), undo))
+}
+
+/// Describes the step that the user has just recorded or undone.
+pub fn render_notice(context: &RequestContext<'_>) -> Markup {
+    html! { @if let Some((text, remedy)) = describe(context, &context.fields) {
+        (notice::render(context, &text, remedy))
+    } }
+}
+
+/// Lists the discharges, no-shows and cancellations that can still be undone from this browser.
+pub fn render_endings(context: &RequestContext<'_>, zone: &str) -> Markup {
+    let row = |ending: &Fields| {
+        let (text, undo) = describe(context, ending)?;
+        let time = Some(Timestamp { seconds: ending.parsed("time")?, nanos: 0 });
+        Some(html! { p { (datetime::format_hour(time, zone)) " · " (text) } (undo) })
+    };
+    let rows: Vec<_> = endings::recent(context).iter().filter_map(row).collect();
+    html! { @if !rows.is_empty() {
+        (forms::counted_list(t!(context, "web-ward-recent-endings"), rows.into_iter()))
+    } }
+}
+
+/// Fetches the booking in the `id` field with a linearizable read, and the revision that was read.
+async fn fetch_booking(context: &RequestContext<'_>) -> Result<(v1::Commitment, u64), PageError> {
+    let (name, consistency) = (booking::requested_booking_name(context)?, linearizable());
+    let response = rpc!(context, Bookings.get_booking(GetBookingRequest { name, consistency }))?;
+    Ok((response.commitment.unwrap_or_default(), response.revision))
+}
+
+/// Asks for confirmation before the facility cancels a place that it had granted.
+pub async fn confirm_withdrawal(context: &RequestContext<'_>) -> PageResult {
+    let (booking, _) = fetch_booking(context).await?;
+    let facility = context.facility(&booking.service).await?;
+    let names = context.fetch_patients(vec![&booking.name]).await;
+    let fields = with("id", booking.id).with("what", Step::Withdrawal.code());
+    let body = html! {
+        p.card {
+            @if let Some(name) = names.name(&booking.name) { strong.patient { (name) } br; }
+            (patients::booking_label(context, &booking, &facility))
+            (cases::summary_line(context, &names, &booking.name))
+        }
+        p {
+            @if booking.referral.is_empty() { (t!(context, "web-ward-withdraw-booking")) }
+            @else { (t!(context, "web-ward-withdraw-referral")) }
+        }
+        div.actions {
+            (forms::main_button("record", fields, context.translate(Step::Withdrawal.texts().0)))
+            a.button href=(HOME) { (t!(context, "web-ward-change-nothing")) }
+        }
+    };
+    context.page(t!(context, "web-ward-withdraw-question"), body)
+}
+
+/// Records the step in the `what` field for the booking `id`, or undoes it if `undo` is set.
+///
+/// A form can arrive twice: from a double tap, or from a page that the Back button brought back. If
+/// the booking already has the requested status, the notice says so. If it has changed again since
+/// the form first took effect, the user is asked whether to repeat the step.
+pub async fn submit(context: &RequestContext<'_>) -> PageResult {
+    let (step, is_undo) = match context.fields.text("what") {
+        MISTAKEN_ARRIVAL => (Step::Arrival, true),
+        code => (Step::from_code(code).ok_or(PageError::NotFound)?, context.fields.has("undo")),
+    };
+    let (booking, read_at) = fetch_booking(context).await?;
+    let notice = with("done", step.code())
+        .with("id", booking.id)
+        .with("referral", last_segment(&booking.referral))
+        .with("undo", if is_undo { "1" } else { "" });
+    let (before, after) = step.statuses();
+    if booking.status() == if is_undo { before } else { after } {
+        return go_back(context, &notice.with("again", 1).with("at", read_at));
+    }
+    let count = match (step, is_undo) {
+        (Step::Discharge, false) => Box::pin(prepare_discharge(context, &booking)).await?,
+        (Step::Discharge, true) => Box::pin(prepare_readmission(context, &booking)).await?,
+        _ => None,
+    };
+    let revision = write(context, &booking, step, is_undo).await.map_err(|error| {
+        // The cluster gives a restored booking a free bed, and the patient's own is still dirty.
+        match (step, error.reason()) {
+            (Step::Discharge, Some(v1::ErrorReason::GivenAway)) => {
+                PageError::InvalidInput(t!(context, "web-ward-no-bed-to-return-to").to_owned())
+            }
+            _ => error,
+        }
+    })?;
+    // The services answer a repeated request ID with its first response, which precedes the read.
+    if revision <= read_at {
+        return confirm_repetition(context, &booking, step, is_undo);
+    }
+    let mut notice = notice.with("at", revision);
+    if let Some(count) = count {
+        let revision = beds::report(context, &booking.service, Some(count)).await?;
+        notice = notice.with("at", revision).with("left", count.version_token());
+    }
+    if booking.number > 0 && step != Step::Arrival {
+        endings::update(context, &notice);
+    }
+    if is_undo && count.is_none() && Box::pin(needs_recount(context, &booking, step)).await? {
+        return layout::redirect(&notice.with("ward", &booking.service).to_url("count"));
+    }
+    go_back(context, &notice)
+}
+
+/// Redirects to the page that the form came from.
+fn go_back(context: &RequestContext<'_>, notice: &Fields) -> PageResult {
+    let page = context.fields.text("page");
+    let separator = if page.contains('?') { '&' } else { '?' };
+    layout::redirect(&format!("{HOME}{page}{separator}{notice}"))
+}
+
+/// Records or undoes a step, and returns the revision at which that took effect.
+async fn write(
+    context: &RequestContext<'_>,
+    booking: &v1::Commitment,
+    step: Step,
+    is_undo: bool,
+) -> Result<u64, PageError> {
+    let name = format!("bookings/{}", booking.id);
+    let response = match step {
+        _ if is_undo => {
+            let recorded = step.statuses().1.into();
+            let reason = t!(context, "web-ward-recorded-by-mistake").to_owned();
+            rpc_write!(
+                context,
+                Bookings.correct_booking(CorrectBookingRequest { name, recorded, reason })
+            )
+        }
+        Step::Arrival => {
+            rpc_write!(context, Bookings.record_arrival(RecordArrivalRequest { name }))
+        }
+        Step::NoShow => rpc_write!(context, Bookings.record_no_show(RecordNoShowRequest { name })),
+        Step::Seen => {
+            rpc_write!(context, Bookings.record_fulfilment(RecordFulfilmentRequest { name }))
+        }
+        Step::Discharge => {
+            rpc_write!(context, Bookings.record_discharge(RecordDischargeRequest { name }))
+        }
+        Step::Withdrawal => {
+            rpc_write!(context, Bookings.cancel_booking(CancelBookingRequest { name }))
+        }
+    };
+    Ok(response?.revision)
+}
+
+/// Says that a form had already been used, and offers it again with a new request ID.
+fn confirm_repetition(
+    context: &RequestContext<'_>,
+    booking: &v1::Commitment,
+    step: Step,
+    is_undo: bool,
+) -> PageResult {
+    let what = context.translate(step.texts().1);
+    let label = match is_undo {
+        true => t!(context, "web-ward-undo-again", what),
+        false => t!(context, "web-ward-record-again", what),
+    };
+    let body = html! {
+        (forms::alert(t!(context, "web-ward-form-already-used")))
+        div.actions {
+            (forms::main_button("record", context.fields.clone(), &label))
+            a.button href={ (HOME) (context.fields.text("page")) } {
+                (t!(context, "web-ward-change-nothing"))
+            }
+        }
+    };
+    let mut response =
+        context.page(&cases::number(context, &booking.referral, booking.id), body)?;
+    *response.status_mut() = StatusCode::CONFLICT;
+    Ok(response)
+}
+
+/// Reports a patient's bed as occupied before their discharge, so that it is never briefly free.
+/// Returns the counts to report after the discharge, in which the bed is dirty.
+async fn prepare_discharge(
+    context: &RequestContext<'_>,
+    booking: &v1::Commitment,
+) -> Result<Option<BedCounts>, PageError> {
+    let ward = beds::fetch_ward(context, &booking.service).await?;
+    // If the ward has stopped reporting, send no bed count, because that would make its old numbers
+    // look up to date.
+    let should_report = booking.status() == Status::Arrived && ward.is_reporting();
+    let after = ward.count.after_discharge().filter(|_| should_report);
+    if after.is_some() {
+        beds::report(context, &booking.service, Some(ward.count)).await?;
+    }
+    Ok(after)
+}
+
+/// Returns the counts to report once a discharge is undone, in which the dirty bed is occupied
+/// again, if the ward still has the counts that the discharge left (the `left` field).
+async fn prepare_readmission(
+    context: &RequestContext<'_>,
+    booking: &v1::Commitment,
+) -> Result<Option<BedCounts>, PageError> {
+    let count = beds::fetch_ward(context, &booking.service).await?.count;
+    let is_unchanged = count.version_token() == context.fields.text("left");
+    Ok(count.with_bed_moved(BedState::Dirty, BedState::Occupied).filter(|_| is_unchanged))
+}
+
+/// Returns whether the ward's last count may include the step that was just undone. Staff must then
+/// look at the bed to know its state.
+async fn needs_recount(
+    context: &RequestContext<'_>,
+    booking: &v1::Commitment,
+    step: Step,
+) -> Result<bool, PageError> {
+    Ok(match step {
+        Step::Discharge => true,
+        Step::Arrival if booking.number > 0 => {
+            is_counted(&beds::fetch_ward(context, &booking.service).await?.capacity, booking)
+        }
+        _ => false,
+    })
+}
