@@ -1,44 +1,38 @@
 //! A clinic's schedule, closures and extra sessions.
 
+use super::period::Clinic;
 use super::shifts::{self, CLOSURE, EXTRA_SESSION, SHIFT};
-use super::stranded;
+use super::{practitioners, stranded, timetable};
 use crate::components::{datetime, forms, layout, places};
 use crate::request::calls;
 use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
+use crate::translation::capitalize;
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD as BASE64, Engine};
 use calendar::{DAY_MINUTES, LocalDate};
 use i18n::t;
 use input::shifts::{parse_minute_of_day, parse_number};
 use maud::{Markup, html};
-use output::tables::schedules;
+use output::tables::{self, schedules};
 use output::{Cell, Column};
 use prost::Message;
 use wire::time::timestamp;
-use wire::v1::service_kind::Kind;
-use wire::v1::{self};
+use wire::v1;
 
-/// The columns that apply to the whole service, not to one shift.
-const SERVICE_COLUMNS: [&str; 5] = ["service", "open_date", "time_zone", "zone_data", "outdated"];
-
-/// Lists the facility's appointment services.
-pub async fn services(context: &RequestContext<'_>) -> PageResult {
-    let mut all = context.facility(&context.caller.facility).await?.services;
-    all.retain(|entry| !matches!(entry.kind.and_then(|kind| kind.kind), Some(Kind::Bed(_))));
-    all.retain(|entry| entry.status() != v1::ServiceStatus::Closed);
-    let choice = |entry: &v1::Service| {
-        (title(context, entry.kind, &entry.name), with("service", &entry.name).to_url("schedule"))
-    };
-    let all = all.iter().map(choice);
-    context.page(t!(context, "web-ward-consultation-schedule"), forms::link_list(all))
-}
-
-/// Returns a service's title, with its code, since a facility may have several of one kind.
-fn title(context: &RequestContext<'_>, kind: Option<v1::ServiceKind>, service: &str) -> String {
-    format!("{} ({})", context.kind_label(kind), wire::names::last_segment(service))
-}
+/// The columns that a row does not list: those of the whole service, and those in its heading.
+const UNLISTED_COLUMNS: [&str; 9] = [
+    "service",
+    "open_date",
+    "time_zone",
+    "zone_data",
+    "outdated",
+    "days",
+    "from",
+    "to",
+    "practitioner",
+];
 
 /// Fetches the schedule of `service`, or an empty one if it has none yet.
 async fn fetch_schedule(context: &RequestContext<'_>) -> Result<v1::Schedule, PageError> {
@@ -67,74 +61,134 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 
 async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult {
     let schedule = fetch_schedule(context).await?;
-    let facility = context.facility(&schedule.service).await?;
-    let stranded = stranded::list(context, &facility).await?;
-    let fields = with("service", &schedule.service);
-    let remove = |field: &str, key: &str| {
-        forms::button("schedule", fields.clone().with(field, key), t!(context, "web-ward-remove"))
-    };
-    let row = |columns: &[Column], cells: &[Cell]| row(context, columns, cells);
-    let shifts = schedule.shifts.iter().map(|entry| {
-        html! {
-            div {
-                (row(schedules::SHIFT.columns(), &schedules::shift(&schedule, entry)))
-                (shifts::edit_form(context, &schedule, entry, &content_key(entry)))
-            }
-            // The only remaining shift cannot be removed. To end a schedule, set a last day on its
-            // shift instead.
-            @if schedule.shifts.len() > 1 { (remove("shift", &content_key(entry))) }
-        }
-    });
-    let exceptions = schedule.exceptions.iter().map(|entry| {
-        let cells = schedules::exception(&schedule, entry, "");
-        html! {
-            (row(schedules::EXCEPTION.columns(), &cells)) (remove("exception", &content_key(entry)))
-        }
-    });
-    let blocked = schedule.blocked_times.iter().map(|entry| {
-        let cells = schedules::exception(&schedule, entry, "");
-        let time = fields.clone().with("blocked", content_key(entry));
-        let reopen = forms::button("reopen", time, t!(context, "web-ward-reopen"));
-        html! { (row(schedules::EXCEPTION.columns(), &cells)) (reopen) }
-    });
-    let exceptions = exceptions.chain(blocked).collect::<Vec<_>>().into_iter();
+    let clinic = Clinic::fetch(context).await?;
+    let (facility, fields) = (&clinic.facility, with("service", &schedule.service));
+    if !facility.services.iter().any(|service| service.name == schedule.service) {
+        return Err(PageError::NotFound);
+    }
+    let stranded = Box::pin(stranded::list(context, &clinic)).await?;
     let body = html! {
         @if let Some(error) = error { (forms::alert(error)) }
-        p { (facility.display_name) ", " (context.zone_label(&facility.time_zone)) }
+        p.hint { (facility.display_name) ", " (context.zone_label(&facility.time_zone)) }
         @if schedule.outdated { p.alarm { (t!(context, "web-ward-time-zone-rules-system")) } }
         (stranded)
-        (forms::counted_list(t!(context, "web-ward-shifts"), shifts))
-        @if schedule.shifts.is_empty() { p { (t!(context, "web-ward-first-shift-replaces-all")) } }
-        (SHIFT.render_shifts(context, &schedule.service))
-        (forms::counted_list(t!(context, "web-ward-closures-extra-sessions"), exceptions))
-        (CLOSURE.render_shifts(context, &schedule.service))
-        (shifts::extra_session_form(context, &schedule.service))
-        (render_holidays(context, &schedule))
-        @if !schedule.shifts.is_empty() {
-            p {
-                a href=(fields.to_url("recompute")) { (t!(context, "web-ward-recompute-schedule")) }
+        (timetable::render(context, &clinic, std::slice::from_ref(&schedule)))
+        (practitioners::suggestions(context, &clinic, &clinic.schedules(context).await?))
+        div.columns {
+            div {
+                (shift_list(context, &clinic, &schedule))
+                div.card {
+                    h3 { (t!(context, "web-clinic-new-shift")) }
+                    @if schedule.shifts.is_empty() {
+                        p { (t!(context, "web-ward-first-shift-replaces-all")) }
+                    }
+                    (SHIFT.render_shifts(context, &schedule.service))
+                }
+                p { a href="practitioners" { (t!(context, "web-clinic-practitioners")) } }
             }
-            (settings_forms(context, &schedule, &facility))
+            div {
+                (exception_list(context, &clinic, &schedule))
+                div.card id="closure" {
+                    h3 { (t!(context, "web-clinic-new-closure")) }
+                    (CLOSURE.render_shifts(context, &schedule.service))
+                    (shifts::extra_session_form(context, &schedule.service))
+                    (render_holidays(context, &schedule))
+                }
+                @if !schedule.shifts.is_empty() { p {
+                    a href=(fields.to_url("recompute")) {
+                        (t!(context, "web-ward-recompute-schedule"))
+                    }
+                } }
+            }
+            @if !schedule.shifts.is_empty() { (settings_forms(context, &schedule, facility)) }
         }
         p { a href=(fields.to_url("subscription")) { (t!(context, "web-appointments-calendar")) } }
     };
-    context.page(
-        &title(context, places::service_kind(&facility, &schedule.service), &schedule.service),
-        body,
-    )
+    context.page(&clinic.service_label(context, &schedule.service), body)
 }
 
-fn row(context: &RequestContext<'_>, columns: &[Column], cells: &[Cell]) -> Markup {
-    let pairs =
-        columns.iter().zip(cells).filter(|(column, _)| !SERVICE_COLUMNS.contains(&column.key));
-    html! {
-        @let pairs = pairs.filter(|(_, cell)| **cell != Cell::Empty);
-        p { @for (nth, (column, cell)) in pairs.enumerate() {
-            @if nth > 0 { " · " }
-            (context.translate(column.titles)) " "
-            strong { (cell.to_display_text(context.language)) }
+fn remove_button(context: &RequestContext<'_>, field: &str, entry: &impl Message) -> Markup {
+    let fields = context.fields.only(&["service"]).with(field, content_key(entry));
+    forms::button("schedule", fields, t!(context, "web-ward-remove"))
+}
+
+fn shift_list(context: &RequestContext<'_>, clinic: &Clinic, schedule: &v1::Schedule) -> Markup {
+    let rows = schedule.shifts.iter().map(|entry| {
+        let days = Cell::List(entry.weekdays.iter().copied().map(tables::weekday).collect());
+        let hours = timetable::hours(entry.from_minute, entry.until_minute);
+        html! {
+            div.entry {
+                p {
+                    strong { (context.cell_title(days)) " · " (hours) }
+                    (practitioner(context, clinic, entry.practitioner)) br;
+                    (listed(context, schedules::SHIFT.columns(), &schedules::shift(schedule, entry)))
+                }
+                (shifts::edit_form(context, schedule, entry, &content_key(entry)))
+            }
+            // The only remaining shift cannot be removed. To end a schedule, set a last day on its
+            // shift instead.
+            @if schedule.shifts.len() > 1 { (remove_button(context, "shift", entry)) }
+        }
+    });
+    forms::counted_list(t!(context, "web-ward-shifts"), rows)
+}
+
+fn exception_list(
+    context: &RequestContext<'_>,
+    clinic: &Clinic,
+    schedule: &v1::Schedule,
+) -> Markup {
+    let describe = |entry: &v1::ScheduleException| {
+        let day = |date: &str| LocalDate::parse(date).ok().map(|date| context.format_day(date));
+        let last = day(&entry.last_date).filter(|_| entry.last_date != entry.first_date);
+        let cells = schedules::exception(schedule, entry, "");
+        let mut columns = schedules::EXCEPTION.columns().iter().zip(cells.iter());
+        let kind = columns.find(|(column, _)| column.key == "kind").map(|(_, cell)| cell.clone());
+        html! { p {
+            strong {
+                (capitalize(&day(&entry.first_date).unwrap_or_default()))
+                @if let Some(last) = last { " – " (last) }
+                @if (entry.from_minute, entry.until_minute) != (0, 0) {
+                    " · " (timetable::hours(entry.from_minute, entry.until_minute))
+                }
+            }
+            (practitioner(context, clinic, entry.practitioner)) br;
+            small {
+                (context.cell_title(kind.unwrap_or(Cell::Empty)))
+                @if entry.slot_minutes > 0 {
+                    " · " (t!(context, "web-clinic-slot-minutes", minutes = entry.slot_minutes))
+                }
+                @if entry.capacity > 1 {
+                    " · " (t!(context, "web-clinic-slot-capacity", capacity = entry.capacity))
+                }
+            }
         } }
-    }
+    };
+    let exceptions = schedule.exceptions.iter().map(|entry| {
+        html! { (describe(entry)) (remove_button(context, "exception", entry)) }
+    });
+    let blocked = schedule.blocked_times.iter().map(|entry| {
+        let time = with("service", &schedule.service).with("blocked", content_key(entry));
+        html! { (describe(entry)) (forms::button("reopen", time, t!(context, "web-ward-reopen"))) }
+    });
+    let rows: Vec<_> = exceptions.chain(blocked).collect();
+    forms::counted_list(t!(context, "web-ward-closures-extra-sessions"), rows.into_iter())
+}
+
+fn practitioner(context: &RequestContext<'_>, clinic: &Clinic, number: u32) -> Markup {
+    html! { @if number > 0 { " · " (clinic.practitioner_label(context, number)) } }
+}
+
+/// Renders the settings of a shift that are in use.
+fn listed(context: &RequestContext<'_>, columns: &[Column], cells: &[Cell]) -> Markup {
+    let pairs = columns
+        .iter()
+        .zip(cells)
+        .filter(|(column, cell)| !UNLISTED_COLUMNS.contains(&column.key) && **cell != Cell::Empty);
+    html! { small { @for (nth, (column, cell)) in pairs.enumerate() {
+        @if nth > 0 { " · " }
+        (context.translate(column.titles)) " " (cell.to_display_text(context.language))
+    } } }
 }
 
 /// Reopens the blocked time whose key is in the `blocked` field, if it is still blocked.
@@ -193,23 +247,28 @@ fn settings_forms(
         forms::form("schedule", with("service", &schedule.service).with("set", name), content)
     };
     let v1::Schedule { fulfilled, no_shows, overbooking_percent, .. } = schedule;
-    let release =
-        format!("{:02}:{:02}", schedule.release_minute / 60, schedule.release_minute % 60);
+    let open_date = LocalDate::parse(&schedule.open_date).map(|date| context.format_day(date));
+    let open_date = open_date.unwrap_or_default();
+    let release = timetable::clock(schedule.release_minute);
     html! {
-        h2 { (t!(context, "web-ward-when-slots-booked")) }
-        p { (t!(context, "web-ward-slots-open-until", open_date = schedule.open_date)) }
-        (line("horizon", t!("web-ward-days-bookable-advance-1"), &schedule.horizon_days.to_string(),
-            false))
-        (line("release", t!("web-ward-time-each-new-day"), &release, false))
-        h2 { (t!(context, "web-ward-overbooking")) }
-        p { (t!(context, "web-ward-seen-no-shows", fulfilled, no_shows, overbooking_percent)) }
-        (line("overbooking", t!("web-ward-maximum-overbooking-0-20"),
-            &schedule.overbooking_max_percent.to_string(), false))
-        @if places::is_remote(places::service_kind(facility, &schedule.service)) {
+        div.card {
+            h2 { (t!(context, "web-ward-when-slots-booked")) }
+            p { (t!(context, "web-ward-slots-open-until", open_date)) }
+            (line("horizon", t!("web-ward-days-bookable-advance-1"),
+                &schedule.horizon_days.to_string(), false))
+            (line("release", t!("web-ward-time-each-new-day"), &release, false))
+        }
+        div.card {
+            h2 { (t!(context, "web-ward-overbooking")) }
+            p { (t!(context, "web-ward-seen-no-shows", fulfilled, no_shows, overbooking_percent)) }
+            (line("overbooking", t!("web-ward-maximum-overbooking-0-20"),
+                &schedule.overbooking_max_percent.to_string(), false))
+        }
+        @if places::is_remote(places::service_kind(facility, &schedule.service)) { div.card {
             h2 { (t!(context, "web-ward-teleconsultation")) }
             (line("link", t!("web-ward-link-https-video-example"), "", schedule.has_video_link))
             (line("telephone", t!("web-ward-number-patients-call"), "", schedule.has_telephone))
-        }
+        } }
     }
 }
 
@@ -241,8 +300,7 @@ pub async fn change(context: &RequestContext<'_>) -> PageResult {
 
 /// Returns the error message, with the rejected API field replaced by its label on this page.
 fn error_message(context: &RequestContext<'_>, failure: &PageError) -> String {
-    let error_message = failure.message(context);
-    let Some(field) = failure.rejected_field() else { return error_message };
+    let field = failure.rejected_field().unwrap_or_default();
     let label = match field.rsplit('.').next().unwrap_or_default() {
         "shifts" => Some(t!(context, "web-ward-shifts")),
         "exception" => Some(t!(context, "web-ward-closures-extra-sessions")),
@@ -254,8 +312,8 @@ fn error_message(context: &RequestContext<'_>, failure: &PageError) -> String {
         other => shifts::label(context, other),
     };
     label.map_or_else(
-        || error_message.clone(),
-        |label| error_message.replacen(&field, &format!("«{label}»"), 1),
+        || failure.message(context),
+        |label| failure.message_with_label(context, label),
     )
 }
 

@@ -168,6 +168,9 @@ fn input(
             Column::Days | Column::From | Column::To | Column::MonthWeeks => {
                 input name=(name) value=(value) required[required];
             }
+            Column::Practitioner => {
+                input inputmode="numeric" list="practitioners" name=(name) value=(value);
+            }
             _ => input inputmode="numeric" name=(name) value=(value) required[required];,
         }
     } }

@@ -1,5 +1,6 @@
 //! One appointment at this facility, and swapping it with another.
 
+use super::details;
 use crate::components::booking::{self, BookingView};
 use crate::components::forms::TextInput;
 use crate::components::{forms, teleconsultation};
@@ -27,7 +28,10 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let booking = BookingView::from_id_field(context).await?;
     let (commitment, remote) =
         (&booking.commitment, teleconsultation::details(context, &booking).await?);
+    let patients = context.fetch_patients(vec![&commitment.name]).await;
     let body = html! {
+        @if context.fields.has("saved") { (forms::success(t!(context, "web-clinic-details-saved"))) }
+        @if details::is_editable(commitment) { (details::summary(context, &patients, commitment)) }
         (booking.slip(context))
         (remote)
         (teleconsultation::modality_buttons(context, &booking))

@@ -1,8 +1,10 @@
 //! Bookings stranded by a closure, a new schedule or a time zone change, and their rescheduling.
 
-use super::patients::booking_label;
+use super::contacts::{Contacts, folio};
+use super::period::Clinic;
 use super::schedule::url;
 use crate::components::{forms, layout};
+use crate::limits::ROWS_MAX;
 use crate::request::calls;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
@@ -14,23 +16,26 @@ use wire::v1;
 /// booking is to be moved.
 const DESTINATION_PREFIX: &str = "to-";
 
-/// Renders a facility's stranded bookings, each with its best alternative.
-pub async fn list(
-    context: &RequestContext<'_>,
-    facility: &v1::Facility,
-) -> Result<Markup, PageError> {
+/// The result of a move: the new booking, or `None` if the old one is no longer stranded.
+type Moved = Result<Option<v1::Commitment>, PageError>;
+
+/// Renders a facility's stranded bookings, each with its patient and its best alternative.
+pub async fn list(context: &RequestContext<'_>, clinic: &Clinic) -> Result<Markup, PageError> {
+    let facility = &clinic.facility;
     let parent = facility.name.clone();
     let all = rpc!(context, Bookings.get_stranded_bookings(GetStrandedBookingsRequest { parent }))?;
     let best =
         all.bookings.iter().filter_map(|entry| Some(&entry.places.first()?.service)).collect();
     let directory = context.fetch_directory(best).await?;
+    let bookings: Vec<_> = all.bookings.iter().filter_map(|entry| entry.booking.as_ref()).collect();
+    let contacts = Contacts::fetch(context, &bookings).await;
     let service = context.fields.only(&["service"]);
     let rows = all.bookings.iter().map(|entry| {
         let commitment = entry.booking.clone().unwrap_or_default();
         html! {
             p {
-                (booking_label(context, &commitment, facility))
-                " · " (context.date_time(commitment.slot_start_time, &commitment.time_zone))
+                (contacts.render(context, clinic, &commitment))
+                " " (contacts.change_tag(context, &commitment))
             }
             @if let Some(to) = entry.places.first() {
                 @let at = &directory.get(&to.service).display_name;
@@ -55,6 +60,7 @@ pub async fn list(
     Ok(html! {
         @if all.total > 0 {
             (forms::counted_list(t!(context, "web-ward-appointments-reschedule"), rows))
+            p { a href="calls" { (t!(context, "web-clinic-calls")) } }
         }
         @if count > 1 {
             (forms::button("move-all", moves,
@@ -66,11 +72,11 @@ pub async fn list(
     })
 }
 
-/// Moves the booking `id` to `place`, if it is still stranded.
+/// Moves the booking `id` to `place`, if it is still stranded, and shows whom to tell.
 pub async fn move_one(context: &RequestContext<'_>) -> PageResult {
-    let id: u64 = context.required_field("id")?;
-    move_booking(context, &id.to_string(), context.fields.text("place"), 0).await?;
-    layout::redirect(&url(context))
+    let id = context.required_field::<u64>("id")?.to_string();
+    let moved = move_booking(context, &id, context.fields.text("place"), 0).await?;
+    Box::pin(outcome_page(context, &[(&id, Ok(moved))])).await
 }
 
 /// Moves each stranded booking in the submitted form to the slot that was suggested for it, and
@@ -80,21 +86,33 @@ pub async fn move_all(context: &RequestContext<'_>) -> PageResult {
         .fields
         .iter()
         .filter_map(|(name, to)| Some((name.strip_prefix(DESTINATION_PREFIX)?, to)));
-    let mut rows = Vec::new();
+    let mut outcomes = Vec::new();
     for (step, (id, to)) in (0..).zip(moves.collect::<Vec<_>>()) {
-        let outcome = move_booking(context, id, to, step).await;
-        rows.push(html! { p {
-            strong { (t!(context, "web-booking-number")) " " (id) } " · "
+        outcomes.push((id, move_booking(context, id, to, step).await));
+    }
+    Box::pin(outcome_page(context, &outcomes)).await
+}
+
+/// Lists the result of moving each booking, with the name and phone of each patient who was moved.
+async fn outcome_page(context: &RequestContext<'_>, outcomes: &[(&str, Moved)]) -> PageResult {
+    let moved: Vec<_> =
+        outcomes.iter().filter_map(|(_, one)| one.as_ref().ok()?.as_ref()).collect();
+    let contacts = Contacts::fetch(context, &moved).await;
+    let rows = outcomes.iter().map(|(id, outcome)| {
+        html! { p {
+            @if let Ok(Some(new)) = outcome { (contacts.name_and_phone(context, new)) }
+            (folio(context, id)) " · "
             @match outcome {
                 Ok(None) => (t!(context, "web-ward-keeps-slot-reopened")),
                 Ok(Some(new)) => {
                     @let when = context.date_time(new.slot_start_time, &new.time_zone);
                     (t!(context, "web-ward-now-number", id = new.id, when))
+                    " " (contacts.change_tag(context, new))
                 }
                 Err(failure) => span.late { (failure.message(context)) },
             }
-        } });
-    }
+        } }
+    });
     let body = html! {
         ul.rows { @for row in rows { li { (row) } } }
         p { a href=(url(context)) { (t!(context, "web-ward-back-schedule")) } }
@@ -102,13 +120,7 @@ pub async fn move_all(context: &RequestContext<'_>) -> PageResult {
     context.page(t!(context, "web-ward-appointments-rescheduled"), body)
 }
 
-/// Moves a booking and returns the new one, or `None` if it is no longer stranded.
-async fn move_booking(
-    context: &RequestContext<'_>,
-    id: &str,
-    to: &str,
-    step: u32,
-) -> Result<Option<v1::Commitment>, PageError> {
+async fn move_booking(context: &RequestContext<'_>, id: &str, to: &str, step: u32) -> Moved {
     let (name, candidates) = (format!("bookings/{id}"), calls::single_candidate(to));
     let (booking_name, consistency) = (name.clone(), calls::linearizable());
     let response =
@@ -155,12 +167,18 @@ pub async fn render_affected(
     context: &RequestContext<'_>,
     previewed: &v1::ScheduleResponse,
 ) -> Result<Markup, PageError> {
-    let facility = context.facility(context.fields.text("service")).await?;
+    let clinic = Clinic::fetch(context).await?;
+    let shown = previewed.affected.iter().take(ROWS_MAX);
+    let shown: Vec<_> = shown.filter_map(|entry| entry.booking.as_ref()).collect();
+    let contacts = Contacts::fetch(context, &shown).await;
     let rows = previewed.affected.iter().map(|entry| {
         let commitment = entry.booking.clone().unwrap_or_default();
         html! { p {
-            (booking_label(context, &commitment, &facility))
-            " · " (context.date_time(commitment.slot_start_time, &commitment.time_zone))
+            (contacts.render(context, &clinic, &commitment))
+            @let status = contacts.delivery(&commitment).map(v1::Delivery::status);
+            @if let Some(status @ v1::DeliveryStatus::NoContact) = status {
+                " " (context.delivery_tag(status))
+            }
             @if entry.same_clock_time.is_some() {
                 " · "
                 (t!(context, "web-ward-time-given-now",

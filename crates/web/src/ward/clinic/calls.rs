@@ -1,0 +1,93 @@
+//! The call list: the patients whom no message reached.
+
+use super::contacts::{Contacts, fetch_deliveries};
+use super::details;
+use super::period::Clinic;
+use crate::components::{booking, datetime, forms, layout};
+use crate::limits::ROWS_MAX;
+use crate::request::context::RequestContext;
+use crate::request::error::PageResult;
+use crate::request::fields::with;
+use i18n::{Message, t};
+use maud::{Markup, html};
+use std::cmp::Reverse;
+use wire::v1::{self, DeliveryStatus, MessageKind};
+
+/// Lists the patients to call, soonest appointment first, and those who were called.
+pub async fn page(context: &RequestContext<'_>) -> PageResult {
+    let clinic = Clinic::fetch(context).await?;
+    let unreached = fetch_deliveries(context, true).await?;
+    let deliveries = fetch_deliveries(context, false).await?;
+    let mut all = crate::ward::fetch_active_bookings(context, context.read_consistency()).await?;
+    all.sort_by_key(|booking| (datetime::moment(booking.slot_start_time), booking.id));
+    let to_call: Vec<_> = all.iter().filter(|one| unreached.contains_key(&one.id)).collect();
+    let call_time = |booking: &v1::Commitment| {
+        let call = deliveries.get(&booking.id).filter(|one| one.status() == DeliveryStatus::Called);
+        call.map(|call| datetime::moment(call.update_time))
+    };
+    let mut called: Vec<_> = all.iter().filter(|one| call_time(one).is_some()).collect();
+    called.sort_by_key(|booking| Reverse(call_time(booking)));
+    let shown = to_call.iter().take(ROWS_MAX).chain(called.iter().take(ROWS_MAX));
+    let shown: Vec<_> = shown.copied().collect();
+    let contacts = Contacts::with_deliveries(context, &shown, deliveries).await;
+    let row = |booking: &&v1::Commitment| row(context, &clinic, &contacts, booking);
+    let body = html! {
+        p.hint { (t!(context, "web-clinic-calls-hint")) }
+        div id="calls" data-live {
+            (forms::counted_list(t!(context, "web-clinic-calls-pending"), to_call.iter().map(row)))
+            @if to_call.is_empty() { p { (t!(context, "web-clinic-calls-empty")) } }
+            @if !called.is_empty() {
+                (forms::counted_list(t!(context, "web-clinic-calls-made"), called.iter().map(row)))
+            }
+        }
+    };
+    context.live_page(t!(context, "web-clinic-calls"), "live", body)
+}
+
+fn row(
+    context: &RequestContext<'_>,
+    clinic: &Clinic,
+    contacts: &Contacts,
+    booking: &v1::Commitment,
+) -> Markup {
+    let delivery = contacts.delivery(booking).cloned().unwrap_or_default();
+    let fields = with("id", booking.id);
+    html! {
+        p {
+            (contacts.render(context, clinic, booking)) br;
+            (context.delivery_tag(delivery.status()))
+            @if let Some(subject) = subject(delivery.kind()) { " " (context.translate(subject)) }
+        }
+        div.actions {
+            @if delivery.status() == DeliveryStatus::Called {
+                (forms::button("calls", fields, t!(context, "web-clinic-undo")))
+            } @else {
+                @if details::is_editable(booking) {
+                    a href=(fields.to_url("details")) { (t!(context, "web-clinic-details-edit")) }
+                }
+                @let label = t!(context, "web-clinic-calls-reached");
+                (forms::button("calls", fields.with("reached", 1), label))
+            }
+        }
+    }
+}
+
+/// Returns what the clerk must tell the patient.
+const fn subject(kind: MessageKind) -> Option<Message> {
+    match kind {
+        MessageKind::Unspecified => None,
+        MessageKind::Confirmation => Some(t!("web-clinic-calls-confirmation")),
+        MessageKind::Reminder => Some(t!("web-clinic-calls-reminder")),
+        MessageKind::Offer => Some(t!("web-clinic-calls-offer")),
+        MessageKind::Change => Some(t!("web-clinic-calls-change")),
+        MessageKind::Cancellation => Some(t!("web-clinic-calls-cancellation")),
+    }
+}
+
+/// Records that the patient of the booking `id` was `reached`, or returns them to the list.
+pub async fn record(context: &RequestContext<'_>) -> PageResult {
+    let (name, reached) =
+        (booking::requested_booking_name(context)?, context.fields.has("reached"));
+    let response = rpc_write!(context, Messages.record_call(RecordCallRequest { name, reached }))?;
+    layout::redirect(&with("at", response.revision).to_url("calls"))
+}

@@ -1,0 +1,114 @@
+//! Who the patients on a page are, and whether a message reached them.
+
+use super::period::Clinic;
+use crate::components::patients::Patients;
+use crate::components::{booking, forms};
+use crate::request::context::RequestContext;
+use crate::request::error::PageError;
+use i18n::t;
+use maud::{Markup, html};
+use std::collections::BTreeMap;
+use wire::names::last_segment;
+use wire::v1::{self, DeliveryStatus, MessageKind};
+
+/// The patients of some bookings, and the latest message about each booking.
+pub struct Contacts {
+    /// The patients.
+    pub patients: Patients,
+    deliveries: BTreeMap<u64, v1::Delivery>,
+}
+
+/// Fetches the latest message about each active booking of the user's facility, by booking ID.
+pub async fn fetch_deliveries(
+    context: &RequestContext<'_>,
+    unreached_only: bool,
+) -> Result<BTreeMap<u64, v1::Delivery>, PageError> {
+    let all = rpc_list!(
+        context,
+        Messages
+            .list_deliveries(ListDeliveriesRequest {
+                parent: context.caller.facility.clone(),
+                consistency: context.read_consistency(),
+                unreached_only,
+            })
+            .deliveries
+    );
+    let with_id = |entry: v1::Delivery| Some((last_segment(&entry.name).parse().ok()?, entry));
+    Ok(all.into_iter().filter_map(with_id).collect())
+}
+
+impl Contacts {
+    /// Fetches the contacts of these bookings. What the cluster cannot supply is left out.
+    pub async fn fetch(context: &RequestContext<'_>, bookings: &[&v1::Commitment]) -> Self {
+        let deliveries = match bookings {
+            [] => BTreeMap::new(),
+            _ => fetch_deliveries(context, false).await.unwrap_or_default(),
+        };
+        Self::with_deliveries(context, bookings, deliveries).await
+    }
+
+    /// Like [`Contacts::fetch`], for a page that already has the deliveries.
+    pub async fn with_deliveries(
+        context: &RequestContext<'_>,
+        bookings: &[&v1::Commitment],
+        deliveries: BTreeMap<u64, v1::Delivery>,
+    ) -> Self {
+        let names = bookings.iter().map(|booking| &booking.name).collect();
+        Self { patients: context.fetch_patients(names).await, deliveries }
+    }
+
+    /// Returns the latest message about a booking.
+    pub fn delivery(&self, booking: &v1::Commitment) -> Option<&v1::Delivery> {
+        self.deliveries.get(&booking.id)
+    }
+
+    /// Returns the patient's name or, if there is none, the booking's number.
+    pub fn title(&self, context: &RequestContext<'_>, booking: &v1::Commitment) -> String {
+        let name = self.patients.name(&booking.name);
+        name.map_or_else(|| folio(context, booking.id), str::to_owned)
+    }
+
+    /// Renders a line with the patient's name and phone, if either is known.
+    pub fn name_and_phone(&self, context: &RequestContext<'_>, booking: &v1::Commitment) -> Markup {
+        html! { @if let Some(details) = self.patients.details(&booking.name) {
+            strong { (context.patient_name(&self.patients, &booking.name)) } " · "
+            @if details.phone.is_empty() { (t!(context, "web-clinic-no-phone")) }
+            @else { (forms::telephone_link(&details.phone)) }
+            br;
+        } }
+    }
+
+    /// Renders a patient who must be told something, above their appointment.
+    pub fn render(
+        &self,
+        context: &RequestContext<'_>,
+        clinic: &Clinic,
+        booking: &v1::Commitment,
+    ) -> Markup {
+        html! {
+            (self.name_and_phone(context, booking))
+            a href=(booking::url(booking.id)) { (folio(context, booking.id)) }
+            " · " (clinic.service_label(context, &booking.service))
+            @if booking.slot_start_time.is_some() {
+                " · " (context.date_time(booking.slot_start_time, &booking.time_zone))
+            }
+        }
+    }
+
+    /// Renders whether the patient was told of a change. A delivered confirmation or reminder does
+    /// not count, because it still gives the old time.
+    pub fn change_tag(&self, context: &RequestContext<'_>, booking: &v1::Commitment) -> Markup {
+        let relevant = self.delivery(booking).filter(|delivery| {
+            delivery.kind() == MessageKind::Change || delivery.status() == DeliveryStatus::NoContact
+        });
+        match relevant {
+            Some(delivery) => context.delivery_tag(delivery.status()),
+            None => html! { span.tag.plain { (t!(context, "web-clinic-not-told")) } },
+        }
+    }
+}
+
+/// Formats a booking's number as `Folio 27`.
+pub fn folio(context: &RequestContext<'_>, id: impl std::fmt::Display) -> String {
+    format!("{} {id}", t!(context, "web-booking-number"))
+}

@@ -1,0 +1,191 @@
+//! Entering and correcting a patient's details at the counter.
+
+use super::contacts::folio;
+use crate::components::booking::{self, BookingView};
+use crate::components::patients::Patients;
+use crate::components::{forms, layout};
+use crate::request::calls::{linearizable, reference_by_id};
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
+use crate::request::fields::{Fields, with};
+use i18n::{Language, Message, t};
+use maud::{Markup, html};
+use wire::v1::{self, Sex};
+
+/// The form's inputs: their field of `PersonDetails`, label and HTML type.
+const INPUTS: [(&str, Message, &str); 7] = [
+    ("full_name", t!("web-clinic-details-name"), "text"),
+    ("birth_date", t!("web-clinic-details-birth-date"), "date"),
+    ("sex", t!("web-clinic-details-sex"), "select"),
+    ("phone", t!("web-clinic-details-phone"), "tel"),
+    ("email", t!("web-clinic-details-email"), "email"),
+    ("language", t!("web-clinic-details-language"), "select"),
+    ("postcode", t!("web-clinic-details-postcode"), "text"),
+];
+
+/// Returns whether a booking has a patient whose details the counter can enter.
+pub fn is_editable(booking: &v1::Commitment) -> bool {
+    !booking.person.is_empty() && booking.end_time.is_none()
+}
+
+/// Renders how a patient can be reached, so that the clerk can check it with them.
+pub fn summary(
+    context: &RequestContext<'_>,
+    patients: &Patients,
+    booking: &v1::Commitment,
+) -> Markup {
+    let details = patients.details(&booking.name).cloned().unwrap_or_default();
+    html! { div.card.row.screen {
+        div {
+            strong { (context.patient_name(patients, &booking.name)) } br;
+            @if details.phone.is_empty() { (t!(context, "web-clinic-no-phone")) }
+            @else { (forms::telephone_link(&details.phone)) }
+            @if !details.email.is_empty() { " · " (details.email) }
+        }
+        a.button.end href=(with("id", booking.id).to_url("details")) {
+            (t!(context, "web-clinic-details-edit"))
+        }
+    } }
+}
+
+/// Renders the form for the patient of the booking `id`.
+pub async fn page(context: &RequestContext<'_>) -> PageResult {
+    let booking = fetch_booking(context).await?;
+    let (person, consistency) = (reference_by_id(&booking.person), linearizable());
+    let response =
+        rpc!(context, Details.get_person_details(GetPersonDetailsRequest { person, consistency }))?;
+    let stored = to_fields(&response.details.unwrap_or_default());
+    let values =
+        stored.iter().fold(stored.clone(), |all, (name, value)| all.with(&original(name), value));
+    render(context, booking.id, &values, None)
+}
+
+/// Saves the fields that the clerk changed, so that another user's changes to the others are kept.
+pub async fn save(context: &RequestContext<'_>) -> PageResult {
+    let booking = fetch_booking(context).await?;
+    let (details, clear) = changes(&context.fields);
+    if details == v1::PersonDetails::default() && clear.is_empty() {
+        return layout::redirect(&booking::url(booking.id));
+    }
+    let (person, details) = (reference_by_id(&booking.person), Some(details));
+    let result = rpc_write!(
+        context,
+        Details.put_person_details(PutPersonDetailsRequest { person, details, clear })
+    );
+    match result {
+        Ok(response) => {
+            let fields = with("id", booking.id).with("at", response.revision).with("saved", 1);
+            layout::redirect(&fields.to_url("booking"))
+        }
+        Err(failure) if failure.is_retryable() => Err(failure),
+        Err(failure) => render(context, booking.id, &context.fields, Some(&failure)),
+    }
+}
+
+async fn fetch_booking(context: &RequestContext<'_>) -> Result<v1::Commitment, PageError> {
+    Some(BookingView::from_id_field(context).await?.commitment)
+        .filter(is_editable)
+        .ok_or_else(|| PageError::InvalidInput(t!(context, "web-clinic-details-no-patient").into()))
+}
+
+/// Returns the name of the hidden field that holds an input's value when the form was opened.
+fn original(name: &str) -> String {
+    format!("was_{name}")
+}
+
+fn to_fields(details: &v1::PersonDetails) -> Fields {
+    with("full_name", &details.full_name)
+        .with("birth_date", &details.birth_date)
+        .with("sex", if details.sex == 0 { "" } else { details.sex().as_str_name() })
+        .with("phone", &details.phone)
+        .with("email", &details.email)
+        .with("language", &details.language)
+        .with("postcode", &details.postcode)
+}
+
+/// Returns the values that a submitted form changed, and the names of the fields that it emptied.
+fn changes(form: &Fields) -> (v1::PersonDetails, Vec<String>) {
+    let changed = |name: &str| {
+        Some(form.text(name).trim()).filter(|value| *value != form.text(&original(name)))
+    };
+    let value = |name| changed(name).unwrap_or_default().to_owned();
+    let details = v1::PersonDetails {
+        full_name: value("full_name"),
+        birth_date: value("birth_date"),
+        sex: Sex::from_str_name(&value("sex")).unwrap_or_default().into(),
+        phone: value("phone"),
+        email: value("email"),
+        language: value("language"),
+        postcode: value("postcode"),
+        ..Default::default()
+    };
+    let emptied = INPUTS.iter().filter(|(name, ..)| changed(name) == Some(""));
+    (details, emptied.map(|(name, ..)| (*name).to_owned()).collect())
+}
+
+fn render(
+    context: &RequestContext<'_>,
+    id: u64,
+    values: &Fields,
+    failure: Option<&PageError>,
+) -> PageResult {
+    let field = failure.and_then(PageError::rejected_field).unwrap_or_default();
+    let rejected = INPUTS.iter().find(|(name, ..)| field.rsplit('.').next() == Some(name));
+    let error = failure.map(|failure| match rejected {
+        Some((_, label, _)) => failure.message_with_label(context, context.translate(*label)),
+        None => failure.message(context),
+    });
+    let hidden = INPUTS.iter().fold(with("id", id), |all, (name, ..)| {
+        all.with(&original(name), values.text(&original(name)))
+    });
+    let content = html! {
+        div.details { @for (name, label, kind) in INPUTS { label {
+            (context.translate(label))
+            @if kind == "select" { (select(context, name, values.text(name))) } @else {
+                @let is_rejected = rejected.is_some_and(|(other, ..)| *other == name);
+                input type=(kind) name=(name) value=(values.text(name)) autocomplete="off"
+                    autofocus[is_rejected] aria-invalid=[is_rejected.then_some("true")];
+            }
+        } } }
+        div.actions {
+            button.main { (t!(context, "web-ward-save")) }
+            a.button href=(booking::url(id)) { (t!(context, "web-ward-change-nothing")) }
+        }
+    };
+    let body = html! {
+        @if let Some(error) = &error { (forms::alert(error)) }
+        p.hint { (folio(context, id)) " · " (t!(context, "web-clinic-details-hint")) }
+        (forms::form("details", hidden, content))
+    };
+    context.page(t!(context, "web-clinic-details"), body)
+}
+
+fn select(context: &RequestContext<'_>, name: &str, current: &str) -> Markup {
+    let options = match name {
+        "sex" => [
+            (Sex::Female.as_str_name(), t!(context, "web-patient-female")),
+            (Sex::Male.as_str_name(), t!(context, "web-patient-male")),
+        ],
+        _ => [Language::Es, Language::En].map(|one| (one.tag(), t!(one, "web-english"))),
+    };
+    html! { select name=(name) {
+        option value="" { (t!(context, "web-clinic-details-unknown")) }
+        @for (value, text) in options { option value=(value) selected[value == current] { (text) } }
+    } }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_changed_fields_are_sent_and_emptied_ones_are_cleared() {
+        let form = Fields::read(
+            b"full_name=Ana+Ejemplo+&was_full_name=Ana+Ejemplo&phone=5550000002\
+              &was_phone=5550000001&was_email=ana%40example.org&sex=SEX_FEMALE",
+        );
+        let (phone, sex) = ("5550000002".to_owned(), Sex::Female.into());
+        let expected = v1::PersonDetails { phone, sex, ..Default::default() };
+        assert_eq!(changes(&form), (expected, vec!["email".to_owned()]));
+    }
+}

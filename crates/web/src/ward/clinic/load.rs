@@ -1,0 +1,129 @@
+//! Counts the places and appointments of each practitioner on each day.
+
+use crate::components::datetime;
+use calendar::LocalDate;
+use ledger::model::Moment;
+use prost_types::Timestamp;
+use std::collections::{BTreeMap, BTreeSet};
+use wire::v1::{self, CommitmentStatus as Status};
+
+/// Whom a row of the week belongs to.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Owner {
+    /// A practitioner, in all of their services.
+    Practitioner(u32),
+    /// A service, for its slots that have no practitioner. The name is empty for old appointments
+    /// whose slots the cluster no longer has.
+    Service(String),
+}
+
+impl Owner {
+    /// Returns the owner of a slot or shift.
+    pub fn of(practitioner: u32, service: &str) -> Self {
+        match practitioner {
+            0 => Self::Service(service.to_owned()),
+            number => Self::Practitioner(number),
+        }
+    }
+}
+
+/// The counts of one row on one day.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Load {
+    /// The places in open slots.
+    pub places: u32,
+    /// The appointments and holds, except stranded ones.
+    pub booked: u32,
+    /// The places left in slots that have not ended, whatever their quota.
+    pub free: u32,
+    /// The appointments whose slots were closed.
+    pub stranded: u32,
+    /// Whether any slot is closed.
+    pub has_closed_slots: bool,
+}
+
+/// One row of the week.
+#[derive(Default)]
+pub struct Row {
+    /// The services in which its owner works.
+    pub services: BTreeSet<String>,
+    /// The days that have slots or appointments.
+    pub days: BTreeMap<LocalDate, Load>,
+}
+
+/// Counts `slots`, which are sorted by time, and the `appointments` of the same days.
+pub fn count(
+    slots: &[v1::Slot],
+    appointments: &[&v1::Commitment],
+    now: Moment,
+    date_of: impl Fn(Option<Timestamp>) -> LocalDate,
+) -> BTreeMap<Owner, Row> {
+    let (mut rows, mut taken) = (BTreeMap::<Owner, Row>::new(), BTreeMap::<&str, u32>::new());
+    for booking in appointments {
+        let row = rows.entry(Owner::of(booking.practitioner, &booking.service)).or_default();
+        row.services.insert(booking.service.clone());
+        let load = row.days.entry(date_of(booking.slot_start_time)).or_default();
+        *(if booking.stranded { &mut load.stranded } else { &mut load.booked }) += 1;
+        *taken.entry(&booking.place).or_default() += u32::from(booking.status() != Status::NoShow);
+    }
+    let mut latest = BTreeMap::<Owner, &v1::Slot>::new();
+    for slot in slots {
+        let owner = Owner::of(slot.practitioner, &slot.service);
+        let row = rows.entry(owner.clone()).or_default();
+        row.services.insert(slot.service.clone());
+        let load = row.days.entry(date_of(slot.start_time)).or_default();
+        load.has_closed_slots |= slot.blocked;
+        // A practitioner who offers the same hour in two services can fill only one of them.
+        let is_parallel = latest.get(&owner).is_some_and(|other| {
+            other.service != slot.service
+                && datetime::moment(slot.start_time) < datetime::moment(other.end_time)
+        });
+        if slot.blocked || slot.practitioner_busy || is_parallel {
+            continue;
+        }
+        latest.insert(owner, slot);
+        load.places += slot.capacity;
+        if datetime::moment(slot.end_time) > now {
+            load.free += slot.capacity.saturating_sub(*taken.get(&*slot.name).unwrap_or(&0));
+        }
+    }
+    rows
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn closed_past_and_parallel_slots_are_not_counted_as_free() {
+        let at = |hour: u64| wire::time::timestamp(Moment::from_seconds(hour * 3_600));
+        let slot = |service: &str, hour, practitioner| v1::Slot {
+            name: format!("{service}-{hour}"),
+            service: service.to_owned(),
+            start_time: at(hour),
+            end_time: at(hour + 1),
+            capacity: 2,
+            practitioner,
+            ..Default::default()
+        };
+        let closed = v1::Slot { blocked: true, ..slot("a", 11, 7) };
+        let slots = [slot("a", 8, 7), slot("a", 10, 7), slot("b", 10, 7), slot("c", 10, 0), closed];
+        let booking = |place: &str, stranded| v1::Commitment {
+            place: place.to_owned(),
+            practitioner: 7,
+            stranded,
+            ..Default::default()
+        };
+        let appointments = [&booking("a-10", false), &booking("a-11", true)];
+        let date = LocalDate::new(2027, 1, 5).unwrap();
+        let rows = count(&slots, &appointments, Moment::from_seconds(9 * 3_600), |_| date);
+        assert_eq!(
+            rows[&Owner::Practitioner(7)].days[&date],
+            Load { places: 4, booked: 1, free: 1, stranded: 1, has_closed_slots: true }
+        );
+        assert_eq!(
+            rows[&Owner::Service("c".to_owned())].days[&date],
+            Load { places: 2, free: 2, ..Load::default() }
+        );
+    }
+}

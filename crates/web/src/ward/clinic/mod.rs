@@ -1,0 +1,19 @@
+//! The clinic's pages in the ward portal: the week, a day's appointments, check-in, the call list,
+//! and the facility's services and their hours.
+
+pub mod appointments;
+pub mod calls;
+pub mod check_in;
+mod contacts;
+pub mod day;
+pub mod details;
+mod load;
+mod period;
+pub mod practitioners;
+pub mod schedule;
+pub mod services;
+mod shifts;
+pub mod stranded;
+mod timetable;
+pub mod visits;
+pub mod week;

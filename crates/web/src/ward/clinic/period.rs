@@ -1,0 +1,272 @@
+//! Fetches a facility's schedules, and its slots and appointments on a range of days.
+
+use crate::components::staff::StaffNames;
+use crate::components::{datetime, places};
+use crate::request::context::RequestContext;
+use crate::request::error::PageError;
+use calendar::schedule::moment_at_minute;
+use calendar::{LocalDate, Zone};
+use i18n::t;
+use ledger::model::Day;
+use prost_types::Timestamp;
+use std::collections::{BTreeMap, BTreeSet};
+use wire::names::last_segment;
+use wire::v1::commitment_change::Kind as Change;
+use wire::v1::service_kind::Kind;
+use wire::v1::{self, CommitmentStatus as Status};
+
+/// The user's facility, with the names of its practitioners.
+pub struct Clinic {
+    /// The facility.
+    pub facility: v1::Facility,
+    /// The display names of its practitioners.
+    pub names: StaffNames,
+    /// The current date at the facility.
+    pub today: LocalDate,
+    zone: Zone,
+}
+
+/// The local days from `first` to `last`, inclusive.
+#[derive(Clone, Copy)]
+pub struct Period {
+    /// The first day.
+    pub first: LocalDate,
+    /// The last day.
+    pub last: LocalDate,
+}
+
+impl Period {
+    /// Returns the period of one day.
+    pub const fn day(date: LocalDate) -> Self {
+        Self { first: date, last: date }
+    }
+
+    /// Returns whether the period includes a day.
+    pub fn contains(self, date: LocalDate) -> bool {
+        (self.first..=self.last).contains(&date)
+    }
+}
+
+/// Returns the date `days` later, or earlier if `days` is negative.
+pub fn add_days(date: LocalDate, days: i16) -> LocalDate {
+    LocalDate::from_day(Day(date.day_number().0.saturating_add_signed(days)))
+}
+
+impl Clinic {
+    /// Fetches the user's facility.
+    pub async fn fetch(context: &RequestContext<'_>) -> Result<Self, PageError> {
+        let name = context.caller.facility.clone();
+        let facility = match context.read_consistency() {
+            None => context.facility(&name).await?,
+            consistency => {
+                rpc!(context, Catalogue.get_facility(GetFacilityRequest { name, consistency }))?
+                    .facility
+                    .unwrap_or_default()
+            }
+        };
+        let names = context.fetch_staff_names(vec![facility.name.clone()]).await;
+        let zone = datetime::zone(&facility.time_zone);
+        Ok(Self { facility, names, today: zone.to_local(context.now).date, zone })
+    }
+
+    /// Returns the day in the `date` field, or today if there is none.
+    pub fn requested_date(&self, context: &RequestContext<'_>) -> Result<LocalDate, PageError> {
+        if !context.fields.has("date") {
+            return Ok(self.today);
+        }
+        let date = LocalDate::parse(context.fields.text("date").trim()).ok();
+        // Day numbers cover fewer years than dates do.
+        date.filter(|date| add_days(*date, 0) == *date)
+            .ok_or_else(|| PageError::InvalidInput(t!(context, "web-clinic-date-invalid").into()))
+    }
+
+    /// Returns the facility's date at a time.
+    pub fn date_of(&self, time: Option<Timestamp>) -> LocalDate {
+        self.zone.to_local(datetime::moment(time)).date
+    }
+
+    /// Iterates over the open services that have appointments.
+    pub fn services(&self) -> impl Iterator<Item = &v1::Service> {
+        self.facility
+            .services
+            .iter()
+            .filter(|service| !is_ward(service) && service.status() != v1::ServiceStatus::Closed)
+    }
+
+    /// Returns a service's label, with its code if the facility has several of its kind.
+    pub fn service_label(&self, context: &RequestContext<'_>, service: &str) -> String {
+        let kind = places::service_kind(&self.facility, service);
+        match self.facility.services.iter().filter(|other| other.kind == kind).count() {
+            0 | 1 => context.kind_label(kind),
+            _ => format!("{} ({})", context.kind_label(kind), last_segment(service)),
+        }
+    }
+
+    /// Returns a practitioner's name or, if they have none, their staff number.
+    pub fn practitioner_label(&self, context: &RequestContext<'_>, number: u32) -> String {
+        let name = self.names.practitioner(&self.facility.name, number);
+        match name.filter(|name| !name.text.is_empty()) {
+            Some(name) => name.text.clone(),
+            None => t!(context, "web-clinic-practitioner-number", number),
+        }
+    }
+
+    /// Returns a practitioner's room; empty if they have none.
+    pub fn room(&self, number: u32) -> &str {
+        self.names.practitioner(&self.facility.name, number).map_or("", |name| &name.room)
+    }
+
+    /// Fetches the schedules of the open services.
+    pub async fn schedules(
+        &self,
+        context: &RequestContext<'_>,
+    ) -> Result<Vec<v1::Schedule>, PageError> {
+        let (parent, consistency) = (self.facility.name.clone(), context.read_consistency());
+        let mut all =
+            rpc!(context, Capacities.get_schedules(GetSchedulesRequest { parent, consistency }))?
+                .schedules;
+        all.retain(|schedule| self.services().any(|service| service.name == schedule.service));
+        Ok(all)
+    }
+
+    /// Fetches all slots of these services in a period, by time.
+    pub async fn slots(
+        &self,
+        context: &RequestContext<'_>,
+        services: BTreeSet<&String>,
+        period: Period,
+    ) -> Result<Vec<v1::Slot>, PageError> {
+        let ((earliest_time, latest_time), mut all) = (self.bounds(period), Vec::new());
+        for service in services.into_iter().filter(|service| !service.is_empty()) {
+            all.extend(rpc_list!(
+                context,
+                Capacities
+                    .list_slots(ListSlotsRequest {
+                        parent: service.clone(),
+                        earliest_time,
+                        latest_time,
+                        show_full: true,
+                        consistency: context.read_consistency(),
+                    })
+                    .slots
+            ));
+        }
+        all.sort_by_key(|slot| (datetime::moment(slot.start_time), slot.number));
+        Ok(all)
+    }
+
+    /// Fetches the active appointments of all days, and the appointments of a period that have an
+    /// outcome, by time. Holds count as appointments, and cancellations do not.
+    pub async fn appointments(
+        &self,
+        context: &RequestContext<'_>,
+        period: Period,
+    ) -> Result<Vec<v1::Commitment>, PageError> {
+        let mut all =
+            crate::ward::fetch_active_bookings(context, context.read_consistency()).await?;
+        all.retain(|booking| booking.slot_start_time.is_some());
+        // An outcome can be recorded a day early, but no earlier.
+        if period.first <= add_days(self.today, 1) {
+            let active: BTreeSet<_> = all.iter().map(|booking| booking.id).collect();
+            let ended = Box::pin(self.ended_appointments(context, period, &active)).await?;
+            all.extend(ended);
+        }
+        all.sort_by_key(|booking| (datetime::moment(booking.slot_start_time), booking.id));
+        Ok(all)
+    }
+
+    async fn ended_appointments(
+        &self,
+        context: &RequestContext<'_>,
+        period: Period,
+        active: &BTreeSet<u64>,
+    ) -> Result<Vec<v1::Commitment>, PageError> {
+        let last = period.last.min(add_days(self.today, 1));
+        let (start_time, end_time) = self.bounds(Period { last, ..period });
+        let times =
+            v1::FacilityTimes { facility: self.facility.name.clone(), start_time, end_time };
+        let by = Some(v1::list_booking_history_request::By::FacilityTimes(times));
+        let histories = rpc_list!(
+            context,
+            Bookings.list_booking_history(ListBookingHistoryRequest { by: by.clone() }).histories
+        );
+        let ended = histories.iter().filter(|history| !active.contains(&history.id));
+        let mut ended: Vec<_> = ended.filter_map(outcome).collect();
+        // Events do not name the practitioner, but the slot does.
+        let services = ended.iter().map(|booking| &booking.service).collect();
+        let slots = self.slots(context, services, period).await?;
+        let practitioners: BTreeMap<_, _> =
+            slots.iter().map(|slot| (&slot.name, slot.practitioner)).collect();
+        for booking in &mut ended {
+            booking.practitioner = practitioners.get(&booking.place).copied().unwrap_or_default();
+        }
+        Ok(ended)
+    }
+
+    /// Returns when a period starts, and when the day after it starts.
+    fn bounds(&self, period: Period) -> (Option<Timestamp>, Option<Timestamp>) {
+        let start = |date: LocalDate| {
+            wire::time::timestamp(moment_at_minute(self.zone, date.day_number(), 0).ok()?)
+        };
+        (start(period.first), start(add_days(period.last, 1)))
+    }
+}
+
+/// Returns whether a service has beds instead of appointments.
+pub fn is_ward(service: &v1::Service) -> bool {
+    matches!(service.kind.and_then(|kind| kind.kind), Some(Kind::Bed(_)))
+}
+
+/// Rebuilds an appointment from its events, if it last ended as attended, missed or unreported.
+fn outcome(history: &v1::BookingHistory) -> Option<v1::Commitment> {
+    let (event, change) = history.events.iter().rev().find_map(|event| match &event.happening {
+        Some(v1::event::Happening::Commitment(change))
+            if matches!(change.kind(), Change::Ended | Change::Corrected) =>
+        {
+            Some((event, change))
+        }
+        _ => None,
+    })?;
+    let has_outcome =
+        matches!(change.status(), Status::Fulfilled | Status::NoShow | Status::Unreported);
+    (has_outcome && change.number == 0).then(|| v1::Commitment {
+        name: history.name.clone(),
+        id: history.id,
+        place: change.place.clone(),
+        service: change.service.clone(),
+        status: change.status,
+        end_time: event.time,
+        slot_start_time: change.slot_start_time,
+        person: change.person.clone(),
+        time_zone: event.time_zone.clone(),
+        ..Default::default()
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_an_appointment_whose_outcome_stands_is_rebuilt() {
+        let missed = (Change::Ended, Status::NoShow);
+        let undone = (Change::Corrected, Status::Booked);
+        for (changes, number, expected) in [
+            (&[missed][..], 0, Some(Status::NoShow)),
+            (&[missed], 7, None),
+            (&[missed, undone], 0, None),
+            (&[missed, undone, (Change::Ended, Status::Fulfilled)], 0, Some(Status::Fulfilled)),
+            (&[(Change::Ended, Status::Cancelled)], 0, None),
+            (&[(Change::Granted, Status::Booked)], 0, None),
+        ] {
+            let events = changes.iter().map(|&(kind, status)| {
+                let (kind, status) = (kind.into(), status.into());
+                let change = v1::CommitmentChange { kind, status, number, ..Default::default() };
+                let happening = Some(v1::event::Happening::Commitment(change));
+                v1::Event { happening, ..Default::default() }
+            });
+            let history = v1::BookingHistory { events: events.collect(), ..Default::default() };
+            assert_eq!(outcome(&history).map(|booking| booking.status()), expected, "{changes:?}");
+        }
+    }
+}
