@@ -12,7 +12,7 @@ pub mod findings;
 pub mod holidays;
 pub mod import;
 pub mod location;
-mod normalize;
+pub mod normalize;
 pub mod policy;
 pub mod service;
 pub mod shifts;

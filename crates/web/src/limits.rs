@@ -27,6 +27,9 @@ pub const PAGES_MAX: usize = 200;
 /// The number of places that a search shows: as many as fit on a desk's screen.
 pub const PLACES_SHOWN: i32 = 6;
 
+/// The number of appointments beside the week: as many as fit on a laptop's screen.
+pub const NEXT_APPOINTMENTS_SHOWN: usize = 8;
+
 /// How far ahead appointments are searched, in days.
 pub const SEARCH_AHEAD_DAYS: u64 = 180;
 

@@ -49,6 +49,15 @@ impl PageError {
         };
         context.translate(text).to_owned()
     }
+
+    /// Returns the message with the name of the rejected API field replaced by a form's label.
+    pub fn message_with_label(&self, context: &RequestContext<'_>, label: &str) -> String {
+        let message = self.message(context);
+        match self.rejected_field() {
+            Some(field) => message.replacen(&field, &format!("«{label}»"), 1),
+            None => message,
+        }
+    }
 }
 
 /// Renders an error page. After a transient error, a form can be resubmitted with the same request

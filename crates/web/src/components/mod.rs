@@ -16,6 +16,7 @@ pub(crate) mod patients;
 pub(crate) mod places;
 pub(crate) mod receipt;
 pub(crate) mod representatives;
+pub(crate) mod service_form;
 pub(crate) mod staff;
 pub(crate) mod subscription;
 pub(crate) mod teleconsultation;

@@ -1,14 +1,10 @@
 //! The ward's portal: offers and arrivals first, then beds. It shows booking numbers, never patient
 //! names.
 
-mod appointments;
 mod beds;
+mod clinic;
 mod count;
 mod patients;
-mod practitioner;
-mod schedule;
-mod shifts;
-mod stranded;
 
 use crate::components::{datetime, forms, layout, live, places, teleconsultation};
 use crate::request::calls::FacilityDirectory;
@@ -30,25 +26,38 @@ routes! {
     GET "count" => beds::form;
     POST "count" => beds::submit_count;
     GET "patients" => patients::admitted;
-    GET "day" => patients::today;
-    GET "practitioner" => practitioner::day;
     POST "record" => patients::record;
-    GET "booking" => appointments::page;
+    GET "booking" => clinic::appointments::page;
     GET "cancel" => crate::components::booking::confirm_cancellation;
     POST "cancel" => crate::components::booking::cancel;
     POST "modality" => teleconsultation::set_modality;
-    GET "exchange" => appointments::confirm_exchange;
-    POST "exchange" => appointments::exchange;
-    GET "services" => schedule::services;
+    GET "exchange" => clinic::appointments::confirm_exchange;
+    POST "exchange" => clinic::appointments::exchange;
+    GET "services" => clinic::services::list;
     GET "subscription" => crate::components::subscription::page;
     POST "subscription" => crate::components::subscription::create_or_revoke;
-    GET "schedule" => schedule::page;
-    POST "schedule" => schedule::change;
-    POST "reopen" => schedule::reopen;
-    POST "move" => stranded::move_one;
-    POST "move-all" => stranded::move_all;
-    GET "recompute" => stranded::confirm_recompute;
-    POST "recompute" => stranded::recompute;
+    GET "schedule" => clinic::schedule::page;
+    POST "schedule" => clinic::schedule::change;
+    POST "reopen" => clinic::schedule::reopen;
+    POST "move" => clinic::stranded::move_one;
+    POST "move-all" => clinic::stranded::move_all;
+    GET "recompute" => clinic::stranded::confirm_recompute;
+    POST "recompute" => clinic::stranded::recompute;
+    GET "week" => clinic::week::page;
+    GET "day" => clinic::day::page;
+    POST "day" => clinic::day::filter;
+    GET "practitioner" => clinic::day::of_practitioner;
+    POST "visit" => clinic::visits::record;
+    GET "check-in" => clinic::check_in::page;
+    POST "check-in" => clinic::check_in::submit;
+    GET "details" => clinic::details::page;
+    POST "details" => clinic::details::save;
+    GET "calls" => clinic::calls::page;
+    POST "calls" => clinic::calls::record;
+    GET "practitioners" => clinic::practitioners::page;
+    POST "practitioners" => clinic::practitioners::save;
+    GET "add-service" => clinic::services::form;
+    POST "add-service" => clinic::services::add;
     GET "live" => stream;
 }
 

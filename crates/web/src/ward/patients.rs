@@ -3,14 +3,13 @@
 use super::beds;
 use super::count::is_counted;
 use crate::components::booking::{self, BookingView};
-use crate::components::{datetime, forms, layout, places};
+use crate::components::{forms, layout, places};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
 use crate::request::portal::HOME;
 use i18n::{Message, t};
 use maud::{Markup, html};
-use output::tables::{labels, schedules};
 use wire::v1::{self, CommitmentStatus as Status};
 
 /// Renders a booking's number and service.
@@ -87,55 +86,6 @@ pub async fn admitted(context: &RequestContext<'_>) -> PageResult {
         &facility.display_name,
         forms::counted_list(t!(context, "web-ward-patients-booking-2"), rows),
     )
-}
-
-/// Lists today's appointments, and earlier ones with no recorded outcome.
-pub async fn today(context: &RequestContext<'_>) -> PageResult {
-    let facility = context.facility(&context.caller.facility).await?;
-    let day = |moment| datetime::zone(&facility.time_zone).to_local(moment).date;
-    let start = |commitment: &v1::Commitment| datetime::moment(commitment.slot_start_time);
-    let mut all = super::fetch_active_bookings(context, context.read_consistency()).await?;
-    all.retain(|commitment| commitment.number == 0 && commitment.status() != Status::Held);
-    all.retain(|commitment| day(start(commitment)) <= day(context.now));
-    all.sort_by_key(|commitment| (day(start(commitment)) < day(context.now), start(commitment)));
-    let rows = all.iter().map(|commitment| {
-        html! {
-            p {
-                strong {
-                    (context.short_time(commitment.slot_start_time, &commitment.time_zone))
-                } " · "
-                (booking_label(context, commitment, &facility))
-                " · " (context.cell_text(labels::commitment_status(commitment.status)))
-                @if commitment.attending_time.is_some() {
-                    " · " (t!(context, "web-ward-attendance-confirmed"))
-                }
-                @if !commitment.overcapacity_reason.is_empty() {
-                    " · " (t!(context, "web-ward-overbooked"))
-                }
-                @if commitment.modality != 0 {
-                    " · " a href=(booking::url(commitment.id)) {
-                        (context.cell_text(schedules::modality(commitment.modality)))
-                    }
-                }
-            }
-            @if commitment.status() == Status::Arrived {
-                (button(context, commitment, "seen", t!("web-ward-seen")))
-            } @else {
-                @if start(commitment) < context.now {
-                    (button(context, commitment, "absent", t!("web-ward-no-show")))
-                }
-                (button(context, commitment, "arrived", t!("web-ward-arrived")))
-            }
-        }
-    });
-    let body = html! {
-        div id="day" data-live {
-            (forms::counted_list(t!(context, "web-ward-today-appointments"), rows))
-        }
-        (super::appointments::lookup_form(context))
-        p { a href="practitioner" { (t!(context, "web-ward-appointments-practitioner")) } }
-    };
-    context.live_page(&facility.display_name, "live", body)
 }
 
 /// Records the outcome in the `what` field for the booking `id`.
