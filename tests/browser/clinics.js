@@ -2,6 +2,7 @@
 // cluster.
 
 import assert from "node:assert/strict";
+import { receptionTasks } from "./reception.js";
 import { cancelBooking, getBooking } from "./steps.js";
 
 /** @typedef {import("./steps.js").Visitor} Visitor @typedef {import("./steps.js").Fixture} Fixture */
@@ -50,7 +51,7 @@ export const clinicTasks = {
       date = day.date;
     }
     await submitForm(ward, "shift", { ...SUNDAYS, practitioner: "4711" });
-    await ward.expectText(/domingo.*03:00.*04:00.*4711/, "ward-schedule");
+    await ward.expectText(/Domingo · 03:00–04:00 · Matrícula 4711/, "ward-schedule");
     await ward.activate("Quitar", 'li:has-text("03:00")');
     await submitForm(ward, "closure", { first_date: date });
     await ward.expectText(
@@ -58,7 +59,8 @@ export const clinicTasks = {
       "ward-strand",
     );
     await ward.activate("Sí, hacer el cambio");
-    await ward.activate("Reprogramar para el", `li:has(strong:text-is("Folio ${grants[0].id}"))`);
+    await ward.activate("Reprogramar para el", `li:has(a:text-is("Folio ${grants[0].id}"))`);
+    await ward.activate("Volver al horario");
     assert.equal((await getBooking(demo, grants[0].id)).status, "COMMITMENT_STATUS_TRANSFERRED");
     await ward.activate("Recalcular los horarios");
     await ward.expectText(
@@ -97,12 +99,12 @@ export const clinicTasks = {
     const date = new Date(slot.startTime).toLocaleDateString("sv", { timeZone: slot.timeZone });
 
     await ward.open("/web/ward/day");
-    await ward.activate("Citas por profesional");
-    await ward.page.fill("[name=date]", date);
-    await ward.page.fill("[name=practitioner]", "4712");
-    await ward.submit();
-    await ward.expectText(`03:00 · Folio ${first} `, "ward-practitioner");
-    await ward.activate(`Folio ${first} `);
+    await ward.page.fill(".filters [name=date]", date);
+    await ward.page.selectOption("select[name=practitioner]", "4712");
+    await ward.activate("Filtrar");
+    await ward.expectText(`03:00Folio ${first}Matrícula 4712`, "ward-practitioner");
+    await ward.open(`/web/ward/practitioner?practitioner=4712&date=${date}`);
+    await ward.activate(`Folio ${first}`);
     await ward.activate("Cancelar la reserva");
     await ward.activate("Cancelar esta y las siguientes");
     await ward.expectText("Se canceló por error", "ward-cancelled");
@@ -283,4 +285,6 @@ export const clinicTasks = {
     assert.ok((await lastFreeDay(demo, service)) >= date);
     await operator.open("/");
   },
+
+  ...receptionTasks,
 };

@@ -30,7 +30,9 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         (&booking.commitment, teleconsultation::details(context, &booking).await?);
     let patients = context.fetch_patients(vec![&commitment.name]).await;
     let body = html! {
-        @if context.fields.has("saved") { (forms::success(t!(context, "web-clinic-details-saved"))) }
+        @if context.fields.has("saved") {
+            (forms::success(t!(context, "web-clinic-details-saved")))
+        }
         @if details::is_editable(commitment) { (details::summary(context, &patients, commitment)) }
         (booking.slip(context))
         (remote)

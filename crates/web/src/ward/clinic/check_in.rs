@@ -211,7 +211,9 @@ async fn render(
         (form(context, None, false))
         (verdict)
         @if !found.is_empty() { div.panel { (list.render(&found, true)) } }
-        @if let Some(booking) = editable { (details::summary(context, &contacts.patients, booking)) }
+        @if let Some(booking) = editable {
+            (details::summary(context, &contacts.patients, booking))
+        }
         p { a href="day" { (t!(context, "web-clinic-see-today")) } }
     };
     context.page(t!(context, "web-clinic-reception"), body)

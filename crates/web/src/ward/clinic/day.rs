@@ -167,7 +167,9 @@ fn toolbar(
             @for schedule in selected.filter(|_| date >= clinic.today) {
                 @let url = closure.clone().with("service", &schedule.service).to_url("schedule");
                 @let service = clinic.service_label(context, &schedule.service);
-                a.button href={ (url) "#closure" } { (t!(context, "web-clinic-close-day", service)) }
+                a.button href={ (url) "#closure" } {
+                    (t!(context, "web-clinic-close-day", service))
+                }
             }
             button type="button" data-print { (t!(context, "web-clinic-print")) }
         }
@@ -207,7 +209,9 @@ fn filter_form(
         (select("practitioner", t!("web-clinic-practitioner"), people.collect()))
         (select("service", t!("web-clinic-service"), services.collect()))
         (select("status", t!("web-clinic-status"), statuses.collect()))
-        label { (t!(context, "web-clinic-name")) input name="name" value=(name) autocomplete="off"; }
+        label {
+            (t!(context, "web-clinic-name")) input name="name" value=(name) autocomplete="off";
+        }
         button { (t!(context, "web-clinic-filter")) }
     } };
     forms::form("day", Fields::default(), content)

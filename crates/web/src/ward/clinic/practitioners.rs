@@ -73,8 +73,12 @@ fn form(context: &RequestContext<'_>, clinic: &Clinic, number: u32) -> Markup {
     };
     let content = html! { fieldset.panel.filters {
         legend { (t!(context, "web-clinic-practitioner-number", number)) }
-        label { (t!(context, "web-clinic-name")) input name="text" value=(text) autocomplete="off"; }
-        label { (t!(context, "web-clinic-room")) input name="room" value=(room) autocomplete="off"; }
+        label {
+            (t!(context, "web-clinic-name")) input name="text" value=(text) autocomplete="off";
+        }
+        label {
+            (t!(context, "web-clinic-room")) input name="room" value=(room) autocomplete="off";
+        }
         button { (t!(context, "web-ward-save")) }
     } };
     forms::form("practitioners", with("practitioner", number), content)

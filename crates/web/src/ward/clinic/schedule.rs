@@ -116,12 +116,13 @@ fn shift_list(context: &RequestContext<'_>, clinic: &Clinic, schedule: &v1::Sche
     let rows = schedule.shifts.iter().map(|entry| {
         let days = Cell::List(entry.weekdays.iter().copied().map(tables::weekday).collect());
         let hours = timetable::hours(entry.from_minute, entry.until_minute);
+        let cells = schedules::shift(schedule, entry);
         html! {
             div.entry {
                 p {
                     strong { (context.cell_title(days)) " · " (hours) }
                     (practitioner(context, clinic, entry.practitioner)) br;
-                    (listed(context, schedules::SHIFT.columns(), &schedules::shift(schedule, entry)))
+                    (listed(context, schedules::SHIFT.columns(), &cells))
                 }
                 (shifts::edit_form(context, schedule, entry, &content_key(entry)))
             }

@@ -49,7 +49,9 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
             (week.totals())
         }
         div.agenda {
-            section.panel aria-labelledby="week" { (week.toolbar()) (week.grid()) (legend(context)) }
+            section.panel aria-labelledby="week" {
+                (week.toolbar()) (week.grid()) (legend(context))
+            }
             (Box::pin(today_panel(context, &clinic, &appointments)).await)
         }
     };

@@ -1,0 +1,227 @@
+// Tasks of a clinic's receptionist.
+
+import assert from "node:assert/strict";
+import { setTimeout as sleep } from "node:timers/promises";
+import { getBooking } from "./steps.js";
+
+/**
+ * @typedef {import("./steps.js").Visitor} Visitor @typedef {import("./steps.js").Fixture} Fixture
+ * @typedef {Fixture["demo"]} Demo
+ */
+
+/** Returns a valid CURP that no other task uses. @param {number} day a day of January 1961 */
+function sampleCurp(day) {
+  const code = `XEXA6101${String(day).padStart(2, "0")}MDFBBB0`;
+  const alphabet = "0123456789ABCDEFGHIJKLMNÑOPQRSTUVWXYZ";
+  const sum = [...code].reduce(
+    (all, letter, nth) => all + alphabet.indexOf(letter) * (18 - nth),
+    0,
+  );
+  return `${code}${(10 - (sum % 10)) % 10}`;
+}
+
+/**
+ * Registers a member of the clinic's institution.
+ * @param {Demo} demo @param {number} day @param {object} [details]
+ */
+async function registerPatient(demo, day, details) {
+  const person = { curp: sampleCurp(day) };
+  const { number } = await demo.call("ward", "people", { person });
+  const { institutionCode } = await demo.call("ward", "caller");
+  const { feeds = [] } = await demo.call("operator", "feeds?consistency.linearizable=true");
+  const feed = feeds.find((/** @type {any} */ item) => item.institutionCode === institutionCode);
+  await demo.call("operator", `institutions/${institutionCode}/affiliations:feed`, {
+    sequence: Number(feed?.sequence ?? 0) + 1,
+    lines: [{ person, coverage: "COVERAGE_ACTIVE", fromDate: "2020-01-01" }],
+  });
+  if (details) await demo.call("ward", "people:putDetails", { person, details });
+  return { curp: person.curp, number };
+}
+
+/** Adds a service to the clinic. @param {Demo} demo @param {string} code @param {number} outpatient */
+async function addService(demo, code, outpatient) {
+  const { facility } = await demo.call("ward", "caller");
+  await demo.call("ward", `${facility}/services`, { service: { code, kind: { outpatient } } });
+  return `${facility}/services/${code}`;
+}
+
+/** @param {Demo} demo @param {string} service @returns {Promise<any[]>} */
+const listSlots = async (demo, service) =>
+  (await demo.call("ward", `${service}/slots?consistency.linearizable=true`)).slots;
+
+/** @param {Demo} demo @param {any} slot @param {string} [person] @returns {Promise<string>} */
+async function book(demo, slot, person) {
+  const legs = [{ candidates: [{ name: slot.name }] }];
+  return (await demo.call("ward", "bookings", { legs, person, another: true })).grants[0].id;
+}
+
+/** @param {any} slot */
+const dateOf = (slot) =>
+  new Date(slot.startTime).toLocaleDateString("sv", { timeZone: slot.timeZone });
+
+/**
+ * Opens two slots that start now, and two more in three days.
+ * @param {Demo} demo @param {string} service
+ */
+async function openSlotsNow(demo, service) {
+  const { timeZone } = (await demo.call("ward", service.split("/services/")[0])).facility;
+  // The task needs its first appointments to stay today's.
+  while (new Date().toLocaleTimeString("en-GB", { timeZone }) >= "23:56") await sleep(1000);
+  const row = { stepSeconds: 60, lengthSeconds: 60, columns: 2, capacity: 4 };
+  const start = Date.now() + 3000;
+  const shape = { ...row, startTime: new Date(start), rowSeconds: 3 * 86400, rows: 2 };
+  await demo.call("ward", `${service}/agendas`, { shape });
+  return { start, slots: await listSlots(demo, service) };
+}
+
+/** @param {Visitor} ward @param {string} text */
+async function scan(ward, text) {
+  await ward.page.fill("#card", text);
+  await ward.submit();
+}
+
+/** @type {Record<string, (fixture: Fixture) => Promise<void>>} */
+export const receptionTasks = {
+  async "a clinic checks patients in, and undoes mistakes"({ ward, demo, script }) {
+    const [first, code] = script ? [1, "z-reception-1"] : [11, "z-reception-2"];
+    const surname = script ? "Muestra Peña" : "Muestra Ibáñez";
+    const [single, double, early, stranger] = [
+      await registerPatient(demo, first),
+      await registerPatient(demo, first + 1, { fullName: "Noé Ejemplo", birthDate: "1961-01-02" }),
+      await registerPatient(demo, first + 2),
+      await registerPatient(demo, first + 3),
+    ];
+    const { start, slots } = await openSlotsNow(demo, await addService(demo, code, 48));
+    const id = await book(demo, slots[0], single.number);
+    const twice = [
+      await book(demo, slots[0], double.number),
+      await book(demo, slots[1], double.number),
+    ];
+    const later = await book(demo, slots[2], early.number);
+    const status = async (/** @type {string} */ booking) =>
+      (await getBooking(demo, booking)).status.replace("COMMITMENT_STATUS_", "");
+
+    await ward.open("/web/ward/day");
+    await scan(ward, stranger.curp);
+    await ward.expectText("no tiene citas en esta unidad", "clinic-no-appointment");
+    await scan(ward, "999999999");
+    await ward.expectText("El folio 999999999 no es de una cita de esta unidad");
+    await scan(ward, later);
+    await ward.expectText("Su cita es otro día");
+    await scan(ward, double.curp);
+    await ward.expectText(/varias citas hoy.*Noé Ejemplo/, "clinic-several");
+    await ward.activate("Llegó", `#visit-${twice[1]}`);
+    assert.deepEqual(await Promise.all([...twice, later].map(status)), [
+      "BOOKED",
+      "ARRIVED",
+      "BOOKED",
+    ]);
+    await scan(ward, single.curp.toLowerCase());
+    await ward.expectText(/Llegada registrada.*sin nombre registrado/, "clinic-checked-in");
+    await scan(ward, id);
+    await ward.expectText("Su llegada ya estaba registrada");
+
+    await ward.activate("Capturar o corregir datos");
+    await ward.page.fill("[name=full_name]", `Inés <b>${surname}`);
+    await ward.page.fill("[name=phone]", "555");
+    await ward.submit();
+    await ward.expectText("«Celular (10 dígitos)»", "clinic-details");
+    await ward.page.fill("[name=phone]", "5550000101");
+    await ward.submit();
+    await ward.expectText(/Se guardaron.*Inés <b>Muestra.*5550000101/);
+    await ward.activate("Capturar o corregir datos");
+    await ward.page.fill("[name=full_name]", `Inés ${surname}`);
+    await ward.page.fill("[name=phone]", "");
+    await ward.submit();
+    await ward.expectText(`Inés ${surname}Sin teléfono`);
+
+    await ward.open("/web/ward/check-in");
+    await scan(ward, `ines ${surname}`);
+    await ward.expectText(new RegExp(`elige su cita.*Inés ${surname}.*En sala`));
+    await ward.open(`/web/ward/day?service=${code}`);
+    await ward.expectText("Citas: 3 · atendidas: 0 · en sala: 2", "clinic-day");
+    await ward.page.fill("[name=name]", "muestra ines");
+    await ward.submit();
+    await ward.expectText(new RegExp(`Citas: 1 .*Inés ${surname}`));
+    assert.equal(new URL(ward.page.url()).search, "");
+    await ward.activate("Atendido", `#visit-${id}`);
+    await ward.expectText("Citas: 3 · atendidas: 1 · en sala: 1", "clinic-attended");
+    await ward.activate("Deshacer", "#notice");
+    await ward.activate("Deshacer", `#visit-${id}`);
+    assert.equal(await status(id), "BOOKED");
+    await sleep(Math.max(0, start - Date.now()));
+    await ward.open(`/web/ward/day?service=${code}`);
+    await ward.activate("No llegó", `#visit-${id}`);
+    await scan(ward, single.curp);
+    await ward.expectText("Se registró que no llegó");
+    await ward.activate("Deshacer");
+    await ward.activate("Llegó");
+    assert.equal(await status(id), "ARRIVED");
+  },
+
+  async "a clinic adds a service, names its doctor and closes a day"({ ward, demo, script }) {
+    const [code, practitioner] = script ? ["z-week-1", "4801"] : ["z-week-2", "4802"];
+    const doctor = script ? "Dra. Ana Prueba" : "Dr. Hugo Prueba";
+    await ward.open("/web/ward/services");
+    await ward.activate("Agregar un servicio");
+    const form = ward.page.locator("form:has([name=form][value=clinic])");
+    await form.locator("[name=specialty]").selectOption("44");
+    await form.locator("[name=code]").fill("no/vale");
+    await ward.submit();
+    await ward.expectText("«Clave»", "clinic-add-service");
+    await form.locator("[name=code]").fill(code);
+    await ward.submit();
+    await ward.activate("Publicar su horario");
+    const service = new URL(ward.page.url()).searchParams.get("service") ?? "";
+    const shift = { days: "lun-dom", from: "8:00", to: "10:00", minutes: "30", practitioner };
+    for (const [name, value] of Object.entries(shift))
+      await ward.page.fill(`form:has([name=set][value=shift]) [name=${name}]`, value);
+    await ward.submit();
+    await ward.activate("Profesionales y consultorios");
+    const names = ward.page.locator(`form:has([name=practitioner][value="${practitioner}"])`);
+    await names.locator("[name=text]").fill(doctor);
+    await names.locator("[name=room]").fill("Consultorio 4");
+    await ward.submit();
+    await ward.expectText(`Se guardaron los datos de ${doctor}`, "clinic-practitioners");
+    await ward.activate("Horarios de consulta", "main");
+    await ward.expectText(new RegExp(`${doctor}.*Consultorio 408:00–10:00`), "clinic-hours");
+
+    const slot = (await listSlots(demo, service))[40];
+    const details = { fullName: "Olga Ejemplo", phone: "5550000102" };
+    await book(demo, slot, (await registerPatient(demo, script ? 21 : 22, details)).number);
+    const week = `/web/ward/week?date=${dateOf(slot)}`;
+    const row = `tr:has-text("${doctor}")`;
+    await ward.open(week);
+    await ward.expectText(new RegExp(`${doctor}.*3 libres1 de 4 citas`), "clinic-week");
+    await ward.activate("1 de 4 citas", row);
+    await ward.expectText("Olga Ejemplo");
+    await ward.activate("Cerrar este día");
+    await ward.activate("Cerrar esos días");
+    await ward.expectText(/perderían su horario.*Olga Ejemplo · .*5550000102/, "clinic-closing");
+    await ward.activate("Sí, hacer el cambio");
+    await ward.open(week);
+    await ward.expectText("1 por reprogramar", "clinic-week-closed");
+    await ward.open(`/web/ward/schedule?service=${service}`);
+    await ward.activate("Reprogramar para el", 'li:has-text("Olga Ejemplo")');
+    await ward.expectText(/Olga Ejemplo · .*5550000102.*ahora es el folio/);
+    await ward.open(week);
+    assert.match(await ward.page.locator(row).innerText(), /Ausente/);
+    await ward.activate("Semana siguiente");
+    assert.doesNotMatch(await ward.page.locator(row).innerText(), /Ausente/);
+  },
+
+  async "a clinic calls a patient whom no message reached"({ ward, demo, script }) {
+    const fullName = script ? "Tomás Prueba Luna" : "Alma Prueba Sol";
+    const patient = await registerPatient(demo, script ? 23 : 24, { fullName });
+    const service = await addService(demo, script ? "z-calls-1" : "z-calls-2", 43);
+    const { slots } = await openSlotsNow(demo, service);
+    await book(demo, slots[2], patient.number);
+    const row = `li:has-text("${fullName}")`;
+    await ward.open("/web/ward/calls");
+    await ward.expectUpdate(`${fullName} · Sin teléfono`, "clinic-calls");
+    await ward.activate("Ya le avisé", row);
+    await ward.expectText(new RegExp(`Ya avisados por teléfono.*${fullName}`));
+    await ward.activate("Deshacer", row);
+    assert.match(await ward.page.locator(row).innerText(), /Ya le avisé/);
+  },
+};
