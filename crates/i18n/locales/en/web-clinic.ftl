@@ -6,6 +6,7 @@ web-clinic-previous-week = Previous week
 web-clinic-next-week = Next week
 web-clinic-close-or-open = Close or open hours
 web-clinic-free-this-week = free places in the week
+web-clinic-free-one-this-week = free place in the week
 web-clinic-booked = booked
 web-clinic-practitioner-or-service = Practitioner or service
 web-clinic-today-short = today
@@ -26,7 +27,6 @@ web-clinic-percent-booked = Percentage booked
 web-clinic-nobody-expected = No patients are waiting or expected.
 web-clinic-see-today = See all of today's appointments
 
-web-clinic-today = Today's appointments
 web-clinic-previous-day = Previous day
 web-clinic-next-day = Next day
 web-clinic-go-today = Go to today
@@ -50,11 +50,6 @@ web-clinic-status-expected = Expected
 web-clinic-status-waiting = Waiting
 web-clinic-status-late = { $age } late
 web-clinic-status-stranded = To reschedule
-web-clinic-confirmed = Confirmed
-web-clinic-overbooked = Overbooked
-web-clinic-arrived = Arrived
-web-clinic-attended = Seen
-web-clinic-no-show = No-show
 web-clinic-undo = Undo
 web-clinic-undo-reason = Recorded by mistake at reception
 

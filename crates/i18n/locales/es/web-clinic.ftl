@@ -6,6 +6,7 @@ web-clinic-previous-week = Semana anterior
 web-clinic-next-week = Semana siguiente
 web-clinic-close-or-open = Cerrar o abrir horas
 web-clinic-free-this-week = lugares libres en la semana
+web-clinic-free-one-this-week = lugar libre en la semana
 web-clinic-booked = agendado
 web-clinic-practitioner-or-service = Profesional o servicio
 web-clinic-today-short = hoy
@@ -26,7 +27,6 @@ web-clinic-percent-booked = Porcentaje agendado
 web-clinic-nobody-expected = No hay pacientes en sala ni por llegar.
 web-clinic-see-today = Ver todas las citas de hoy
 
-web-clinic-today = Citas de hoy
 web-clinic-previous-day = Día anterior
 web-clinic-next-day = Día siguiente
 web-clinic-go-today = Ir a hoy
@@ -50,11 +50,6 @@ web-clinic-status-expected = Por llegar
 web-clinic-status-waiting = En sala
 web-clinic-status-late = { $age } tarde
 web-clinic-status-stranded = Por reprogramar
-web-clinic-confirmed = Confirmó
-web-clinic-overbooked = Sobrecupo
-web-clinic-arrived = Llegó
-web-clinic-attended = Atendido
-web-clinic-no-show = No llegó
 web-clinic-undo = Deshacer
 web-clinic-undo-reason = Se registró por error en la recepción
 

@@ -88,7 +88,7 @@ async fn render(context: &RequestContext<'_>, name: &str) -> PageResult {
         div.screen { (appointments::lookup_form(context)) }
     };
     let title = match date == clinic.today {
-        true => t!(context, "web-clinic-today").to_owned(),
+        true => t!(context, "web-ward-today-appointments").to_owned(),
         false => t!(context, "web-ward-appointments-date", date = context.format_day(date)),
     };
     // A live update fetches the page's URL, which lacks the name.

@@ -6,7 +6,7 @@ use crate::components::patients::Patients;
 use crate::components::{forms, layout};
 use crate::request::calls::{linearizable, reference_by_id};
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
+use crate::request::error::{PageError, PageResult, if_permitted};
 use crate::request::fields::{Fields, with};
 use i18n::{Language, Message, t};
 use maud::{Markup, html};
@@ -53,8 +53,10 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let booking = fetch_booking(context).await?;
     let (person, consistency) = (reference_by_id(&booking.person), linearizable());
     let response =
-        rpc!(context, Details.get_person_details(GetPersonDetailsRequest { person, consistency }))?;
-    let stored = to_fields(&response.details.unwrap_or_default());
+        rpc!(context, Details.get_person_details(GetPersonDetailsRequest { person, consistency }));
+    // Staff who may not read a patient's details may still add those that are missing.
+    let stored =
+        to_fields(&if_permitted(response)?.and_then(|one| one.details).unwrap_or_default());
     let values =
         stored.iter().fold(stored.clone(), |all, (name, value)| all.with(&original(name), value));
     render(context, booking.id, &values, None)

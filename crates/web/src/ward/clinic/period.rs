@@ -164,10 +164,10 @@ impl Clinic {
     ) -> Result<Vec<v1::Commitment>, PageError> {
         let mut all =
             crate::ward::fetch_active_bookings(context, context.read_consistency()).await?;
+        let active: BTreeSet<_> = all.iter().map(|booking| booking.id).collect();
         all.retain(|booking| booking.slot_start_time.is_some());
         // An outcome can be recorded a day early, but no earlier.
         if period.first <= add_days(self.today, 1) {
-            let active: BTreeSet<_> = all.iter().map(|booking| booking.id).collect();
             let ended = Box::pin(self.ended_appointments(context, period, &active)).await?;
             all.extend(ended);
         }
@@ -190,8 +190,21 @@ impl Clinic {
             context,
             Bookings.list_booking_history(ListBookingHistoryRequest { by: by.clone() }).histories
         );
-        let ended = histories.iter().filter(|history| !active.contains(&history.id));
-        let mut ended: Vec<_> = ended.filter_map(outcome).collect();
+        let mut ended = Vec::new();
+        for history in histories.iter().filter(|history| !active.contains(&history.id)) {
+            ended.extend(match ending(history) {
+                Some(booking) => Some(booking),
+                // The history lags, so it may not yet have an outcome that was just recorded.
+                None => fetch_booking(context, &history.name).await,
+            });
+        }
+        ended.retain(|booking| {
+            booking.number == 0
+                && matches!(
+                    booking.status(),
+                    Status::Fulfilled | Status::NoShow | Status::Unreported
+                )
+        });
         // Events do not name the practitioner, but the slot does.
         let services = ended.iter().map(|booking| &booking.service).collect();
         let slots = self.slots(context, services, period).await?;
@@ -217,8 +230,13 @@ pub fn is_ward(service: &v1::Service) -> bool {
     matches!(service.kind.and_then(|kind| kind.kind), Some(Kind::Bed(_)))
 }
 
-/// Rebuilds an appointment from its events, if it last ended as attended, missed or unreported.
-fn outcome(history: &v1::BookingHistory) -> Option<v1::Commitment> {
+async fn fetch_booking(context: &RequestContext<'_>, name: &str) -> Option<v1::Commitment> {
+    let (name, consistency) = (name.to_owned(), context.read_consistency());
+    rpc!(context, Bookings.get_booking(GetBookingRequest { name, consistency })).ok()?.commitment
+}
+
+/// Rebuilds an ended booking from its events, unless they have no ending or it was undone.
+fn ending(history: &v1::BookingHistory) -> Option<v1::Commitment> {
     let (event, change) = history.events.iter().rev().find_map(|event| match &event.happening {
         Some(v1::event::Happening::Commitment(change))
             if matches!(change.kind(), Change::Ended | Change::Corrected) =>
@@ -227,9 +245,8 @@ fn outcome(history: &v1::BookingHistory) -> Option<v1::Commitment> {
         }
         _ => None,
     })?;
-    let has_outcome =
-        matches!(change.status(), Status::Fulfilled | Status::NoShow | Status::Unreported);
-    (has_outcome && change.number == 0).then(|| v1::Commitment {
+    (change.kind() == Change::Ended).then(|| v1::Commitment {
+        number: change.number,
         name: history.name.clone(),
         id: history.id,
         place: change.place.clone(),
@@ -248,25 +265,23 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_an_appointment_whose_outcome_stands_is_rebuilt() {
+    fn a_booking_is_rebuilt_only_from_an_ending_that_stands() {
         let missed = (Change::Ended, Status::NoShow);
         let undone = (Change::Corrected, Status::Booked);
-        for (changes, number, expected) in [
-            (&[missed][..], 0, Some(Status::NoShow)),
-            (&[missed], 7, None),
-            (&[missed, undone], 0, None),
-            (&[missed, undone, (Change::Ended, Status::Fulfilled)], 0, Some(Status::Fulfilled)),
-            (&[(Change::Ended, Status::Cancelled)], 0, None),
-            (&[(Change::Granted, Status::Booked)], 0, None),
+        for (changes, expected) in [
+            (&[missed][..], Some(Status::NoShow)),
+            (&[missed, undone], None),
+            (&[missed, undone, (Change::Ended, Status::Fulfilled)], Some(Status::Fulfilled)),
+            (&[(Change::Granted, Status::Booked)], None),
         ] {
             let events = changes.iter().map(|&(kind, status)| {
                 let (kind, status) = (kind.into(), status.into());
-                let change = v1::CommitmentChange { kind, status, number, ..Default::default() };
+                let change = v1::CommitmentChange { kind, status, ..Default::default() };
                 let happening = Some(v1::event::Happening::Commitment(change));
                 v1::Event { happening, ..Default::default() }
             });
             let history = v1::BookingHistory { events: events.collect(), ..Default::default() };
-            assert_eq!(outcome(&history).map(|booking| booking.status()), expected, "{changes:?}");
+            assert_eq!(ending(&history).map(|booking| booking.status()), expected, "{changes:?}");
         }
     }
 }

@@ -38,9 +38,12 @@ pub async fn list(context: &RequestContext<'_>, clinic: &Clinic) -> Result<Marku
                 " " (contacts.change_tag(context, &commitment))
             }
             @if let Some(to) = entry.places.first() {
-                @let at = &directory.get(&to.service).display_name;
-                @let destination =
-                    format!("{} · {at}", context.date_time(to.start_time, &to.time_zone));
+                @let when = context.date_time(to.start_time, &to.time_zone);
+                @let at = directory.get(&to.service);
+                @let destination = match at.name == facility.name {
+                    true => when,
+                    false => format!("{when} · {}", at.display_name),
+                };
                 @let fields = service.clone().with("id", commitment.id).with("place", &to.name);
                 (forms::button("move", fields,
                     &t!(context, "web-ward-move-time", time = destination)))
@@ -60,12 +63,12 @@ pub async fn list(context: &RequestContext<'_>, clinic: &Clinic) -> Result<Marku
     Ok(html! {
         @if all.total > 0 {
             (forms::counted_list(t!(context, "web-ward-appointments-reschedule"), rows))
-            p { a href="calls" { (t!(context, "web-clinic-calls")) } }
         }
         @if count > 1 {
             (forms::button("move-all", moves,
                 &t!(context, "web-ward-reschedule-slot-facility", count)))
         }
+        @if all.total > 0 { p { a href="calls" { (t!(context, "web-clinic-calls")) } } }
         @if all.total as usize > all.bookings.len() {
             p { (t!(context, "web-ward-remaining-total", total = all.total)) }
         }

@@ -7,6 +7,7 @@ use crate::components::{booking, datetime, forms, layout};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::Fields;
+use crate::translation::capitalize;
 use i18n::{Message, t};
 use ledger::limits::{ARRIVAL_EARLY_SECONDS_MAX, CORRECTION_WINDOW_SECONDS};
 use maud::{Markup, html};
@@ -30,8 +31,8 @@ pub const fn status_label(status: Status) -> Option<Message> {
     match status {
         Status::Booked => Some(t!("web-clinic-status-expected")),
         Status::Arrived => Some(t!("web-clinic-status-waiting")),
-        Status::Fulfilled => Some(t!("web-clinic-attended")),
-        Status::NoShow => Some(t!("web-clinic-no-show")),
+        Status::Fulfilled => Some(t!("web-ward-seen")),
+        Status::NoShow => Some(t!("web-ward-no-show")),
         _ => None,
     }
 }
@@ -91,7 +92,7 @@ impl VisitList<'_> {
                 small { (facts.join(" · ")) }
             }
             div.state { (self.tags(booking)) }
-            div.steps { (self.buttons(booking)) }
+            div.buttons { (self.buttons(booking)) }
         } }
     }
 
@@ -122,10 +123,10 @@ impl VisitList<'_> {
                 span.tag { (context.cell_title(schedules::modality(booking.modality))) }
             }
             @if !booking.overcapacity_reason.is_empty() {
-                span.tag.plain { (t!(context, "web-clinic-overbooked")) }
+                span.tag.plain { (capitalize(t!(context, "web-ward-overbooked"))) }
             }
             @if is_expected && booking.attending_time.is_some() {
-                span.tag { (t!(context, "web-clinic-confirmed")) }
+                span.tag { (capitalize(t!(context, "web-ward-attendance-confirmed"))) }
             } @else if let Some(delivery) = self.contacts.delivery(booking) {
                 @if is_expected { (context.delivery_tag(delivery.status())) }
             }
@@ -136,14 +137,14 @@ impl VisitList<'_> {
         let (now, start) = (self.context.now, datetime::moment(booking.slot_start_time));
         html! {
             @if booking.status() == Status::Booked {
-                @if start <= now { (self.button(booking, "absent", t!("web-clinic-no-show"))) }
+                @if start <= now { (self.button(booking, "absent", t!("web-ward-no-show"))) }
                 @if start.seconds_since(now) <= ARRIVAL_EARLY_SECONDS_MAX {
-                    (self.button(booking, "arrived", t!("web-clinic-arrived")))
+                    (self.button(booking, "arrived", t!("web-ward-arrived")))
                 }
             }
             (self.undo_button(booking))
             @if booking.status() == Status::Arrived {
-                (self.button(booking, "seen", t!("web-clinic-attended")))
+                (self.button(booking, "seen", t!("web-ward-seen")))
             }
         }
     }

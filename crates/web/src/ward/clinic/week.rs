@@ -5,7 +5,7 @@ use super::load::{self, Load, Owner, Row};
 use super::period::{Clinic, Period, add_days};
 use super::visits::{self, VisitList};
 use super::{check_in, day, timetable};
-use crate::components::layout::Layout;
+use crate::components::layout::{self, Layout};
 use crate::components::{occupancy, places};
 use crate::limits::NEXT_APPOINTMENTS_SHOWN;
 use crate::request::context::RequestContext;
@@ -26,8 +26,8 @@ struct Week<'a> {
     rows: BTreeMap<Owner, Row>,
 }
 
-/// Renders the week that contains `date`. The page does not update itself, because each update
-/// would be an audited read of every patient of the week.
+/// Renders the week that contains `date`; by default this week or, once it is over, the next. The
+/// page does not update itself, because each update would be an audited read of all its patients.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let clinic = Clinic::fetch(context).await?;
     let date = clinic.requested_date(context)?;
@@ -35,6 +35,10 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let period = Period { first, last: add_days(first, 6) };
     let appointments = clinic.appointments(context, period).await?;
     let week = Week::fetch(context, &clinic, period, &appointments).await?;
+    if !context.fields.has("date") && week.days().into_iter().all(|day| week.is_over(day)) {
+        let next = context.fields.clone().with("date", add_days(first, 7));
+        return layout::redirect(&next.to_url("week"));
+    }
     let appointments = match period.contains(clinic.today) {
         true => appointments,
         false => clinic.appointments(context, Period::day(clinic.today)).await?,
@@ -77,7 +81,7 @@ async fn today_panel(
     html! { section.panel.next aria-labelledby="today" {
         div.toolbar {
             div.row {
-                h2 id="today" { (t!(context, "web-clinic-today")) }
+                h2 id="today" { (t!(context, "web-ward-today-appointments")) }
                 small.end { (visits::totals(context, &today)) }
             }
             (check_in::form(context, None, true))
@@ -111,7 +115,11 @@ impl<'a> Week<'a> {
     ) -> Result<Self, PageError> {
         let schedules = clinic.schedules(context).await?;
         let services = clinic.services().map(|service| &service.name).collect();
-        let slots = clinic.slots(context, services, period).await?;
+        let mut slots = clinic.slots(context, services, period).await?;
+        // A schedule lists its own closures. Its other blocked slots belong to former shifts.
+        slots.retain(|slot| {
+            !slot.blocked || schedules.iter().all(|one| one.service != slot.service)
+        });
         let in_week = |one: &&v1::Commitment| period.contains(clinic.date_of(one.slot_start_time));
         let appointments: Vec<_> = appointments.iter().filter(in_week).collect();
         let mut rows = load::count(&slots, &appointments, context.now, |time| clinic.date_of(time));
@@ -138,12 +146,19 @@ impl<'a> Week<'a> {
 
     /// Returns the days to show. A weekend day is left out if nothing happens on it.
     fn days(&self) -> Vec<LocalDate> {
-        let is_shown = |date: &LocalDate| {
-            !matches!(date.weekday(), Weekday::Saturday | Weekday::Sunday)
-                || *date == self.clinic.today
-                || self.loads_on(*date).next().is_some()
-        };
+        let is_shown =
+            |date: &LocalDate| *date == self.clinic.today || !self.is_idle_weekend(*date);
         (0..7).map(|days| add_days(self.period.first, days)).filter(is_shown).collect()
+    }
+
+    /// Returns whether a day has passed, or is a weekend day on which nothing happens.
+    fn is_over(&self, date: LocalDate) -> bool {
+        date < self.clinic.today || self.is_idle_weekend(date)
+    }
+
+    fn is_idle_weekend(&self, date: LocalDate) -> bool {
+        matches!(date.weekday(), Weekday::Saturday | Weekday::Sunday)
+            && self.loads_on(date).next().is_none()
     }
 
     fn totals(&self) -> Markup {
@@ -153,8 +168,10 @@ impl<'a> Week<'a> {
         let booked = occupancy::percent(sum(|load| load.booked), sum(|load| load.places));
         html! { @if let Some(percent) = booked { p.row.end {
             span {
-                strong.large.free { (sum(|load| load.free)) } " "
-                (t!(self.context, "web-clinic-free-this-week"))
+                @let free = sum(|load| load.free);
+                strong.large.free { (free) } " "
+                @if free == 1 { (t!(self.context, "web-clinic-free-one-this-week")) }
+                @else { (t!(self.context, "web-clinic-free-this-week")) }
             }
             span { strong.large { (percent) " %" } " " (t!(self.context, "web-clinic-booked")) }
         } } }
@@ -170,7 +187,9 @@ impl<'a> Week<'a> {
             h2 id="week" { (t!(context, "web-clinic-week-range", first, last)) }
             div.row.end.screen {
                 @if !self.period.contains(self.clinic.today) {
-                    a href="week" { (t!(context, "web-clinic-go-today")) }
+                    a href=(with("date", self.clinic.today).to_url("week")) {
+                        (t!(context, "web-clinic-go-today"))
+                    }
                 }
                 a.button href="services" { (t!(context, "web-clinic-close-or-open")) }
             }
@@ -265,7 +284,9 @@ impl<'a> Week<'a> {
     fn closure(&self, owner: &Owner, row: &Row, date: LocalDate) -> Option<Message> {
         let day = date.to_string();
         let schedules = self.schedules.iter().filter(|one| row.services.contains(&one.service));
-        let mut closures = schedules.clone().flat_map(|one| &one.exceptions).filter(|entry| {
+        let entries =
+            schedules.clone().flat_map(|one| one.exceptions.iter().chain(&one.blocked_times));
+        let mut closures = entries.filter(|entry| {
             let last = (&entry.last_date).max(&entry.first_date);
             entry.slot_minutes == 0 && (&entry.first_date..=last).contains(&&day)
         });
