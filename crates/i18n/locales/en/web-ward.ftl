@@ -72,11 +72,8 @@ web-ward-overbooked = overbooked
 web-ward-not-confirmed-yet = not confirmed yet
 web-ward-attendance-confirmed = attendance confirmed
 
-web-ward-appointments-practitioner = Appointments by practitioner
 web-ward-day = Day
-web-ward-show-2 = Show
 web-ward-appointments-date = Appointments on { $date }
-web-ward-practitioner-no-shift-day = That practitioner has no shift that day.
 
 web-ward-consultation-schedule = Consultation schedule
 web-ward-shifts = Shifts

@@ -72,11 +72,8 @@ web-ward-overbooked = sobrecupo
 web-ward-not-confirmed-yet = aún sin confirmar
 web-ward-attendance-confirmed = confirmó su asistencia
 
-web-ward-appointments-practitioner = Citas por profesional
 web-ward-day = Día
-web-ward-show-2 = Ver
 web-ward-appointments-date = Citas del { $date }
-web-ward-practitioner-no-shift-day = Ese profesional no tiene turno ese día.
 
 web-ward-consultation-schedule = Horarios de consulta
 web-ward-shifts = Turnos
