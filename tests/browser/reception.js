@@ -28,7 +28,10 @@ async function registerPatient(demo, day, details) {
   const person = { curp: sampleCurp(day) };
   const { number } = await demo.call("ward", "people", { person });
   const { institutionCode } = await demo.call("ward", "caller");
-  const { feeds = [] } = await demo.call("operator", "feeds?consistency.linearizable=true");
+  const { feeds = [] } = await demo.call(
+    "operator",
+    "affiliationFeeds?consistency.linearizable=true",
+  );
   const feed = feeds.find((/** @type {any} */ item) => item.institutionCode === institutionCode);
   await demo.call("operator", `institutions/${institutionCode}/affiliations:feed`, {
     sequence: Number(feed?.sequence ?? 0) + 1,
@@ -110,7 +113,7 @@ export const receptionTasks = {
     await ward.expectText("Su cita es otro día");
     await scan(ward, double.curp);
     await ward.expectText(/varias citas hoy.*Noé Ejemplo/, "clinic-several");
-    await ward.activate("Llegó", `#visit-${twice[1]}`);
+    await ward.activate(/^Llegó/, `#visit-${twice[1]}`);
     assert.deepEqual(await Promise.all([...twice, later].map(status)), [
       "BOOKED",
       "ARRIVED",
@@ -155,7 +158,7 @@ export const receptionTasks = {
     await scan(ward, single.curp);
     await ward.expectText("Se registró que no llegó");
     await ward.activate("Deshacer");
-    await ward.activate("Llegó");
+    await ward.activate(/^Llegó/);
     assert.equal(await status(id), "ARRIVED");
   },
 
