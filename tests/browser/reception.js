@@ -41,7 +41,7 @@ async function registerPatient(demo, day, details) {
   return { curp: person.curp, number };
 }
 
-/** Adds a service to the clinic. @param {Demo} demo @param {string} code @param {number} outpatient */
+/** Adds a service. @param {Demo} demo @param {string} code @param {number} outpatient */
 async function addService(demo, code, outpatient) {
   const { facility } = await demo.call("ward", "caller");
   await demo.call("ward", `${facility}/services`, { service: { code, kind: { outpatient } } });
@@ -160,6 +160,22 @@ export const receptionTasks = {
     await ward.activate("Deshacer");
     await ward.activate(/^Llegó/);
     assert.equal(await status(id), "ARRIVED");
+  },
+
+  async "a clinic checks a patient in by credential"({ ward, citizen, demo, script }) {
+    const { person } = await demo.call("citizen", "caller");
+    const service = await addService(demo, script ? "z-card-1" : "z-card-2", 47);
+    const id = await book(demo, (await openSlotsNow(demo, service)).slots[1], person);
+    await citizen.open("/web/citizen/credential");
+    const credential = (await citizen.page.locator("pre").textContent()) ?? "";
+    await ward.open("/web/ward/week");
+    await scan(ward, credential.slice(0, -8));
+    await ward.page.locator("main [role=alert]").waitFor();
+    assert.equal((await getBooking(demo, id)).status, "COMMITMENT_STATUS_BOOKED");
+    await scan(ward, credential);
+    await ward.expectText("Llegada registrada");
+    await ward.activate("Deshacer");
+    await demo.call("ward", `bookings/${id}:cancel`, {});
   },
 
   async "a clinic adds a service, names its doctor and closes a day"({ ward, demo, script }) {
