@@ -5,8 +5,8 @@ mod outlines;
 mod postcodes;
 mod states;
 
-pub use postcodes::state_of_postcode;
 pub use outlines::{MAP_SIZE, Outline, outlines};
+pub use postcodes::state_of_postcode;
 pub use states::{STATES, State, Town};
 
 /// Returns the state with these two letters of a CLUES.

@@ -51,6 +51,9 @@ pub const ACCESS_PAGES_MAX: usize = 4;
 /// in the 200 bytes that the service accepts.
 pub const REASON_CHARACTERS_MAX: usize = 160;
 
+/// The number of appointments beside the week: as many as fit on a laptop's screen.
+pub const NEXT_APPOINTMENTS_SHOWN: usize = 8;
+
 /// How far ahead appointments are searched, in days.
 pub const SEARCH_AHEAD_DAYS: u64 = 180;
 

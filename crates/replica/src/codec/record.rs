@@ -10,10 +10,9 @@ use ledger::model::{
     Agenda, AgendaId, Author, Calendar, CalendarOwner, Case, CaseSummary, Commitment,
     CommitmentExtras, CommitmentId, Consent, ConsentId, ConsentRequest, ConsentRequestId, Day,
     Envelope, EnvelopeKey, EnvelopeKeys, ExcessClaim, Facility, FacilityId, Institution,
-    InstitutionCode, Intake, Justification, JustificationId, Moment, Order, OrderId, Person,
-    PersonDetails, PersonId, Policy, PolicyVersion, Referral, ReferralId, Restoration, Service,
-    ServiceCode, ServiceId, Unreliability, Ward, WardReport,
-OneTimeCode,
+    InstitutionCode, Intake, Justification, JustificationId, Moment, OneTimeCode, Order, OrderId,
+    Person, PersonDetails, PersonId, Policy, PolicyVersion, Referral, ReferralId, Restoration,
+    Service, ServiceCode, ServiceId, Unreliability, Ward, WardReport,
 };
 use ledger::model::{DisplayName, StaffMember};
 use ledger::{CachedOutcome, Feed, Journal, Meta};

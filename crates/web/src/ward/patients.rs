@@ -10,7 +10,6 @@ use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use i18n::t;
 use maud::{Markup, html};
-use output::tables::{labels, schedules};
 use wire::v1::{self, CommitmentStatus as Status};
 
 /// Renders a booking's case number and service.
@@ -70,52 +69,4 @@ fn render_admitted(
     }
 }
 
-/// Lists today's appointments, and earlier ones with no recorded outcome.
-pub async fn today(context: &RequestContext<'_>) -> PageResult {
-    let facility = context.facility(&context.caller.facility).await?;
-    let day = |moment| datetime::zone(&facility.time_zone).to_local(moment).date;
-    let start = |commitment: &v1::Commitment| datetime::moment(commitment.slot_start_time);
-    let mut all = super::fetch_active_bookings(context, context.read_consistency()).await?;
-    all.retain(|commitment| commitment.number == 0 && commitment.status() != Status::Held);
-    all.retain(|commitment| day(start(commitment)) <= day(context.now));
-    all.sort_by_key(|commitment| (day(start(commitment)) < day(context.now), start(commitment)));
-    let rows = all.iter().map(|commitment| {
-        html! {
-            p {
-                strong {
-                    (context.short_time(commitment.slot_start_time, &commitment.time_zone))
-                } " · "
-                (booking_label(context, commitment, &facility))
-                " · " (context.cell_text(labels::commitment_status(commitment.status)))
-                @if commitment.attending_time.is_some() {
-                    " · " (t!(context, "web-ward-attendance-confirmed"))
-                }
-                @if !commitment.overcapacity_reason.is_empty() {
-                    " · " (t!(context, "web-ward-overbooked"))
-                }
-                @if commitment.modality != 0 {
-                    " · " a href=(booking::url(commitment.id)) {
-                        (context.cell_text(schedules::modality(commitment.modality)))
-                    }
-                }
-            }
-            @if commitment.status() == Status::Arrived {
-                (record::button(context, commitment, Step::Seen))
-            } @else {
-                @if start(commitment) < context.now {
-                    (record::button(context, commitment, Step::NoShow))
-                }
-                (record::button(context, commitment, Step::Arrival))
-            }
-        }
-    });
-    let body = html! {
-        (record::render_notice(context))
-        div id="day" data-live {
-            (forms::counted_list(t!(context, "web-ward-today-appointments"), rows))
-        }
-        (super::appointments::lookup_form(context))
-        p { a href="practitioner" { (t!(context, "web-ward-appointments-practitioner")) } }
-    };
-    context.live_page(&facility.display_name, "live", body)
 }
