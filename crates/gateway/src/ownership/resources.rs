@@ -62,11 +62,6 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         Operation::LeaveWaiting(op) => vec![waiting_entry(view, op.service, op.person)?],
         Operation::RequestReferral(op) => referral_request(op.origin, op.person),
         Operation::QueueMessage(_) | Operation::RecordDelivery(_) => vec![Resource::AllPeople],
-
-        // A person who consents or registers is assumed to be present with the staff who record it,
-        // so the person need not be covered by the staff's institution.
-        Operation::GrantConsent(op) => vec![Resource::Patient(op.person)],
-        Operation::RegisterPerson(op) => vec![Resource::Patient(op.person)],
         // The details service checks the caller's relationship to the person and its legal basis.
         Operation::PutDetails(_) | Operation::VerifyPhone(_)
         | Operation::RecordDisclosures(_) => Vec::new(),

@@ -3,9 +3,8 @@
 use super::cases::{self, Cases};
 use super::record::{self, Step};
 use super::{board, notice};
-use crate::components::booking;
 use crate::components::patients::Patients;
-use crate::components::{datetime, forms, places};
+use crate::components::{forms, places};
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use i18n::t;
@@ -67,6 +66,4 @@ fn render_admitted(
             }
         }
     }
-}
-
 }
