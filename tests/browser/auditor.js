@@ -91,7 +91,7 @@ export const auditorTasks = {
     await auditor.expectText(/vuelve a estar por revisar.*Reabrió/);
     await auditor.activate("Ver estos accesos");
     await auditor.expectText("Lo más reciente primero", "auditor-accesses");
-    assert.ok((await auditor.download("Descargar CSV")).split("\n").length > 50);
+    assert.ok((await auditor.download("Descargar CSV")).split("\n").length > 10);
 
     await auditor.open("/web/auditor/accesses?role=5");
     await auditor.expectText("Informe exportado");

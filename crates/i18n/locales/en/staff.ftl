@@ -2,15 +2,15 @@
 
 ## Errors and notices.
 
-staff-citizen-has-no-name = a citizen's login has no display name; name a staff login, such as staff/desk:17
-staff-login-has-no-room = only a practitioner has a room; leave it empty
+staff-citizen-has-no-name = names a citizen, who has no display name; name a staff login, such as staff/desk:17
+staff-login-has-no-room = is only for practitioners; leave it empty
 staff-invisible-character = contains an invisible character; type the text instead of pasting it
 staff-specify-member = Sign in, or say whose name it is with --login, or with --facility and --practitioner.
 staff-beds-await-confirmation = The beds cannot be booked until an operator confirms them: { $confirm }
-staff-period-reversed = the first day is after the last day; swap them
-staff-findings-filter = findings can be filtered only by period, role and facility
-staff-own-finding = this finding is about your own access; ask a colleague to review it
-staff-unknown-finding = there is no such finding; copy its name from the list of findings
+staff-period-reversed = is after the last day; swap them
+staff-findings-filter = can select findings only by period, role and facility
+staff-own-finding = names a finding about your own access; ask a colleague to review it
+staff-unknown-finding = matches no finding; copy the name from the list of findings
 staff-report-incomplete = This report is incomplete: accesses up to { $until } may be missing. Choose a facility or an earlier last day to reach further back.
 staff-rows-omitted = There are more results than can be shown. Choose a shorter period, a role or a facility.
 

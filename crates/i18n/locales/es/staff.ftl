@@ -2,15 +2,15 @@
 
 ## Errors and notices.
 
-staff-citizen-has-no-name = la cuenta de un ciudadano no lleva nombre visible; indica una cuenta del personal, como staff/desk:17
-staff-login-has-no-room = solo los profesionales tienen consultorio; déjalo vacío
+staff-citizen-has-no-name = indica a un ciudadano, que no lleva nombre visible; indica una cuenta del personal, como staff/desk:17
+staff-login-has-no-room = es solo para profesionales; déjalo vacío
 staff-invisible-character = contiene un carácter invisible; escribe el texto en vez de pegarlo
 staff-specify-member = Inicia sesión, o indica de quién es el nombre con --login, o con --facility y --practitioner.
 staff-beds-await-confirmation = Las camas no se podrán reservar hasta que un operador las confirme: { $confirm }
-staff-period-reversed = el primer día es posterior al último; intercámbialos
-staff-findings-filter = los hallazgos solo se filtran por periodo, rol y unidad médica
-staff-own-finding = este hallazgo trata de tus propios accesos; pide a un colega que lo revise
-staff-unknown-finding = no existe ese hallazgo; copia su nombre de la lista de hallazgos
+staff-period-reversed = es posterior al último día; intercámbialos
+staff-findings-filter = solo admite periodo, rol y unidad médica para los hallazgos
+staff-own-finding = indica un hallazgo sobre tus propios accesos; pide a un colega que lo revise
+staff-unknown-finding = no corresponde a ningún hallazgo; copia el nombre de la lista de hallazgos
 staff-report-incomplete = Este informe está incompleto: pueden faltar accesos hasta { $until }. Elige una unidad médica o un último día anterior para llegar más atrás.
 staff-rows-omitted = Hay más resultados de los que se pueden mostrar. Elige un periodo más corto, un rol o una unidad médica.
 
@@ -29,7 +29,7 @@ staff-kind-booking = reserva en otra institución
 staff-kind-rejected = intento rechazado
 staff-kind-staff-statement = consentimiento declarado por el personal
 staff-kind-bulk = búsqueda o exportación
-staff-basis-duties = funciones del puesto
+staff-basis-duties = sus funciones
 staff-rule-unspecified = acceso inusual
 staff-rule-many-people = muchas más personas que sus pares
 staff-rule-rejections = muchos intentos rechazados

@@ -8,6 +8,7 @@ use i18n::t;
 use input::values;
 use ledger::model::Day;
 use maud::{Markup, html};
+use output::Cell;
 use output::tables::accesses;
 use wire::v1::{self, Role};
 
@@ -105,6 +106,9 @@ pub fn day(context: &RequestContext<'_>, text: &str) -> String {
 pub fn period(context: &RequestContext<'_>, coverage: Option<&v1::AccessCoverage>) -> String {
     let v1::AccessCoverage { first_day, last_day, .. } = coverage.cloned().unwrap_or_default();
     let (first, last) = (day(context, &first_day), day(context, &last_day));
+    if first == last {
+        return context.cell_title(Cell::Text(first));
+    }
     t!(context, "web-auditor-period", first, last)
 }
 

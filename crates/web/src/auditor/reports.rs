@@ -63,8 +63,8 @@ pub async fn accesses(context: &RequestContext<'_>) -> PageResult {
         let older = older.map(|token| context.fields.only(filter::FIELDS).with("from", token));
         let count = number(context, ACCESSES_EXPORTED_MAX.unsigned_abs());
         let content = html! {
-            (view::event_table(context, &list.events, older).await?)
             (export_link(context, &t!(context, "web-auditor-export-limit", count)))
+            (view::event_table(context, &list.events, older).await?)
         };
         Ok((list.coverage, content))
     };
