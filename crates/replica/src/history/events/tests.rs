@@ -140,3 +140,24 @@ fn trails_are_newest_first_and_backfilled_if_missing() {
     catch_up(&mut follower, &world.reader());
     assert_eq!(read(at, all).unwrap(), at_facility);
 }
+
+#[test]
+fn older_index_serves_its_trails_until_accesses_are_backfilled() {
+    let mut world = World::busy();
+    world.refer();
+    let (history, mut follower) = open(MemoryStorage);
+    catch_up(&mut follower, &world.reader());
+    {
+        let index = history.index();
+        let index = index.as_deref().unwrap();
+        let removal = Change::Remove { key: key::access_watermark_key() };
+        index.apply_batch(&[removal], index.mark().unwrap()).unwrap();
+    }
+    world.merge();
+    follower.step(&world.reader()).unwrap();
+    let read = |trail| history.audit_trail_events(trail, Revision(u64::MAX), None, 3);
+    assert!(matches!(read(AuditTrailKey::Accesses), Err(HistoryError::IndexBehind { .. })));
+    read(AuditTrailKey::Withdrawals).expect("the older trails are complete");
+    catch_up(&mut follower, &world.reader());
+    read(AuditTrailKey::Accesses).expect("the accesses are backfilled");
+}

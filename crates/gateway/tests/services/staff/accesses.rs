@@ -1,0 +1,155 @@
+//! The summary, list and findings of staff's accesses.
+
+use crate::people::consent::{DESK, FACILITY, HOSPITAL, Scenario, scenario};
+use crate::world::{book, request_id, ward};
+use tonic::transport::Channel;
+use tonic::{Code, Status};
+use wire::v1::audit_service_client::AuditServiceClient;
+use wire::v1::{self, AccessBasis, AccessFilter, AccessKind};
+
+type Client = AuditServiceClient<Channel>;
+
+const fn auditor(principal: u64) -> Option<v1::Author> {
+    Some(v1::Author { principal, role: v1::Role::Auditor as i32 })
+}
+
+/// Tries to book for a person of another institution, without a legal basis.
+async fn be_rejected(scenario: &Scenario, times: usize) {
+    for _ in 0..times {
+        let (person, author) = (scenario.number.clone(), Some(DESK));
+        let request = v1::BookRequest { person, author, ..book(&ward(HOSPITAL)) };
+        scenario.world.booking().await.book(request).await.expect_err("there is no basis");
+    }
+}
+
+async fn summary(
+    client: &mut Client,
+    filter: AccessFilter,
+) -> Result<Vec<v1::ViewerSummary>, Status> {
+    let request =
+        v1::GetAccessSummaryRequest { filter: Some(filter), export: false, author: auditor(1) };
+    let response = client.get_access_summary(request).await?.into_inner();
+    assert_eq!(response.coverage.and_then(|it| it.incomplete_until_time), None);
+    Ok(response.viewers)
+}
+
+#[tokio::test]
+async fn summary_counts_what_each_filter_selects() {
+    let scenario = scenario().await;
+    scenario.world.newest_level().await;
+    be_rejected(&scenario, 3).await;
+    let (person, institution_code) = (scenario.by_number(), "IMS".to_owned());
+    let read = v1::GetPersonRequest { person, institution_code, author: Some(FACILITY) };
+    for _ in 0..2 {
+        scenario.world.people().await.get_person(read.clone()).await.expect("she is covered");
+    }
+    let mut client = Client::new(scenario.world.channel(0).await);
+    let all = AccessFilter::default;
+    let (desk, nurse) = ((Some(DESK), 1, 0, 3), (Some(FACILITY), 1, 2, 0));
+    let (role, duties) = (FACILITY.role, AccessBasis::Duties.into());
+    for (filter, expected) in [
+        (all(), &[desk, nurse][..]),
+        (AccessFilter { role, ..all() }, &[nurse]),
+        (AccessFilter { role, basis: duties, ..all() }, &[nurse]),
+        (AccessFilter { basis: AccessBasis::Consent.into(), ..all() }, &[]),
+        (AccessFilter { kind: AccessKind::Rejected.into(), ..all() }, &[desk]),
+        (AccessFilter { viewer: Some(DESK), ..all() }, &[desk]),
+        (AccessFilter { role, facility: format!("facilities/{HOSPITAL}"), ..all() }, &[]),
+        (AccessFilter { last_day: "2020-01-01".into(), ..all() }, &[]),
+    ] {
+        let rows = summary(&mut client, filter.clone()).await.expect("a valid filter").into_iter();
+        let rows =
+            rows.map(|it| (it.viewer.and_then(|it| it.login), it.people, it.reads, it.rejected));
+        assert_eq!(Vec::from_iter(rows), expected, "{filter:?}");
+    }
+    for filter in [
+        AccessFilter { first_day: "2021-01-01".into(), last_day: "2020-01-01".into(), ..all() },
+        AccessFilter { first_day: "ayer".into(), ..all() },
+        AccessFilter { kind: 77, ..all() },
+        AccessFilter { role: v1::Role::Citizen.into(), ..all() },
+    ] {
+        let rejected = summary(&mut client, filter).await.expect_err("an invalid filter");
+        assert_eq!(rejected.code(), Code::InvalidArgument);
+    }
+}
+
+#[tokio::test]
+async fn pages_list_each_access_once_and_exports_are_journalled() {
+    let scenario = scenario().await;
+    scenario.world.newest_level().await;
+    be_rejected(&scenario, 5).await;
+    let mut client = Client::new(scenario.world.channel(0).await);
+    let of = |viewer| Some(AccessFilter { viewer, ..Default::default() });
+    let mut request = v1::ListAccessesRequest {
+        filter: of(Some(DESK)),
+        export: true,
+        page_size: 2,
+        page_token: String::new(),
+        author: auditor(1),
+    };
+    let mut revisions = Vec::new();
+    for is_last in [false, false, true] {
+        let page = client.list_accesses(request.clone()).await.expect("list a page").into_inner();
+        revisions.extend(page.events.iter().map(|event| event.revision));
+        assert_eq!(page.next_page_token.is_empty(), is_last);
+        request.page_token = page.next_page_token;
+    }
+    assert!(revisions.len() == 5 && revisions.is_sorted_by(|a, b| a > b), "{revisions:?}");
+
+    let request = v1::ListAccessesRequest { filter: of(auditor(1)), page_size: 9, ..request };
+    let own = client.list_accesses(request).await.expect("list the auditor's").into_inner().events;
+    let exports = own.iter().filter(|event| {
+        matches!(&event.happening, Some(v1::event::Happening::Cluster(change))
+            if change.kind() == v1::cluster_change::Kind::ReportExported)
+    });
+    assert_eq!(exports.count(), 3);
+}
+
+/// Returns the newest finding, as a second auditor sees it.
+async fn finding(client: &mut Client) -> Option<v1::Finding> {
+    let request = v1::GetFindingsRequest { filter: None, author: auditor(2) };
+    let found = client.get_findings(request).await.expect("get the findings").into_inner();
+    found.findings.into_iter().max_by_key(|finding| finding.day.clone())
+}
+
+async fn review(client: &mut Client, name: &str, note: &str, reopen: bool) -> Result<(), Status> {
+    let (name, note, request_id) = (name.into(), note.into(), request_id());
+    let request = v1::ReviewFindingRequest {
+        name,
+        note,
+        reopen,
+        request_id,
+        author: auditor(1),
+        policy_version: None,
+    };
+    client.review_finding(request).await.map(drop)
+}
+
+#[tokio::test]
+async fn colleague_sees_a_review_until_it_is_reopened_or_outgrown() {
+    let scenario = scenario().await;
+    scenario.world.newest_level().await;
+    let client = &mut Client::new(scenario.world.channel(0).await);
+    be_rejected(&scenario, 9).await;
+    assert_eq!(finding(client).await, None);
+    // One day has ten of these, even if midnight passes.
+    be_rejected(&scenario, 10).await;
+    let found = finding(client).await.expect("the rejections are unusual");
+    assert!(found.open && found.name.ends_with("/desk:5/rejections"), "{found:?}");
+
+    let (night, own) =
+        (found.name.replace("rejections", "night"), found.name.replace("desk:5", "auditor:1"));
+    let name = &found.name;
+    for (name, note) in [(name, " "), (name, "es XEXA400101HDFBBB01"), (&night, "x"), (&own, "x")] {
+        let rejected = review(client, name, note, false).await.expect_err(name);
+        assert_eq!(rejected.code(), Code::InvalidArgument, "{rejected:?}");
+    }
+    for (note, reopen) in [("Capacitación", false), ("", true), ("Aclarado", false)] {
+        review(client, name, note, reopen).await.expect("record the review");
+        let found = finding(client).await.expect("the finding stays");
+        assert_eq!((found.open, &*found.reviews[0].note), (reopen, note));
+        assert_eq!(found.reviews[0].auditor.as_ref().and_then(|it| it.login), auditor(1));
+    }
+    be_rejected(&scenario, 19).await;
+    assert!(finding(client).await.expect("the finding stays").open);
+}

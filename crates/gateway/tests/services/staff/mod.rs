@@ -1,0 +1,16 @@
+//! Staff: their names, the services that they add, and reports of their accesses.
+
+mod accesses;
+mod added_services;
+mod names;
+
+use crate::callers::{AuthenticatedNode, Connection};
+use crate::tokens::token_claims;
+use auth::TokenClaims;
+use ledger::model::{Clues, Role};
+
+/// Returns a connection of a staff login that works at `clues`, or nowhere if that is empty.
+fn staff(node: &AuthenticatedNode, role: Role, principal: u64, clues: &str) -> Connection {
+    let facility = Clues::parse(clues).ok();
+    node.signed_in(&TokenClaims { facility, ..token_claims(principal, role) })
+}
