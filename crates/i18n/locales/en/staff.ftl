@@ -11,7 +11,7 @@ staff-period-reversed = is after the last day; swap them
 staff-findings-filter = can select findings only by period, role and facility
 staff-own-finding = names a finding about your own access; ask a colleague to review it
 staff-unknown-finding = matches no finding; copy the name from the list of findings
-staff-report-incomplete = This report is incomplete: accesses up to { $until } may be missing. Choose a facility or an earlier last day to reach further back.
+staff-report-incomplete = This report is incomplete: accesses up to { $until } may be missing. If that is just now, the server is still indexing; try again shortly. Otherwise, choose a facility or an earlier last day.
 staff-rows-omitted = There are more results than can be shown. Choose a shorter period, a role or a facility.
 
 ## Labels.

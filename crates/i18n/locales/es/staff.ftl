@@ -11,7 +11,7 @@ staff-period-reversed = es posterior al último día; intercámbialos
 staff-findings-filter = solo admite periodo, rol y unidad médica para los hallazgos
 staff-own-finding = indica un hallazgo sobre tus propios accesos; pide a un colega que lo revise
 staff-unknown-finding = no corresponde a ningún hallazgo; copia el nombre de la lista de hallazgos
-staff-report-incomplete = Este informe está incompleto: pueden faltar accesos hasta { $until }. Elige una unidad médica o un último día anterior para llegar más atrás.
+staff-report-incomplete = Este informe está incompleto: pueden faltar accesos hasta { $until }. Si esa hora es la actual, el servidor sigue indexando; inténtalo en un momento. Si no, elige una unidad médica o un último día anterior.
 staff-rows-omitted = Hay más resultados de los que se pueden mostrar. Elige un periodo más corto, un rol o una unidad médica.
 
 ## Labels.

@@ -140,8 +140,10 @@ pub(crate) async fn review(
     // Without peers, every rule has its lowest threshold, so this finds whatever any filter does.
     let FindingId { day, login, .. } = finding;
     let filter = Filter { first_day: day, last_day: day, viewer: Some(login), ..Filter::default() };
-    let (found, scanned) = find(gateway, filter, scan::range_of(gateway, &filter).await?).await?;
-    if scanned.stopped_at.is_none() && found.iter().all(|other| other.id != finding) {
+    let range = scan::range_of(gateway, &filter).await?;
+    let (found, scanned) = find(gateway, filter, range).await?;
+    let is_complete = scanned.stopped_at.is_none() && range.missing_until.is_none();
+    if is_complete && found.iter().all(|other| other.id != finding) {
         return invalid(t!("staff-unknown-finding").into());
     }
     let review = ReviewFinding { finding, note, reopen: input.reopen };

@@ -33,8 +33,9 @@ pub(super) struct Range {
     pub start: Moment,
     /// The newest revision to read.
     pub last: Revision,
-    /// The time of the newest deleted event, if that is in the range.
-    pub deleted_until: Option<Moment>,
+    /// The time up to which events may be missing, because they were deleted or are not yet
+    /// indexed.
+    pub missing_until: Option<Moment>,
 }
 
 /// How far a scan got.
@@ -52,7 +53,7 @@ impl Range {
         v1::AccessCoverage {
             first_day: time::day_text(filter.first_day),
             last_day: time::day_text(filter.last_day),
-            incomplete_until_time: cut_at.or(self.deleted_until).and_then(time::timestamp),
+            incomplete_until_time: cut_at.max(self.missing_until).and_then(time::timestamp),
         }
     }
 }
@@ -64,12 +65,17 @@ impl Scanned {
     }
 }
 
-/// Returns the range of a filter's period, once the index has caught up.
+/// Returns the range of a filter's period, after waiting briefly for the index to catch up.
 pub(super) async fn range_of(gateway: &GatewayState, filter: &Filter) -> Result<Range, ApiError> {
-    let newest = gateway.replica.view().revision();
+    let (newest, now) = gateway.replica.with_latest_view(|view| (view.revision(), view.moment()));
     history::wait_for_index(gateway, newest).await;
+    let indexed = gateway.replica.history_revision().unwrap_or(Revision::ZERO);
     let (start, end) = (filter.first_day.start(), filter.end());
-    gateway.read_tree(move |tree| find_range(tree, start, end, newest)).await
+    let mut range = gateway.read_tree(move |tree| find_range(tree, start, end, newest)).await?;
+    if indexed < range.last {
+        range.missing_until = Some(now.min(end));
+    }
+    Ok(range)
 }
 
 fn find_range(
@@ -79,7 +85,7 @@ fn find_range(
     newest: Revision,
 ) -> Result<Range, HistoryError> {
     let oldest = tree.leaf_of(tree.first_retained())?.map_or(tree.size(), |leaf| leaf.number);
-    let deleted_until = tree.head_at(oldest)?.map(|head| head.moment).filter(|at| *at >= start);
+    let missing_until = tree.head_at(oldest)?.map(|head| head.moment).filter(|at| *at >= start);
     let (mut low, mut high) = (oldest, tree.size());
     while low < high {
         let middle = low + (high - low) / 2;
@@ -89,7 +95,7 @@ fn find_range(
         }
     }
     let last = tree.leaf(low)?.map_or(newest, |leaf| leaf.last.min(newest));
-    Ok(Range { start, last, deleted_until })
+    Ok(Range { start, last, missing_until })
 }
 
 /// Journals that the caller receives a report, or saves it as a file.
