@@ -16,7 +16,7 @@ use wire::v1::details_service_client::DetailsServiceClient as Details;
 use wire::v1::people_service_client::PeopleServiceClient as People;
 
 const NAME: &str = "Ana Núñez Ejemplo";
-const BETO: &str = "XEXB400413HOCXXXA";
+const BETO: &str = "XEXB400413HOCXXX0";
 
 fn name(full_name: &str) -> v1::PersonDetails {
     v1::PersonDetails { full_name: full_name.into(), ..Default::default() }
