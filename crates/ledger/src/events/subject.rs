@@ -85,9 +85,7 @@ impl EventKind {
             | Self::Referral { person, .. } => *person,
             Self::Schedule(event) => event.person(),
             Self::Details(event) => event.person(),
-            Self::Represented(representation) | Self::RepresentationEnded(representation) => {
-                Some(representation.person)
-            }
+            Self::Represented(entry) | Self::RepresentationEnded(entry) => Some(entry.person),
             Self::Read(event) => event.person(),
             Self::Booked { crossing: Some(Crossing { person, .. }), .. }
             | Self::Arrived { crossing: Some(Crossing { person, .. }), .. }
