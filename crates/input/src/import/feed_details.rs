@@ -90,7 +90,7 @@ mod tests {
 
     #[test]
     fn valid_details_are_read_and_invalid_ones_reported() {
-        let text = "curp,coverage,from,nombre,apellido paterno,fecha de nacimiento,sexo,celular,cp\n\
+        let text = "curp,coverage,from,nombre,apellido paterno,birth_date,sexo,celular,cp\n\
                     HEGG560427MVZRRL04,active,2026-01-01,Ana,Ejemplo,27/4/1956,M,12345,6700\n\
                     HEGG560427MVZRRL04,active,2026-01-01,,,,,,\n";
         let mut warnings = Warnings::default();

@@ -119,6 +119,42 @@ fn country() -> SyntheticCountry {
 }
 
 #[test]
+fn details_are_restored_and_need_their_key() {
+    use crate::checkpoint::identity_keys::compare_fingerprints;
+    use ledger::model::{Case, Detail, DetailField, Encrypted, FeatureLevel};
+    use ledger::operations::{PutDetails, PutSummary, RaiseLevel};
+
+    let mut country = country();
+    let replaces = country.ledger.policy().map(|(version, _)| version);
+    let policy = Policy { details_days: AddedField(Some(90)), ..policy() };
+    let value = Encrypted::new(&[7, 1, 2]).expect("within the length limit");
+    let set = vec![Detail { field: DetailField::Phone, value: value.clone() }];
+    let case = Case::OfCommitment { commitment: CommitmentId(4) };
+    let (clear, add_only) = (Vec::new(), Vec::new());
+    for operation in [
+        Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }),
+        Operation::PutPolicy(PutPolicy { replaces, policy }),
+        Operation::PutDetails(PutDetails { person: person(1), set, clear, add_only }),
+        Operation::PutSummary(PutSummary { case, value: Some(value) }),
+    ] {
+        let author = author(1, Role::Operator);
+        let applied =
+            country.apply(&[Command { author, ..Command::without_request_id(operation) }]);
+        assert!(matches!(applied[0].outcome, Outcome::Done(_)), "{applied:?}");
+    }
+    let ledger = restored(&written(&country.ledger)).expect("the checkpoint restores");
+    assert_eq!((ledger.find_violation(), ledger.digest()), (None, country.ledger.digest()));
+    assert!(ledger.details(person(1)).is_some() && ledger.case_summary(case).is_some());
+
+    let tokens = (u32::from(link(1).version.get()), 11);
+    let recorded = [tokens, (7, 77)].into();
+    assert_eq!(compare_fingerprints(&ledger, &recorded, &recorded).missing, None);
+    assert_eq!(compare_fingerprints(&ledger, &recorded, &[tokens].into()).missing, Some((7, 2)));
+    let changed = compare_fingerprints(&ledger, &recorded, &[tokens, (7, 78)].into());
+    assert_eq!(changed.mismatched_version, Some(7));
+}
+
+#[test]
 fn people_and_legal_bases_are_restored() {
     let mut country = country();
     assert_eq!(country.ledger.find_violation(), None);
