@@ -153,10 +153,10 @@ fn table(
             (occupancy::bar(percent(region).unwrap_or_default())) b { (percent_text(beds.percent)) }
         } }
         td {
-            @if let Some(before) = region.day_before {
-                small { (figures::change(beds.free, before.free)) } " "
-            }
             span.late[u64::from(beds.free) * 10 < beds.reporting.into()] { (number(beds.free)) }
+            @if let Some(before) = region.day_before {
+                " " small.change { (figures::change(beds.free, before.free)) }
+            }
         }
         td { (number(beds.reporting)) }
         @for value in [beds.stale, region.late_wards, region.overcommitted] {
