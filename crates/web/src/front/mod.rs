@@ -9,7 +9,7 @@ use crate::request::calls::allow_stale;
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::request::fields::with;
-use crate::request::portal::Portal;
+use crate::request::portal::{Portal, ROOT};
 use i18n::{Message, t};
 use maud::{Markup, html};
 use output::Cell;
@@ -31,7 +31,9 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
                     (t!(context, "web-login-beds-appointments-teleconsultations"))
                 }
                 div.actions {
-                    a.button.main href="emergency" { (t!(context, "web-front-emergency")) }
+                    a.button.main href={ (ROOT) "emergency" } {
+                        (t!(context, "web-front-emergency"))
+                    }
                     a.button href=(Portal::Citizen.path()) { (t!(context, "web-front-book")) }
                 }
                 p.hint {
