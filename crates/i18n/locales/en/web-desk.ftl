@@ -31,7 +31,7 @@ web-desk-without-isolation-ventilator = Without isolation or ventilator
 web-desk-later = Later
 web-desk-excluded-places = Excluded places
 web-desk-refer-system-searches = Refer: the system searches and contacts hospitals
-web-desk-credential = Credential
+web-desk-credential = Patient with a credential
 
 web-desk-record-consent = Record their consent
 web-desk-ask-authorise-book = Ask them: do you authorise { $institution } to book places for you and to see your bookings and documents for { $days } days? You can withdraw your consent at any time.

@@ -31,7 +31,7 @@ web-desk-without-isolation-ventilator = Sin aislamiento ni ventilador
 web-desk-later = Más adelante
 web-desk-excluded-places = Lugares descartados
 web-desk-refer-system-searches = Referir: el sistema busca y consulta a los hospitales
-web-desk-credential = Credencial
+web-desk-credential = Paciente con credencial
 
 web-desk-record-consent = Registrar su consentimiento
 web-desk-ask-authorise-book = Pregúntale: ¿autorizas que { $institution } reserve lugares a tu nombre y consulte tus reservas y documentos durante { $days } días? Puedes revocar tu consentimiento cuando quieras.

@@ -23,7 +23,7 @@ pub fn forms(
     let entry = html! {
         label {
             (t!(context, "web-desk-code-received"))
-            input name="otp" inputmode="numeric" required autocomplete="off";
+            input id="otp" name="otp" inputmode="numeric" required autocomplete="off";
         }
         div.actions { button.main[is_sent] { (label) } }
     };
@@ -44,7 +44,7 @@ pub fn consent_card(
     action: &str,
     fields: Fields,
 ) -> Markup {
-    html! { div.card.code-entry.screen id="by-code" {
+    html! { div.card.screen {
         h3 { (t!(context, "web-desk-consent-by-code")) }
         p.hint { (t!(context, "web-desk-consent-by-code-hint")) }
         (forms(context, send, (action, fields), t!(context, "web-desk-consent-with-code")))
@@ -78,5 +78,5 @@ pub async fn send(context: &RequestContext<'_>) -> PageResult {
     let code_use = if page == "details" { Use::ConfirmPhone } else { Use::Consent }.into();
     let person = reference_by_id(&person);
     rpc_write!(context, Messages.send_code(SendCodeRequest { person, code_use }))?;
-    layout::redirect(&query.with("sent", 1).to_url(page))
+    layout::redirect(&(query.with("sent", 1).to_url(page) + "#otp"))
 }

@@ -43,8 +43,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
                 }
             }
         }
-        div id="booking" data-live {
-            h2 { (title(context, &booking)) }
+        h2 id="status" data-live { (title(context, &booking)) }
+        div.columns { div id="booking" data-live {
             @if commitment.undecided_time.is_some() {
                 @let deadline = context.date_time(commitment.undecided_time, booking.zone());
                 (forms::alert(&t!(context, "web-desk-consent-booking-ended", deadline)))
@@ -52,8 +52,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
             (slip(context, &booking))
             (consent::request_card(context, &booking))
             (actions(context, &booking))
-        }
-        (codes::request_form(context, &booking))
+        } (codes::request_form(context, &booking)) }
         (remote)
         (teleconsultation::modality_buttons(context, &booking))
         @if commitment.referral.is_empty() && commitment.end_time.is_none() {

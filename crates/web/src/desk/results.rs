@@ -18,6 +18,8 @@ use wire::v1::{self, BasisKind};
 struct Rows<'a> {
     context: &'a RequestContext<'a>,
     origin: v1::Facility,
+    /// A row names its kind of place only if it differs from this.
+    need_label: String,
     is_emergency: bool,
     /// Whether the best place gets the focus. It does not once the patient has a place.
     has_focus: bool,
@@ -43,7 +45,8 @@ pub async fn render(
         })
     )?;
     let has_focus = case::created_item_url(&case_need.case).is_none();
-    let rows = Rows { context, origin, is_emergency, has_focus };
+    let need_label = context.need_label(Some(&case_need.need));
+    let rows = Rows { context, origin, need_label, is_emergency, has_focus };
     let order = match is_emergency {
         true => t!(context, "web-desk-ordered-by-travel"),
         false => t!(context, "web-desk-ordered-by-cost"),
@@ -51,7 +54,7 @@ pub async fn render(
     Ok(html! { div.results {
         section.card {
             div.row {
-                h2 { (context.need_label(Some(&case_need.need))) }
+                h2 { (rows.need_label) }
                 @if !results.candidates.is_empty() { small.end { (order) } }
             }
             @if results.candidates.is_empty() {
@@ -106,6 +109,7 @@ impl Rows<'_> {
     /// Renders a place. `nth` is its index in the ranking, if it is part of it.
     async fn row(&self, place: &v1::Candidate, nth: Option<usize>, fields: Fields) -> Markup {
         let context = self.context;
+        let kind = context.kind_label(place.kind);
         let needs_consent = place.basis() == BasisKind::ConsentRequest;
         let books_directly = self.is_emergency && !needs_consent;
         let label = match (needs_consent, books_directly) {
@@ -126,6 +130,7 @@ impl Rows<'_> {
                     strong { (place.facility_display_name) }
                     small {
                         (places::institution_label(&place.institution)) " · "
+                        @if kind != self.need_label { (kind) " · " }
                         (self.basis(place))
                     }
                 }
