@@ -5,6 +5,7 @@ import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { bookSlot, revokeConsent } from "./citizen.js";
 import { binary } from "./demo.js";
+import { readMessage } from "./messages.js";
 import {
   CURP,
   cancelBooking,
@@ -18,6 +19,18 @@ import { createVisitor } from "./visitor.js";
 
 /** @typedef {import("./steps.js").Fixture} Fixture */
 
+const NAMELESS = "XEXA810203HDFCCC01";
+
+/** Makes the desk's institution cover two patients. @param {Fixture["demo"]} demo */
+async function coverPatients(demo) {
+  const { institutionCode } = await demo.call("desk", "caller");
+  const line = { coverage: "COVERAGE_ACTIVE", fromDate: "2020-01-01" };
+  await demo.call("operator", `institutions/${institutionCode}/affiliations:feed`, {
+    sequence: 1,
+    lines: [MOTHER, NAMELESS].map((curp) => ({ person: { curp }, ...line })),
+  });
+}
+
 /** @param {Fixture["demo"]} demo @param {string} id */
 const getReferral = async (demo, id) =>
   (await demo.call("desk", `referrals/${id}?consistency.linearizable=true`)).referral;
@@ -27,6 +40,21 @@ async function closeReferral(desk) {
   await desk.expand("Cerrar la referencia");
   await desk.activate("Fue a otra parte");
   await desk.expectText("Cerrada");
+}
+
+/**
+ * Runs `send`, and returns the code that it sends to the demo's phone.
+ * @param {Fixture["demo"]} demo @param {() => Promise<unknown>} send
+ */
+async function receiveCode(demo, send) {
+  // The phone is served by the demo's process.
+  demo.resume();
+  try {
+    await send();
+    return (await readMessage(demo, /^\d{6} /)).slice(0, 6);
+  } finally {
+    demo.pause();
+  }
 }
 
 /** Signs in another clerk of the desk's facility. @param {Fixture} fixture */
@@ -54,11 +82,7 @@ async function justifyAll(desk) {
 /** @type {Record<string, (fixture: Fixture) => Promise<void>>} */
 export const deskTasks = {
   async "a desk registers a helper and reschedules their booking"({ desk, citizen, demo }) {
-    const { institutionCode } = await demo.call("desk", "caller");
-    await demo.call("operator", `institutions/${institutionCode}/affiliations:feed`, {
-      sequence: 1,
-      lines: [{ person: { curp: MOTHER }, coverage: "COVERAGE_ACTIVE", fromDate: "2020-01-01" }],
-    });
+    await coverPatients(demo);
     await desk.open("/web/desk/");
     await desk.submit(MOTHER);
     const motherUrl = desk.page.url();
@@ -162,9 +186,10 @@ export const deskTasks = {
     await colleague.close();
   },
 
-  async "a desk records a patient's details and finds them by name"({ desk }) {
+  async "a desk records a patient's details and finds them by name"({ desk, demo }) {
+    await coverPatients(demo);
     await desk.open("/web/desk/");
-    await desk.activate("Paciente sin identificar");
+    await desk.submit(NAMELESS);
     await desk.submit("cama hombre 45 años motivo: herida en el pie");
     await desk.activate("Rojo");
     await desk.activate("Reservar ahora");
@@ -179,6 +204,9 @@ export const deskTasks = {
     await desk.page.fill("[name=phone]", "555 555 0100");
     await desk.submit();
     await desk.expectText(/Íñigo Prueba Muestra.*Datos guardados.*Verificar/, "desk-details");
+    await desk.page.fill("#otp", await receiveCode(demo, () => desk.activate("Enviar un código")));
+    await desk.submit();
+    await desk.expectText(/Verificado/);
     await desk.page.fill("[name=phone]", "");
     await desk.submit();
     assert.equal(await desk.page.inputValue("[name=phone]"), "");
@@ -193,6 +221,41 @@ export const deskTasks = {
     await desk.expectText(/Íñigo Prueba Muestra.*54 años/, "desk-named");
     assert.doesNotMatch(await desk.page.title(), /Prueba/);
     await closeReferral(desk);
+  },
+
+  async "a desk takes consent by a one-time code"({ desk, demo, script }) {
+    const serial = Number(script);
+    const temporary = { kind: "STANDING_FOREIGNER", clues: "DFIMS999970", label: `CODE${serial}` };
+    const { number } = await demo.call("operator", "people", { person: { temporary } });
+    const person = { number };
+    const details = { fullName: "Eva Ejemplo Prueba", phone: `550000017${serial}` };
+    await demo.call("operator", "people:putDetails", { person, details });
+    const oneTimeCode = await receiveCode(demo, () =>
+      demo.call("operator", "people:sendCode", { person, codeUse: "USE_CONFIRM_PHONE" }),
+    );
+    await demo.call("operator", "people:confirmPhone", { person, oneTimeCode });
+    const sendCode = () => receiveCode(demo, () => desk.activate(/Enviar (un|otro) código/));
+
+    await desk.open("/web/desk/");
+    await desk.submit(Buffer.from(number, "base64").toString("hex"));
+    await desk.expectText("Nombre no disponible");
+    const patientUrl = desk.page.url();
+    await desk.submit("cama adulto verde");
+    await desk.activate("Apartar y pedir consentimiento");
+    await desk.page.fill("#otp", await sendCode());
+    await desk.submit();
+    await desk.expectText(/Eva Ejemplo Prueba.*Cama reservada/);
+    await cancelBooking(desk);
+
+    await desk.open(patientUrl);
+    await desk.activate("Registrar su consentimiento");
+    const code = await sendCode();
+    await desk.page.fill("#otp", code === "000000" ? "111111" : "000000");
+    await desk.submit();
+    await desk.expectText("código es incorrecto", "desk-wrong-code");
+    await desk.page.fill("#otp", code);
+    await desk.submit();
+    await desk.expectText(/Eva Ejemplo Prueba.*código que se envió/);
   },
 
   async "a desk scans a credential and the patient consents by phone"({ desk, citizen, script }) {

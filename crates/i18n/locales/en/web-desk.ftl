@@ -187,7 +187,7 @@ web-desk-summary-not-sent = The request was recorded, but the age, sex and reaso
 
 web-desk-details = Their details
 web-desk-details-saved = Details saved.
-web-desk-details-need-basis = The details of another institution's patient are shown only with their consent or in an emergency.
+web-desk-details-need-basis = To see the details of another institution's patient you need their consent, with their credential, a code or a countersignature. Without it, you can only add missing details, once they have a place.
 web-desk-full-name = Full name
 web-desk-birth-date = Date of birth
 web-desk-sex = Sex

@@ -187,7 +187,7 @@ web-desk-summary-not-sent = La solicitud quedó registrada, pero no se pudieron 
 
 web-desk-details = Sus datos
 web-desk-details-saved = Datos guardados.
-web-desk-details-need-basis = Los datos de un paciente de otra institución solo se muestran con su consentimiento o en una urgencia.
+web-desk-details-need-basis = Para ver los datos de un paciente de otra institución se necesita su consentimiento, con su credencial, un código o un refrendo. Sin él, solo puedes agregar los que falten, una vez que tenga un lugar.
 web-desk-full-name = Nombre completo
 web-desk-birth-date = Fecha de nacimiento
 web-desk-sex = Sexo
