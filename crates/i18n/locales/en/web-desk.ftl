@@ -31,7 +31,7 @@ web-desk-without-isolation-ventilator = Without isolation or ventilator
 web-desk-later = Later
 web-desk-excluded-places = Excluded places
 web-desk-refer-system-searches = Refer: the system searches and contacts hospitals
-web-desk-credential = Credential
+web-desk-credential = Patient with a credential
 
 web-desk-record-consent = Record their consent
 web-desk-ask-authorise-book = Ask them: do you authorise { $institution } to book places for you and to see your bookings and documents for { $days } days? You can withdraw your consent at any time.
@@ -187,7 +187,7 @@ web-desk-summary-not-sent = The request was recorded, but the age, sex and reaso
 
 web-desk-details = Their details
 web-desk-details-saved = Details saved.
-web-desk-details-need-basis = The details of another institution's patient are shown only with their consent or in an emergency.
+web-desk-details-need-basis = To see the details of another institution's patient you need their consent, with their credential, a code or a countersignature. Without it, you can only add missing details, once they have a place.
 web-desk-full-name = Full name
 web-desk-birth-date = Date of birth
 web-desk-sex = Sex

@@ -31,7 +31,7 @@ web-desk-without-isolation-ventilator = Sin aislamiento ni ventilador
 web-desk-later = Más adelante
 web-desk-excluded-places = Lugares descartados
 web-desk-refer-system-searches = Referir: el sistema busca y consulta a los hospitales
-web-desk-credential = Credencial
+web-desk-credential = Paciente con credencial
 
 web-desk-record-consent = Registrar su consentimiento
 web-desk-ask-authorise-book = Pregúntale: ¿autorizas que { $institution } reserve lugares a tu nombre y consulte tus reservas y documentos durante { $days } días? Puedes revocar tu consentimiento cuando quieras.
@@ -187,7 +187,7 @@ web-desk-summary-not-sent = La solicitud quedó registrada, pero no se pudieron 
 
 web-desk-details = Sus datos
 web-desk-details-saved = Datos guardados.
-web-desk-details-need-basis = Los datos de un paciente de otra institución solo se muestran con su consentimiento o en una urgencia.
+web-desk-details-need-basis = Para ver los datos de un paciente de otra institución se necesita su consentimiento, con su credencial, un código o un refrendo. Sin él, solo puedes agregar los que falten, una vez que tenga un lugar.
 web-desk-full-name = Nombre completo
 web-desk-birth-date = Fecha de nacimiento
 web-desk-sex = Sexo
