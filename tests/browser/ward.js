@@ -6,6 +6,7 @@ import { randomUUID } from "node:crypto";
 /** @typedef {import("./steps.js").Fixture} Fixture */
 
 const DAY = 86_400_000;
+const NAME = "Luis Muestra Vega";
 const BEDS = "#bed-general-adult";
 
 /** Returns the general ward's available, occupied, dirty and blocked beds. @param {Fixture["demo"]} demo */
@@ -44,6 +45,8 @@ async function refer(demo) {
   const [clues, label] = [origin.split("/")[1], randomUUID().replaceAll("-", "")];
   const temporary = { kind: "STANDING_UNIDENTIFIED", clues, label };
   const { number: person } = await demo.call("desk", "people", { person: { temporary } });
+  const details = { fullName: NAME };
+  await demo.call("desk", "people:putDetails", { person: { number: person }, details });
   await demo.call("desk", "consents", {
     person: { number: person },
     scope: { purposes: ["PURPOSE_BOOKING"], untilTime: new Date(Date.now() + DAY).toISOString() },
@@ -89,8 +92,9 @@ export const wardTasks = {
     await ward.expectUpdate(new RegExp(`Solicitudes de lugar 1.*Referencia ${id}`));
     await ward.expectUpdate(/67 años · hombre\s*Neumonía <b>grave/, "ward-home");
     assert.equal(await ward.page.locator(row).count(), 1, "one card for the patient");
+    assert.ok(!(await ward.page.innerText("main")).includes(NAME), "no name before accepting");
     await ward.activate("Aceptar", row);
-    await ward.expectText(`Referencia ${id}: aceptada`);
+    await ward.expectText(new RegExp(`Referencia ${id}: aceptada.*${NAME}`));
     const figure = (/** @type {string} */ name) => ward.page.textContent(`${BEDS} span.${name}`);
     assert.deepEqual(
       [await figure("reserved"), await figure("free")],
@@ -111,7 +115,7 @@ export const wardTasks = {
     await ward.activate("Todo sigue igual");
     await ward.activate("Pacientes con reserva");
     await ward.expand("Egreso", row);
-    await ward.expectText("su cama queda por limpiar", "ward-patients");
+    await ward.expectText(new RegExp(`${NAME}.*su cama queda por limpiar`), "ward-patients");
     await ward.activate("Egresó", row);
     assert.deepEqual(await reportedBeds(demo), [11, 2, 1, 1]);
     await ward.activate("Cerrar el aviso");
