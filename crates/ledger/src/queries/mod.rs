@@ -1,7 +1,7 @@
 //! Read-only queries on a view of the ledger.
 
-pub(crate) mod details;
 pub(crate) mod codes;
+pub(crate) mod details;
 pub(crate) mod people;
 pub(crate) mod places;
 pub(crate) mod referrals;
