@@ -348,7 +348,7 @@ const OPERATIONS: &[(&str, &[&str])] = &[
 ];
 
 /// Documented outcomes that the model test cannot reach, with the reason.
-pub const UNREACHABLE_OUTCOMES: [(&str, &str, &str); 14] = [
+pub const UNREACHABLE_OUTCOMES: [(&str, &str, &str); 15] = [
     ("(each)", "Internal", "an internal check; only a bug in the ledger triggers it"),
     (
         "(each)",

@@ -78,16 +78,14 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         | Operation::UnlinkPerson(UnlinkPerson { person, .. }) => vec![Resource::Identity(*person)],
         Operation::RecordDeath(op) => vec![Resource::Death(op.person)],
         Operation::Represent(op) => vec![Resource::Representation(op.person, op.representative)],
-        Operation::EndRepresentation(it) => {
-            vec![Resource::Representation(it.person, it.representative)]
-        }
+        Operation::EndRepresentation(op) =>
+            vec![Resource::Representation(op.person, op.representative)],
         Operation::MergePersons(op) => {
             vec![Resource::Identity(op.duplicate), Resource::Record(op.into)]
         }
         Operation::FeedAffiliations(op) => vec![Resource::Feed(op.institution)],
         Operation::EndLogins(op) => vec![Resource::Login(op.author)],
         Operation::PutDisplayName(op) => vec![staff_member(op.member)],
-        Operation::ReviewFinding(_) => vec![Resource::AllPeople],
 
         // Judicial orders need no ownership check, because the ledger checks that the policy allows
         // the caller's role to sign them.
@@ -98,7 +96,7 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         | Operation::ReopenService(_) | Operation::ReviewBooking(_) | Operation::MakeOffers(_)
         | Operation::PutPolicy(_) | Operation::RaiseLevel(_) | Operation::RecordExport(_)
         | Operation::RecordRead(_) | Operation::OfferPlace(_) | Operation::CloseConsentDispute(_)
-        | Operation::Tick => vec![Resource::AllPeople],
+        | Operation::ReviewFinding(_) | Operation::Tick => vec![Resource::AllPeople],
     ))
 }
 
