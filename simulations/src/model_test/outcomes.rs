@@ -369,7 +369,7 @@ const OPERATIONS: &[(&str, &[&str])] = &[
 ];
 
 /// Documented outcomes that the model test cannot reach, with the reason.
-pub const UNREACHABLE_OUTCOMES: [(&str, &str, &str); 14] = [
+pub const UNREACHABLE_OUTCOMES: &[(&str, &str, &str)] = &[
     ("(each)", "Internal", "an internal check; only a bug in the ledger triggers it"),
     (
         "(each)",

@@ -84,7 +84,6 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         Operation::FeedAffiliations(op) => vec![Resource::Feed(op.institution)],
         Operation::EndLogins(op) => vec![Resource::Login(op.author)],
         Operation::PutDisplayName(op) => vec![staff_member(op.member)],
-        Operation::ReviewFinding(_) => vec![Resource::AllPeople],
 
         // Judicial orders need no ownership check, because the ledger checks that the policy allows
         // the caller's role to sign them.
@@ -95,7 +94,8 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         | Operation::ReopenService(_) | Operation::ReviewBooking(_) | Operation::MakeOffers(_)
         | Operation::PutPolicy(_) | Operation::RaiseLevel(_) | Operation::RecordExport(_)
         | Operation::RecordRead(_) | Operation::OfferPlace(_) | Operation::CloseConsentDispute(_)
-        | Operation::RewrapDetail(_) | Operation::Tick => vec![Resource::AllPeople],
+        | Operation::RewrapDetail(_) | Operation::ReviewFinding(_)
+        | Operation::Tick => vec![Resource::AllPeople],
     ))
 }
 
