@@ -25,9 +25,9 @@ fn today() -> LocalDate {
     Zone::MEXICO_CITY.to_local(output::tables::now()).date
 }
 
-/// Returns a phone number that cannot exist, because no area code begins with a zero.
+/// Returns a phone number that cannot exist, because no subscriber number begins with a zero.
 fn sample_phone(number: u32) -> String {
-    format!("000{number:07}")
+    format!("550{number:07}")
 }
 
 /// Names the staff who sign in with the demo's tokens, the citizen and the citizen's child.

@@ -9,3 +9,5 @@ web-patient-delivery-delivered = Message delivered
 web-patient-delivery-failed = Message not delivered
 web-patient-delivery-no-contact = No phone or e-mail
 web-patient-delivery-called = Reached by phone
+web-patient-representative = The patient or their representative
+web-patient-own-institution = the patient's own institution

@@ -26,13 +26,11 @@ web-consent-without-consent-place = Without consent the place is released. An ea
 
 web-referral-desk = Referral desk
 web-hospital-staff = Hospital staff
-web-patient-representative = The patient or their representative
 web-service-operator = Service operator
 web-auditor = Auditor
 web-system = The system
 web-viewed-data = Viewed data
 web-denied-access = Was denied access
-web-patient-own-institution = the patient's own institution
 web-own-data-person-represent = their own data, or that of a person they represent
 web-duties = their duties
 web-text-purposes = { $text } for: { $purposes }

@@ -9,3 +9,5 @@ web-patient-delivery-delivered = Aviso entregado
 web-patient-delivery-failed = Aviso no entregado
 web-patient-delivery-no-contact = Sin teléfono ni correo
 web-patient-delivery-called = Se le llamó
+web-patient-representative = El paciente o su representante
+web-patient-own-institution = institución del propio paciente

@@ -26,13 +26,11 @@ web-consent-without-consent-place = Sin consentimiento, el lugar se libera. Un c
 
 web-referral-desk = Mesa de referencia
 web-hospital-staff = Personal del hospital
-web-patient-representative = El paciente o su representante
 web-service-operator = Operador del servicio
 web-auditor = Auditoría
 web-system = El sistema
 web-viewed-data = Consultó datos
 web-denied-access = Se le negó el acceso
-web-patient-own-institution = institución del propio paciente
 web-own-data-person-represent = datos propios o de la persona que representa
 web-duties = sus funciones
 web-text-purposes = { $text } para: { $purposes }
