@@ -1,7 +1,7 @@
 //! The early warning: a range from past errors, and a fixed margin below each limit.
 //!
 //! There is no model on purpose. On Mexico's daily occupancy of 2020, trends predict a state at
-//! most a few percent better than "same as today". `tests/replay.rs` checks both rules on that data.
+//! most a few percent better than "same as today". `tests/replay.rs` checks both rules on it.
 
 use crate::limits::{ERRORS_MIN, OUTLOOK_DAYS};
 use std::collections::BTreeMap;

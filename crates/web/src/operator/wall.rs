@@ -86,7 +86,9 @@ fn fullest_states(context: &RequestContext<'_>, states: &[v1::RegionOccupancy]) 
         table {
             thead { tr { @for text in headings { th scope="col" { (context.translate(text)) } } } }
             tbody { @for state in states.iter().take(FULLEST_STATES) { tr {
-                th scope="row" { a href=(region_url(context, &state.name)) { (state.display_name) } }
+                th scope="row" {
+                    a href=(region_url(context, &state.name)) { (state.display_name) }
+                }
                 td { b { (percent_text(percent(state))) } }
                 td { (count(context, state.beds.unwrap_or_default().free)) }
                 td { (figures::range(state)) }
