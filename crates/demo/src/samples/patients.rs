@@ -2,7 +2,7 @@
 
 use super::request_id;
 use crate::history::Person;
-use crate::people::{CITIZEN_CURP, DESK_AUTHOR, OPERATOR, child_curp, register_with_consent};
+use crate::people::{CITIZEN_CURP, OPERATOR, child_curp, register_with_consent};
 use bytes::Bytes;
 use calendar::{LocalDate, Zone};
 use client::{ClientError, Session, call};
@@ -104,7 +104,7 @@ async fn put_details(
     let request = v1::PutPersonDetailsRequest {
         person: Some(v1::PersonReference { person: Some(person), ..Default::default() }),
         details: Some(details),
-        author: Some(DESK_AUTHOR),
+        author: Some(OPERATOR),
         request_id: request_id(),
         ..Default::default()
     };
