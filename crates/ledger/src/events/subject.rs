@@ -84,9 +84,7 @@ impl EventKind {
             | Self::Exchanged { person, .. }
             | Self::Referral { person, .. } => *person,
             Self::Schedule(event) => event.person(),
-            Self::Represented(representation) | Self::RepresentationEnded(representation) => {
-                Some(representation.person)
-            }
+            Self::Represented(record) | Self::RepresentationEnded(record) => Some(record.person),
             Self::Read(event) => event.person(),
             Self::Booked { crossing: Some(Crossing { person, .. }), .. }
             | Self::Arrived { crossing: Some(Crossing { person, .. }), .. }
