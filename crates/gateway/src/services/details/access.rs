@@ -18,8 +18,8 @@ use ledger::model::{
     InstitutionCode, Moment, PersonId, Place, Purpose, Referral, RepresentationKind, Role, Status,
 };
 use ledger::{HoldTarget, Rejection, Requester, View};
-use wire::v1;
 use wire::v1::ErrorReason;
+use wire::{FieldError, Problem, v1};
 
 /// The fields that messages are sent to. A code sent to them counts as the person's own consent.
 pub(super) const CONTACT_FIELDS: [DetailField; 2] = [DetailField::Phone, DetailField::Email];
@@ -84,6 +84,9 @@ impl<'a> Viewer<'a> {
     pub fn read_basis(&self, person: PersonId) -> Result<Grounds, ApiError> {
         if self.author.role == Role::Citizen {
             return self.representation(person).map(|_| None);
+        }
+        if self.institution.is_none() && matches!(self.author.role, Role::Desk | Role::Facility) {
+            return Err(FieldError::new("x-cupo-facility", Problem::Missing).into());
         }
         let treating = || {
             let mut cases = self.cases_of(person).filter_map(|case| self.case_access(case));
