@@ -14,7 +14,7 @@ import { getBooking } from "./steps.js";
 export async function readMessage(demo, pattern) {
   for (const until = Date.now() + 120_000; Date.now() < until; await setTimeout(200)) {
     const page = await (await fetch(demo.phone)).text();
-    const texts = Array.from(page.matchAll(/<p lang="\w+">(.*?)<\/p>/g), ([, text]) => text);
+    const texts = Array.from(page.matchAll(/<p lang="[\w-]+">(.*?)<\/p>/g), ([, text]) => text);
     const found = texts.map((text) => text.replace(/<.*?>/g, "")).find((it) => pattern.test(it));
     if (found) return found;
   }
