@@ -149,7 +149,7 @@ async fn patient_is_told_of_each_change_and_answers_by_link() {
         "cancelled"
     );
     receivers.mail(&["To: ana@people.example", "se canceló"]).await;
-    let events = clinic.run(&format!("explain {booking}")).await.to_string();
+    let events = clinic.run(&format!("booking history {booking}")).await.to_string();
     assert!(events.contains("link_answered"), "{events}");
 
     let luis = clinic.patient("Luis", [LUIS, "", "en"]).await;
