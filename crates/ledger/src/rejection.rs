@@ -284,11 +284,11 @@ pub enum Rejection {
     /// A representative requested something that only the person can decide.
     121 OnlyThePerson,
     /// The policy does not allow storing patient details.
-    300 DetailsDisabled,
+    173 DetailsDisabled,
     /// The caller may add this detail, but may not replace, clear or verify it.
-    301 DetailProtected,
+    174 DetailProtected,
     /// The stored phone is not the one that was to be verified.
-    302 PhoneChanged,
+    175 PhoneChanged,
 
     // Legal bases.
     /// The facility belongs to another institution, and there is no legal basis. Request the

@@ -47,13 +47,13 @@ rows! {
     121 ONLY_THE_PERSON: PermissionDenied, Denied,
         t!("reason-only-the-person"),
         t!("reason-only-the-person-hint");
-    300 DETAILS_DISABLED: FailedPrecondition, Conflict,
+    173 DETAILS_DISABLED: FailedPrecondition, Conflict,
         t!("details-disabled"),
         t!("details-disabled-hint"), "cupo policy show";
-    301 DETAIL_PROTECTED: PermissionDenied, Denied,
+    174 DETAIL_PROTECTED: PermissionDenied, Denied,
         t!("details-protected"),
         t!("details-protected-hint");
-    302 PHONE_CHANGED: FailedPrecondition, Conflict,
+    175 PHONE_CHANGED: FailedPrecondition, Conflict,
         t!("details-phone-changed"),
         t!("details-phone-changed-hint");
     303 DETAILS_KEY_MISSING: FailedPrecondition, Conflict,
