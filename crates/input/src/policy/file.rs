@@ -61,8 +61,8 @@ struct PolicyFile {
     credential_days: u32,
     #[serde(default)]
     journal_days: u32,
-    #[serde(default)]
-    details_days: u32,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    details_days: Option<u32>,
     #[serde(default, skip_serializing_if = "String::is_empty")]
     overdue_within: String,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -160,7 +160,7 @@ pub fn read(text: &str) -> Result<v1::Policy, PolicyFileError> {
         order_roles: parse_list("order_roles", &file.order_roles, choices::role)?,
         credential_days: file.credential_days,
         journal_days: file.journal_days,
-        details_days: file.details_days,
+        details_days: file.details_days.unwrap_or(0),
         overdue_within: match file.overdue_within.as_str() {
             "" => None,
             input => parse_duration("overdue_within", input)?,
@@ -284,7 +284,7 @@ pub fn to_toml(policy: &v1::Policy) -> Result<String, toml::ser::Error> {
             .collect(),
         credential_days: policy.credential_days,
         journal_days: policy.journal_days,
-        details_days: policy.details_days,
+        details_days: Some(policy.details_days).filter(|days| *days > 0),
         overdue_within: policy
             .overdue_within
             .map_or_else(String::new, |duration| format_duration(Some(&duration))),
