@@ -262,3 +262,8 @@ pub(super) fn read(file: &Path) -> Result<(Cluster, Vec<SourcedValue>), Configur
     cluster.check()?;
     Ok((cluster, values))
 }
+
+/// Reads only the cluster file, for clients that need the node addresses.
+pub fn read_cluster(file: &Path) -> Result<Cluster, ConfigurationError> {
+    read(file).map(|(cluster, _)| cluster)
+}

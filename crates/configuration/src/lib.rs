@@ -12,7 +12,7 @@ mod origin;
 mod rates;
 mod variables;
 
-pub use cluster::{Cluster, check_addresses, is_cluster_name};
+pub use cluster::{Cluster, check_addresses, is_cluster_name, read_cluster};
 pub use error::ConfigurationError;
 pub use node::{Admission, Node, NodeFlags, Tls};
 pub use origin::SourcedValue;
@@ -70,11 +70,6 @@ pub fn read(
         return Err(ConfigurationError::OutsideJurisdiction { node_jurisdiction, allowed });
     }
     Ok(Configuration { cluster, node, values })
-}
-
-/// Reads only the cluster file, for clients that need the node addresses.
-pub fn read_cluster(file: &Path) -> Result<Cluster, ConfigurationError> {
-    cluster::read(file).map(|(cluster, _)| cluster)
 }
 
 #[cfg(test)]

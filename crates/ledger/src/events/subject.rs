@@ -78,6 +78,7 @@ impl EventKind {
 
     /// Returns the person that the event concerns.
     #[must_use]
+    #[rustfmt::skip]
     pub const fn person(&self) -> Option<PersonId> {
         match self {
             Self::Granted { person, .. }
@@ -117,34 +118,19 @@ impl EventKind {
             | Self::EnvelopeAttached { person, .. }
             | Self::EnvelopeReleased { person, .. }
             | Self::EnvelopeShredded { person, .. } => Some(*person),
-            Self::Booked { crossing: None, .. }
-            | Self::Arrived { crossing: None, .. }
-            | Self::InstitutionPut { .. }
-            | Self::FacilityPut { .. }
-            | Self::FacilityClosed { .. }
-            | Self::FacilityMerged { .. }
-            | Self::ServiceClosed { .. }
-            | Self::FacilityReopened { .. }
-            | Self::ServiceReopened { .. }
-            | Self::Staff(_)
-            | Self::CapacityProposed { .. }
-            | Self::CapacityConfirmed { .. }
-            | Self::ClaimHeld { .. }
-            | Self::IntakeSet { .. }
-            | Self::EnvelopeKeyPublished { .. }
-            | Self::BedsChanged { .. }
-            | Self::AgendaPublished { .. }
-            | Self::SlotsBlocked { .. }
-            | Self::AgendaWithdrawn { .. }
-            | Self::Extended { .. }
-            | Self::Overdue { .. }
-            | Self::Disputed { .. }
-            | Self::Corrected { .. }
-            | Self::Returned { .. }
-            | Self::FeedApplied { .. }
-            | Self::PolicyPut { .. }
-            | Self::Exported { .. }
-            | Self::LevelRaised { .. }
+            Self::Booked { crossing: None, .. } | Self::Arrived { crossing: None, .. }
+            | Self::InstitutionPut { .. } | Self::FacilityPut { .. }
+            | Self::FacilityClosed { .. } | Self::FacilityMerged { .. }
+            | Self::ServiceClosed { .. } | Self::FacilityReopened { .. }
+            | Self::ServiceReopened { .. } | Self::Staff(_)
+            | Self::CapacityProposed { .. } | Self::CapacityConfirmed { .. }
+            | Self::ClaimHeld { .. } | Self::IntakeSet { .. }
+            | Self::EnvelopeKeyPublished { .. } | Self::BedsChanged { .. }
+            | Self::AgendaPublished { .. } | Self::SlotsBlocked { .. }
+            | Self::AgendaWithdrawn { .. } | Self::Extended { .. }
+            | Self::Overdue { .. } | Self::Disputed { .. } | Self::Corrected { .. }
+            | Self::Returned { .. } | Self::FeedApplied { .. } | Self::PolicyPut { .. }
+            | Self::Exported { .. } | Self::LevelRaised { .. }
             | Self::TokensRevoked { .. } => None,
         }
     }

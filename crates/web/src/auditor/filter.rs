@@ -44,7 +44,10 @@ pub fn form(
     let input = |name: &str, kind: &str, label: &str, covered: Option<&String>| {
         let value = covered.map_or(context.fields.text(name), String::as_str);
         html! { @if names.contains(&name) {
-            div { label for=(name) { (label) } input id=(name) name=(name) type=(kind) value=(value); }
+            div {
+                label for=(name) { (label) }
+                input id=(name) name=(name) type=(kind) value=(value);
+            }
         } }
     };
     let select = |name: &str, label: &str, options: &[(i32, String)]| {
@@ -115,5 +118,7 @@ pub fn period(context: &RequestContext<'_>, coverage: Option<&v1::AccessCoverage
 /// Renders a warning if a report does not cover its whole period.
 pub fn warning(context: &RequestContext<'_>, coverage: Option<&v1::AccessCoverage>) -> Markup {
     let warning = accesses::incomplete_warning(coverage);
-    html! { @if let Some(texts) = warning { (forms::alert(&texts.into_language(context.language))) } }
+    html! {
+        @if let Some(texts) = warning { (forms::alert(&texts.into_language(context.language))) }
+    }
 }

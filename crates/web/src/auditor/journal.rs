@@ -82,7 +82,8 @@ pub async fn search(context: &RequestContext<'_>) -> PageResult {
     let body = html! {
         @if let Some(name) = names.get(&login) { p.large { bdi { (name.text) } } }
         @if filter_fields.iter().next().is_some() {
-            p { a href=(filter_fields.to_url("accesses")) { (t!(context, "web-auditor-only-accesses")) } }
+            @let url = filter_fields.to_url("accesses");
+            p { a href=(url) { (t!(context, "web-auditor-only-accesses")) } }
         }
         form.card action="journal" {
             (forms::hidden(&filter_fields))

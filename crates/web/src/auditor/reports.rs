@@ -141,7 +141,8 @@ fn viewer_row(
         td data-label=(rejected) { (number(context, row.rejected)) }
         td { @for entry in &row.bases {
             span.tag.plain[entry.basis() == v1::AccessBasis::Duties] {
-                (context.cell_title(accesses::basis(entry.basis))) " · " (number(context, entry.count))
+                (context.cell_title(accesses::basis(entry.basis)))
+                " · " (number(context, entry.count))
             } " "
         } }
         td data-label=(last) { (context.short_time(row.last_time, NO_FACILITY)) }

@@ -5,7 +5,6 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::Fields;
 use crate::request::portal::{Portal, ROOT};
-use crate::state::assets;
 use http::{HeaderValue, Response, StatusCode, header};
 use i18n::{Language, t};
 use maud::{DOCTYPE, Markup, html};
@@ -40,6 +39,7 @@ impl RequestContext<'_> {
     pub fn render_layout(&self, title: &str, layout: &Layout<'_>, body: &Markup) -> Response<Body> {
         let (config, stream) = (&self.site.settings.config, layout.stream);
         let portal = self.portal.map_or("public", Portal::code);
+        let stylesheet = format!("{}.css", self.portal.map_or("cupo", Portal::code));
         let own_script = format!("{portal}.js");
         let asset = |name: &str| format!("{ROOT}{name}?v={}", self.site.assets.hash);
         let page = html! {
@@ -49,7 +49,7 @@ impl RequestContext<'_> {
                     meta charset="utf-8";
                     meta name="viewport" content="width=device-width, initial-scale=1";
                     title { (title) " · " (config.name) }
-                    link rel="stylesheet" href=(asset(&assets::stylesheet(self.portal)));
+                    link rel="stylesheet" href=(asset(&stylesheet));
                     link rel="icon" href=(asset("logo.svg"));
                     script type="module" src=(asset("cupo.js")) {}
                     @if self.site.assets.get(&own_script).is_some() {

@@ -1,6 +1,5 @@
 //! The stylesheets and scripts. Each portal loads only its own, to keep a citizen's pages small.
 
-use crate::request::portal::Portal;
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
 
@@ -12,14 +11,15 @@ macro_rules! files {
 const COMMON_STYLE: &str = files!("cupo.css");
 const DEFAULT_LOGO: &str = files!("icon.svg");
 
-/// The rules that follow the common ones, by portal. `None` is for pages that need no sign-in.
-const STYLES: [(Option<Portal>, &str); 6] = [
-    (None, files!("map.css", "front.css", "message.css")),
-    (Some(Portal::Citizen), files!("citizen.css")),
-    (Some(Portal::Desk), files!("desk.css")),
-    (Some(Portal::Ward), files!("ward.css", "clinic.css")),
-    (Some(Portal::Operations), files!("map.css", "operator.css")),
-    (Some(Portal::Auditor), files!("auditor.css")),
+/// The rules that follow the common ones, by stylesheet: one for each portal, named after it,
+/// and `cupo.css` for pages that need no sign-in.
+const STYLES: [(&str, &str); 6] = [
+    ("cupo.css", files!("map.css", "front.css", "message.css")),
+    ("citizen.css", files!("citizen.css")),
+    ("desk.css", files!("desk.css")),
+    ("ward.css", files!("ward.css", "clinic.css")),
+    ("operator.css", files!("map.css", "operator.css")),
+    ("auditor.css", files!("auditor.css")),
 ];
 
 const SCRIPTS: [(&str, &str); 3] = [
@@ -46,11 +46,10 @@ impl Assets {
     /// Builds the files with the operator's colour and logo.
     pub fn new(colour: &str, logo: Option<&str>) -> Self {
         let mut by_name = BTreeMap::new();
-        for (portal, rules) in STYLES {
+        for (name, rules) in STYLES {
             let rules: String = COMMON_STYLE.lines().chain(rules.lines()).map(minify).collect();
             let text = format!("{rules}:root{{--own:{colour}}}");
-            by_name
-                .insert(stylesheet(portal), Asset { media_type: "text/css; charset=utf-8", text });
+            by_name.insert(name.to_owned(), Asset { media_type: "text/css; charset=utf-8", text });
         }
         for (name, script) in SCRIPTS {
             let media_type = "text/javascript; charset=utf-8";
@@ -67,11 +66,6 @@ impl Assets {
     pub fn get(&self, name: &str) -> Option<&Asset> {
         self.by_name.get(name)
     }
-}
-
-/// Returns the file name of a portal's stylesheet.
-pub(crate) fn stylesheet(portal: Option<Portal>) -> String {
-    format!("{}.css", portal.map_or("cupo", Portal::code))
 }
 
 /// Removes the indentation of a line of CSS. A line that does not end in punctuation keeps a space,

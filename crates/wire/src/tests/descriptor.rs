@@ -16,7 +16,7 @@ fn pool() -> DescriptorPool {
 
 fn methods() -> Vec<MethodDescriptor> {
     let services: Vec<_> = pool().services().collect();
-    assert_eq!(services.len(), 10);
+    assert_eq!(services.len(), 14);
     services.iter().flat_map(|service| service.methods().collect::<Vec<_>>()).collect()
 }
 
@@ -156,6 +156,7 @@ fn no_field_is_named_after_personal_data() {
         "cupo.v1.ChangeCredentialRequest.birth_year",
         "cupo.v1.Facility.telephone",
         "cupo.v1.FacilityRecord.telephone",
+        "cupo.v1.RegionOccupancy.telephone",
         "cupo.v1.PersonDetails.birth_date",
         "cupo.v1.PersonDetails.phone",
         "cupo.v1.PersonDetails.phone_verified",

@@ -1,3 +1,5 @@
+//! Tests of the typed need.
+
 use super::*;
 use wire::v1::Specialty;
 
