@@ -9,13 +9,13 @@ use maud::{Markup, html};
 const WARD_TABS: [(Message, &str, &[&str]); 6] = [
     (t!("web-ward-beds"), "", &["refuse", "withdraw", "count", "tap", "restore"]),
     (t!("web-ward-patients-booking-2"), "patients", &[]),
-    (t!("web-ward-today-appointments"), "day", &["practitioner", "booking", "exchange"]),
+    (t!("web-ward-today-appointments"), "day", &["check-in", "details", "booking", "exchange"]),
     (t!("web-ward-tab-week"), "week", &[]),
     (t!("web-ward-tab-calls"), "calls", &[]),
     (
         t!("web-ward-consultation-schedule"),
         "services",
-        &["schedule", "recompute", "subscription", "add-service"],
+        &["schedule", "recompute", "subscription", "add-service", "practitioners"],
     ),
 ];
 
