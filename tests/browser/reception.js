@@ -164,6 +164,12 @@ export const receptionTasks = {
 
   async "a clinic checks a patient in by credential"({ ward, citizen, demo, script }) {
     const { person } = await demo.call("citizen", "caller");
+    const given = { channel: "CHANNEL_APP" };
+    const consent = await demo.call("citizen", "consents", {
+      person: { number: person },
+      scope: { purposes: ["PURPOSE_BOOKING"], untilTime: new Date(Date.now() + 2 * 864e5) },
+      given,
+    });
     const service = await addService(demo, script ? "z-card-1" : "z-card-2", 47);
     const id = await book(demo, (await openSlotsNow(demo, service)).slots[1], person);
     await citizen.open("/web/citizen/credential");
@@ -176,6 +182,7 @@ export const receptionTasks = {
     await ward.expectText("Llegada registrada");
     await ward.activate("Deshacer");
     await demo.call("ward", `bookings/${id}:cancel`, {});
+    await demo.call("citizen", `consents/${consent.id ?? 0}:revoke`, { given });
   },
 
   async "a clinic adds a service, names its doctor and closes a day"({ ward, demo, script }) {
