@@ -45,8 +45,6 @@ async function refer(demo) {
   const [clues, label] = [origin.split("/")[1], randomUUID().replaceAll("-", "")];
   const temporary = { kind: "STANDING_UNIDENTIFIED", clues, label };
   const { number: person } = await demo.call("desk", "people", { person: { temporary } });
-  const details = { fullName: NAME };
-  await demo.call("desk", "people:putDetails", { person: { number: person }, details });
   await demo.call("desk", "consents", {
     person: { number: person },
     scope: { purposes: ["PURPOSE_BOOKING"], untilTime: new Date(Date.now() + DAY).toISOString() },
@@ -58,6 +56,8 @@ async function refer(demo) {
     need: { bed: { area: "BED_AREA_GENERAL", ageGroup: "AGE_GROUP_ADULT" } },
     triage: "TRIAGE_YELLOW",
   });
+  const details = { fullName: NAME };
+  await demo.call("desk", "people:putDetails", { person: { number: person }, details });
   const summary = { ageYears: 67, sex: "SEX_MALE", reason: "Neumonía <b>grave</b>" };
   await demo.call("desk", "patients:putSummary", { name, summary });
   return id;
@@ -171,7 +171,7 @@ export const wardTasks = {
     assert.equal(await ward.page.locator(row).count(), 0, "the patient has arrived");
     await ward.activate("Deshacer");
 
-    await ward.activate("Ya no podemos recibirlo", row);
+    await ward.activate("Cancelar su lugar", row);
     await ward.expectText("¿Cancelar el lugar", "ward-withdraw");
     await ward.activate("Sí, cancelar");
     await ward.expectText("se registró la cancelación");

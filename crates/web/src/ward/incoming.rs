@@ -1,9 +1,9 @@
 //! The patients who have a bed and have not arrived yet.
 
 use super::cases::{self, CaseDetails, Cases};
+use super::notice;
 use super::record::{self, Step};
-use super::{notice, patients};
-use crate::components::{datetime, forms};
+use crate::components::{datetime, forms, places};
 use crate::request::context::RequestContext;
 use crate::request::fields::with;
 use crate::translation::capitalize;
@@ -44,19 +44,22 @@ fn render_patient(
     };
     html! {
         p {
-            @if let Some(name) = details.patients.name(&bed.name) { strong.patient { (name) } " " }
+            @if let Some(name) = details.patients.name(&bed.name) { strong.patient { (name) } br; }
             @if let Some(referral) = referral { (context.triage_label(referral.urgency)) " " }
             @else if bed.basis.unwrap_or_default().kind() == v1::BasisKind::Emergency {
                 span.late { (t!(context, "web-ward-emergency")) } " "
             }
-            span.case { (patients::booking_label(context, bed, facility)) }
-            (cases::summary_line(context, &details.patients, &bed.name))
+            strong { (cases::number(context, &bed.referral, bed.id)) }
         }
         p.timer { (render_arrival(context, bed, announced_time(bed, details))) }
         @if !is_held { div.steps {
             (record::button(context, bed, Step::Arrival))
             @if bed.overdue { (record::button(context, bed, Step::NoShow)) }
         } }
+        p.whole {
+            (context.kind_label(places::service_kind(facility, &bed.service)))
+            (cases::summary_line(context, &details.patients, &bed.name))
+        }
         p.whole { small {
             (details.render_sender(context, &bed.referral, bed.author.as_ref())) " "
             (context.render_elapsed(

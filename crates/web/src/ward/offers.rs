@@ -53,21 +53,23 @@ fn render_patient(
                 strong { (cases::number(context, &asked.referral, 0)) }
             }
             h3 { @if patient.is_empty() { (need) } @else { (capitalize(&patient)) } }
-            @if !summary.reason.is_empty() { p { strong { (summary.reason) } } }
-            @if !patient.is_empty() { p { (need) } }
         }
         @if let Some(offer) = first_due { p.timer {
             small { (t!(context, "web-ward-time-left")) } " "
-            strong.large { (context.render_countdown(offer.deadline_time)) } " "
-            small {
-                (t!(context, "web-ward-answer-hour",
-                    hour = datetime::format_hour(offer.deadline_time, &offer.time_zone)))
-            }
+            strong.large { (context.render_countdown(offer.deadline_time)) }
         } }
+        p.whole {
+            @if !summary.reason.is_empty() { strong { (summary.reason) } br; }
+            @if !patient.is_empty() { (need) }
+        }
         p.whole { small {
             (context.render_elapsed(
                 |age| capitalize(&t!(context, "web-ward-waiting-age", age)), asked.request_time
             ))
+            @if let Some(offer) = first_due {
+                " · " (t!(context, "web-ward-answer-hour",
+                    hour = datetime::format_hour(offer.deadline_time, &offer.time_zone)))
+            }
             " " (details.render_sender(context, &asked.referral, None))
         } }
     }
