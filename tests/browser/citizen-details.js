@@ -1,6 +1,7 @@
 // A citizen's tasks that involve their details: their own clinic, their family and who saw them.
 
 import assert from "node:assert/strict";
+import { readMessage } from "./messages.js";
 import { cancelBooking, getBooking, HOUR, LAST_DAY } from "./steps.js";
 
 /** @typedef {import("./steps.js").Visitor} Visitor */
@@ -83,7 +84,7 @@ export const citizenDetailsTasks = {
       const clinic = await chooseClinic(citizen);
       await bookAtOwnClinic(citizen, "Agendar una cita");
       const id = citizen.id();
-      const { service, practitioner } = await getBooking(demo, id);
+      const { service } = await getBooking(demo, id);
       assert.ok(service.startsWith((await ownDetails(demo)).homeFacility));
       await citizen.expectText(new RegExp(`Folio${id}.*PacienteLaura Ejemplo Muestra`));
       assert.ok(await citizen.page.getByRole("link", { name: "Cómo llegar" }).count());
@@ -91,7 +92,6 @@ export const citizenDetailsTasks = {
       assert.ok(
         await code.evaluate((image) => /** @type {HTMLImageElement} */ (image).naturalWidth),
       );
-      if (practitioner) await citizen.expectText(/Atiende.*Consultorio/);
       await citizen.expectText(clinic, "citizen-slip");
       await citizen.open(HOME);
       await citizen.expectText("Hola, Laura", "citizen-home-named");
@@ -108,6 +108,25 @@ export const citizenDetailsTasks = {
       assert.ok(service.startsWith((await ownDetails(demo)).homeFacility));
       await cancelBooking(citizen);
     }),
+
+  async "a slip names the patient, doctor and room, also for staff"({ citizen, ward, demo }) {
+    const { facility } = await demo.call("ward", "caller");
+    const { fullName } = await ownDetails(demo);
+    await citizen.open(`${HOME}hours?service=${facility}/services/family-medicine`);
+    await citizen.activate(/lugar/, LAST_DAY);
+    await citizen.activate(HOUR, ".hours");
+    await citizen.expectText(/AtiendeDra?\. /);
+    await citizen.activate("Agendar esta cita");
+    // The demo's hospital belongs to another institution.
+    await citizen.activate("Sí, autorizo");
+    const slip = new RegExp(`Paciente${fullName}.*AtiendeDra?\\. .*Consultorio \\d`);
+    await citizen.expectText(slip, "citizen-doctor");
+    await ward.open(`/web/ward/booking?id=${citizen.id()}`);
+    await ward.expectText(slip, "ward-slip");
+    await cancelBooking(citizen);
+    await citizen.open(`${HOME}permissions`);
+    await citizen.activate("Revocar este consentimiento");
+  },
 
   "a citizen changes, corrects and clears their details": ({ citizen, demo }) =>
     keepingDetails(demo, async () => {
@@ -139,6 +158,29 @@ export const citizenDetailsTasks = {
       assert.ok(!(await ownDetails(demo)).fullName);
       await citizen.open(HOME);
       assert.doesNotMatch(await citizen.page.innerText("main"), /Hola/);
+    }),
+
+  "a citizen verifies their phone with a code": ({ citizen, demo, script }) =>
+    keepingDetails(demo, async () => {
+      await citizen.open(`${HOME}details`);
+      await citizen.page.selectOption("#language", "es");
+      await saveDetails(citizen, { phone: `550000015${Number(script)}` });
+      const pattern = /^\d{6} es tu código para verificar/;
+      // The phone is served by the demo's process.
+      demo.resume();
+      try {
+        await citizen.activate("Enviar el código");
+        await citizen.expectText(`termina en 5${Number(script)}`, "citizen-phone");
+        const code = (await readMessage(demo, pattern)).slice(0, 6);
+        await citizen.submit(code === "000000" ? "111111" : "000000");
+        await citizen.expectText("incorrecto");
+        assert.ok(!(await ownDetails(demo)).phoneVerified);
+        await citizen.submit(code);
+      } finally {
+        demo.pause();
+      }
+      await citizen.expectText("quedó verificado");
+      assert.ok((await ownDetails(demo)).phoneVerified);
     }),
 
   async "a parent sees their child by name, with the child's appointments"({ citizen }) {

@@ -3,7 +3,7 @@
 web-booking-number = Folio
 web-booking-patient = Paciente
 web-booking-seen-by = Atiende
-web-booking-room = Consultorio
+web-booking-room = Ubicación
 web-booking-what = Qué
 web-booking-when = Cuándo
 web-booking-where = Dónde
