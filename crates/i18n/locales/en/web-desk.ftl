@@ -207,4 +207,5 @@ web-desk-code-sent = Code sent. Ask the patient to read it out.
 web-desk-code-received = Code that they received
 web-desk-consent-by-code = With a code on their phone
 web-desk-consent-by-code-hint = It counts as the patient's own consent, with no countersignature. Their phone must be verified.
+web-desk-consent-code-given = The code that was sent to the phone was given.
 web-desk-consent-with-code = Consent with the code

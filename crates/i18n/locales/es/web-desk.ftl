@@ -207,4 +207,5 @@ web-desk-code-sent = Código enviado. Pídele al paciente que te lo dicte.
 web-desk-code-received = Código que recibió
 web-desk-consent-by-code = Con un código en su celular
 web-desk-consent-by-code-hint = Vale como consentimiento del propio paciente, sin refrendo. Su celular debe estar verificado.
+web-desk-consent-code-given = Se dio el código que se envió al celular.
 web-desk-consent-with-code = Autorizar con el código

@@ -96,6 +96,9 @@ pub fn summary(
             @if consent.evidence() == v1::Evidence::Credential {
                 (t!(context, "web-consent-credential-presented"))
             }
+            @if consent.evidence() == v1::Evidence::OneTimeCode {
+                (t!(context, "web-desk-consent-code-given"))
+            }
             @if consent.countersigned_by.is_some() {
                 (t!(context, "web-consent-second-staff-member"))
             }
