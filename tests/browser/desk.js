@@ -237,7 +237,7 @@ export const deskTasks = {
     const sendCode = () => receiveCode(demo, () => desk.activate(/Enviar (un|otro) código/));
 
     await desk.open("/web/desk/");
-    await desk.submit(Buffer.from(number, "base64").toString("hex"));
+    await desk.submit(number);
     await desk.expectText("Nombre no disponible");
     const patientUrl = desk.page.url();
     await desk.submit("cama adulto verde");
