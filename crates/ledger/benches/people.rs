@@ -54,7 +54,8 @@ impl Register {
         register
     }
 
-    /// Registers all people through the IMSS affiliation feed.
+    /// Registers all people through the affiliation feed (the coverage updates) of the institution
+    /// IMSS.
     fn load(&mut self) {
         let (before, started) = (resident_bytes(), Instant::now());
         for part in 0..self.people.div_ceil(LINES) {
@@ -164,7 +165,8 @@ impl Register {
         self.random.wrapping_mul(0x2545_f491_4f6c_dd1d) % below
     }
 
-    /// Times one batch of bookings, then cancels them. Even-numbered facilities belong to IMSS.
+    /// Times one batch of bookings, then cancels them. Even-numbered facilities belong to the
+    /// institution IMSS.
     fn book(&mut self, kind: PatientKind) -> Duration {
         self.millis += 1;
         let mut hold = || {
@@ -190,8 +192,8 @@ impl Register {
         };
         let commands: Vec<Command> = (0..BATCH).map(|_| hold()).collect();
         let (moment, mut events) = (self.moment(), Vec::with_capacity(BATCH));
-        // Hold a view, as readers do, so that the timing includes copy-on-write and dropping the
-        // old nodes.
+        // Keep a snapshot of the ledger alive, as readers do, so that the timing includes
+        // copy-on-write and dropping the old nodes.
         let published = self.ledger.clone();
         let started = Instant::now();
         let applied = self.ledger.apply(moment, &commands, &mut events);

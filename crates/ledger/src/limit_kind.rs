@@ -20,11 +20,11 @@ pub enum Limit {
     Municipality = 6,
     /// The number of beds of a service.
     Beds = 7,
-    /// The number of exceptions in a ward's report, or an exception above the report's
-    /// `accounted_through`.
+    /// A ward's report lists too many exceptions (commitments that it does not include), or an
+    /// exception whose number is above the report's `accounted_through`.
     Exceptions = 8,
-    /// The bed counts in a ward's report add up to different totals by physical state and by
-    /// usability.
+    /// The bed counts in a ward's report disagree: the total by physical state (free, occupied and
+    /// so on) differs from the total by usability (open, blocked and so on).
     BedTotals = 9,
     /// A report has more available beds than free or open ones.
     Available = 10,
@@ -63,17 +63,19 @@ pub enum Limit {
     Representatives = 70,
     /// The end date of a representation.
     RepresentationDays = 71,
-    /// The number of lines in a feed command, at least one.
+    /// The number of lines in one batch of an affiliation feed, which must be at least one.
     FeedLines = 26,
     /// A date range starts after it ends.
     Days = 27,
     /// The number of a person's active consents.
     Consents = 28,
-    /// A scope's purposes: at least one, and only known ones.
+    /// The purposes of a consent or judicial order: there must be at least one, and all must be
+    /// known.
     Purposes = 29,
-    /// The number of institutions in a scope.
+    /// The number of institutions that a consent or judicial order lists.
     ScopeInstitutions = 30,
-    /// A scope starts after it ends, or has already ended.
+    /// The validity period of a consent or judicial order starts after it ends, or has already
+    /// ended.
     ScopeTime = 31,
     /// The number of judicial orders, in total or for one person.
     Orders = 32,
@@ -117,7 +119,7 @@ pub enum Limit {
     Codes = 150,
     /// The number of callers whose tokens were revoked within a day.
     LoginsEnded = 50,
-    /// The number of display names, in all or at one facility.
+    /// The number of display names, in total or at one facility.
     DisplayNames = 160,
     /// The number or order of a schedule's shifts, exceptions or slots.
     Schedule = 51,
@@ -127,9 +129,10 @@ pub enum Limit {
     WaitingTime = 53,
     /// The number of visits in a series.
     Visits = 54,
-    /// The number of people with details, or of the items in one command about details.
+    /// The number of people with stored details, or the number of items in one command that changes
+    /// or reads details.
     Details = 140,
-    /// The retention of details in days.
+    /// The number of days for which patient details are retained.
     DetailsDays = 141,
 }
 

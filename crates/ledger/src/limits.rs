@@ -39,14 +39,15 @@ pub const ALIASES_PER_FACILITY_MAX: usize = 16;
 /// Maximum number of services per facility.
 pub const SERVICES_PER_FACILITY_MAX: usize = 256;
 
-/// Beds of one service that may be registered. Mexico's largest hospital has about 2,000.
+/// Maximum number of beds that one service may register. Mexico's largest hospital has about 2,000.
 pub const BEDS_PER_SERVICE_MAX: u32 = 10_000;
 
 /// Maximum live commitments per bed service: twice the maximum number of beds.
 pub const LIVE_PER_WARD_MAX: usize = 20_000;
 
-/// Maximum exceptions in a ward's report (commitments numbered up to its `accounted_through` that
-/// it does not include). A ward with more should report a lower `accounted_through`.
+/// Maximum exceptions in a ward's report. An exception is a commitment that the report does not
+/// include although its number is at most `accounted_through`. A ward with more exceptions should
+/// report a lower `accounted_through`.
 pub const REPORT_EXCEPTIONS_MAX: usize = 256;
 
 /// Maximum slots per agenda. For comparison, a month of 10-minute slots is 4,464 around the clock
@@ -117,14 +118,16 @@ pub const CODE_VALID_SECONDS: u64 = 600;
 /// Wrong guesses after which a one-time code is void.
 pub const CODE_GUESSES_MAX: u8 = 5;
 
-/// Maximum one-time codes per person in [`CODE_PERIOD_SECONDS`]. With [`CODE_GUESSES_MAX`], a day
-/// of guessing six digits succeeds once in 20,000.
+/// Maximum one-time codes per person in [`CODE_PERIOD_SECONDS`]. Together with
+/// [`CODE_GUESSES_MAX`], it gives an attacker a 1 in 20,000 chance per day of guessing a six-digit
+/// code.
 pub const CODES_PER_PERIOD_MAX: u8 = 10;
 
 /// The period in which a person's one-time codes are counted, in seconds.
 pub const CODE_PERIOD_SECONDS: u64 = 86_400;
 
-/// Maximum people who got a one-time code within that period; each takes about 150 bytes.
+/// Maximum number of people who got a one-time code within [`CODE_PERIOD_SECONDS`]. Each takes
+/// about 150 bytes of memory.
 pub const CODES_MAX: usize = 2_097_152;
 
 /// Maximum people on the waiting list of one service.
@@ -287,8 +290,8 @@ pub const PEOPLE_MAX: u64 = 200_000_000;
 /// this limit bounds their memory if the policy's retention period is too long.
 pub const PEOPLE_WITH_DETAILS_MAX: u64 = 30_000_000;
 
-/// The retention of details in the default policy, in days. It spans the usual interval between
-/// two visits of a chronic patient.
+/// Days for which the default policy retains patient details. This covers the usual interval
+/// between two visits of a chronic patient.
 pub const DETAILS_DAYS_DEFAULT: u16 = 90;
 
 /// Maximum retention of details after a person's last activity, in days: two years.
@@ -298,7 +301,8 @@ pub const DETAILS_DAYS_MAX: u16 = 730;
 /// 254 bytes, fits with its padding, nonce and tag.
 pub const ENCRYPTED_BYTES_MAX: usize = 320;
 
-/// Maximum number of people in one audit record of a read: one screen of a facility's lists.
+/// Maximum number of people in one command that audits a read. It is enough for one screen of a
+/// facility's patient lists.
 pub const DISCLOSURES_MAX: usize = 256;
 
 /// Maximum affiliations per person, including past ones: one for each institution that reported
@@ -429,7 +433,8 @@ pub const OFFERS_MAX: usize = 32;
 /// Maximum facilities invited at once, regardless of the policy.
 pub const INVITATIONS_MAX: usize = 8;
 
-/// Maximum candidates per search step: as many as a decision record holds.
+/// Maximum candidate places in one search result for a referral. It equals the number of candidates
+/// that the audit record of a routing decision can hold.
 pub const OFFER_CANDIDATES_MAX: usize = DECISION_ROWS_MAX;
 
 /// Maximum candidates in a decision record.
@@ -476,7 +481,7 @@ const _: () = {
     assert!(SLOTS_PER_AGENDA_MAX <= u16::MAX as u32);
     assert!(HOLD_ITEMS_MAX <= u8::MAX as usize);
     assert!(CANDIDATES_MAX <= u8::MAX as usize);
-    // The count of a slot filled over capacity must still fit in a u8.
+    // A slot's patient count must still fit in a u8 when the slot is booked over capacity.
     assert!(SLOT_CAPACITY_MAX < u8::MAX);
     assert!(ORDERS_PER_PERSON_MAX < ORDERS_RETAINED_PER_PERSON_MAX);
     assert!(LIVE_PER_WARD_MAX >= 2 * BEDS_PER_SERVICE_MAX as usize);

@@ -34,7 +34,7 @@ pub enum Done {
         /// The sequence number of the newest report.
         sequence: u64,
     },
-    /// This was a first report. Its number of beds awaits an operator's confirmation.
+    /// This was the ward's first report, and its number of beds awaits an operator's confirmation.
     Proposed {
         /// The reported number of beds.
         beds: u32,
@@ -42,7 +42,7 @@ pub enum Done {
     /// The ward's report lists more beds than are registered. The extra beds are subtracted from
     /// the free beds, and cannot be booked until an operator confirms them.
     ClaimHeld {
-        /// Beds registered.
+        /// The number of beds registered for the service.
         registered: u32,
     },
     /// The report was accepted, and leaves more commitments than beds.

@@ -54,9 +54,9 @@ pub enum Rejection {
     24 ServiceClosed,
     /// The codes given belong to different facilities; merge them first.
     25 CodesDisagree {
-        /// One of the codes.
+        /// One of the two conflicting facility codes.
         1 one one: Clues,
-        /// A code of a different facility.
+        /// The other code, which belongs to a different facility.
         2 one other: Clues,
     },
     /// The facility, service or agenda still has live holds or bookings, whose patients would be
@@ -64,7 +64,7 @@ pub enum Rejection {
     26 HasCommitments {
         /// The number of commitments.
         1 one count: u32,
-        /// The first few commitments.
+        /// The IDs of the first few live commitments.
         2 many named: CommitmentId,
     },
     /// The kind of an existing service cannot change.
@@ -147,7 +147,7 @@ pub enum Rejection {
     68 WouldStrand {
         /// The number of affected holds and bookings.
         1 one count: u32,
-        /// The first few of them.
+        /// The IDs of the first few affected holds and bookings.
         2 many named: CommitmentId,
     },
     /// The service has no schedule.
@@ -285,9 +285,10 @@ pub enum Rejection {
     121 OnlyThePerson,
     /// The policy does not allow storing patient details.
     300 DetailsDisabled,
-    /// The caller may add this detail, but may not replace, clear or verify it.
+    /// The caller may set this patient detail if it is empty, but may not replace, clear or verify
+    /// it.
     301 DetailProtected,
-    /// The stored phone is not the one that was to be verified.
+    /// The person's phone number has changed since the verification code was sent.
     302 PhoneChanged,
 
     // Legal bases.

@@ -55,7 +55,8 @@ impl<T: Clone + Digestible, const LEAF: usize> PersistentArray<T, LEAF> {
         self.len == 0
     }
 
-    /// Overrides the length, so that limits in the millions can be tested.
+    /// Overrides the length, so that a test can reach a limit of millions of records without
+    /// inserting them.
     #[cfg(test)]
     pub const fn set_len_for_test(&mut self, len: u64) {
         self.len = len;
@@ -169,7 +170,8 @@ impl<T: Clone + Digestible, const LEAF: usize> PersistentArray<T, LEAF> {
         self.height += 1;
     }
 
-    /// Returns the first leaf at or after `number`, and the index of that leaf's first position.
+    /// Returns the leaf that contains index `number`, or else the next existing leaf, together with
+    /// the index at which that leaf starts.
     fn leaf_from(&self, number: u64) -> Option<(u64, &[Option<T>; LEAF])> {
         let root = self.root.as_deref()?;
         if overflow_bits::<LEAF>(number, self.height) > 0 {

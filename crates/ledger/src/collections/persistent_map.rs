@@ -262,7 +262,7 @@ fn remove<T: Clone>(tree: &mut Tree<T>, key: u128, depth: u32) -> Option<T> {
     }
 }
 
-/// Returns the entries at or after `key` in the first leaf that has any.
+/// Returns the entries whose key is at least `key`, from the first leaf that has such entries.
 fn leaf_from<T>(tree: &Tree<T>, key: u128, depth: u32) -> Option<&[Entry<T>]> {
     match tree {
         Tree::Empty => None,

@@ -1,10 +1,10 @@
-//! Events about patient details. They never contain a value, not even an encrypted one, because
-//! the journal cannot be erased.
+//! Events about patient details (name, phone and so on). The events never contain the details
+//! themselves, not even encrypted, because the journal cannot be erased.
 
 use crate::model::{Case, DetailField, PersonId};
 use alloc::vec::Vec;
 
-/// A person's details or a case's summary changed.
+/// A change to a person's details, or to the summary of a case (a referral, hold or booking).
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub enum DetailsEvent {
     /// Fields were set or cleared.
@@ -14,19 +14,21 @@ pub enum DetailsEvent {
         /// The fields whose value changed.
         fields: Vec<DetailField>,
     },
-    /// The person proved that their phone is theirs.
+    /// The person proved that the stored phone number is theirs.
     PhoneVerified {
         /// The person.
         person: PersonId,
     },
-    /// The retention period ended, or the policy no longer allows details.
+    /// A person's details were destroyed, because their retention period ended or the policy no
+    /// longer allows storing details.
     DetailsDestroyed {
         /// The person.
         person: PersonId,
     },
-    /// A case's summary was set or removed. Each facility that receives the case gets one event.
+    /// The summary of a case (a referral, hold or booking) was set or removed. Each facility that
+    /// receives the patient gets one event.
     SummaryChanged {
-        /// The case.
+        /// The referral, hold or booking that is summarised.
         case: Case,
     },
 }

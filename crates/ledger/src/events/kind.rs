@@ -11,14 +11,14 @@ use crate::{Crossing, Denial, DetailsEvent, ReadEvent, ReferralEvent, ScheduleEv
 pub enum EventKind {
     /// An institution was registered or renamed.
     InstitutionPut {
-        /// Its code.
+        /// The institution's code.
         code: InstitutionCode,
         /// The updated record.
         institution: Institution,
     } = 1,
     /// A facility was registered or its record changed.
     FacilityPut {
-        /// Its current code.
+        /// The facility's current code.
         clues: Clues,
     } = 2,
     /// A facility was closed.
@@ -53,18 +53,19 @@ pub enum EventKind {
     ClaimHeld {
         /// The service.
         service: ServiceId,
-        /// Beds claimed.
+        /// The number of beds that the ward reported.
         beds: u32,
-        /// Beds registered.
+        /// The number of beds registered for the service.
         registered: u32,
     } = 8,
-    /// A bed service's availability changed, through a report or a returned bed.
+    /// A bed service's availability changed, because the ward sent a report or acknowledged that a
+    /// bed is free again.
     BedsChanged {
         /// The service.
         service: ServiceId,
         /// The number of beds that can be held or booked now.
         available: u32,
-        /// The number of commitments without a bed.
+        /// The number of holds and bookings for which the ward has no bed.
         overcommitted: u32,
         /// The sequence number of the ward's latest report.
         sequence: u64,
@@ -77,7 +78,7 @@ pub enum EventKind {
         agenda: AgendaId,
         /// The time grid of its slots.
         shape: AgendaShape,
-        /// Set for a weekly agenda.
+        /// Set if this is a weekly agenda, which has one row of slots per week.
         weekly: AddedField<bool>,
     } = 20,
     /// Slots were blocked or unblocked.
@@ -103,7 +104,7 @@ pub enum EventKind {
     } = 23,
     /// A closed facility was opened again, with its services.
     FacilityReopened {
-        /// Its code.
+        /// The facility's code.
         clues: Clues,
     } = 24,
     /// A closed service was opened again.
@@ -111,7 +112,8 @@ pub enum EventKind {
     ServiceReopened { service: ServiceId } = 25,
     /// A display name changed, a service was added, or a finding was reviewed.
     Staff(StaffEvent) = 160,
-    /// A facility published a new key for encrypting its envelopes.
+    /// A facility published a new public key for encrypting the envelopes (patient identity data)
+    /// that are sent to it.
     EnvelopeKeyPublished {
         /// The facility code (CLUES) that was published with the key.
         clues: Clues,
@@ -128,21 +130,21 @@ pub enum EventKind {
         place: Place,
         /// The service it belongs to.
         service: ServiceId,
-        /// Its number among the ward's commitments; 0 for a slot.
+        /// The commitment's sequence number in its ward; 0 for a slot.
         number: u64,
         /// The slot's start time; [`Moment::ZERO`] for a bed.
         start: Moment,
-        /// Its position in the group that was granted together.
+        /// The commitment's position in the group of commitments that one command granted.
         group: GroupPosition,
         /// Whether it was booked directly, without a hold.
         booked: bool,
-        /// Its deadline.
+        /// When the hold expires or, for a booked bed, when the patient must have arrived.
         deadline: Moment,
         /// The patient, if known.
         person: Option<PersonId>,
         /// The legal basis for cross-institution care.
         basis: Option<Basis>,
-        /// The commitment it was transferred from.
+        /// The earlier commitment that this one replaces, if the patient was transferred.
         transferred_from: Option<CommitmentId>,
         /// Whether it was granted over capacity.
         overcapacity: bool,
@@ -190,7 +192,7 @@ pub enum EventKind {
         commitment: CommitmentId,
         /// The bed or slot that it occupied.
         place: Place,
-        /// Its number among the ward's commitments; 0 for a slot.
+        /// The commitment's sequence number in its ward; 0 for a slot.
         number: u64,
         /// How it ended.
         ending: Ending,
@@ -239,7 +241,8 @@ pub enum EventKind {
         /// Their registration status.
         status: PersonStatus,
     } = 50,
-    /// An identifier token was linked to a person. It is omitted: the journal cannot be erased.
+    /// An identifier token was linked to a person. The event omits the token, because the journal
+    /// cannot be erased.
     PersonLinked {
         /// The person.
         person: PersonId,
@@ -273,7 +276,7 @@ pub enum EventKind {
         generation: u16,
         /// Its new status.
         status: CredentialStatus,
-        /// The first day on which it is expired.
+        /// The first day on which the credential is no longer valid.
         until: Day,
     } = 55,
     /// A batch of an institution's affiliation feed was applied.
@@ -301,9 +304,9 @@ pub enum EventKind {
         /// The explanation of the mistake, if the record was undone.
         mistake: Option<Text<REASON_BYTES_MAX>>,
     } = 58,
-    /// A representative was recorded.
+    /// A person was authorised to act on behalf of another person.
     Represented(Representation) = 59,
-    /// A representation was ended.
+    /// A person's authority to act for another person was ended.
     RepresentationEnded(Representation) = 77,
     /// A person gave a consent.
     ConsentGranted {
@@ -313,7 +316,7 @@ pub enum EventKind {
         person: PersonId,
         /// The permitted purposes.
         purposes: Purposes,
-        /// The number of institutions in its scope; 0 for all.
+        /// The number of institutions that the consent covers; 0 means all institutions.
         institutions: u8,
         /// The end of its validity.
         until: Moment,
@@ -388,7 +391,8 @@ pub enum EventKind {
         /// The deadline for the decision.
         deadline: Moment,
     } = 69,
-    /// A cross-institution emergency booking needs a justification.
+    /// A cross-institution booking was made without consent because of an emergency, so the caller
+    /// must justify it afterwards.
     JustificationOwed {
         /// The justification's ID.
         justification: JustificationId,
@@ -399,7 +403,7 @@ pub enum EventKind {
         /// The deadline for the justification.
         due: Moment,
     } = 70,
-    /// An emergency was justified.
+    /// A caller recorded why an emergency left no time to obtain the patient's consent.
     Justified {
         /// The justification.
         justification: JustificationId,
@@ -408,7 +412,7 @@ pub enum EventKind {
         /// The reason given.
         reason: JustificationReason,
     } = 71,
-    /// An emergency was not justified in time.
+    /// The deadline for justifying an emergency booking made without consent has passed.
     JustificationOverdue {
         /// The justification.
         justification: JustificationId,
@@ -450,7 +454,7 @@ pub enum EventKind {
         /// SHA-256 of the sealed bytes.
         hash: [u8; 32],
     } = 80,
-    /// An envelope was released to the facility.
+    /// A facility was given access to a booking's envelope (the patient's encrypted identity).
     EnvelopeReleased {
         /// The booking.
         commitment: CommitmentId,
@@ -461,7 +465,7 @@ pub enum EventKind {
         /// The legal basis; `None` within the patient's own institution.
         basis: Option<Basis>,
     } = 81,
-    /// An envelope was destroyed.
+    /// A booking's envelope (the patient's encrypted identity) was destroyed.
     #[allow(missing_docs, reason = "the field names are self-explanatory")]
     EnvelopeShredded { commitment: CommitmentId, person: PersonId } = 82,
     /// Personal data was disclosed.
@@ -480,7 +484,7 @@ pub enum EventKind {
     Exported { kind: ExportKind, first: Revision, last: Revision, to: Text<2> } = 84,
     /// A list of bookings was read, or a reader was given access to it.
     Read(ReadEvent) = 85,
-    /// A person's details or a case's summary changed.
+    /// A person's details, or the summary of a referral, hold or booking, changed.
     Details(DetailsEvent) = 140,
     /// A referral changed.
     Referral {

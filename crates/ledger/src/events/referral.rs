@@ -24,7 +24,7 @@ pub enum ReferralEvent {
         /// The level suggested by a rule set.
         suggested: Option<Suggestion>,
     } = 2,
-    /// A search finished. Events for its offers follow, if there are any.
+    /// A search for places finished. An `Offered` event follows for each offer that it produced.
     Decided {
         /// The referral's round: a counter that increases whenever its offers or its urgency
         /// change.
@@ -92,7 +92,7 @@ pub enum ReferralEvent {
         service: ServiceId,
         /// How it ended.
         answer: OfferAnswer,
-        /// Whether it timed out although the service had reported free capacity.
+        /// Whether the offer timed out although the service had reported free capacity.
         contradicts_report: bool,
     } = 8,
     /// The referral advanced to a later stage.
@@ -104,7 +104,7 @@ pub enum ReferralEvent {
         /// The announced arrival time; [`Moment::ZERO`] if none.
         announced: Moment,
     } = 9,
-    /// The stage timed out, and the referral is on the worklist.
+    /// The referral's stage timed out, so the referral was put on the worklist for staff to handle.
     Escalated {
         /// The stage that timed out.
         stage: Stage,
@@ -116,14 +116,14 @@ pub enum ReferralEvent {
         /// How the booking ended.
         ending: Ending,
     } = 11,
-    /// The patient was discharged and must be referred back.
+    /// The patient was discharged and must be referred back to the referring facility.
     ReturnOwed {
         /// The facility to return the patient to.
         origin: FacilityId,
         /// The deadline for arranging the return.
         due: Moment,
     } = 12,
-    /// The return was arranged or waived.
+    /// The patient's return to the referring facility was arranged or waived.
     Returned {
         /// The patient's visit at the referring facility; `None` if the return was waived.
         commitment: Option<CommitmentId>,

@@ -51,7 +51,7 @@ pub enum ScheduleEvent {
     PlaceOffered {
         /// The service.
         service: ServiceId,
-        /// The entry, including its hold.
+        /// The patient's waiting-list entry, which includes the ID of the new hold.
         entry: WaitingEntry,
     },
     /// A patient left the waiting list.
@@ -65,10 +65,12 @@ pub enum ScheduleEvent {
     QuotasSet {
         /// The agenda.
         agenda: AgendaId,
-        /// Its sessions; `None` if no slot has a quota or overbooking.
+        /// The agenda's sessions (shifts with their quotas); `None` if no slot has a quota or
+        /// overbooking.
         sessions: Option<Arc<Sessions>>,
     },
-    /// The set of slots that were blocked manually and then removed from the schedule has changed.
+    /// The agenda's list of slots that must stay blocked changed. It lists the slots that were
+    /// blocked manually and then removed from the schedule.
     KeptClosed {
         /// The agenda.
         agenda: AgendaId,
@@ -87,7 +89,7 @@ pub enum ScheduleEvent {
     PractitionersSet {
         /// The agenda.
         agenda: AgendaId,
-        /// The assignments of all its slots.
+        /// The practitioners of all the agenda's slots, as runs of consecutive slots.
         runs: Vec<Assignment>,
     },
     /// Bookings with consecutive IDs were linked as a series.
@@ -99,7 +101,7 @@ pub enum ScheduleEvent {
         /// The number of bookings.
         count: u32,
     },
-    /// A booking was moved. If it was part of a series, the new booking replaces it there.
+    /// A booking was moved, so a new booking replaces it, also in its series if it has one.
     Replaced {
         /// The old booking.
         commitment: CommitmentId,
@@ -113,7 +115,8 @@ pub enum ScheduleEvent {
         /// Whether they spoke to the patient.
         reached: bool,
     },
-    /// A patient answered a message through its link. The events of the answer follow.
+    /// A patient used the link in a message to confirm or decline. The events caused by that answer
+    /// follow this one.
     LinkAnswered {
         /// The appointment or offered slot.
         commitment: CommitmentId,

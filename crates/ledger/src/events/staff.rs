@@ -1,4 +1,5 @@
-//! Events about staff: their names, the services that they add, and reviews of their access.
+//! Events about staff: display names, services that staff add to a facility, and auditors' reviews
+//! of unusual access by staff.
 
 use crate::limits::REASON_BYTES_MAX;
 use crate::model::{
@@ -26,9 +27,9 @@ pub enum StaffEvent {
         /// Its catalogue data.
         profile: ServiceProfile,
     },
-    /// An auditor reviewed or reopened a finding.
+    /// An auditor reviewed or reopened a finding (a case of unusual access to patient data).
     FindingReviewed {
-        /// The finding.
+        /// The finding: one login's unusual access on one day.
         finding: FindingId,
         /// The auditor's note.
         note: Text<REASON_BYTES_MAX>,

@@ -1,4 +1,5 @@
-//! The commitment and person that an event concerns. Every new event kind must be classified here.
+//! Maps each event to the commitment and the person that it concerns. Every new kind of event must
+//! be added to the matches here.
 
 use crate::events::{Crossing, EventKind};
 use crate::model::{CommitmentId, PersonId};

@@ -6,8 +6,8 @@ use crate::state::State;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
-/// The expected occupancy, rebuilt from the commitment records: by ward and number, and by agenda
-/// and slot.
+/// The occupancy that the commitment records imply. Beds are keyed by ward and the commitment's
+/// number in that ward, and slots by agenda and slot index.
 #[derive(Default)]
 struct ExpectedOccupancy {
     wards: BTreeMap<ServiceId, BTreeMap<u64, CommitmentId>>,

@@ -1,4 +1,5 @@
-//! Every code of a facility resolves to it, and every directory entry belongs to its facility.
+//! Invariant of the directory that maps CLUES codes to facilities: each of a facility's codes
+//! resolves to that facility, and each entry points to a facility that has the code.
 
 use super::Violation;
 use crate::model::{FacilityId, FacilityStatus};

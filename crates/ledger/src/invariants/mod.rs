@@ -37,7 +37,8 @@ pub enum Violation {
     BasisIndexMismatch,
     /// The index of envelopes by person, or their total size, is wrong.
     EnvelopeIndexMismatch,
-    /// Details or a summary are indexed incorrectly, or outlived their person or case.
+    /// A person's details or a case summary are indexed incorrectly, or are still stored although
+    /// their person or case is gone.
     DetailsMismatch,
     /// A live cross-institution commitment has no valid legal basis.
     MissingBasis(CommitmentId),

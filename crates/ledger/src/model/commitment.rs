@@ -45,7 +45,7 @@ impl Status {
     }
 }
 
-/// How a commitment ended. Each ends exactly once.
+/// How a commitment ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 #[repr(u8)]
 pub enum Ending {
@@ -63,7 +63,7 @@ pub enum Ending {
     Transferred = 6,
     /// The slot is long past and no outcome was reported.
     Unreported = 7,
-    /// The patient declined or revoked the consent that it depended on.
+    /// The commitment depended on a consent that the patient declined or revoked.
     Withdrawn = 8,
 }
 
@@ -121,15 +121,15 @@ pub struct CommitmentExtras {
     pub basis: Option<Basis>,
     /// The reason why it was granted over capacity.
     pub overcapacity: Option<Text<REASON_BYTES_MAX>>,
-    /// The facility's objection to it.
+    /// The facility's reason for disputing the commitment, if it did.
     pub dispute: Option<Text<REASON_BYTES_MAX>>,
-    /// The commitment it was transferred from.
+    /// The earlier commitment that this one replaces, if the patient was transferred.
     pub transferred_from: Option<CommitmentId>,
     /// The deadline for the patient to keep or release the booking. It is set when the booking
     /// loses its legal basis or, for a booking that needed no basis, when the patient's coverage
     /// ends before the day of the visit.
     pub decision_deadline: Option<Moment>,
-    /// The referral that depends on it.
+    /// The referral that this commitment was made for.
     pub referral: Option<ReferralId>,
     /// The time at which the patient arrived at the bed. A bed count made before this time does not
     /// include the patient.
@@ -148,7 +148,7 @@ pub struct CommitmentExtras {
     /// The series of visits that it belongs to, identified by the ID that the first visit had when
     /// the series was booked.
     pub series: AddedField<CommitmentId>,
-    /// The booking that replaced it when it was moved.
+    /// The booking that replaced this one when the patient was moved.
     pub successor: AddedField<CommitmentId>,
 }
 

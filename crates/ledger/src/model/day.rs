@@ -5,10 +5,10 @@ use core::fmt;
 
 /// Central Mexico's offset behind UTC in seconds, constant since October 2022. Administrative
 /// records use Mexico City dates, wherever the person lives.
-const BEHIND_UTC_SECONDS: u64 = 6 * 3_600;
+const MEXICO_CITY_BEHIND_UTC_SECONDS: u64 = 6 * 3_600;
 
 /// Days from 1970-01-01 to 2000-01-01.
-const EPOCH_DAYS: u64 = 10_957;
+const DAYS_FROM_1970_TO_2000: u64 = 10_957;
 
 /// A date, as days since 2000-01-01 in central Mexico time. The maximum value, in 2179, means "no
 /// end date".
@@ -22,14 +22,16 @@ impl Day {
     /// Returns the date of a timestamp, clamped to the representable range.
     #[must_use]
     pub fn of(moment: Moment) -> Self {
-        let days = moment.seconds().saturating_sub(BEHIND_UTC_SECONDS) / 86_400;
-        Self(u16::try_from(days.saturating_sub(EPOCH_DAYS)).unwrap_or(u16::MAX))
+        let days = moment.seconds().saturating_sub(MEXICO_CITY_BEHIND_UTC_SECONDS) / 86_400;
+        Self(u16::try_from(days.saturating_sub(DAYS_FROM_1970_TO_2000)).unwrap_or(u16::MAX))
     }
 
     /// Returns the time at which the day starts.
     #[must_use]
     pub const fn start(self) -> Moment {
-        Moment::from_seconds((EPOCH_DAYS + self.0 as u64) * 86_400 + BEHIND_UTC_SECONDS)
+        Moment::from_seconds(
+            (DAYS_FROM_1970_TO_2000 + self.0 as u64) * 86_400 + MEXICO_CITY_BEHIND_UTC_SECONDS,
+        )
     }
 }
 

@@ -1,5 +1,5 @@
-//! The delivery state of messages to patients, and one-time codes. Neither holds a contact address
-//! or a text.
+//! The delivery state of messages to patients, and one-time codes. These records contain neither
+//! contact addresses nor message texts.
 
 use super::moment::Moment;
 use super::numbered::numbered;
@@ -9,19 +9,20 @@ use crate::limits::{CODE_GUESSES_MAX, CODE_VALID_SECONDS};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 #[repr(u8)]
 pub enum Topic {
-    /// It was booked.
+    /// The appointment was booked.
     Booked = 1,
-    /// It is about to take place.
+    /// The appointment is about to take place.
     Reminder = 2,
-    /// Its slot is offered from a waiting list.
+    /// A slot is offered to the patient, who is on a waiting list.
     Offer = 3,
-    /// Its time, place or modality changed.
+    /// The appointment's time, place or modality changed.
     Moved = 4,
-    /// Its slot was closed, so it must be rescheduled.
+    /// The appointment's slot was closed, so the patient must reschedule.
     Closed = 5,
-    /// It takes place after all.
+    /// The appointment takes place after all, although an earlier message said that it was closed
+    /// or cancelled.
     Reconfirmed = 6,
-    /// It was cancelled.
+    /// The appointment was cancelled.
     Cancelled = 7,
     /// The offered slot is no longer held.
     OfferWithdrawn = 8,
@@ -29,7 +30,7 @@ pub enum Topic {
 
 numbered!(Topic: Booked, Reminder, Offer, Moved, Closed, Reconfirmed, Cancelled, OfferWithdrawn);
 
-/// A way to reach a patient. Each value is one bit of a set of media.
+/// A way to reach a patient. The values are distinct bits, so a set of media is a bit mask.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 #[repr(u8)]
 pub enum Medium {
@@ -44,28 +45,31 @@ numbered!(Medium: Mail, Phone);
 /// A message about an appointment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct PatientMessage {
-    /// Its number among the appointment's messages, starting at 1.
+    /// The message's sequence number among the messages about this appointment, starting at 1.
     pub sequence: u32,
-    /// What it says.
+    /// What the message tells the patient.
     pub topic: Topic,
-    /// A hash of the time, place and modality that it states.
+    /// A hash of the appointment's time, place and modality as stated in the message. It is used to
+    /// detect that they have changed since.
     pub facts_hash: u32,
-    /// The lead time of the latest reminder that it or an earlier message covers; 0 for none.
+    /// Identifies the last reminder that was covered by this or an earlier message, by how many
+    /// hours before the appointment it was due; 0 if there was none.
     pub lead_hours: u16,
-    /// The set of media to send it by; empty if the patient cannot be reached.
+    /// A bit mask of the [`Medium`] values by which to send the message; 0 if the patient cannot be
+    /// reached.
     pub media: u8,
 }
 
-/// The latest message about an appointment, and how far it got.
+/// The latest message about an appointment, and its delivery status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Delivery {
     /// The message.
     pub message: PatientMessage,
-    /// The set of media by which it has yet to be sent.
+    /// A bit mask of the [`Medium`] values by which the message has yet to be sent.
     pub pending: u8,
-    /// Whether a mail server or gateway accepted it.
+    /// Whether a mail server or messaging gateway accepted the message.
     pub accepted: bool,
-    /// When it was queued.
+    /// When the message was queued.
     pub queued: Moment,
     /// When this record last changed.
     pub updated: Moment,
@@ -82,22 +86,23 @@ impl Delivery {
 /// The latest one-time code that was sent to a person.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct OneTimeCode {
-    /// A keyed hash of the code and of everything that it is bound to.
+    /// A keyed hash of the code together with the context in which the code is valid.
     pub hash: [u8; 16],
     /// When it was issued.
     pub issued: Moment,
     /// The number of wrong guesses.
     pub guesses: u8,
-    /// The ID of the only request that may use it, once it has been entered correctly.
+    /// Set once the code has been entered correctly: the ID of that request. No other request may
+    /// use the code.
     pub used_by: Option<[u8; 16]>,
-    /// The start of the period in which `count` is limited.
+    /// The start of the current rate-limit period, during which `count` is accumulated.
     pub counted_since: Moment,
-    /// The number of codes issued to the person in that period.
+    /// The number of codes issued to the person since `counted_since`.
     pub count: u8,
 }
 
 impl OneTimeCode {
-    /// The first moment at which the code is expired.
+    /// Returns the time at which the code expires.
     #[must_use]
     pub const fn expires(&self) -> Moment {
         self.issued.plus_seconds(CODE_VALID_SECONDS)

@@ -1,4 +1,4 @@
-//! How staff are shown, and how their unusual access is identified.
+//! Display names of staff, and the IDs of findings (cases of unusual access to patient data).
 
 use crate::limits::{DISPLAY_NAME_BYTES_MAX, ROOM_BYTES_MAX};
 use crate::model::cluster::author::Author;
@@ -35,7 +35,7 @@ impl StaffMember {
     }
 }
 
-/// How a login or practitioner is shown.
+/// The name under which a staff login or practitioner is shown to users.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct DisplayName {
     /// The name.
@@ -44,14 +44,15 @@ pub struct DisplayName {
     pub room: Text<ROOM_BYTES_MAX>,
 }
 
-/// Identifies a finding: one login's unusual access on one day, according to one rule.
+/// Identifies a finding, which is a case of unusual access to patient data. There is one finding
+/// per login, day and detection rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 pub struct FindingId {
     /// The day of the access.
     pub day: Day,
-    /// The login that made it.
+    /// The login that accessed the data.
     pub login: Author,
-    /// The rule that it matches.
+    /// The detection rule that flagged the access.
     pub rule: FindingRule,
 }
 
@@ -59,15 +60,15 @@ pub struct FindingId {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 #[repr(u8)]
 pub enum FindingRule {
-    /// The login read about far more people than others of its role.
+    /// The login read the data of far more people than other logins with the same role.
     ManyPeople = 1,
-    /// Many of its requests were rejected for lack of a legal basis.
+    /// Many of the login's requests were rejected for lack of a legal basis.
     Rejections = 2,
-    /// It booked for many people on the basis of an emergency.
+    /// The login booked for many people with an emergency as the legal basis.
     Emergencies = 3,
-    /// It recorded many consents on its own statement.
+    /// The login recorded many consents whose only evidence is its own statement.
     StaffStatements = 4,
-    /// It read about many people at night.
+    /// The login read the data of many people at night.
     Night = 5,
 }
 

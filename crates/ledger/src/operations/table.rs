@@ -96,9 +96,9 @@ macro_rules! each_operation {
     140 PutDetails: STAFF_AND_PATIENTS, PatientDetails;
     /// Mark a person's phone as verified.
     141 VerifyPhone: STAFF_AND_PATIENTS, PatientDetails;
-    /// Replace a detail with the same value under a newer key.
+    /// Re-encrypt one of a person's details with a newer key.
     142 RewrapDetail: IDENTIFIED, PatientDetails;
-    /// Set or remove the summary of a case.
+    /// Set or remove the patient summary of a referral, hold or booking.
     143 PutSummary: STAFF, PatientDetails;
     /// Audit a read of several people's details or summaries.
     144 RecordDisclosures: STAFF_AND_PATIENTS, PatientDetails;
@@ -116,9 +116,9 @@ macro_rules! each_operation {
     75 CountersignOrder: ANY, Base;
     /// End a judicial order early.
     76 EndOrder: ANY, Base;
-    /// Justify an emergency afterwards.
+    /// Record why an emergency left no time to obtain consent.
     77 Justify: IDENTIFIED, Base;
-    /// Check that an appointment will have a legal basis on its day.
+    /// Check that an appointment will still have a legal basis on the day of the visit.
     78 ReviewBooking: DESKS_AND_WORKERS, Base;
     /// Confirm a colleague's statement that a person consented.
     130 CountersignConsent: STAFF, ConsentEvidence;
@@ -140,9 +140,9 @@ macro_rules! each_operation {
     162 ReviewFinding: AUDITORS, AccessReviews;
     /// Attach a patient's encrypted identity to a booking.
     90 AttachEnvelope: ANY, Base;
-    /// Release an envelope to its facility.
+    /// Give a facility access to a booking's envelope (the patient's encrypted identity).
     91 ReleaseEnvelope: FACILITY, Base;
-    /// Destroy an envelope.
+    /// Destroy a booking's envelope (the patient's encrypted identity).
     92 ShredEnvelope: ANY, Base;
     /// Authorise and record a disclosure of personal data.
     93 Disclose: ANY, Base;
@@ -180,7 +180,7 @@ macro_rules! each_operation {
     151 RecordDelivery: ANY, Messages;
     /// Record a telephone call to a patient.
     152 RecordCall: STAFF, Messages;
-    /// Answer a message through its link.
+    /// Apply the answer that a patient gave through the link in a message.
     153 AnswerLink: ANY, Messages;
     /// Issue a one-time code.
     154 IssueCode: ANY, Messages;

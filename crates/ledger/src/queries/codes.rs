@@ -4,7 +4,8 @@ use crate::ledger::Ledger;
 use crate::model::{OneTimeCode, PersonId};
 
 impl Ledger {
-    /// Returns the latest one-time code of the person with this current ID.
+    /// Returns a person's latest one-time code. `person` must be their current ID, not that of a
+    /// merged duplicate.
     #[must_use]
     pub fn one_time_code(&self, person: PersonId) -> Option<OneTimeCode> {
         self.state().codes.get(person)

@@ -18,15 +18,17 @@ impl Ledger {
         self.state().details.get(person)
     }
 
-    /// Returns the time at which a person's details are destroyed, unless they are needed then.
+    /// Returns the time at which a person's details are due to be destroyed. They are kept longer
+    /// if [`Ledger::needs_details`] is true at that time.
     #[must_use]
     pub fn details_expiry(&self, person: PersonId) -> Option<Moment> {
         let seconds = self.state().details_retention().ok()?;
         Some(self.details(person)?.last_used.plus_seconds(seconds))
     }
 
-    /// Whether a person has a live commitment, an open referral or a waiting-list entry, or is on
-    /// either side of a representation with someone who has.
+    /// Whether a person's details must be kept. That is so if they have a live commitment, an open
+    /// referral or a waiting-list entry, or if someone who represents them or whom they represent
+    /// has one.
     #[must_use]
     pub fn needs_details(&self, person: PersonId, now: Moment) -> bool {
         self.person(person).is_ok_and(|(person, _)| self.state().needs_details(person, now))

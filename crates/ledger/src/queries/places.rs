@@ -172,7 +172,8 @@ impl Ledger {
         self.state().booking_to_replace(service, entry, offered)
     }
 
-    /// The practitioner of a slot; none for a bed.
+    /// Returns the staff number of a slot's practitioner, or `None` for a bed or a slot without
+    /// one.
     #[must_use]
     pub fn practitioner(&self, place: Place) -> Option<u32> {
         self.state().practitioner(place)

@@ -10,7 +10,7 @@ impl Ledger {
         self.state().display_names.get(member)
     }
 
-    /// Returns the named practitioners of a facility, by staff number.
+    /// Returns the display names of a facility's practitioners, ordered by staff number.
     pub fn practitioner_names(
         &self,
         facility: FacilityId,

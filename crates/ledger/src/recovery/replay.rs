@@ -31,9 +31,9 @@ impl Ledger {
             // Commitments that were granted by one command are replayed all together or not at all.
             let state = self.state();
             let grants = || same_revision.iter().filter(|event| is_grant(event));
-            let all_grantable = grants().all(|event| state.has_place_for(event));
+            let all_grantable = grants().all(|event| state.can_replay_grant(event));
             for event in same_revision {
-                let done = (all_grantable || !is_grant(event)) && self.replay_one(event);
+                let done = (all_grantable || !is_grant(event)) && self.replay_event(event);
                 skipped.extend((!done).then_some(event));
             }
         }
@@ -43,8 +43,8 @@ impl Ledger {
         skipped
     }
 
-    fn replay_one(&mut self, event: &Event) -> bool {
-        let operation = self.operation_of(&event.kind);
+    fn replay_event(&mut self, event: &Event) -> bool {
+        let operation = self.operation_for_event(&event.kind);
         // The emitted events are discarded, because the journal already has them.
         let mut discarded = Vec::new();
         let mut context = ApplyContext {
@@ -70,7 +70,7 @@ impl Ledger {
 
     /// Returns the operation that produces this event, or `None` if the event lacks data needed to
     /// rebuild the operation.
-    fn operation_of(&self, kind: &EventKind) -> Option<Operation> {
+    fn operation_for_event(&self, kind: &EventKind) -> Option<Operation> {
         Some(match kind {
             EventKind::InstitutionPut { code, institution } => {
                 let (code, institution) = (*code, institution.clone());
@@ -129,7 +129,7 @@ const fn is_grant(event: &Event) -> bool {
 
 impl State {
     /// Whether the granted place exists and the grant has not been applied yet.
-    fn has_place_for(&self, granted: &Event) -> bool {
+    fn can_replay_grant(&self, granted: &Event) -> bool {
         let EventKind::Granted { commitment, place, number, .. } = &granted.kind else {
             return false;
         };
@@ -211,7 +211,7 @@ impl ApplyContext<'_> {
                 true
             }
             other => match other.commitment().filter(|id| self.state.is_live(*id)) {
-                Some(id) => self.replay_change(id, other),
+                Some(id) => self.replay_commitment_change(id, other),
                 None => false,
             },
         }
@@ -303,7 +303,7 @@ impl ApplyContext<'_> {
             .is_some()
     }
 
-    fn replay_change(&mut self, id: CommitmentId, kind: &EventKind) -> bool {
+    fn replay_commitment_change(&mut self, id: CommitmentId, kind: &EventKind) -> bool {
         match kind {
             EventKind::Booked { deadline, crossing, .. } => {
                 let basis = crossing.map(|crossing| self.existing_or_kept_basis(crossing.basis));

@@ -15,7 +15,7 @@ const WORDS_PER_RECORD: u64 = 8;
 
 /// How many services `refresh_openings` updates in one call, among those whose first free slot is
 /// now in the past. At ten calls a second, all 310,000 services are covered within an hour.
-const REFRESH_BATCH: usize = 16;
+const OPENINGS_PER_REFRESH_MAX: usize = 16;
 
 /// The availability summaries of all services. Derived from the services and their agendas.
 #[derive(Clone, Debug, Default)]
@@ -147,7 +147,8 @@ impl State {
         let past = all.flat_map(|class| {
             class.iter().take_while(|(opening, _)| *opening < floor_to_hour(now))
         });
-        for (_, id) in past.take(REFRESH_BATCH).copied().collect::<alloc::vec::Vec<_>>() {
+        for (_, id) in past.take(OPENINGS_PER_REFRESH_MAX).copied().collect::<alloc::vec::Vec<_>>()
+        {
             self.recompute_opening(id, now);
         }
     }

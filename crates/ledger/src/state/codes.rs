@@ -6,14 +6,17 @@ use crate::model::{Moment, OneTimeCode, PersonId};
 use crate::{Limit, Rejection};
 use imbl::{OrdMap, OrdSet};
 
-/// How many old codes are evicted for each new one. It is more than one, so that the table shrinks.
+/// The maximum number of old codes evicted whenever a new code is issued. It is more than one, so
+/// that the table can shrink.
 const EVICTED_PER_ISSUE: usize = 2;
 
-/// One-time codes by person. A code is retained for as long as it limits further codes.
+/// The latest one-time code of each person. An expired code is retained while its record still
+/// counts towards the person's limit on codes per period.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Codes {
     by_person: OrdMap<PersonId, OneTimeCode>,
-    /// The same codes, oldest first. Derived from `by_person`.
+    /// The issue time and person of each code, oldest first, for eviction. Derived from
+    /// `by_person`.
     order: OrdSet<(Moment, PersonId)>,
     /// The sum of the record hashes. Derived from `by_person`.
     digest: Digest,
@@ -38,7 +41,8 @@ impl Codes {
                 _ => break,
             }
         }
-        // The table is still full only if nothing was evicted, so a rejection changes nothing.
+        // If the table is still full, the loop above evicted nothing, so this rejection leaves the
+        // state unchanged.
         if self.by_person.len() >= CODES_MAX && !self.by_person.contains_key(&person) {
             return Err(Rejection::CatalogueFull { bound: Limit::Codes });
         }

@@ -5,8 +5,9 @@ use crate::limits::{DISPLAY_NAMES_MAX, PRACTITIONER_NAMES_PER_FACILITY_MAX};
 use crate::model::{DisplayName, FacilityId, StaffMember};
 use imbl::OrdMap;
 
-/// Distinguishes the hashes of these records from those of other tables.
-const HASH_KEY: u64 = 160;
+/// The key that is hashed with each display name, so that these records hash differently from those
+/// of other tables in the state digest.
+const DIGEST_TABLE_KEY: u64 = 160;
 
 /// Display names by login or practitioner.
 #[derive(Clone, Debug, Default)]
@@ -25,7 +26,7 @@ impl DisplayNames {
         self.by_member.iter().map(|(member, name)| (*member, name))
     }
 
-    /// Iterates over the named practitioners of a facility, by staff number.
+    /// Iterates over the display names of a facility's practitioners, ordered by staff number.
     pub fn practitioners(
         &self,
         facility: FacilityId,
@@ -34,7 +35,8 @@ impl DisplayNames {
         self.by_member.range(member(0)..=member(u32::MAX)).map(|(member, name)| (*member, name))
     }
 
-    /// Whether a name for `member` fits. Replacing a name always does.
+    /// Whether the limits on display names allow storing one for `member`. Replacing an existing
+    /// name is always allowed.
     pub fn has_room_for(&self, member: StaffMember) -> bool {
         let fits_facility =
             |facility| self.practitioners(facility).count() < PRACTITIONER_NAMES_PER_FACILITY_MAX;
@@ -46,10 +48,10 @@ impl DisplayNames {
     /// Replaces a name, or removes it.
     pub fn put(&mut self, member: StaffMember, name: Option<DisplayName>) {
         if let Some(former) = self.by_member.remove(&member) {
-            self.digest = self.digest.minus(record_hash(HASH_KEY, &(member, &former)));
+            self.digest = self.digest.minus(record_hash(DIGEST_TABLE_KEY, &(member, &former)));
         }
         if let Some(name) = name {
-            self.digest = self.digest.plus(record_hash(HASH_KEY, &(member, &name)));
+            self.digest = self.digest.plus(record_hash(DIGEST_TABLE_KEY, &(member, &name)));
             self.by_member.insert(member, name);
         }
     }
@@ -59,6 +61,7 @@ impl DisplayNames {
     }
 
     pub fn recomputed_digest(&self) -> Digest {
-        self.iter().fold(Digest::default(), |sum, entry| sum.plus(record_hash(HASH_KEY, &entry)))
+        self.iter()
+            .fold(Digest::default(), |sum, entry| sum.plus(record_hash(DIGEST_TABLE_KEY, &entry)))
     }
 }

@@ -42,7 +42,7 @@ pub struct Stream {
 /// Minimum outcomes cached per stream, regardless of the number of streams.
 const STREAM_WINDOW_MIN: u64 = 1_024;
 /// Resolution of a stream's last-use time, so that not every command updates the LRU index.
-const STREAM_USE_SECONDS: u64 = 60;
+const LAST_USE_RESOLUTION_SECONDS: u64 = 60;
 
 /// The deduplication state of all requests.
 #[derive(Clone, Debug, Default)]
@@ -98,7 +98,7 @@ impl Requests {
         match request {
             RequestId::Natural => Ok(()),
             RequestId::Unique(uuid) => {
-                check_age(*uuid, now, self.floor_millis)?;
+                check_request_id_age(*uuid, now, self.floor_millis)?;
                 let oldest =
                     (now.micros() / 1_000).saturating_sub(REQUEST_RETENTION_SECONDS * 1_000);
                 if uuid_millis(*uuid) < oldest { Err(Rejection::RequestTooOld) } else { Ok(()) }
@@ -110,7 +110,7 @@ impl Requests {
                 Some(existing) if *sequence < existing.first => Err(Rejection::RequestTooOld),
                 Some(_) => Ok(()),
                 None if self.is_stream_table_full(now) => Err(Rejection::TooManyStreams),
-                None => check_age(*stream, now, self.stream_floor_millis),
+                None => check_request_id_age(*stream, now, self.stream_floor_millis),
             },
         }
     }
@@ -169,7 +169,7 @@ impl Requests {
         let Some(stream) = self.streams.get_mut(&id) else {
             return;
         };
-        if now.seconds_since(stream.used) >= STREAM_USE_SECONDS {
+        if now.seconds_since(stream.used) >= LAST_USE_RESOLUTION_SECONDS {
             self.streams_by_last_use.remove(&(stream.used, Reverse(id)));
             self.streams_by_last_use.insert((now, Reverse(id)), ());
             stream.used = now;
@@ -312,7 +312,7 @@ fn hash_unique_request(uuid: u128, cached: &CachedOutcome) -> u64 {
     record_hash(uuid as u64, &(uuid, cached))
 }
 
-fn check_age(uuid: u128, now: Moment, floor_millis: u64) -> Result<(), Rejection> {
+fn check_request_id_age(uuid: u128, now: Moment, floor_millis: u64) -> Result<(), Rejection> {
     if !is_uuid_v7(uuid) {
         return Err(Rejection::RequestMalformed);
     }

@@ -8,7 +8,8 @@ use crate::{EventKind, Operation};
 use alloc::vec::Vec;
 use core::num::NonZeroU128;
 
-/// Persons 1 and 2 are covered by IMS; the agenda belongs to IMB.
+/// Persons 1 and 2 are covered by the institution IMS; the agenda belongs to another institution,
+/// IMB.
 const SETUP: &str = "
     0 o1 level 3 => ok
     0 o1 policy consent:all:all asking:hold:all emergency:hold+book+receive:booking => policy 1
@@ -187,8 +188,8 @@ fn emergency_opens_only_its_own_envelope() {
     ");
 }
 
-/// Arriving for an undecided booking gets a rejection that names the pending decision and its
-/// deadline.
+/// If a booking lost its legal basis and the patient has not yet decided whether to keep it, an
+/// arrival is rejected with that pending decision and its deadline.
 #[test]
 fn undecided_booking_is_rejected_as_awaiting_decision() {
     let mut script = run("

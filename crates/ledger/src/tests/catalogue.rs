@@ -1,4 +1,5 @@
-//! Changes to institutions, facilities and services, which must never strand a commitment.
+//! Tests of changes to institutions, facilities and services, which must never leave a hold or
+//! booking without its place.
 
 use super::check;
 use super::script::{START_SECONDS, Script};

@@ -114,7 +114,7 @@ fn evicted_idle_stream_is_never_applied_twice() {
     use crate::model::{Moment, RequestId};
     use crate::{Command, Ledger, Operation, Rejection};
     let at = |seconds: u64| Moment::from_seconds(1_000_000 + seconds);
-    // Simulate clock skew: some stream IDs are as far in the future as allowed.
+    // Simulate clock skew: some stream IDs embed timestamps as far ahead as the ledger allows.
     let stream = |created: u64, number: u64| {
         let ahead = number % 7 * REQUEST_AHEAD_SECONDS / 6;
         let millis = u128::from((at(created).micros() / 1_000) + ahead * 1_000);

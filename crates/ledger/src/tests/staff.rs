@@ -1,4 +1,5 @@
-//! Display names and added services: their limits, and their replay after a restore.
+//! Tests of display names and of services added by staff: their limits, and their replay after a
+//! restore.
 
 use crate::limits::PRACTITIONER_NAMES_PER_FACILITY_MAX;
 use crate::model::{

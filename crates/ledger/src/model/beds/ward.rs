@@ -111,11 +111,11 @@ impl WardReport {
     }
 }
 
-/// A report of more beds than are registered. It is shown to operators, and the extra beds cannot
-/// be booked until an operator confirms them.
+/// A ward report that claims more beds than are registered. Operators are shown the claim, and the
+/// extra beds cannot be booked until an operator confirms them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct ExcessClaim {
-    /// Beds claimed.
+    /// The number of beds that the ward reported.
     pub beds: u32,
     /// The sequence number of the report.
     pub sequence: u64,
@@ -167,9 +167,9 @@ impl Ward {
         self.report.as_ref().is_some_and(|s| s.accounts_for(number))
     }
 
-    /// Returns the latest report if it is still valid. Closing the service invalidates it, but its
-    /// sequence number and watermark are retained, so that a delayed older report is not accepted
-    /// after reopening.
+    /// Returns the latest report if it is still valid. Closing the service invalidates the report,
+    /// but its `sequence` and `accounted_through` are retained, so that a delayed older report is
+    /// not accepted after reopening.
     #[must_use]
     pub fn current_report(&self) -> Option<&WardReport> {
         self.report.as_ref().filter(|_| self.last_heard > Moment::ZERO)
@@ -209,8 +209,8 @@ impl Ward {
         u16::try_from(u64::from(taken) * 1_000 / u64::from(beds.max(1))).unwrap_or(1_000)
     }
 
-    /// Returns by how many the commitments missing from the ward's report exceed its free beds. The
-    /// ward is *overcommitted* if the result is above zero.
+    /// Returns the number of commitments without a bed: those that the ward's report does not
+    /// include, minus its free beds. The ward is *overcommitted* if the result is above zero.
     #[must_use]
     pub fn overcommitted(&self) -> u32 {
         self.unaccounted.saturating_sub(self.gross_available())

@@ -71,14 +71,14 @@ impl Position {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Digestible)]
 #[repr(u8)]
 pub enum Level {
-    /// The catalogue gives none, or none applies.
+    /// The catalogue gives no level for the facility, or levels of care do not apply to it.
     #[default]
     NotApplicable = 0,
     /// Health centres and family medicine units.
     First = 1,
     /// General hospitals.
     Second = 2,
-    /// High specialty.
+    /// Highly specialised hospitals.
     Third = 3,
 }
 
@@ -91,9 +91,10 @@ pub enum FacilityStatus {
     /// The facility is operating.
     #[default]
     Open = 0,
-    /// It was closed; it keeps its codes and its history.
+    /// The facility was closed. It keeps its codes and its history.
     Closed = 1,
-    /// It was a duplicate of another facility, to which its codes resolve.
+    /// The record was a duplicate, and its codes now resolve to the facility that it was merged
+    /// into.
     Merged = 2,
 }
 

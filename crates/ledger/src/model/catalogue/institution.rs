@@ -44,7 +44,8 @@ impl fmt::Display for InstitutionCode {
 pub struct Institution {
     /// Its display name, e.g. "IMSS-Bienestar".
     pub name: Text<NAME_BYTES_MAX>,
-    /// Its own holidays. An update that omits them keeps the stored ones.
+    /// The institution's holidays, in addition to the statutory ones. An update that omits this
+    /// field keeps the stored holidays.
     pub holidays: AddedField<Arc<Holidays>>,
 }
 

@@ -71,7 +71,7 @@ pub enum ServiceKind {
 }
 
 impl ServiceKind {
-    /// The class it belongs to.
+    /// Returns the class that services of this kind belong to.
     #[must_use]
     pub const fn class(self) -> ServiceClass {
         match self {
@@ -81,7 +81,7 @@ impl ServiceKind {
         }
     }
 
-    /// Whether its places are beds; otherwise they are slots.
+    /// Whether a service of this kind offers beds rather than appointment slots.
     #[must_use]
     pub const fn is_bed(self) -> bool {
         matches!(self, Self::Bed(_))
@@ -276,7 +276,7 @@ pub struct Service {
     pub status: ServiceStatus,
     /// Its admission rules.
     pub intake: Intake,
-    /// Its unreliability count.
+    /// The count of offers that the service declined or ignored despite reporting free capacity.
     pub unreliability: Unreliability,
     /// Its bed state, if it is a bed service.
     pub ward: Option<Ward>,

@@ -25,6 +25,7 @@ pub struct Contact {
     pub link: Text<CONTACT_BYTES_MAX>,
     /// The number to call; empty for none.
     pub telephone: Text<CONTACT_BYTES_MAX>,
-    /// A random salt, so that a patient cannot derive another patient's room from their own.
+    /// A random salt for deriving each appointment's video room name, so that a patient cannot work
+    /// out another patient's room from their own.
     pub salt: u64,
 }

@@ -56,7 +56,7 @@ features! {
     OwnershipChecks = 3,
     /// A bed count carries the time at which it was made.
     BedCounts = 3,
-    /// A status that was entered by mistake can be undone.
+    /// A booking status that was entered by mistake can be undone.
     Corrections = 3,
     /// Tokens can be revoked before they expire.
     TokenRevocation = 4,
@@ -66,8 +66,8 @@ features! {
     Schedules = 5,
     /// Any desk of a facility can continue the facility's referrals.
     SharedReferrals = 5,
-    /// People act for their children and relatives, and a desk changes bookings for the patient
-    /// at its counter.
+    /// People can act on behalf of their children and relatives, and a desk can change the bookings
+    /// of a patient who is at its counter.
     Representatives = 6,
     /// Quotas, overbooking, walk-in bookings, slot exchanges and teleconsultation modalities.
     Quotas = 6,
@@ -98,7 +98,7 @@ features! {
     AffiliationFeeders = 9,
     /// Staff logins and practitioners have display names.
     DisplayNames = 9,
-    /// A facility's staff add its services.
+    /// A facility's staff can add services to that facility.
     AddedServices = 9,
     /// The journal records auditors' reviews of unusual access, and their exported reports.
     AccessReviews = 9,
@@ -111,8 +111,8 @@ features! {
     LinkedWaitingLists = 9,
     /// Limits a patient's visits to one service on one day.
     DailyVisitLimit = 9,
-    /// The cluster records its messages to patients, their answers through links, calls to them,
-    /// and one-time codes.
+    /// The ledger records messages to patients, answers given through the links in those messages,
+    /// telephone calls to patients, and one-time codes.
     Messages = 9,
     /// The visits of a series are linked, and can be cancelled or moved together.
     LinkedSeries = 9,
@@ -122,7 +122,8 @@ features! {
     /// A cancellation can be undone. A schedule change does not remove a slot while the status of
     /// one of its bookings can still be corrected.
     CancellationUndo = 9,
-    /// People have encrypted names and contact details, and cases have encrypted summaries.
+    /// The ledger stores encrypted names and contact details of people, and encrypted summaries of
+    /// referrals and bookings.
     PatientDetails = 9,
 }
 

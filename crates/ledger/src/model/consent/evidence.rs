@@ -1,4 +1,5 @@
-//! The evidence behind a consent, and what the policy accepts for each purpose.
+//! The evidence that a person gave a consent, and which evidence the policy accepts for each
+//! purpose.
 
 use super::basis::{Purpose, Purposes};
 use crate::model::cluster::author::Author;
@@ -6,11 +7,12 @@ use crate::model::ids::FacilityId;
 use crate::model::moment::Moment;
 use crate::model::numbered::numbered;
 
-/// The kind of evidence that a person gave a consent.
+/// The kind of evidence which shows that a person gave a consent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 #[repr(u8)]
 pub enum Evidence {
-    /// The person or their legal representative gave it with a verified account.
+    /// The person or their legal representative gave the consent while signed in to a verified
+    /// account.
     Account = 1,
     /// The person presented their signed credential to staff.
     Credential = 2,
@@ -92,7 +94,7 @@ pub enum ConsentReview {
     Countersigned = 1,
     /// The person reported that they did not give the consent.
     Disputed = 2,
-    /// An auditor closed that report.
+    /// An auditor closed the person's dispute of the consent.
     DisputeClosed = 3,
 }
 

@@ -87,7 +87,7 @@ pub struct Consent {
     /// authenticated or the cluster had not enabled `Feature::ConsentEvidence`; such a consent
     /// suffices for every purpose in its scope.
     pub attestation: AddedField<Attestation>,
-    /// The person's report that they did not give it.
+    /// The person's report that they did not give this consent, if they made one.
     pub dispute: AddedField<ConsentDispute>,
 }
 
@@ -121,7 +121,8 @@ impl Consent {
     }
 }
 
-/// A duly justified judicial order. It counts once a second officer has countersigned it.
+/// A duly justified judicial order. It is a legal basis only after a second officer has
+/// countersigned it.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Order {
     /// The person that the order concerns.

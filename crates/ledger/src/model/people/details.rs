@@ -8,7 +8,8 @@ use crate::model::numbered::numbered;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// A value encrypted with an identity key: the key's version, followed by the ciphertext.
+/// A value that the gateway encrypted with one of its identity keys. The bytes are the key's
+/// version, followed by the ciphertext.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Encrypted(Arc<[u8]>);
 
@@ -62,7 +63,8 @@ numbered!(DetailField: FullName, BirthDate, Sex, Phone, Email, Language, HomeFac
 pub struct Detail {
     /// The field.
     pub field: DetailField,
-    /// Its value, bound to the field and to the ID that the person had when it was written.
+    /// The encrypted value. It is cryptographically bound to `field` and to the ID that the person
+    /// had when the value was written.
     pub value: Encrypted,
 }
 
@@ -71,9 +73,10 @@ pub struct Detail {
 pub struct PersonDetails {
     /// The known fields, in field order. A stored record has at least one.
     pub fields: Vec<Detail>,
-    /// Whether the person has proved that the phone is theirs.
+    /// Whether the person has proved that the stored phone number is theirs.
     pub phone_verified: bool,
-    /// The time of the last write or activity, from which the retention period counts.
+    /// The time of the last write to these details, or of the person's last activity. The retention
+    /// period starts at this time.
     pub last_used: Moment,
 }
 
@@ -84,7 +87,7 @@ impl PersonDetails {
         self.fields.iter().find(|detail| detail.field == field).map(|detail| &detail.value)
     }
 
-    /// Sets or clears a field. A different phone is no longer verified.
+    /// Sets or clears a field. Changing the phone number resets `phone_verified`.
     pub(crate) fn set(&mut self, field: DetailField, value: Option<&Encrypted>) {
         self.phone_verified &= field != DetailField::Phone || self.get(field) == value;
         self.fields.retain(|detail| detail.field != field);
@@ -93,7 +96,7 @@ impl PersonDetails {
     }
 }
 
-/// A referral, hold or booking, as the subject of a summary.
+/// A referral, hold or booking that a [`CaseSummary`] can describe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 #[allow(missing_docs, reason = "the only field of each variant names the subject")]
 pub enum Case {
@@ -103,12 +106,14 @@ pub enum Case {
     OfReferral { referral: ReferralId },
 }
 
-/// The age, sex and reason that a case carries to the receiving ward.
+/// A short description of a patient for the receiving ward: age, sex and the reason for the
+/// referral or booking.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct CaseSummary {
     /// The patient, if known.
     pub person: Option<PersonId>,
-    /// The case that the value is bound to. A moved booking inherits its predecessor's summary.
+    /// The case that `value` was encrypted for. It can differ from the case that the summary is
+    /// stored under, because a moved booking inherits the old booking's summary.
     pub written_for: Case,
     /// The encrypted summary.
     pub value: Encrypted,

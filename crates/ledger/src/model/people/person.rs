@@ -102,7 +102,7 @@ numbered!(Coverage: Active, Suspended);
 pub struct Credential {
     /// Its sequence number for this person, incremented on each renewal or replacement.
     pub generation: u16,
-    /// The first day on which it is expired.
+    /// The first day on which the credential is no longer valid.
     pub until: Day,
     /// Whether it is active, suspended or revoked.
     pub status: CredentialStatus,
@@ -186,7 +186,7 @@ impl Person {
         self.extras.as_ref().map_or(&[], |extras| &extras.merged_from)
     }
 
-    /// Whether they have died.
+    /// Whether the person's death has been recorded.
     #[must_use]
     pub fn has_died(&self) -> bool {
         self.extras.as_ref().is_some_and(|extras| extras.died.0.is_some())

@@ -34,6 +34,6 @@ numbered!(RepresentationKind: Parent, Guardian, Helper);
 /// The representatives of one person.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct Representatives {
-    /// In the order in which they were recorded.
+    /// The representations, in the order in which they were recorded.
     pub all: Vec<Representation>,
 }

@@ -16,7 +16,7 @@ pub struct Decision {
     pub moment: Moment,
     /// The version of the policy whose weights were used.
     pub policy: Option<PolicyVersion>,
-    /// Whether candidates were ranked by travel time only.
+    /// Whether the case was an emergency, in which candidates are ranked by travel time only.
     pub emergency: bool,
     /// The candidates, best first.
     pub rows: Vec<RankedCandidate>,
@@ -37,11 +37,13 @@ pub struct RankedCandidate {
     pub travel_seconds: u32,
     /// Wait until the place is available, in seconds.
     pub wait_seconds: u32,
-    /// Occupancy in thousandths. An isolation bed counts as full if isolation was not requested.
+    /// Occupancy in thousandths. A ward of isolation beds is treated as full if the patient does
+    /// not need isolation.
     pub load_permille: u16,
     /// Seconds since the service last reported.
     pub report_age_seconds: u32,
-    /// The service's unreliability count at the time, after decay.
+    /// The number of offers that the service had declined or ignored despite reporting free
+    /// capacity, after decay over time.
     pub unreliability: u16,
     /// The number of discrepancies in the ward's data: beds reported beyond those registered, beds
     /// committed beyond capacity, and patients whose recorded arrival contradicts the last report.

@@ -26,7 +26,7 @@
 //! The action after a semicolon happens the policy's expiry time after the escalation, or when the
 //! requested slot window has passed. A referral whose patient occupies a bed never expires: its
 //! owner is reminded until they act. [`Referral::next_deadline`] implements the third column and
-//! `Step::referral_due` the last.
+//! `ApplyContext::on_referral_timer` the last.
 
 use super::decision::Decision;
 use super::offer::{Offer, OfferAnswer, OfferKind};

@@ -27,8 +27,8 @@ pub struct Routing {
     pub load_seconds: u32,
     /// The penalty per second since the ward last reported, in thousandths of a second.
     pub age_permille: u16,
-    /// The penalty for each offer that a ward declined or ignored despite reporting free beds,
-    /// until the count decays.
+    /// The penalty for each offer that a ward declined or ignored despite reporting free beds. The
+    /// count of such offers decays over time.
     pub decline_seconds: u32,
     /// The penalty per discrepancy: each bed reported beyond those registered or committed beyond
     /// capacity, and each patient whose recorded arrival contradicts the last report.

@@ -126,7 +126,8 @@ impl AgendaShape {
 /// A published block of appointment slots.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Agenda {
-    /// The service that owns the agenda. It stays open as long as the agenda exists.
+    /// The service that owns the agenda. The service is always open, because closing it removes its
+    /// agendas.
     pub service: ServiceId,
     /// The service's facility.
     pub facility: FacilityId,
@@ -226,7 +227,7 @@ impl Agenda {
         if self.is_practitioner_busy(index) { 0 } else { self.free_places_ignoring_busy(index) }
     }
 
-    /// Like `available`, but ignores whether the practitioner is busy.
+    /// Like `free_places`, but ignores whether the practitioner is busy.
     pub(crate) fn free_places_ignoring_busy(&self, index: u16) -> u8 {
         if self.blocked.contains(&index) || !self.slot_range().contains(&index) {
             return 0;

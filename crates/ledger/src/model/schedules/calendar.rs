@@ -2,7 +2,7 @@
 
 use crate::model::{Author, PersonId, ServiceId};
 
-/// The owner of the appointments in a calendar feed.
+/// Whose appointments a calendar feed shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Digestible)]
 pub enum CalendarOwner {
     /// A service's appointments.

@@ -90,13 +90,13 @@ impl Session {
         Self { from: later(self.from), until: later(self.until), weekly, ..*self }
     }
 
-    fn last_week(&self) -> u64 {
+    fn repeat_count(&self) -> u64 {
         self.weekly.0.map_or(0, |weekly| weekly.repeats.into())
     }
 
     /// Returns each occurrence.
     pub fn occurrences(self) -> impl Iterator<Item = Self> {
-        (0..=self.last_week()).map(move |weeks| self.weeks_later(weeks))
+        (0..=self.repeat_count()).map(move |weeks| self.weeks_later(weeks))
     }
 
     /// Merges time-ordered single sessions that recur in consecutive weeks into repeating sessions.
@@ -104,7 +104,7 @@ impl Session {
         let mut list: Vec<Self> = Vec::new();
         for next in sessions {
             let last =
-                list.last_mut().filter(|last| last.weeks_later(last.last_week() + 1) == next);
+                list.last_mut().filter(|last| last.weeks_later(last.repeat_count() + 1) == next);
             match last.and_then(|last| last.weekly.0.as_mut()) {
                 Some(last) => last.repeats += 1,
                 None => list.push(next),
@@ -144,7 +144,7 @@ impl Agenda {
         let start = self.shape.slot_start(index);
         let last = list[..list.partition_point(|session| session.from <= start)].last()?;
         let weeks = start.seconds_since(last.from) / u64::from(WEEK_SECONDS);
-        let session = last.weeks_later(weeks.min(last.last_week()));
+        let session = last.weeks_later(weeks.min(last.repeat_count()));
         (start < session.until).then(|| (session, start.seconds_since(session.from)))
     }
 
@@ -165,17 +165,18 @@ impl Agenda {
             .map(|(_, start, _)| start)
     }
 
-    /// Returns a slot's capacity, including its share of the overbooking, which is spread evenly.
+    /// Returns a slot's capacity, including any extra places from overbooking. The extra places are
+    /// spread evenly over the session's slots.
     #[must_use]
     #[inline]
     pub fn capacity(&self, index: u16) -> u8 {
         let overbooked = self.sessions.0.as_ref().filter(|sessions| sessions.overbooking > 0);
         let extra =
-            overbooked.and_then(|sessions| self.overbooking_allowance(index, sessions.overbooking));
+            overbooked.and_then(|sessions| self.overbooked_places(index, sessions.overbooking));
         self.shape.capacity.saturating_add(extra.unwrap_or(0))
     }
 
-    fn overbooking_allowance(&self, index: u16, percent: u8) -> Option<u8> {
+    fn overbooked_places(&self, index: u16, percent: u8) -> Option<u8> {
         let (session, seconds) = self.session(index)?;
         let percent = session.weekly.0.map_or(percent, |weekly| weekly.overbooking);
         let step = u64::from(session.step_seconds);
@@ -233,7 +234,7 @@ impl Agenda {
         }
     }
 
-    /// Like `remaining`, but ignores whether the practitioner is busy.
+    /// Like `places_left`, but ignores whether the practitioner is busy.
     pub(crate) fn places_left_ignoring_busy(&self, index: u16, now: Moment) -> u8 {
         let served = self.served.0.as_ref().filter(|_| self.shape.slot_start(index) <= now);
         let used =

@@ -133,7 +133,7 @@ pub struct Timetable {
     pub zone_data: Text<ZONE_BYTES_MAX>,
     /// How far ahead slots are open for booking.
     pub horizon: Horizon,
-    /// The revision of its last change.
+    /// The ledger revision at which the timetable last changed.
     pub version: Revision,
     /// Set if every slot generated from this schedule was assigned to the practitioner of its
     /// shift.

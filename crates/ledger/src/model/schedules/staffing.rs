@@ -53,7 +53,7 @@ impl Agenda {
         runs.filter_map(|run| run.practitioner)
     }
 
-    /// This practitioner's slots that overlap the given time.
+    /// Returns the indexes of a practitioner's slots that overlap the given time.
     pub(crate) fn practitioner_slots(
         &self,
         practitioner: u32,

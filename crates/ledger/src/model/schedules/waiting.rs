@@ -24,7 +24,7 @@ pub struct WaitingEntry {
     pub earliest: Moment,
     /// The latest acceptable slot start (exclusive).
     pub latest: Moment,
-    /// The places that were offered to them.
+    /// The slots that have already been offered to the patient.
     pub offered: Vec<Place>,
     /// The hold on the slot most recently offered to the patient. That hold may already have ended.
     pub hold: Option<CommitmentId>,

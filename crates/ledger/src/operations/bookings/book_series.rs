@@ -9,8 +9,8 @@ use crate::state::{ApplyContext, State};
 use crate::{Done, Limit, Rejection, ScheduleEvent};
 use alloc::vec::Vec;
 
-/// Books visits at one service in one commit. Each is a booking of its own, which can be moved or
-/// cancelled alone or with the following ones.
+/// Books several visits at one service in one commit. Each visit is a separate booking, which can
+/// later be moved or cancelled alone or together with the following visits.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct BookSeries {
     /// The service.
@@ -21,7 +21,8 @@ pub struct BookSeries {
     pub starts: Vec<Moment>,
     /// Whether to skip unavailable visits. Otherwise all are booked or none.
     pub best_effort: bool,
-    /// The preferred practitioner, where several have a slot at the time of a visit.
+    /// The staff number of the preferred practitioner, used if several practitioners have a slot at
+    /// the time of a visit.
     pub practitioner: AddedField<u32>,
 }
 

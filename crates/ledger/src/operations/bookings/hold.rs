@@ -270,7 +270,7 @@ impl Hold {
         Ok(Selection { person, choices, bases })
     }
 
-    /// The action that needs a legal basis.
+    /// Returns the action (holding or booking) that this request needs a legal basis for.
     fn requested_action(&self) -> Action {
         match self.terms {
             Terms::Hold { .. } => Action::Hold,

@@ -6,9 +6,9 @@ use crate::model::{FacilityId, Role};
 use crate::state::ApplyContext;
 use crate::{Done, EventKind, Limit, Rejection, StaffEvent};
 
-/// Adds a service to a facility. From then on it is like an imported service: an import that omits
-/// it leaves it open. Only an operator confirms a number of beds; that of other staff is a
-/// proposal.
+/// Adds a service to a facility. It is then treated like an imported service, so a later import
+/// that omits it does not close it. Its number of beds is only a proposal unless an operator
+/// confirms it.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct AddService {
     /// The facility.

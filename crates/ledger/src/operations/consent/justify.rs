@@ -1,4 +1,4 @@
-//! Justify an emergency afterwards.
+//! Record why an emergency left no time to obtain consent.
 
 use crate::events::EventKind;
 use crate::model::{BasisKind, JustificationId, JustificationReason};

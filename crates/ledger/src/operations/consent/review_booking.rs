@@ -1,4 +1,4 @@
-//! Check that an appointment will have a legal basis on its day.
+//! Check that an appointment will still have a legal basis on the day of the visit.
 
 use crate::model::{CommitmentId, Moment};
 use crate::outcome::Done;

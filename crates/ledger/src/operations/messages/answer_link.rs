@@ -1,4 +1,4 @@
-//! Answer a message through its link.
+//! Apply the answer that a patient gave through the link in a message.
 
 use crate::model::{CommitmentId, Status};
 use crate::operations::{Attend, Cancel, Confirm, Release};
@@ -31,10 +31,12 @@ impl AnswerLink {
             (false, false) => Cancel { commitment }.apply(context),
         }?;
 
-        // A repeated confirmation changes nothing, and must not let a link fill the journal.
+        // Record `LinkAnswered` only if the answer changed something, so that repeated clicks on a
+        // link cannot fill the journal.
         if context.events.len() > first_event {
             context.apply_schedule_event(ScheduleEvent::LinkAnswered { commitment });
-            // The cause precedes its effects, so a booking's last event still gives its status.
+            // Move `LinkAnswered` before the events that the answer caused, so that the booking's
+            // last event still shows its status.
             context.events[first_event..].rotate_right(1);
         }
         Ok(Done::Plain)

@@ -1,4 +1,5 @@
-//! Issue and enter one-time codes. The counters are replicated, so the limits hold across nodes.
+//! Issue and check one-time codes. The counts of codes and of wrong guesses are replicated, so the
+//! limits apply across all nodes.
 
 use crate::limits::{CODE_PERIOD_SECONDS, CODES_PER_PERIOD_MAX};
 use crate::model::{OneTimeCode, PersonId};
@@ -36,9 +37,9 @@ impl IssueCode {
     }
 }
 
-/// Enters a code. The right code is reserved for one request, and a wrong one is counted. A wrong
-/// code is not a rejection, because a rejected command changes nothing; the caller reads the result
-/// from [`OneTimeCode::used_by`].
+/// Checks a one-time code that a person entered. A correct code is reserved for `request`, and a
+/// wrong one counts as a failed guess. The command succeeds either way, because a rejected command
+/// could not record the guess; the caller reads the result from [`OneTimeCode::used_by`].
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct EnterCode {
     /// The person.

@@ -5,8 +5,9 @@ use crate::model::{CommitmentId, Delivery, Medium, PatientMessage};
 use crate::state::ApplyContext;
 use crate::{Done, Rejection};
 
-/// Queues a message, replacing the previous one. It is committed before the message is sent, so a
-/// new leader sends the same message under the same ID.
+/// Queues a message about an appointment, replacing the previous message. This command is committed
+/// before the message is sent, so that after a leader change the same message is resent under the
+/// same ID.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct QueueMessage {
     /// The appointment.
@@ -39,7 +40,7 @@ pub struct RecordDelivery {
     pub commitment: CommitmentId,
     /// The message's sequence number.
     pub sequence: u32,
-    /// The medium.
+    /// The medium (e-mail or phone) by which the message was sent.
     pub medium: Medium,
     /// Whether the mail server or gateway accepted the message.
     pub accepted: bool,

@@ -9,7 +9,8 @@ use crate::{Done, Rejection, ScheduleEvent};
 pub struct RecordCall {
     /// The appointment or offered slot.
     pub commitment: CommitmentId,
-    /// Whether staff spoke to the patient. `false` also undoes an earlier call.
+    /// Whether staff spoke to the patient. `false` also clears the record of an earlier successful
+    /// call.
     pub reached: bool,
 }
 

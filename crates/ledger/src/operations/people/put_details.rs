@@ -19,8 +19,9 @@ pub struct PutDetails {
     pub set: Vec<Detail>,
     /// The fields to clear. A field that is also in `set` gets its new value.
     pub clear: Vec<DetailField>,
-    /// The fields that the caller may add, but not replace or clear. The check is made here, so
-    /// that it also covers a value that is written concurrently.
+    /// The fields that the caller may set if they are empty, but may not replace or clear. The
+    /// ledger enforces this rather than the gateway, so that a value written by a concurrent
+    /// request is protected too.
     pub add_only: Vec<DetailField>,
 }
 
@@ -55,12 +56,13 @@ impl PutDetails {
     }
 }
 
-/// Marks a phone as verified, if it is still the stored one.
+/// Marks a person's phone number as verified, unless the stored number has changed since the
+/// verification code was sent.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct VerifyPhone {
     /// The person.
     pub person: PersonId,
-    /// The phone that received the code, as stored.
+    /// The phone number that received the code, encrypted exactly as it is stored.
     pub phone: Encrypted,
 }
 
@@ -89,9 +91,10 @@ impl VerifyPhone {
 pub struct RewrapDetail {
     /// The person.
     pub person: PersonId,
-    /// The detail as stored. Nothing happens if it has changed since it was read.
+    /// The stored detail that the caller read. If the detail has changed since, the command does
+    /// nothing.
     pub old: Detail,
-    /// Its value under the newer key.
+    /// The same value, encrypted with the newer key.
     pub new: Encrypted,
 }
 

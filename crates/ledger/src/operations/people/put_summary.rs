@@ -1,4 +1,4 @@
-//! Set the summary of a case.
+//! Set the patient summary of a referral, hold or booking.
 
 use crate::events::EventKind;
 use crate::events::details::DetailsEvent;
@@ -8,10 +8,11 @@ use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::collections::BTreeSet;
 
-/// Replaces or removes the summary of a case. It is destroyed when the case is evicted.
+/// Replaces or removes the patient summary of a case (a referral, hold or booking). The summary is
+/// destroyed when the ledger evicts the ended case.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct PutSummary {
-    /// The case.
+    /// The referral, hold or booking that is summarised.
     pub case: Case,
     /// The summary; `None` removes it.
     pub value: Option<Encrypted>,
@@ -40,7 +41,8 @@ impl PutSummary {
         Ok(Done::Plain)
     }
 
-    /// Returns the facilities that have the case's place or an open offer for it.
+    /// Returns the facilities that may receive the patient: the one where the case holds or has
+    /// booked a place, and those with an open offer for the case.
     fn receiving_facilities(&self, context: &ApplyContext<'_>) -> BTreeSet<FacilityId> {
         let (commitment, referral) = match self.case {
             Case::OfCommitment { commitment } => (Some(commitment), None),

@@ -9,11 +9,12 @@ use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
 
-/// Journals a read before its data is returned, with one event for each person. The node that
-/// decrypts the data checks the reader's access, on a view that includes this command.
+/// Records in the journal that people's data is about to be read, with one event per person. This
+/// command does not check access: the node that decrypts the data does so, on a snapshot of the
+/// ledger that includes this command.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct RecordDisclosures {
-    /// The reader's institution; `None` for the person and their representatives.
+    /// The reader's institution; `None` if the reader is the person or their representative.
     pub institution: Option<InstitutionCode>,
     /// The people whose data is read.
     pub disclosures: Vec<Disclosure>,

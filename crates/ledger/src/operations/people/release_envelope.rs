@@ -1,4 +1,4 @@
-//! Release an envelope to its facility.
+//! Give a facility access to a booking's envelope (the patient's encrypted identity).
 
 use crate::events::EventKind;
 use crate::model::{CommitmentId, Purpose};

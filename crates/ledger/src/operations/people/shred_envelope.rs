@@ -1,4 +1,4 @@
-//! Destroy an envelope.
+//! Destroy a booking's envelope (the patient's encrypted identity).
 
 use crate::model::CommitmentId;
 use crate::outcome::Done;

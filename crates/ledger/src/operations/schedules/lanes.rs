@@ -35,12 +35,12 @@ pub(crate) struct DesiredSlot {
     /// The slot that the schedule requires. Its `capacity` counts only the places that no existing
     /// agenda provides yet.
     pub slot: PlannedSlot,
-    /// Whether its time was blocked manually.
+    /// Whether staff had manually blocked this time, so that the slot must be blocked too.
     pub closed: bool,
 }
 
 impl Layout<'_> {
-    /// Whether it assigns slots or sessions to practitioners.
+    /// Whether the command assigns any slots or sessions to practitioners.
     pub fn has_practitioners(self) -> bool {
         let mut sessions = self.sessions.iter().flat_map(|all| &all.list);
         self.practitioners.is_some() || sessions.any(|session| session.practitioner.0.is_some())

@@ -29,14 +29,14 @@ pub(crate) struct ReconcilePlan {
     /// Whether new agendas are weekly ones.
     is_weekly: bool,
     lanes: Vec<Lane>,
-    changes: BTreeMap<AgendaId, Change>,
+    changes: BTreeMap<AgendaId, AgendaChange>,
     /// The agendas to create or extend for the new slots, each with its index in `lanes`.
     new: Vec<(usize, AgendaExtension)>,
 }
 
 /// The planned changes to one existing agenda.
 #[derive(Default)]
-struct Change {
+struct AgendaChange {
     dropped: Vec<u16>,
     restored: Vec<u16>,
     /// Slots that return to the schedule but must stay blocked, because their time had been blocked
@@ -52,7 +52,7 @@ struct Change {
     rows: Option<u16>,
 }
 
-impl Change {
+impl AgendaChange {
     /// Determines how far the agenda can shrink. A weekly agenda can lose its last weeks if they
     /// are unused, and any agenda can be withdrawn if all of it is unused.
     fn plan_shrinking(&mut self, agenda: &Agenda, is_correctable: impl Fn(u16) -> bool) {
@@ -149,7 +149,7 @@ impl ReconcilePlan {
     ) {
         let mut replaceable = Vec::new();
         for (id, agenda) in agendas {
-            let attended = attended_slots(context.state, agenda);
+            let attended = slots_with_arrived_patient(context.state, agenda);
             let mut still_closed = Vec::new();
             for index in agenda.slot_range() {
                 let slot = agenda.shape.planned_slot(index);
@@ -357,7 +357,7 @@ impl ReconcilePlan {
 
 /// Returns the slots whose patient has arrived. A schedule change treats them as already started
 /// and leaves them alone.
-fn attended_slots(state: &State, agenda: &Agenda) -> BTreeSet<u16> {
+fn slots_with_arrived_patient(state: &State, agenda: &Agenda) -> BTreeSet<u16> {
     let arrived = agenda.taken.live().iter().filter(|(id, _)| {
         state.commitments.get(id.0).is_some_and(|item| item.status == Status::Arrived)
     });
@@ -365,7 +365,8 @@ fn attended_slots(state: &State, agenda: &Agenda) -> BTreeSet<u16> {
 }
 
 impl ApplyContext<'_> {
-    /// Gives each slot of an agenda the practitioner that `new` returns for it, if it returns any.
+    /// Sets the practitioners of an agenda's slots. `new` maps a slot index to the slot's new
+    /// practitioner, or returns `None` to leave that slot unchanged.
     fn assign_practitioners(&mut self, id: AgendaId, new: impl Fn(u16) -> Option<Option<u32>>) {
         let Some(agenda) = self.state.agendas.get(u64::from(id.0)) else { return };
         let practitioner = |index| new(index).unwrap_or_else(|| agenda.practitioner(index));

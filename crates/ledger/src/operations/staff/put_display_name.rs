@@ -4,8 +4,9 @@ use crate::model::{Author, DisplayName, Role, StaffMember};
 use crate::state::ApplyContext;
 use crate::{Done, EventKind, Limit, Rejection, StaffEvent};
 
-/// Sets or removes the display name of a staff login or practitioner. A login names itself,
-/// facility staff name practitioners, and an operator names anyone. Citizens have no display name.
+/// Sets or removes the display name of a staff login or practitioner. Staff may set their own name,
+/// facility staff may set practitioners' names, and operators may set any name. Citizens have no
+/// display name.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct PutDisplayName {
     /// The login or practitioner.

@@ -1,15 +1,15 @@
-//! Review or reopen a finding of unusual access.
+//! Mark a finding (a case of unusual access to patient data) as reviewed, or reopen it.
 
 use crate::limits::REASON_BYTES_MAX;
 use crate::model::{FindingId, Text};
 use crate::state::ApplyContext;
 use crate::{Done, EventKind, Rejection, StaffEvent};
 
-/// Journals an auditor's review of a finding. Findings are computed from the journal, so their
-/// reviews are kept only there too.
+/// Records in the journal that an auditor reviewed a finding (a case of unusual access). Findings
+/// are computed from the journal, so the ledger's state stores neither them nor their reviews.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct ReviewFinding {
-    /// The finding.
+    /// The finding: one login's unusual access on one day.
     pub finding: FindingId,
     /// The auditor's note.
     pub note: Text<REASON_BYTES_MAX>,
@@ -18,7 +18,7 @@ pub struct ReviewFinding {
 }
 
 impl ReviewFinding {
-    /// Rejects with [`Rejection::RoleMissing`] if the finding is about the caller.
+    /// Rejects with [`Rejection::RoleMissing`] if the finding is about the caller's own access.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let Self { finding, note, reopen } = self.clone();
         if context.author == Some(finding.login) {

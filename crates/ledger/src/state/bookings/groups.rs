@@ -55,7 +55,8 @@ impl State {
         Ok(places)
     }
 
-    /// The practitioner of a slot; none for a bed.
+    /// Returns the staff number of a slot's practitioner, or `None` for a bed or a slot without
+    /// one.
     pub fn practitioner(&self, place: Place) -> Option<u32> {
         let Place::Slot(slot) = place else { return None };
         self.agenda_of(slot).ok()?.practitioner(slot.index)

@@ -3,8 +3,8 @@
 use crate::collections::persistent_map::PersistentMap;
 use crate::model::{ConsentId, ConsentRequestId, OrderId, PersonId};
 
-/// The number of low bits in a key, which identify the record. The high bits are the first half of
-/// the person's ID.
+/// The number of low bits in an index key that identify the record. The remaining high bits are the
+/// first half of the person's ID.
 const RECORD_BITS: u32 = 64;
 /// The number of bits that hold the record's ID. The two bits above them hold the record's kind.
 const ID_BITS: u32 = 62;

@@ -4,7 +4,7 @@
 use crate::collections::persistent_map::PersistentMap;
 use crate::model::{Basis, BasisKind, CommitmentId};
 
-/// The low bits of a key, which hold the commitment ID.
+/// The number of low bits in an index key that hold the commitment ID.
 const COMMITMENT_BITS: u32 = 64;
 /// An upper bound on the number of basis kinds.
 const BASIS_KINDS_MAX: u64 = 8;

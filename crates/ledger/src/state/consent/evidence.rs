@@ -20,13 +20,13 @@ impl State {
             return true;
         }
         let reserves_place = matches!(request.action, Action::Hold | Action::Book);
-        !(attestation.used || reserves_place && self.is_in_use(id))
+        !(attestation.used || reserves_place && self.is_consent_in_use(id))
     }
 
     /// Whether a live commitment granted by an earlier command depends on this consent. Commitments
     /// of the current command are ignored, so that places granted together, such as a series, count
     /// as one booking.
-    fn is_in_use(&self, id: ConsentId) -> bool {
+    fn is_consent_in_use(&self, id: ConsentId) -> bool {
         let dependents = self.legal_bases.dependents.commitments_of(BasisKind::Consent, id.0);
         let mut dependents = dependents.filter_map(|id| self.commitments.get(id.0));
         dependents.any(|commitment| commitment.fencing <= self.revision)
@@ -49,7 +49,8 @@ impl State {
 }
 
 impl AccessRequest {
-    /// Whether the action continues or replaces a commitment that depends on this consent.
+    /// Whether the action applies to, or replaces, a commitment that already depends on this
+    /// consent.
     pub(crate) fn continues_under_consent(&self, id: ConsentId) -> bool {
         let current = self.current.filter(|basis| basis.kind == BasisKind::Consent);
         current.is_some_and(|basis| basis.reference == id.0)

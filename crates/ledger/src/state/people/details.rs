@@ -1,7 +1,7 @@
 //! The tables of patient details and case summaries, and their retention.
 //!
-//! Details have their own expiry index instead of a `Timer`, because a person ID would double the
-//! size of every entry in the index that each booking updates.
+//! Details have their own expiry index instead of using `Timer`. A `Timer` that held a person ID
+//! would double the size of every entry in the deadline index, which each booking updates.
 
 use crate::collections::persistent_map::PersistentMap;
 use crate::digest::{Digest, record_hash};
@@ -17,7 +17,7 @@ use alloc::vec::Vec;
 use core::num::NonZeroU128;
 use imbl::{OrdMap, OrdSet};
 
-/// The first case in key order.
+/// The smallest possible `Case`, used as the lower bound of range scans.
 const FIRST_CASE: Case = Case::OfCommitment { commitment: CommitmentId(0) };
 
 /// All details and summaries.
@@ -59,7 +59,8 @@ impl Details {
     }
 
     pub fn remove(&mut self, person: PersonId) -> Option<PersonDetails> {
-        // A removal copies the path that it shares with views, even if the key is absent.
+        // Check first, because `remove` copies tree nodes that are shared with snapshots even if
+        // the key is absent.
         self.get(person)?;
         let details = self.people.remove(person.key())?;
         self.by_last_use.remove(&(details.last_used, person));
@@ -81,8 +82,9 @@ impl Details {
         }
     }
 
-    /// Gives the surviving record the fields that only its duplicate has. A phone that moves is
-    /// not verified, because it was proved for another record.
+    /// Moves a duplicate person record's details to the surviving record `into`, whose own values
+    /// take precedence. A phone number taken from the duplicate is not marked as verified, because
+    /// it was verified for a different record.
     pub fn merge(&mut self, duplicate: PersonId, into: PersonId, now: Moment) {
         let Some(duplicate) = self.remove(duplicate) else { return };
         let mut merged = self.remove(into).unwrap_or_default();
@@ -176,8 +178,9 @@ impl State {
         }
     }
 
-    /// Whether a person has a live commitment, an open referral or a waiting-list entry, or is on
-    /// either side of a representation with someone who has.
+    /// Whether a person's details must be kept. That is so if they have a live commitment, an open
+    /// referral or a waiting-list entry, or if someone who represents them or whom they represent
+    /// has one.
     pub fn needs_details(&self, person: PersonId, now: Moment) -> bool {
         let is_waiting = |id| {
             self.waiting.range((id, ServiceId(0))..=(id, ServiceId(u32::MAX))).next().is_some()
@@ -246,8 +249,9 @@ impl ApplyContext<'_> {
         }
     }
 
-    /// Replays an event after a restore, and returns whether nothing was lost. The journal has no
-    /// values, so a changed value is removed: an outdated phone may belong to someone else by now.
+    /// Replays a journal event after a restore, and returns whether it was fully recovered. The
+    /// journal records only that a value changed, not the new value, so the old value is removed:
+    /// an outdated phone number may belong to someone else by now.
     pub fn replay_details(&mut self, event: &DetailsEvent) -> bool {
         let details = &mut self.state.details;
         match event {

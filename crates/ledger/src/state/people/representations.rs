@@ -10,7 +10,8 @@ use core::num::NonZeroU128;
 impl People {
     /// Returns a person's representatives on `day`.
     pub fn representatives(&self, id: PersonId, day: Day) -> impl Iterator<Item = Representation> {
-        self.stored_for_person(id).filter_map(move |entry| self.active_representation(entry, day))
+        self.stored_representations_of(id)
+            .filter_map(move |entry| self.active_representation(entry, day))
     }
 
     /// Returns the people that a person represents on `day`.
@@ -19,7 +20,7 @@ impl People {
         id: PersonId,
         day: Day,
     ) -> impl Iterator<Item = Representation> {
-        self.stored_for_representative(id)
+        self.stored_representations_by(id)
             .filter_map(move |entry| self.active_representation(entry, day))
     }
 
@@ -54,7 +55,7 @@ impl People {
         day: Day,
         keep: impl Fn(&Representation) -> bool,
     ) {
-        let all = self.stored_for_person(id).chain(self.stored_for_representative(id));
+        let all = self.stored_representations_of(id).chain(self.stored_representations_by(id));
         let stale = all.filter(|entry| {
             !self.active_representation(entry, day).is_some_and(|entry| keep(&entry))
         });
@@ -71,11 +72,11 @@ impl People {
         self.person(id).into_iter().flat_map(|(id, _)| self.ids_of(id))
     }
 
-    fn stored_for_person(&self, person: PersonId) -> impl Iterator<Item = &Representation> {
+    fn stored_representations_of(&self, person: PersonId) -> impl Iterator<Item = &Representation> {
         self.ids(person).filter_map(|id| self.record(id)).flat_map(|entry| entry.representatives())
     }
 
-    fn stored_for_representative(
+    fn stored_representations_by(
         &self,
         representative: PersonId,
     ) -> impl Iterator<Item = &Representation> {

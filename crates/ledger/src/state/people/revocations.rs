@@ -16,7 +16,8 @@ const EVICTED_PER_INSERT: usize = 2;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Revocations {
     revoked_at: OrdMap<Author, Moment>,
-    /// The same entries, oldest first. Derived from `revoked_at`.
+    /// The time and caller of each revocation, oldest first, for eviction. Derived from
+    /// `revoked_at`.
     order: OrdSet<(Moment, Author)>,
     /// The sum of the record hashes. Derived from `revoked_at`.
     digest: Digest,

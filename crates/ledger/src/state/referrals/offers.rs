@@ -10,8 +10,8 @@ use crate::state::ApplyContext;
 use alloc::vec::Vec;
 
 impl Referral {
-    /// Sets an offer's outcome. If no open offer remains, the search resumes without resetting its
-    /// timer.
+    /// Sets an offer's outcome. If no open offer remains, the referral goes back to searching, and
+    /// its time limit for the search is not restarted.
     pub(crate) fn set_answer(&mut self, number: u32, answer: OfferAnswer) {
         if let Some(offer) = self.offers.iter_mut().find(|offer| offer.number == number) {
             offer.answer = answer;

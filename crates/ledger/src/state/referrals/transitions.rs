@@ -74,7 +74,7 @@ impl ApplyContext<'_> {
         let Some(id) = previous.referral() else { return };
         let Some(referral) = self.state.referrals.records.get(id.0) else { return };
         if referral.commitment != Some(commitment) {
-            // The referral was detached before the commitment ended.
+            // The referral no longer points to this commitment, so there is nothing to update.
             return;
         }
         let Some(Status::Ended(ending)) =

@@ -4,7 +4,7 @@ use crate::digest::{Digest, record_hash};
 use crate::model::{Calendar, CalendarOwner, ServiceId};
 use imbl::{OrdMap, OrdSet};
 
-/// Calendars by their owners.
+/// The calendar feeds, keyed by the person or service whose appointments they show.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Calendars {
     by_owner: OrdMap<CalendarOwner, Calendar>,

@@ -13,7 +13,8 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 impl State {
-    /// The practitioner's agendas in the other services of this agenda's facility.
+    /// Returns the practitioner's agendas at the same facility as `own`, except those of the
+    /// service that `own` belongs to.
     fn other_agendas<'a>(
         &'a self,
         own: &'a Agenda,

@@ -38,7 +38,8 @@ impl State {
         entry.hold.is_some_and(|hold| status(hold) != Some(Status::Ended(Ending::Released)))
     }
 
-    /// Checks that the person could book at this service, which is required to wait for it.
+    /// Checks that the person has a legal basis for booking at this service, or needs none. That is
+    /// a precondition for joining its waiting list.
     pub fn check_may_join_waiting(
         &self,
         id: ServiceId,

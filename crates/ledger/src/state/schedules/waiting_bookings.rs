@@ -17,7 +17,7 @@ impl State {
     /// entry, as (start, booking, whether its slot is blocked). Groups and series are excluded. So
     /// is a visit that was already about to start when the patient joined the list, because the
     /// patient must be waiting for a further visit.
-    fn visits_of_entry(
+    fn booked_visits_for_entry(
         &self,
         service: ServiceId,
         entry: &WaitingEntry,
@@ -42,7 +42,8 @@ impl State {
     /// the end of their entry's time window or, if earlier, the start of a visit that they have
     /// already booked.
     pub fn latest_useful_start(&self, service: ServiceId, entry: &WaitingEntry) -> Moment {
-        let open = self.visits_of_entry(service, entry).filter(|(.., is_closed)| !is_closed);
+        let open =
+            self.booked_visits_for_entry(service, entry).filter(|(.., is_closed)| !is_closed);
         open.map(|(start, ..)| start).fold(entry.latest, Moment::min)
     }
 
@@ -54,10 +55,11 @@ impl State {
         entry: &WaitingEntry,
         offered: Moment,
     ) -> Option<CommitmentId> {
-        let visits = self.visits_of_entry(service, entry).filter(|&(start, id, is_closed)| {
-            (is_closed || start > offered)
-                && self.find_commitment(id).is_ok_and(|visit| visit.status == Status::Booked)
-        });
+        let visits =
+            self.booked_visits_for_entry(service, entry).filter(|&(start, id, is_closed)| {
+                (is_closed || start > offered)
+                    && self.find_commitment(id).is_ok_and(|visit| visit.status == Status::Booked)
+            });
         visits.min().map(|(_, id, _)| id)
     }
 

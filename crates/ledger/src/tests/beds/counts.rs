@@ -1,4 +1,5 @@
-//! The time of a bed count, and manual counts without commitment numbers.
+//! Tests of bed count timestamps, and of manual counts, which do not say which commitments they
+//! include.
 
 use crate::tests::check;
 

@@ -1,4 +1,4 @@
-//! Changing a series or a group of slots in one step.
+//! Tests of cancelling or moving a series of visits, or a group of slots, with one command.
 
 use crate::model::CommitmentId;
 use crate::tests::schedules::practitioners::check;

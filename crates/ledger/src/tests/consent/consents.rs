@@ -8,7 +8,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// Person 1 is covered by IMS; the agenda belongs to IMB.
+/// Person 1 is covered by the institution IMS; the agenda belongs to another institution, IMB.
 const SETUP: &str = "
     0 o1 policy consent:all:all asking:hold:all => policy 1
     0 - register 1 registered => person 1

@@ -5,7 +5,7 @@ use crate::tests::check;
 use crate::tests::script::Script;
 use alloc::vec::Vec;
 
-/// Person 1 is covered by IMS; agenda 0 belongs to IMB.
+/// Person 1 is covered by the institution IMS; agenda 0 belongs to another institution, IMB.
 const SETUP: &str = "
     0 o1 level 9 => ok
     0 o1 policy consent:all:all asking:hold:all => policy 1

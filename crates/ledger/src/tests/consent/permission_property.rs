@@ -10,7 +10,7 @@ use alloc::vec::Vec;
 use alloc::{format, vec};
 use proptest::prelude::*;
 
-/// The places: a bed of each institution.
+/// The places that the test books: one bed service at each institution.
 const PLACES: [(&str, &str); 3] =
     [("IMB", "OCIMB000011/icu"), ("IMS", "OCIMS000015/icu"), ("SSA", "OCSSA000018/icu")];
 
@@ -74,7 +74,7 @@ fn step() -> impl Strategy<Value = Step> {
     ]
 }
 
-/// The model's consent or judicial order.
+/// A consent or judicial order in the reference model.
 struct ModelBasis {
     person: usize,
     /// The index of its institution in `PLACES`; `PLACES.len()` means all institutions.
@@ -84,7 +84,7 @@ struct ModelBasis {
     ended: bool,
 }
 
-/// The model's commitment: its patient and place.
+/// A commitment in the reference model, with its patient and place.
 struct ModelCommitment {
     person: usize,
     place: usize,

@@ -84,8 +84,8 @@ fn revocation_list_has_credentials_invalidated_early() {
         ("11 o1 credential 1 replace => ok\n12 o1 credential 1 revoke => ok", &[1, 2]),
         ("11 - erase 1 => ok", &[1]),
         ("11 - register 3 registered => person 3\n11 - same 1 3 => person 3", &[1]),
-        // An expired credential need not be listed. These credentials last two days, so the entry
-        // is gone from the third day on.
+        // An expired credential is removed from the revocation list. These credentials last two
+        // days, so the entry is gone from the third day on.
         ("11 o1 credential 1 replace => ok\n108000 o1 credential 1 renew => ok", &[]),
         ("108000 - erase 1 => ok", &[]),
     ];

@@ -10,8 +10,8 @@ use alloc::vec::Vec;
 
 const BOOKING: Case = Case::OfCommitment { commitment: CommitmentId(0) };
 
-/// Returns a ledger that keeps details for a day. Two people have a phone, and the first has a
-/// bed with a summary.
+/// Returns a test ledger whose policy keeps patient details for a day, and two people with stored
+/// phone numbers. The first person also has a bed with a case summary.
 fn setup() -> (Script, [PersonId; 2]) {
     let mut script = check(
         "

@@ -32,10 +32,11 @@ const SETUP: [&str; 14] = [
 const PLACES: [&str; 6] = ["OCIMB000011/icu", "OCIMS000015/icu", "0-0", "0-20", "1-3", "1-30"];
 const LEVELS: [&str; 5] = ["red", "orange", "yellow", "green", "blue"];
 
-/// The desk that makes referrals. It never books directly.
+/// The ID of the desk that makes the referrals. This desk never books directly.
 const DESK: u64 = 1;
 
-/// One random step: its kind, its referral, a variant selector and the delay before it.
+/// One random step of the test: the kind of action, the referral to act on, a number that selects
+/// the action's variant, and the delay before it.
 #[derive(Clone, Copy, Debug)]
 struct Step {
     kind: u8,
@@ -195,7 +196,7 @@ fn line(next: Step, now: u64, id: u64, referral: &Referral, level: &str) -> Stri
     }
 }
 
-/// Checks that a referral is accepted at most once between losses of its place.
+/// Checks that a referral is never accepted a second time unless it lost its place in between.
 fn check_acceptances(events: &[Event]) {
     let mut accepted: BTreeMap<ReferralId, u32> = BTreeMap::new();
     for event in events {

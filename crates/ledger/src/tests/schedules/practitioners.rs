@@ -6,7 +6,7 @@ use crate::model::{AgendaId, Quota};
 use crate::tests::script::Script;
 use alloc::format;
 
-/// Runs a test table at feature level 9, after withdrawing agenda 0, which the common setup
+/// Runs a test table at feature level 9. It first withdraws agenda 0, which the common setup
 /// publishes.
 #[track_caller]
 pub fn check(table: &str) -> Script {

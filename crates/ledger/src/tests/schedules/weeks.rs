@@ -1,4 +1,5 @@
-//! Weekly agendas. Hours 24, 192, 360 and 528 are the same hour of four consecutive weeks.
+//! Tests of weekly agendas. The tables give slots as hours since the start of the test, so 24, 192,
+//! 360 and 528 are the same time in four consecutive weeks.
 
 use super::publishing::free;
 use crate::model::{AgendaId, Quota};

@@ -1,6 +1,6 @@
-//! The table verbs for people and consent.
+//! The verbs about people and consent in the test table language.
 //!
-//! Days and seconds are counted from the start of the tables. Several purposes, actions or
+//! Days and seconds are counted from the start of the test. Several purposes, actions or
 //! institutions are separated by `+`; `all` means all of them.
 
 use super::{START_SECONDS, number, referrals};
