@@ -26,8 +26,10 @@ struct Line {
 }
 
 impl Line {
+    /// Identifies the viewer by their login, because only some events name their facility.
     fn viewer(&self) -> (Option<v1::Author>, &str) {
-        (self.event.author, &self.event.author_facility)
+        let Self { event, .. } = self;
+        (event.author, if event.author.is_some() { "" } else { &event.author_facility })
     }
 
     fn repeats(&self, other: &Self) -> bool {
@@ -188,7 +190,8 @@ fn viewer_card(
     names: &StaffNames,
 ) -> Markup {
     let latest = &lines[0].event;
-    let workplace = directory.get(&latest.author_facility);
+    let mut workplaces = lines.iter().map(|line| &*line.event.author_facility);
+    let workplace = directory.get(workplaces.find(|name| !name.is_empty()).unwrap_or_default());
     let zone = if workplace.name.is_empty() { &latest.time_zone } else { &workplace.time_zone };
     let mut role = events::role_label(context, latest.author).to_owned();
     if !workplace.name.is_empty() {
