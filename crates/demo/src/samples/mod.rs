@@ -12,7 +12,8 @@ use client::Session;
 use std::sync::Arc;
 use synthetic::Establishment;
 
-/// Books the hospital's clinic, and keeps referring patients between it and the other hospitals.
+/// Makes the hospital the citizen's own, books its clinic, and keeps referring patients between it
+/// and the other hospitals.
 pub(crate) async fn run_cases(
     session: Arc<Session>,
     hospital: Establishment,
@@ -21,6 +22,9 @@ pub(crate) async fn run_cases(
 ) {
     let appointments = async {
         let facility = facility_name(&hospital);
+        if let Err(error) = patients::affiliate_family(&session, &hospital).await {
+            output::print_stderr(&format!("cupo affiliation feed: {error}"));
+        }
         if let Err(error) = clinic::book_appointments(&session, &facility, seed).await {
             output::print_stderr(&format!("cupo booking create: {error}"));
         }

@@ -7,8 +7,9 @@ use bytes::Bytes;
 use calendar::{LocalDate, Zone};
 use client::{ClientError, Session, call};
 use identity::Curp;
-use synthetic::{SeededRng, sample_person};
+use synthetic::{Establishment, SeededRng, sample_person};
 use wire::v1::details_service_client::DetailsServiceClient;
+use wire::v1::people_service_client::PeopleServiceClient;
 use wire::v1::person_reference::Person as Identifier;
 use wire::v1::staff_service_client::StaffServiceClient;
 use wire::v1::{self, Sex};
@@ -52,6 +53,37 @@ pub(crate) async fn name_logins(session: &Session, home_facility: &str) -> Resul
         put_details(session, Identifier::Curp(curp), details).await?;
     }
     Ok(())
+}
+
+/// Affiliates the citizen and their child to the institution of their usual clinic, so that booking
+/// there needs no consent.
+pub(super) async fn affiliate_family(
+    session: &Session,
+    hospital: &Establishment,
+) -> Result<(), ClientError> {
+    let institution_code = hospital.record.profile.institution.to_string();
+    let request = v1::GetFeedsRequest::default();
+    let feeds = session.read(call!(PeopleServiceClient::get_feeds, request)).await?.feeds;
+    let last = feeds.iter().find(|feed| feed.institution_code == institution_code);
+    let lines = [CITIZEN_CURP.to_owned(), child_curp(today())].map(|curp| v1::AffiliationLine {
+        person: reference(Identifier::Curp(curp)),
+        coverage: v1::Coverage::Active.into(),
+        from_date: "2020-01-01".to_owned(),
+        ..Default::default()
+    });
+    let request = v1::FeedAffiliationsRequest {
+        sequence: last.map_or(0, |feed| feed.sequence) + 1,
+        institution_code,
+        lines: lines.to_vec(),
+        author: Some(OPERATOR),
+        request_id: request_id(),
+        ..Default::default()
+    };
+    session.send(call!(PeopleServiceClient::feed_affiliations, request)).await.map(drop)
+}
+
+fn reference(person: Identifier) -> Option<v1::PersonReference> {
+    Some(v1::PersonReference { person: Some(person), ..Default::default() })
 }
 
 /// Sets the display name of a login or practitioner.
@@ -102,7 +134,7 @@ async fn put_details(
     details: v1::PersonDetails,
 ) -> Result<(), ClientError> {
     let request = v1::PutPersonDetailsRequest {
-        person: Some(v1::PersonReference { person: Some(person), ..Default::default() }),
+        person: reference(person),
         details: Some(details),
         author: Some(OPERATOR),
         request_id: request_id(),
