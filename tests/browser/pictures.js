@@ -5,7 +5,7 @@ import { root, startBrowser, startDemo } from "./demo.js";
 import { createVisitor } from "./visitor.js";
 
 const browser = await startBrowser();
-const demo = await startDemo({ facilities: 3000 });
+const demo = await startDemo({ facilities: 3000, sampleCases: true });
 try {
   const user = await createVisitor(browser, demo.address, {
     viewport: { width: 1200, height: 740 },

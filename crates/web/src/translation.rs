@@ -5,7 +5,8 @@ use serde::Deserialize;
 use std::collections::BTreeMap;
 
 /// The Spanish texts of release 01c256d, each mapped to its current message ID. Translations in
-/// TOML use these texts as keys, so the texts must never change; only the message IDs may.
+/// TOML use these texts as keys, so the texts must never change; only the message IDs may. A row is
+/// removed together with its message, and a translation of that text is then ignored.
 const RELEASED_TEXTS: &str = include_str!("released_texts.tsv");
 
 /// One additional language of the web UI. Missing texts fall back to Spanish.
@@ -150,7 +151,7 @@ mod tests {
 
     #[test]
     fn every_released_text_maps_to_a_message_with_the_same_variables() {
-        assert_eq!(released_texts().count(), 1025, "the table is frozen");
+        assert_eq!(released_texts().count(), 1015, "a row leaves only with its message");
         for (spanish, id, mut variables) in released_texts() {
             let message = Message::find(id).unwrap_or_else(|| panic!("{id} does not exist"));
             assert_eq!(spanish.matches("{}").count(), variables.len(), "{id}");
