@@ -4,7 +4,7 @@ use super::{patient, referral, summary, worklists};
 use crate::components::layout::{self, Layout};
 use crate::components::patients::Patients;
 use crate::components::{booking, datetime, forms, places, staff};
-use crate::request::calls::FacilityDirectory;
+use crate::request::calls::{FacilityDirectory, linearizable};
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::request::fields::with;
@@ -21,7 +21,8 @@ const TRAVEL_MINUTES: [u16; 6] = [15, 30, 60, 120, 240, 480];
 
 /// Renders the referral in the `id` field.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
-    let item = referral::fetch_referral(context).await?;
+    let mut item = referral::fetch_referral(context).await?;
+    update_basis(context, &mut item).await;
     let names = item.offers.iter().map(|offer| &offer.service).chain([&item.owner_facility]);
     let directory = context.fetch_directory(names.collect()).await?;
     let patients = context.fetch_patients(vec![&item.name]).await;
@@ -59,6 +60,20 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let stream = with("of", "referral").with("id", item.id).to_url("live");
     let layout = Layout { stream: Some(&stream), ..Layout::default() };
     worklists::frame(context, &number, layout, body).await
+}
+
+/// Replaces the legal basis of the offer that has the place with that of its hold or booking. An
+/// offer records its basis when it was made, and the patient may have consented since.
+async fn update_basis(context: &RequestContext<'_>, item: &mut v1::Referral) {
+    let id = last_segment(&item.commitment);
+    let has_place =
+        |offer: &&mut v1::Offer| !id.is_empty() && last_segment(&offer.commitment) == id;
+    let Some(offer) = item.offers.iter_mut().rfind(has_place) else { return };
+    let (name, consistency) = (item.commitment.clone(), linearizable());
+    let response = rpc!(context, Bookings.get_booking(GetBookingRequest { name, consistency }));
+    if let Some(commitment) = response.ok().and_then(|response| response.commitment) {
+        offer.basis = commitment.basis;
+    }
 }
 
 /// Renders a button that opens a case for the referral's patient, with the same need. A colleague
