@@ -42,6 +42,12 @@ export async function startDemo({ facilities = 600, rate = 1, sampleCases = fals
     /** The page that shows the messages to patients. */
     phone: output.match(/Phone (\S+)/)?.[1] ?? assert.fail(output),
     token,
+    /** Issues a token to a staff member. @param {string} login @param {string} clues */
+    issueToken(login, clues) {
+      const keys = join(data, "logins/token-keys.toml");
+      const flags = ["token", "issue", "--keys", keys, "--for", login, "--facility", clues];
+      return execFileSync(binary, flags, { encoding: "utf8" }).trim();
+    },
     /** The PIDs of the initial server processes. */
     servers: (output.match(/PID +# (.*)/)?.[1] ?? "").split(" ").map(Number),
     /** Calls the JSON API. @param {string} role @param {string} path @param {object} [body] */

@@ -12,9 +12,11 @@ import { deskTasks } from "./desk.js";
 import { guards } from "./guards.js";
 import { messageTasks } from "./messages.js";
 import { operatorTasks } from "./operator.js";
+import { visitSamples } from "./samples.js";
 import { serviceTasks } from "./services.js";
 import { auditResults, createVisitor, DESKTOP, PHONE } from "./visitor.js";
 import { wardTasks } from "./ward.js";
+import { liveWholeDay } from "./whole-day.js";
 
 const only = process.env.TASKS;
 const browser = await startBrowser();
@@ -61,6 +63,17 @@ for (const script of only ? [true] : [true, false]) {
 
 for (const [name, guard] of Object.entries(guards)) {
   if (!only || name.match(only)) test(name, () => guard(demo, browser));
+}
+
+// Each of these starts its own demo.
+/** @type {Record<string, (context: import("node:test").TestContext) => Promise<void>>} */
+const stories = {
+  "a patient's whole day, with JavaScript": (context) => liveWholeDay(context, browser, true),
+  "a patient's whole day, without JavaScript": (context) => liveWholeDay(context, browser, false),
+  "a new demo shows a country at work": (context) => visitSamples(context, browser),
+};
+for (const [name, story] of Object.entries(stories)) {
+  if (!only || name.match(only)) test(name, story);
 }
 
 test("every page is valid, accessible, small, and fits a phone", () => {

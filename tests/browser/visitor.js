@@ -22,9 +22,11 @@ const problems = [];
 /**
  * @param {import("playwright-core").Browser} browser
  * @param {string} address
- * @param {{script?: boolean, viewport?: typeof DESKTOP}} options
+ * @param {{script?: boolean, viewport?: typeof DESKTOP, alsoVisits?: string}} options
+ *   `alsoVisits` is the address of another site that the user opens
  */
-export async function createVisitor(browser, address, { script = true, viewport = DESKTOP } = {}) {
+export async function createVisitor(browser, address, options = {}) {
+  const { script = true, viewport = DESKTOP, alsoVisits = address } = options;
   const context = await browser.newContext({
     javaScriptEnabled: script,
     viewport,
@@ -43,7 +45,8 @@ export async function createVisitor(browser, address, { script = true, viewport 
   });
   page.on("request", (request) => {
     const url = request.url();
-    const isForeign = url.startsWith("http") && !url.startsWith(address);
+    const isForeign =
+      url.startsWith("http") && !url.startsWith(address) && !url.startsWith(alsoVisits);
     if (isForeign && !request.isNavigationRequest())
       problems.push(`request to another host: ${url}`);
     if (
