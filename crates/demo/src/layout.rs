@@ -28,6 +28,9 @@ const PEER_OFFSET: u16 = 100;
 /// of ten.
 const PORT_FALLBACK: u16 = 17_401;
 
+/// Offset from the first of a block of ten ports to the one that a demo binds to claim the block.
+const CLAIM_OFFSET: u16 = 8;
+
 /// Number of fallback ports to try.
 const FALLBACK_PORTS_MAX: u16 = 200;
 
@@ -40,6 +43,8 @@ pub struct Layout {
     directory: PathBuf,
     nodes: Vec<Node>,
     lock: DemoLock,
+    /// Keeps other demos off the servers' ports, even while no server listens on them.
+    _claims: [TcpListener; 2],
 }
 
 /// The files and address of one server.
@@ -67,7 +72,7 @@ impl Layout {
         let directory = directory.canonicalize()?;
         let data = |number: u64| directory.join(format!("node-{number}"));
         let lock = DemoLock::acquire(&directory, &[data(1), data(2), data(3)])?;
-        let first = free_ports()?;
+        let (first, claims) = claim_ports()?;
         fs::write(directory.join("cluster.toml"), with_ports(EXAMPLE_CLUSTER_FILE, first))?;
         let keys = directory.join(IDENTITY_KEYS_FILE);
         write_keys(&keys)?;
@@ -91,7 +96,7 @@ impl Layout {
                 log: directory.join(format!("node-{number}.log")),
             });
         }
-        Ok(Self { directory, nodes, lock })
+        Ok(Self { directory, nodes, lock, _claims: claims })
     }
 
     /// Returns the servers.
@@ -154,19 +159,23 @@ fn with_ports(text: &str, first: u16) -> String {
     })
 }
 
-/// Returns the first of three consecutive free ports whose peer ports are free too.
-fn free_ports() -> io::Result<u16> {
-    let free = |port: u16| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).is_ok();
-    let all_free =
-        |first: &u16| (0..3).all(|nth| free(first + nth) && free(first + PEER_OFFSET + nth));
+/// Returns the first of three consecutive free ports whose peer ports are free too, and the sockets
+/// that claim both blocks.
+fn claim_ports() -> io::Result<(u16, [TcpListener; 2])> {
+    let bind = |port: u16| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).ok();
+    let claim = |first: u16| {
+        let claim = bind(first + CLAIM_OFFSET)?;
+        (0..3).all(|nth| bind(first + nth).is_some()).then_some(claim)
+    };
+    let claim_both = |first: u16| Some((first, [claim(first)?, claim(first + PEER_OFFSET)?]));
     let others = (0..FALLBACK_PORTS_MAX).map(|step| PORT_FALLBACK + step * 10);
-    std::iter::once(PORT_FIRST).chain(others).find(all_free).ok_or_else(|| {
+    std::iter::once(PORT_FIRST).chain(others).find_map(claim_both).ok_or_else(|| {
         io::Error::new(io::ErrorKind::AddrInUse, "no three consecutive ports are free on 127.0.0.1")
     })
 }
 
 const _: () =
-    assert!(PORT_FALLBACK as u32 + FALLBACK_PORTS_MAX as u32 * 10 + 103 < u16::MAX as u32);
+    assert!(PORT_FALLBACK as u32 + FALLBACK_PORTS_MAX as u32 * 10 + 110 < u16::MAX as u32);
 
 #[cfg(test)]
 mod tests {
@@ -196,6 +205,14 @@ mod tests {
         assert_eq!(addresses.len(), 3);
         layout.remove().expect("removable");
         assert!(!directory.path().join("demo").exists());
+    }
+
+    #[test]
+    fn demos_that_start_together_get_different_ports() {
+        let directory = tempfile::tempdir().expect("a directory");
+        let [one, other] = ["one", "other"]
+            .map(|name| Layout::create(&directory.path().join(name)).expect("writable"));
+        assert_ne!(one.nodes()[0].address, other.nodes()[0].address);
     }
 
     #[test]
