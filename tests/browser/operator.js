@@ -7,21 +7,22 @@ export const operatorTasks = {
   async "an operator sees overdue referrals and their facilities"({ desk, operator }) {
     await operator.open("/web/operator/");
     await operator.expectText("El sistema acepta reservas");
+    const before = Number(await operator.page.innerText("#late .tag >> nth=0"));
     await desk.open("/web/desk/");
     await desk.activate("Paciente sin identificar");
     await desk.submit("UCI adulto con aislamiento y ventilador, rojo");
     await desk.expectText(/Ninguna unidad médica.*Sin aislamiento/, "desk-nothing");
     await desk.activate("Referir");
-    await operator.expectUpdate(/con plazo vencido 1.*Hospital/, "operations-wall-overdue");
+    const overdue = `con plazo vencido ${before + 1}`;
+    await operator.expectUpdate(new RegExp(`${overdue}.*Hospital`), "operations-wall-overdue");
     await operator.activate("Ver todas");
     await operator.activate("Aguascalientes", "#beds");
-    await operator.expectText(
-      /con plazo vencido 1.*Siguiente paso.*Hospital/,
-      "operations-overdue",
-    );
+    const row = new RegExp(`Referencia ${desk.id()} ·.*Siguiente paso.*Hospital`);
+    await operator.expectText(row, "operations-overdue");
+    await operator.open("/web/operator/");
     await desk.expand("Cerrar la referencia");
     await desk.activate("Fue a otra parte");
-    await operator.expectUpdate("con plazo vencido 0");
+    await operator.expectUpdate(`con plazo vencido ${before}`);
     await operator.open("/");
   },
 
