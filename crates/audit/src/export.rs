@@ -51,7 +51,8 @@ impl BaseState {
 pub struct Header {
     /// The cluster's name.
     pub cluster: String,
-    /// The cluster's incarnation.
+    /// The cluster's incarnation number, which increases when the cluster is restored after a
+    /// disaster.
     pub incarnation: u64,
     /// The ID of the exporting node.
     pub node: u64,

@@ -12,7 +12,8 @@ use ed25519_dalek::{Signature, Signer as _, SigningKey, VerifyingKey};
 pub struct Head {
     /// The cluster's name.
     pub cluster: String,
-    /// The cluster's incarnation.
+    /// The cluster's incarnation number, which increases when the cluster is restored after a
+    /// disaster.
     pub incarnation: u64,
     /// The ID of the signing node.
     pub node: u64,

@@ -16,7 +16,7 @@ const INDEX_DIR: &str = "index";
 
 /// A node's data directory, locked by this process.
 pub(super) struct DataDirectory {
-    /// Log, journal and checkpoints.
+    /// The disk that holds the raft log, the journal and the checkpoints.
     pub disk: Arc<dyn Disk>,
     /// The journal index by person, facility and day.
     pub index: Box<dyn IndexStorage>,

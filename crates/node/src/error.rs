@@ -56,7 +56,7 @@ pub enum StartError {
     /// The identity keys are not those that the node's data were written with.
     #[error("{mismatch}")]
     IdentityKeyMismatch {
-        /// How they differ.
+        /// How the configured keys differ from those that the data was written with.
         mismatch: KeyMismatch,
         /// The file that records the previous keys' fingerprints.
         record: String,
@@ -81,7 +81,7 @@ pub enum StartError {
     /// A setting of the messages to patients is invalid.
     #[error("{key}: {}", problem.en)]
     InvalidMessageSettings {
-        /// The setting.
+        /// The name of the invalid setting.
         key: &'static str,
         /// The cause, in Spanish and English.
         problem: Texts<String>,

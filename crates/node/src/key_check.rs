@@ -103,7 +103,7 @@ fn find_mismatch(fit: KeyCheck) -> Option<KeyMismatch> {
     fit.mismatched_version.map(|version| KeyMismatch::DifferentSecret { version }).or(missing)
 }
 
-/// Checks that the identity keys of the node being restored to match the recovered data. Returns a
+/// Checks that the identity keys configured on this node match the recovered data. Returns a
 /// warning if the restore may proceed despite a mismatch or without verification.
 pub(crate) fn check_for_restore(
     recovery: &Recovery,

@@ -12,7 +12,7 @@ pub enum KeyMismatch {
         /// The key's version.
         version: u32,
     },
-    /// A key is absent.
+    /// The data needs a key version that is not configured.
     MissingKey {
         /// The key's version.
         version: u32,

@@ -38,7 +38,8 @@ pub(super) fn load_authenticator(
     authenticator.map(Arc::new).map(Some).map_err(|problem| callers_error(config, problem))
 }
 
-/// A problem with the `callers` file.
+/// Returns the startup error for a problem with the `callers` file, which lists the trusted token
+/// issuers.
 pub(super) fn callers_error(config: &Configuration, problem: Texts<String>) -> StartError {
     StartError::InvalidCallersFile { file: config.node.callers.display().to_string(), problem }
 }

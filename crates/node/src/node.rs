@@ -188,9 +188,9 @@ fn gateway_settings(config: &Configuration, signer: Signer) -> gateway::Settings
     }
 }
 
-/// Waits until the node knows a leader and has not diverged from its peers, which means that they
-/// accept its identity keys. Then records the fingerprints of those keys, and prints that the node
-/// is ready.
+/// Waits until the node knows a leader and has not diverged from its peers, which shows that the
+/// peers accept the node's identity keys. Then records the fingerprints of those keys, and prints
+/// that the node is ready.
 async fn announce_when_ready(replica: Replica, node: u64, key_record: KeyFingerprints) {
     let leader = loop {
         let status = replica.status();

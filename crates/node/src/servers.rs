@@ -8,7 +8,7 @@ use tokio_util::sync::CancellationToken;
 /// A task that serves a listener until it is cancelled.
 pub(crate) struct Server {
     name: &'static str,
-    /// `None` once its result has been taken.
+    /// The server's task; `None` once the task's result has been taken.
     task: Option<JoinHandle<Result<(), String>>>,
     cancel: CancellationToken,
 }

@@ -30,10 +30,10 @@ impl table::Column for Column {
 
 /// The range of municipality codes of INEGI, Mexico's statistics institute: state × 1,000 +
 /// municipality number.
-const MUNICIPALITIES: RangeInclusive<u32> = 1_001..=32_999;
+const MUNICIPALITY_CODES: RangeInclusive<u32> = 1_001..=32_999;
 
 /// The longest plausible travel time: three full days.
-const SECONDS_MAX: u32 = 3 * 86_400;
+const TRAVEL_SECONDS_MAX: u32 = 3 * 86_400;
 
 /// Loads the measured travel times; empty if no file is configured.
 ///
@@ -82,9 +82,10 @@ fn parse_row(row: &Row<'_, Column>) -> Result<((u16, u16), u32), Texts<String>> 
             t!("node-number-out-of-range", heading, text, least = min, most = max)
         })
     };
-    let code = |column| number(column, MUNICIPALITIES).map(|code| u16::try_from(code).unwrap_or(0));
+    let code =
+        |column| number(column, MUNICIPALITY_CODES).map(|code| u16::try_from(code).unwrap_or(0));
     let pair = (code(Column::From)?, code(Column::To)?);
-    Ok((pair, number(Column::Seconds, 1..=SECONDS_MAX)?))
+    Ok((pair, number(Column::Seconds, 1..=TRAVEL_SECONDS_MAX)?))
 }
 
 #[cfg(test)]

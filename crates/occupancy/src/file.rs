@@ -1,4 +1,4 @@
-//! The history's file: a protobuf message followed by its CRC-32.
+//! Stores the occupancy history in a file: a protobuf message followed by its CRC-32.
 
 use crate::history::{Beds, History, Region, Sample, Series};
 use crate::limits::FILE_BYTES_MAX;
@@ -18,19 +18,21 @@ struct StoredHistory {
 
 #[derive(Message)]
 struct StoredSeries {
-    /// Empty, a state's two letters, or a CLUES.
+    /// Empty for the whole country, two letters for a state, or a hospital's CLUES (its official
+    /// facility code).
     #[prost(string, tag = "1")]
     region: String,
     #[prost(uint32, tag = "2")]
     area: u32,
-    /// Four numbers for each sample: time, reporting, free and stale beds.
+    /// The samples of the last 24 hours. Each is four numbers: its time, and its counts of
+    /// reporting, free and stale beds.
     #[prost(uint64, repeated, tag = "3")]
     recent: Vec<u64>,
     #[prost(uint64, repeated, tag = "4")]
     daily: Vec<u64>,
 }
 
-/// Reads the history in a data directory. It is empty if there is no file.
+/// Reads the history from a data directory. Returns an empty history if there is no file.
 ///
 /// # Errors
 /// If the file is unreadable or corrupt.
@@ -53,7 +55,7 @@ pub fn save(directory: &Path, history: &History) -> io::Result<()> {
     let mut file = File::create(&temporary)?;
     let written = file.write_all(&encode(history)).and_then(|()| file.sync_all());
     written.and_then(|()| fs::rename(&temporary, path)).inspect_err(|_| {
-        // Best effort: on a full disk, the log needs the space.
+        // Try to remove the partial file, because on a full disk the raft log needs the space.
         let _ = fs::remove_file(&temporary);
     })
 }

@@ -1,4 +1,5 @@
-//! Samples of bed totals: a day in detail, and eight weeks by day.
+//! The history of bed counts: frequent samples for the last 24 hours, and one sample per day for
+//! eight weeks.
 
 use crate::limits::{DAY_SECONDS, DAYS_KEPT, SAMPLE_SECONDS};
 use std::collections::BTreeMap;
@@ -7,19 +8,21 @@ use std::ops::AddAssign;
 /// How far Mexico City is behind UTC.
 const UTC_OFFSET_SECONDS: u64 = 6 * 3_600;
 
-/// The beds of a group of wards.
+/// The bed counts of a group of wards.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Beds {
-    /// The beds of wards with a usable report.
+    /// The number of beds in wards that have a usable bed report.
     pub reporting: u32,
-    /// How many of those can be booked.
+    /// The number of `reporting` beds that can be booked.
     pub free: u32,
-    /// The beds of the other wards, which are neither free nor occupied.
+    /// The number of beds in wards without a usable report. They count as neither free nor
+    /// occupied.
     pub stale: u32,
 }
 
 impl Beds {
-    /// Returns the percentage of reporting beds that are not free, or `None` if there are none.
+    /// Returns the percentage of reporting beds that are not free, or `None` if there are no
+    /// reporting beds.
     #[must_use]
     pub fn percent(self) -> Option<f64> {
         let taken = f64::from(self.reporting.saturating_sub(self.free));
@@ -40,41 +43,43 @@ impl AddAssign for Beds {
 pub enum Region {
     /// The whole country.
     Country,
-    /// A state, by the first two letters of a CLUES.
+    /// A state, identified by the two letters that start its hospitals' CLUES (official facility
+    /// codes).
     State(String),
-    /// A hospital, by its CLUES.
+    /// A hospital, identified by its CLUES (official facility code).
     Hospital(String),
 }
 
-/// A region and the number of a bed area. Area 0 is the sum of all areas.
+/// Identifies a series by its region and the number of its bed area (a kind of ward). Area 0 is the
+/// sum of all areas.
 pub type SeriesKey = (Region, u8);
 
-/// The beds at one time.
+/// The bed counts at one point in time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sample {
     /// Seconds since the Unix epoch.
     pub time: u64,
-    /// The beds.
+    /// The bed counts at `time`.
     pub beds: Beds,
 }
 
 impl Sample {
-    /// Returns the number of the sample's day in Mexico City.
+    /// Returns the sample's day, counted from the Unix epoch in Mexico City time.
     #[must_use]
     pub const fn day(&self) -> u64 {
-        day_of(self.time)
+        mexico_city_day_of(self.time)
     }
 }
 
-const fn day_of(time: u64) -> u64 {
+const fn mexico_city_day_of(time: u64) -> u64 {
     time.saturating_sub(UTC_OFFSET_SECONDS) / DAY_SECONDS
 }
 
-const fn slot_of(time: u64) -> u64 {
+const fn sampling_interval_of(time: u64) -> u64 {
     time / SAMPLE_SECONDS
 }
 
-/// The samples of one region and area, oldest first.
+/// The samples of one region and bed area, oldest first.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Series {
     /// One sample for each sampling interval of the last 24 hours. Empty for a hospital.
@@ -84,25 +89,29 @@ pub struct Series {
 }
 
 impl Series {
-    /// Adds a sample. It replaces those of the same interval and day, and any later ones.
+    /// Adds a sample. It replaces the `recent` sample of the same interval, the `daily` sample of
+    /// the same day, and any later samples.
     pub fn push(&mut self, region: &Region, sample: Sample) {
         let push = |samples: &mut Vec<Sample>, period: fn(u64) -> u64| {
             while samples.pop_if(|last| period(last.time) >= period(sample.time)).is_some() {}
             samples.push(sample);
         };
-        push(&mut self.daily, day_of);
+        push(&mut self.daily, mexico_city_day_of);
         if !matches!(region, Region::Hospital(_)) {
-            push(&mut self.recent, slot_of);
+            push(&mut self.recent, sampling_interval_of);
         }
     }
 
     /// Drops the samples that are too old at `now`.
     pub fn expire(&mut self, now: u64) {
-        self.recent.retain(|old| slot_of(old.time + DAY_SECONDS) >= slot_of(now));
-        self.daily.retain(|old| old.day() + DAYS_KEPT >= day_of(now));
+        self.recent.retain(|old| {
+            sampling_interval_of(old.time + DAY_SECONDS) >= sampling_interval_of(now)
+        });
+        self.daily.retain(|old| old.day() + DAYS_KEPT >= mexico_city_day_of(now));
     }
 
-    /// Returns the beds 24 hours before `now`, if a sample is within two intervals of that time.
+    /// Returns the bed counts 24 hours before `now`, or `None` if no sample is within two sampling
+    /// intervals of that time.
     #[must_use]
     pub fn day_before(&self, now: u64) -> Option<Beds> {
         let distance = |sample: &&Sample| (sample.time + DAY_SECONDS).abs_diff(now);
@@ -111,20 +120,22 @@ impl Series {
     }
 }
 
-/// The series of every region and area.
+/// The occupancy history: one series of samples for each region and bed area.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct History(pub BTreeMap<SeriesKey, Series>);
 
 impl History {
-    /// Returns whether the sampling interval of `now` has no sample yet.
+    /// Returns whether a new sample is due, because the sampling interval that contains `now` has
+    /// none yet.
     #[must_use]
     pub fn is_due(&self, now: u64) -> bool {
         let last = self.0.get(&(Region::Country, 0)).and_then(|series| series.recent.last());
-        last.is_none_or(|last| slot_of(last.time) != slot_of(now))
+        last.is_none_or(|last| sampling_interval_of(last.time) != sampling_interval_of(now))
     }
 
-    /// Records every ward, given as its hospital's CLUES, its area and its beds. Then drops old
-    /// samples, and the series that have none left.
+    /// Adds up the wards' beds by region and bed area, and records the sums as samples. Each ward
+    /// is given as its hospital's CLUES (official facility code), its bed area and its bed counts.
+    /// Then drops expired samples and empty series.
     pub fn record<'a>(&mut self, time: u64, wards: impl IntoIterator<Item = (&'a str, u8, Beds)>) {
         let mut sums = BTreeMap::<SeriesKey, Beds>::new();
         for (clues, area, beds) in wards {
@@ -143,10 +154,11 @@ impl History {
         });
     }
 
-    /// Returns each state's occupancy in an area, for the finished days that are kept at `now`.
+    /// Returns one map per state, from day number to the occupancy of `area` in percent. Covers the
+    /// last [`DAYS_KEPT`] days, excluding the day of `now`.
     #[must_use]
     pub fn state_days(&self, area: u8, now: u64) -> Vec<BTreeMap<u64, f64>> {
-        let kept = day_of(now).saturating_sub(DAYS_KEPT)..day_of(now);
+        let kept = mexico_city_day_of(now).saturating_sub(DAYS_KEPT)..mexico_city_day_of(now);
         let days = |series: &Series| {
             let finished = series.daily.iter().filter(|sample| kept.contains(&sample.day()));
             finished.filter_map(|sample| Some((sample.day(), sample.beds.percent()?))).collect()

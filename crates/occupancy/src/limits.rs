@@ -1,4 +1,4 @@
-//! Limits of the history and the outlook.
+//! Limits of the occupancy history and its forecast.
 
 /// The length of a day. Mexico City has no daylight saving time.
 pub const DAY_SECONDS: u64 = 86_400;
@@ -6,14 +6,19 @@ pub const DAY_SECONDS: u64 = 86_400;
 /// The interval between samples. Wards report about twice an hour, so more would add no detail.
 pub const SAMPLE_SECONDS: u64 = 15 * 60;
 
-/// The days of history that are kept: eight weeks give enough past errors for a stable range.
+/// The number of days of history to keep. Eight weeks give enough past forecast errors for a stable
+/// forecast range.
 pub const DAYS_KEPT: u64 = 56;
 
-/// How far the outlook reaches. Beyond three days the range is too wide to act on.
+/// How many days ahead occupancy is forecast. Beyond three days, the forecast range is too wide to
+/// act on.
 pub const OUTLOOK_DAYS: u64 = 3;
 
-/// The fewest past errors that give a range. With fewer, its ends would rest on under five each.
+/// The minimum number of past forecast errors needed to compute a forecast range. The range
+/// excludes the lowest and the highest tenth of the errors, so with fewer, each tenth would have
+/// under five.
 pub const ERRORS_MIN: usize = 50;
 
-/// The largest history file that is read. 5,000 hospitals with every area need about a fifth of it.
+/// The maximum size of the history file. The history of 5,000 hospitals, each with every bed area,
+/// takes about a fifth of this.
 pub const FILE_BYTES_MAX: u64 = 256 << 20;

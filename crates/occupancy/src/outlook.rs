@@ -1,7 +1,9 @@
-//! The early warning: a range from past errors, and a fixed margin below each limit.
+//! Early warning of high occupancy, by two rules: forecast a range from how occupancy changed in
+//! the past, and warn when occupancy is within a fixed margin below a limit.
 //!
-//! There is no model on purpose. On Mexico's daily occupancy of 2020, trends predict a state at
-//! most a few percent better than "same as today". `tests/replay.rs` checks both rules on it.
+//! There is deliberately no trend model. On Mexico's daily occupancy data of 2020, trends forecast
+//! a state's occupancy at most a few percent better than assuming no change. `tests/replay.rs`
+//! checks both rules against that data.
 
 use crate::limits::{ERRORS_MIN, OUTLOOK_DAYS};
 use std::collections::BTreeMap;
@@ -9,12 +11,14 @@ use std::collections::BTreeMap;
 /// A state's occupancy in percent, by day number. Days may be missing.
 pub type Days = BTreeMap<u64, f64>;
 
-/// The errors of "same as today" that one case in ten falls below, and one in ten above.
+/// The 10th and 90th percentiles of past three-day changes in occupancy, in percentage points.
+/// These changes are the errors of forecasting that occupancy stays the same.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Spread([f64; 2]);
 
 impl Spread {
-    /// Pools the three-day changes of all states. Returns `None` if there are too few.
+    /// Computes the spread from the three-day occupancy changes of all states together. Returns
+    /// `None` if there are fewer than [`ERRORS_MIN`] changes.
     #[must_use]
     pub fn of(states: &[Days]) -> Option<Self> {
         let mut errors = Vec::new();
@@ -28,28 +32,29 @@ impl Spread {
             .then(|| Self([errors[tenth], errors[errors.len() - 1 - tenth]]))
     }
 
-    /// Returns the range that should hold the occupancy in three days, four times out of five.
+    /// Given today's occupancy in `percent`, returns the range in which the occupancy will be in
+    /// three days, with a probability of about 80%.
     #[must_use]
     pub fn range(self, percent: f64) -> [f64; 2] {
         self.0.map(|error| (percent + error).clamp(0.0, 100.0))
     }
 }
 
-/// The occupancies that call for action.
+/// The occupancy levels at which a state gets a warning.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Thresholds {
-    /// The limits, in percent.
+    /// The occupancy limits, in percent.
     pub limits: [u32; 2],
-    /// How many points below a limit count as near it.
+    /// An occupancy counts as near a limit if it is at most this many percentage points below it.
     pub margin: u32,
 }
 
-/// How past warnings turned out.
+/// Counts of past occupancy warnings, and of those that came true.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct TrackRecord {
-    /// The days on which a state was near a limit.
+    /// The number of warnings: one for each state and day on which occupancy was near a limit.
     pub warnings: u32,
-    /// Those after which it reached the limit within three days.
+    /// The number of warnings after which the state reached the limit within three days.
     pub right: u32,
 }
 
@@ -60,7 +65,8 @@ impl Default for Thresholds {
 }
 
 impl Thresholds {
-    /// Returns the next limit, if the occupancy is within the margin below it.
+    /// Returns the lowest limit above the occupancy `percent`, if that limit is at most `margin`
+    /// points away.
     #[must_use]
     pub fn near(&self, percent: f64) -> Option<u32> {
         let next = self.limits.into_iter().filter(|limit| percent < f64::from(*limit)).min()?;
@@ -73,7 +79,8 @@ impl Thresholds {
         self.limits.into_iter().filter(|limit| percent >= f64::from(*limit)).max()
     }
 
-    /// Scores the warnings whose three days have passed.
+    /// Counts past warnings, and those that came true within three days. Warnings less than three
+    /// days old are left out.
     #[must_use]
     pub fn track_record(&self, states: &[Days]) -> TrackRecord {
         let mut record = TrackRecord::default();

@@ -1,5 +1,6 @@
-//! Replays the early warning on the official daily occupancy of general beds by state, which
-//! Mexico's Red IRAG published in 2020 and 2021. Days from 1 September 2020 are scored.
+//! Tests the early warning against the official daily occupancy of general beds by state, which Red
+//! IRAG (Mexico's hospital network for severe respiratory infections) published in 2020 and 2021.
+//! Only days from 1 September 2020 on are evaluated.
 
 use occupancy::limits::{DAY_SECONDS, OUTLOOK_DAYS};
 use occupancy::outlook::{Days, Spread, Thresholds};
@@ -62,7 +63,8 @@ fn range_holds_four_times_in_five() {
     assert!(ranges > 4_000 && (75 * ranges..=85 * ranges).contains(&(100 * held)));
 }
 
-/// An onset is a day at or over the limit after a week below it.
+/// Most onsets must be preceded by a warning. An onset is a day on which a state's occupancy
+/// reaches the limit after a week below it.
 #[test]
 #[ignore = "needs the published data"]
 fn onsets_are_warned_of() {

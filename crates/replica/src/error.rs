@@ -277,7 +277,7 @@ pub enum MembershipError {
         /// The key's version.
         version: u32,
     },
-    /// The list of members is invalid: empty, too long, or without this node.
+    /// The list of members is invalid: it is empty, is too long, or omits this node.
     #[error("cannot initialize a cluster with these members: {reason}")]
     InvalidMembers {
         /// The problem with the list.

@@ -66,7 +66,7 @@ impl SyntheticCountry {
         self.apply(&commands)
     }
 
-    /// Applies commands in groups, then advances the time by one second.
+    /// Applies commands in groups, then advances the simulated time by one second.
     pub fn apply(&mut self, commands: &[Command]) -> Vec<Applied> {
         let mut applied = Vec::new();
         for group in commands.chunks(COMMANDS_PER_ENTRY) {

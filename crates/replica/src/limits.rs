@@ -24,9 +24,9 @@ pub const GROUP_BYTES_MAX: usize = 2 << 20;
 /// responses are late.
 pub const GROUPS_IN_FLIGHT_MAX: usize = 3;
 
-/// The minimum number of commands in a group that is sent while other groups are in flight.
-/// openraft 0.9 keeps only one append in flight per follower, so a smaller group would just wait
-/// behind that append and cost an extra sync.
+/// The minimum number of commands in a group (one log entry) that is sent while other groups are in
+/// flight. openraft 0.9 keeps only one append in flight per follower, so a smaller group would just
+/// wait behind that append and cost an extra sync.
 pub const PIPELINED_GROUP_COMMANDS_MIN: usize = 512;
 
 /// The maximum number of times that the proposer yields to other ready tasks, to gather more
@@ -161,9 +161,9 @@ pub const WATCHERS_MAX: usize = 4_096;
 /// numbers.
 pub const RESTORE_ID_EPOCH_SECONDS: u64 = 1_767_225_600;
 
-/// The number of seconds per incarnation that a restore adds to the clock time from which it
-/// derives the cluster's first revision and IDs. A later restore has a higher incarnation, so its
-/// numbers still start above those of an earlier restore if its clock is behind by this much.
+/// A restore derives the cluster's first revision and IDs from the clock, and adds this many
+/// seconds per incarnation. A later restore has a higher incarnation, so its numbers start above
+/// those of an earlier restore even if its clock is behind by this much.
 pub const RESTORED_CLOCK_MARGIN_SECONDS: u64 = 600;
 
 /// How long a failed background task is listed in the status after its last failure.

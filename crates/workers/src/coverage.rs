@@ -18,7 +18,7 @@ use wire::names;
 /// institution time to renew the patient's affiliation.
 const LEAD_TIME_FACTOR: u64 = 2;
 
-/// The review worker's definition.
+/// The worker that reviews bookings whose patient's coverage ends before the appointment.
 pub(crate) const REVIEW_WORKER: ScanWorker<CommitmentId> = ScanWorker {
     initial_cursor: CommitmentId(0),
     scan_fn: scan,

@@ -50,13 +50,13 @@ pub(crate) const CLINIC_PROPOSALS_MAX: usize = 64;
 /// patient may have another appointment at the time of the first.
 pub(crate) const WAITING_SLOTS_TRIED: usize = 4;
 
-/// The preferred minimum distance, in seconds, between the slot offered to a waiting patient and
-/// both their other appointments and the slots offered before, so that the new slot falls in
-/// another shift.
+/// When offering a slot to a waiting patient, prefer one that is at least this many seconds from
+/// the patient's other appointments and from the slots offered before, so that it falls in another
+/// shift.
 pub(crate) const OFFER_SPACING_SECONDS: u64 = 6 * 3_600;
 
-/// The local hours during which a waiting patient who did not answer the last offer of a slot may
-/// get the next offer.
+/// The local hours that count as daytime. A waiting patient who did not answer the last offer of a
+/// slot gets the next offer only during these hours.
 pub(crate) const WAKING_HOURS: std::ops::Range<u32> = 8..21;
 
 /// How long a worker's proposal may take to commit before it is planned again.

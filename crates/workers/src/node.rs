@@ -10,7 +10,7 @@ use replica::{Clock, Instant, ProposeError, Replica, Role};
 use std::sync::Arc;
 use tokio::sync::watch;
 
-/// Receives each proposal of a worker with its result.
+/// A callback that receives the commands of each proposal that a worker makes, and their result.
 pub type Observer = Box<dyn Fn(&[Command], &Result<Vec<Applied>, ProposeError>) + Send + Sync>;
 
 /// The node that runs the workers.

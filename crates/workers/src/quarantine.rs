@@ -9,7 +9,8 @@ use std::time::Duration;
 /// How long an item is skipped after a panic before it is tried again.
 const RETRY_AFTER: Duration = Duration::from_secs(30);
 
-/// The items that one worker currently skips.
+/// The items, such as referrals, that one worker temporarily skips because processing them
+/// panicked.
 pub(crate) struct Quarantine {
     task: &'static str,
     failures: TaskFailures,
@@ -25,8 +26,8 @@ impl Quarantine {
         Self { task, failures, retry_at: BTreeMap::new(), next_report_at: BTreeMap::new() }
     }
 
-    /// Records an error on an item that the worker can still process in other ways. The item is
-    /// not skipped, and its error is recorded at most once in [`RETRY_AFTER`].
+    /// Records an error about an item without quarantining the item, because the worker can still
+    /// do other work on it. An item's error is recorded at most once per [`RETRY_AFTER`].
     pub fn report(&mut self, item: u64, name: &str, error: &dyn Display) {
         let now = Instant::now();
         self.next_report_at.retain(|_, until| now < *until);
@@ -73,7 +74,7 @@ mod tests {
     use std::num::NonZeroU128;
 
     impl Quarantine {
-        /// An empty quarantine that belongs to no node.
+        /// Creates an empty quarantine for tests, without a running node.
         pub fn fake() -> Self {
             Self::new("test", fake_failures())
         }

@@ -19,7 +19,7 @@ use std::time::Duration;
 /// The name of this worker in logs and status.
 pub(crate) const TASK: &str = "dispatch";
 
-/// The result of one planning pass.
+/// The result of one pass over the referrals that are searching for a place.
 struct PlanningPass {
     planned: PlannedOffers,
     queue: DispatchQueue,
@@ -78,7 +78,8 @@ async fn plan(
 ) -> (PlanningPass, Quarantine) {
     let view = node.replica.view();
     if view.referrals_at_stage(Stage::Searching).next().is_none() {
-        // No referral is searching, so discard the queue and avoid building the service index.
+        // No referral is in the `Searching` stage, so discard the queue and avoid building the
+        // service index.
         return (PlanningPass::empty(), quarantine);
     }
     let (index, now) = (node.search_index.get(&view).await, node.now(&view));

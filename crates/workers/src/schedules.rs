@@ -21,7 +21,7 @@ use std::error::Error;
 use std::time::Duration;
 use wire::names;
 
-/// The clinic worker's definition.
+/// The worker that extends schedules and offers free slots to waiting patients.
 pub(crate) const CLINIC_WORKER: ScanWorker<ServiceId> = ScanWorker {
     initial_cursor: ServiceId(0),
     scan_fn: scan,
@@ -63,7 +63,8 @@ fn scan(
     (operations, ServiceId(0))
 }
 
-/// The command that opens the next days of a service's schedule, if that is due.
+/// Returns the operation that opens a service's next days for booking, if its schedule is due to be
+/// extended.
 fn roll_schedule(
     view: &View,
     id: ServiceId,

@@ -11,7 +11,7 @@ use std::time::Duration;
 /// The base pause before restarting a worker that panicked. It is multiplied by the number of
 /// consecutive panics, capped at [`STALLED_AFTER_PANICS`].
 const RESTART_PAUSE: Duration = Duration::from_millis(500);
-/// Panics in a row after which a worker is stalled.
+/// The number of consecutive panics after which a worker is reported as stalled.
 const STALLED_AFTER_PANICS: u32 = 3;
 /// How long a restarted worker must run without a panic to count as recovered.
 const RECOVERED_AFTER: Duration = Duration::from_secs(60);
@@ -56,7 +56,7 @@ pub fn report_proposal(replica: &Replica, task: &'static str, error: &ProposeErr
     }
 }
 
-/// An empty record of failures that belongs to no node.
+/// Creates an empty record of task failures for tests, without a running node.
 #[cfg(test)]
 pub(crate) fn fake_failures() -> TaskFailures {
     TaskFailures::new(replica::NodeId(1), std::sync::Arc::new(replica::SystemClock::default()))

@@ -55,7 +55,8 @@ pub fn verify(input: impl Read, trusted: &[[u8; 32]]) -> Result<Report, VerifyEr
     }
 }
 
-/// Locates a problem, based on how far verification had succeeded.
+/// Returns a finding with the batch and revisions that a problem affects, based on how far
+/// verification got.
 fn locate_problem(problem: Problem, offset: u64, progress: Option<&Progress>) -> Finding {
     let Some(progress) = progress else {
         return Finding { problem, offset, batch: None, first_revision: 1, last_revision: None };
@@ -85,7 +86,7 @@ struct Progress {
     /// The last revision covered by a valid signature.
     signed_through: u64,
     newest_head: Option<SignedHead>,
-    /// Whether the current frame is a batch. `last` is its last revision, once known.
+    /// Whether the current frame is a batch. If so, `batch_last_revision` is set once it is known.
     in_batch: bool,
     batch_last_revision: Option<u64>,
 }

@@ -35,7 +35,7 @@ struct ChannelState {
     /// The gRPC client. It connects on first use, and reconnects after a disconnect.
     client: PeerServiceClient<Channel>,
     identity: internal::Passport,
-    /// One permit per call in flight.
+    /// Limits the calls in flight: each call holds one permit.
     permits: Arc<Semaphore>,
     /// The most recent stream; `None` before the first call.
     stream: Mutex<Option<PeerStream>>,

@@ -17,7 +17,7 @@ use wire::internal::converse_response::Outcome;
 use wire::internal::peer_service_server::{PeerService, PeerServiceServer};
 use wire::internal::{ConverseRequest, ConverseResponse};
 
-/// Accepts calls that peers of the same cluster address to this node.
+/// The server for calls that other nodes of the same cluster send to this node.
 #[derive(Clone)]
 pub struct PeerServer {
     identity: PeerIdentity,

@@ -30,10 +30,10 @@ pub(super) struct PeerStream {
 
 /// The calls that await a response.
 #[derive(Debug, Default)]
-struct PendingCalls(Mutex<State>);
+struct PendingCalls(Mutex<PendingCallsState>);
 
 #[derive(Debug, Default)]
-struct State {
+struct PendingCallsState {
     last_call_number: u64,
     calls: BTreeMap<u64, PendingCall>,
     /// The reason why the stream closed, if it has.
@@ -107,7 +107,7 @@ impl PeerStream {
 }
 
 impl PendingCalls {
-    fn lock(&self) -> MutexGuard<'_, State> {
+    fn lock(&self) -> MutexGuard<'_, PendingCallsState> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 

@@ -21,7 +21,8 @@ pub struct KeyCheck {
     /// from the key recorded with the data. The scan stops at the first such version.
     pub mismatched_version: Option<u32>,
     /// Set if some people have no token for any of the keys being checked, or have details or a
-    /// summary that those keys cannot decrypt: one key version that they need, and their number.
+    /// summary that those keys cannot decrypt. Holds one key version that these people need, and
+    /// the number of such people.
     pub missing: Option<(u32, u64)>,
     /// Whether any person has a token whose key version is among the keys being checked.
     pub any_key_in_use: bool,

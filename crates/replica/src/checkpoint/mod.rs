@@ -34,10 +34,10 @@ const FACILITIES_PER_CHUNK: u64 = 1_024;
 const SERVICES_PER_CHUNK: u64 = 2_048;
 /// Agendas per chunk, about 40 bytes each.
 const AGENDAS_PER_CHUNK: u64 = 4_096;
-/// Commitments per chunk, about 70 bytes each.
+/// Commitments (holds and bookings) per checkpoint chunk, about 70 bytes each.
 const COMMITMENTS_PER_CHUNK: u64 = 2_048;
-/// Ended commitments per chunk, about 12 bytes each.
-const ENDED_PER_CHUNK: u64 = 16_384;
+/// Ended commitments (holds and bookings) per checkpoint chunk, about 12 bytes each.
+const ENDED_COMMITMENTS_PER_CHUNK: u64 = 16_384;
 /// The average number of cached responses per checkpoint chunk, for requests identified by a UUID
 /// (`RequestId::Unique`). Each takes about 50 bytes.
 const UNIQUE_REQUESTS_PER_CHUNK: u128 = 4_096;
@@ -113,7 +113,7 @@ fn write_commitments<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
         chunker.put(region.into(), &record)?;
     }
     for (number, commitment) in ledger.ended_commitments_from(0) {
-        let region = number / ENDED_PER_CHUNK;
+        let region = number / ENDED_COMMITMENTS_PER_CHUNK;
         chunker.put(region.into(), &Record::Ended { number, commitment })?;
     }
     Ok(())
@@ -197,7 +197,7 @@ impl<F> Chunker<F> {
             self.region = current;
         }
         if self.name.is_empty() {
-            self.name = name_of(record);
+            self.name = chunk_name_of(record);
         }
         self.chunk.add(record);
         if self.chunk.bytes().len() >= CHUNK_BYTES_TARGET {
@@ -250,7 +250,7 @@ const fn table_of(record: &Record) -> &'static str {
 }
 
 /// Returns a record's table and ID, as text that sorts in ID order.
-fn name_of(record: &Record) -> String {
+fn chunk_name_of(record: &Record) -> String {
     let table = table_of(record);
     let dense = |number: u64| format!("{table}-{number:020}");
     match record {

@@ -9,9 +9,10 @@ use ledger::model::{Case, CommitmentId, ConsentId, ConsentRequestId, Justificati
 /// who change between two checkpoints are spread evenly over all chunks, so with smaller chunks
 /// nearly as much data would have to be rewritten.
 const PEOPLE_PER_CHUNK: u32 = 1 << 12;
-/// The average number of people's details per chunk, up to about 500 bytes each.
+/// The average number of patient-details records per checkpoint chunk, up to about 500 bytes each.
 const DETAILS_PER_CHUNK: u64 = 512;
-/// The range of case IDs whose summaries share one chunk. Few cases have a summary.
+/// The number of consecutive case IDs whose summaries share one checkpoint chunk. It is large
+/// because few cases (referrals, holds and bookings) have a summary.
 const SUMMARY_IDS_PER_CHUNK: u64 = 16_384;
 /// The number of expiry days whose revoked credentials share one checkpoint chunk. Each revoked
 /// credential takes about 25 bytes.
@@ -24,7 +25,7 @@ const CONSENTS_PER_CHUNK: u64 = 4_096;
 const ORDERS_PER_CHUNK: u64 = 1_024;
 /// Consent requests or justifications per chunk. They take about 60 bytes each and are short-lived.
 const PENDING_PER_CHUNK: u64 = 4_096;
-/// Envelopes per chunk, several kilobytes each.
+/// Envelopes (documents attached to bookings) per checkpoint chunk, several kilobytes each.
 const ENVELOPES_PER_CHUNK: u64 = 64;
 
 /// Writes the people and their legal-basis records, table by table.

@@ -76,11 +76,11 @@ listed! {
 /// `Ending`.
 const ENDED: u8 = 10;
 
-/// The number of low bits that encode a place's kind.
+/// The number of low bits of an encoded place that tell whether it is a bed or a slot.
 const PLACE_BITS: u32 = 2;
 const PLACE_BED: u64 = 0;
 const PLACE_SLOT: u64 = 1;
-/// The number of bits for a slot's index.
+/// The number of bits of an encoded place that hold the slot's index within its agenda.
 const INDEX_BITS: u32 = 16;
 
 impl Value for Place {

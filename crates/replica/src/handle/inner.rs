@@ -141,7 +141,7 @@ impl Inner {
         Status {
             node: self.settings.node,
             role,
-            // A leader that has not heard from a quorum recently is not reported as the leader.
+            // If this node leads but has not heard from a quorum recently, report no leader.
             leader: metrics
                 .current_leader
                 .filter(|_| self.has_leader())

@@ -3,14 +3,14 @@
 use ledger::model::{Author, BasisKind, Evidence, PersonId, Role};
 use ledger::{Event, EventKind, ReadEvent};
 
-/// A staff login's access to personal data.
+/// One access to personal data by a staff member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Access {
-    /// The login.
+    /// The staff member who accessed the data.
     pub viewer: Author,
     /// The kind of access.
     pub kind: AccessKind,
-    /// The person concerned; `None` for a list or an export.
+    /// The person whose data was accessed; `None` for a list or an export.
     pub person: Option<PersonId>,
     /// The legal basis, if one was needed and found.
     pub basis: Option<BasisKind>,
@@ -23,19 +23,19 @@ pub enum AccessKind {
     Read = 1,
     /// A facility's list of bookings was read.
     ListRead = 2,
-    /// A place was granted at an institution that does not cover the person.
+    /// A bed or slot was held or booked at an institution that does not cover the person.
     Booking = 3,
     /// A request was rejected for lack of a legal basis.
     Rejected = 4,
-    /// A consent was recorded on a staff member's statement.
+    /// A consent was recorded with a staff member's statement as its evidence.
     StaffStatement = 5,
     /// Data about all people was searched, watched or exported.
     Bulk = 6,
 }
 
 impl Access {
-    /// Returns the access that an event records. Citizens reach only their own data and that of
-    /// the people they represent, so their events are not accesses.
+    /// Returns the staff access that an event records, if any. Returns `None` for a citizen's
+    /// events, because citizens can see only their own data and that of the people they represent.
     #[must_use]
     pub fn of(event: &Event) -> Option<Self> {
         let viewer = event.author.filter(|author| author.role != Role::Citizen)?;

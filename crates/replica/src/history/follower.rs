@@ -52,8 +52,8 @@ pub struct StepResult {
     pub rebuilt: bool,
 }
 
-/// Indexes the journal step by step. Its driver sleeps between steps as [`IndexingRate`] specifies,
-/// and waits for new entries once it has caught up.
+/// Indexes the journal step by step. The caller sleeps between steps as [`IndexingRate`] specifies,
+/// and waits for new entries once the index has caught up.
 pub struct JournalFollower {
     pub(super) history: Arc<History>,
     pub(super) rate: IndexingRate,

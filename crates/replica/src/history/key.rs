@@ -28,7 +28,8 @@ const PERSON_EVENT: u8 = b's';
 const TRAIL: u8 = b'a';
 /// The key that stores the revision up to which audit trails are complete.
 const TRAIL_WATERMARK: u8 = b'A';
-/// The key that stores the same for the trail of accesses, which older versions did not write.
+/// The key that stores the revision up to which the audit trail of personal-data accesses is
+/// complete. It is separate because older versions did not write that trail.
 const ACCESS_WATERMARK: u8 = b'B';
 /// The key prefix for the Merkle tree's leaves, one per journal batch. It is followed by the leaf
 /// number.
@@ -131,7 +132,7 @@ pub(super) fn referral_event_key(
     key
 }
 
-/// Returns the prefix of all events of a trail.
+/// Returns the key prefix of all events of an audit trail.
 pub(super) fn trail_prefix(trail: AuditTrailKey) -> Vec<u8> {
     match trail {
         AuditTrailKey::Author(author) => {
@@ -152,17 +153,18 @@ pub(super) fn trail_scan_start(trail: AuditTrailKey, revision: Revision) -> Vec<
     concat(&[&trail_prefix(trail), &(!revision.0).to_be_bytes()])
 }
 
-/// Returns the key of one event of a trail.
+/// Returns the key of one event of an audit trail.
 pub(super) fn trail_event_key(trail: AuditTrailKey, revision: Revision, ordinal: u32) -> Vec<u8> {
     concat(&[&trail_scan_start(trail, revision), &(!ordinal).to_be_bytes()])
 }
 
-/// Returns the key that stores the revision up to which trails are complete.
+/// Returns the key that stores the revision up to which audit trails are complete.
 pub(super) fn trail_watermark_key() -> Vec<u8> {
     vec![TRAIL_WATERMARK]
 }
 
-/// Returns the key that stores the revision up to which the trail of accesses is complete.
+/// Returns the key that stores the revision up to which the audit trail of personal-data accesses
+/// is complete.
 pub(super) fn access_watermark_key() -> Vec<u8> {
     vec![ACCESS_WATERMARK]
 }

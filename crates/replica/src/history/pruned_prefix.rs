@@ -86,7 +86,7 @@ impl PrunedPrefix {
         })
     }
 
-    /// Returns the index change that stores this prefix.
+    /// Returns the index change that stores this summary of the pruned batches.
     pub fn to_change(&self) -> Change {
         Change::Put { key: key::pruned_prefix(), value: self.encode() }
     }

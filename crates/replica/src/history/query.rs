@@ -249,8 +249,8 @@ fn bookings_page(
         let more_pairs =
             index.range(&key::commitment_prefix(commitment), None, ENTRY_EVENTS_MAX as u64)?;
         let events = read_events(more_pairs, range.revision)?;
-        // All pages are read as of the first page's revision. A commitment granted after that
-        // revision has no events by then, and is skipped.
+        // All pages are read as of the first page's revision. Skip a commitment that was granted
+        // later, which has no events up to that revision.
         if !events.is_empty() {
             entries.push(HistoryEntry { commitment, events });
         }

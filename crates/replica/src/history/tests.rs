@@ -45,7 +45,7 @@ impl World {
         world
     }
 
-    /// Returns a fixture with bookings, some of them cancelled.
+    /// Returns a test world with bookings, some of them cancelled.
     pub(super) fn busy() -> Self {
         let mut world = Self::new();
         for _ in 0..6 {
@@ -215,7 +215,7 @@ fn ids(entries: &[HistoryEntry]) -> Vec<u64> {
     entries.iter().map(|entry| entry.commitment.0).collect()
 }
 
-/// Returns every key and value of the index, and its mark.
+/// Returns every key and value of the index, and the journal position that it has reached.
 fn contents(history: &History) -> (BTreeMap<Vec<u8>, Vec<u8>>, IndexedPosition) {
     let index = history.index();
     let index = index.as_deref().expect("the index is open");

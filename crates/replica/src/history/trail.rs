@@ -27,7 +27,7 @@ pub enum AuditTrailKey {
     Withdrawals,
     /// Every [`Access`] to personal data.
     Accesses,
-    /// Auditors' reviews of findings.
+    /// Auditors' reviews of audit findings.
     Reviews,
     /// The events that publish, block, unblock or drop an agenda's slots. This trail and
     /// [`AuditTrailKey::Schedule`] may be incomplete: they lack the events that were indexed by
@@ -38,7 +38,7 @@ pub enum AuditTrailKey {
 }
 
 impl AuditTrailKey {
-    /// Returns the trails that an event belongs to.
+    /// Returns the audit trails that an event belongs to.
     pub(super) fn of(event: &Event) -> impl Iterator<Item = Self> {
         let is_routine = matches!(
             event.kind,
@@ -113,14 +113,15 @@ fn watermark(index: &dyn Index, key: &[u8]) -> Result<u64, HistoryError> {
     Ok(stored.map_or(0, u64::from_be_bytes).max(PrunedPrefix::read(index)?.mark.revision))
 }
 
-/// Returns the revision up to which all of an index's trails are complete.
+/// Returns the revision up to which all audit trails in the index are complete.
 pub(super) fn complete_through(index: &dyn Index) -> Result<u64, HistoryError> {
     let accesses = watermark(index, &key::access_watermark_key())?;
     Ok(watermark(index, &key::trail_watermark_key())?.min(accesses))
 }
 
-/// Returns the changes that record that the revisions after `from`, up to `to`, were indexed. A
-/// watermark before `from` stays, because its trails still have a gap.
+/// Returns the index changes that advance each watermark (the revision up to which audit trails are
+/// complete) to `to`, once the revisions after `from` have been indexed. A watermark below `from`
+/// is not advanced, because its trails still have a gap.
 pub(super) fn advance_watermarks(
     index: &dyn Index,
     from: u64,

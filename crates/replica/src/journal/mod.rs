@@ -22,7 +22,8 @@ pub(crate) enum Request {
     Sync(oneshot::Sender<Result<(u64, Head), String>>),
     /// Sync without responding.
     BackgroundSync,
-    /// Prune the oldest segments through this revision, and store the note that summarises them.
+    /// Prune the oldest segments through this revision, and store the given summary of the pruned
+    /// batches.
     Remove(u64, Vec<u8>),
     /// Discard the whole journal and continue from this starting point, which was received from
     /// another node.

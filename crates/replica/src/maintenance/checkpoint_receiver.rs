@@ -30,11 +30,11 @@ pub(crate) struct CheckpointReceiver {
     journal: mpsc::Sender<journal::Request>,
     reader: JournalReader,
     peers: Peers,
-    state: Arc<Mutex<State>>,
+    state: Arc<Mutex<PreparationState>>,
 }
 
 #[derive(Default)]
-enum State {
+enum PreparationState {
     #[default]
     Idle,
     /// The ledger is being restored from the checkpoint with this encoded manifest, and the journal
@@ -142,7 +142,7 @@ impl CheckpointReceiver {
         Ok(missing)
     }
 
-    /// Stores a chunk.
+    /// Stores a checkpoint chunk received from the leader.
     ///
     /// # Errors
     /// Fails if it is not one of the missing chunks.
@@ -163,11 +163,13 @@ impl CheckpointReceiver {
     ) -> Result<Option<Box<Ledger>>, String> {
         let mut state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
         match std::mem::take(&mut *state) {
-            State::Ready(ready, ledger) if ready == manifest => return Ok(Some(ledger)),
-            State::Failed(failed, reason) if failed == manifest => return Err(reason),
-            State::Preparing(current) if current == manifest => *state = State::Preparing(current),
+            PreparationState::Ready(ready, ledger) if ready == manifest => return Ok(Some(ledger)),
+            PreparationState::Failed(failed, reason) if failed == manifest => return Err(reason),
+            PreparationState::Preparing(current) if current == manifest => {
+                *state = PreparationState::Preparing(current)
+            }
             _ => {
-                *state = State::Preparing(manifest.clone());
+                *state = PreparationState::Preparing(manifest.clone());
                 let (receiver, manifest, from) = (self.clone(), manifest.clone(), from.clone());
                 self.peers.tasks.spawn("checkpoint-install", async move {
                     receiver.prepare(manifest, &from).await
@@ -180,8 +182,10 @@ impl CheckpointReceiver {
     fn is_in_progress(&self, manifest: &Bytes) -> bool {
         let state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
         match &*state {
-            State::Idle | State::Failed(..) => false,
-            State::Preparing(current) | State::Ready(current, _) => current == manifest,
+            PreparationState::Idle | PreparationState::Failed(..) => false,
+            PreparationState::Preparing(current) | PreparationState::Ready(current, _) => {
+                current == manifest
+            }
         }
     }
 
@@ -189,16 +193,16 @@ impl CheckpointReceiver {
         let prepared = self.fetch(manifest.clone(), from).await;
         let mut state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
         // Another leader's checkpoint may have replaced this one meanwhile.
-        if !matches!(&*state, State::Preparing(current) if *current == manifest) {
+        if !matches!(&*state, PreparationState::Preparing(current) if *current == manifest) {
             return;
         }
         *state = match prepared {
-            Ok(ledger) => State::Ready(manifest, ledger),
+            Ok(ledger) => PreparationState::Ready(manifest, ledger),
             Err(reason) => {
                 tracing::warn!(
                     %reason, "checkpoint: failed to prepare the leader's checkpoint for install"
                 );
-                State::Failed(manifest, reason)
+                PreparationState::Failed(manifest, reason)
             }
         };
     }

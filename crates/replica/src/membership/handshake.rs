@@ -45,7 +45,7 @@ pub(crate) struct HandshakeMessage {
 }
 
 /// The timeout of a handshake.
-const TIMEOUT: Duration = Duration::from_secs(2);
+const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(2);
 
 impl HandshakeMessage {
     /// Builds the handshake of a node with these settings.
@@ -144,8 +144,10 @@ pub(crate) async fn request_handshake(
     core: &Core,
     member: &Member,
 ) -> Result<HandshakeMessage, MembershipError> {
-    let response =
-        core.peers.call(member, PeerCall::Handshake, &HandshakeRequestMessage {}, TIMEOUT).await;
+    let response = core
+        .peers
+        .call(member, PeerCall::Handshake, &HandshakeRequestMessage {}, HANDSHAKE_TIMEOUT)
+        .await;
     let response: HandshakeMessage = response.map_err(|error| {
         let reason = error.to_string();
         MembershipError::Unreachable { id: member.id, reason }

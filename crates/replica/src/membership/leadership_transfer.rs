@@ -125,9 +125,9 @@ impl LeadershipTransfer {
             Some(Instant::now());
     }
 
-    /// Returns whether a leader was in contact so recently that it still leads, or a successor may
-    /// yet be elected. While this is true, a node with a nearly full disk does not campaign, so
-    /// that better candidates can go first.
+    /// Returns whether this node heard from a leader so recently that the leader may still be in
+    /// place, or a successor may still be elected. While this is true, a node with a nearly full
+    /// disk does not campaign, so that better candidates can go first.
     pub fn has_recent_leader(&self) -> bool {
         let last_leader_contact =
             *self.last_leader_contact.lock().unwrap_or_else(PoisonError::into_inner);

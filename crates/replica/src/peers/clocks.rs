@@ -39,7 +39,7 @@ impl Clocks {
     /// Records a member's reported time, unless a recent sample implies a later time. Delays in
     /// transit only make a sample look earlier, so the sample that implies the latest time is the
     /// most accurate.
-    pub fn samples(&self, node: NodeId, moment: Moment) {
+    pub fn record_sample(&self, node: NodeId, moment: Moment) {
         if moment == Moment::ZERO || node == self.node {
             return;
         }
@@ -164,7 +164,7 @@ mod tests {
         for (local, others, quorum_time, skew) in rows {
             let clocks = Clocks::new(NodeId(1), ManualClock::at(local));
             for (node, other) in (2..).zip(others) {
-                clocks.samples(NodeId(node), Moment::from_seconds(*other));
+                clocks.record_sample(NodeId(node), Moment::from_seconds(*other));
             }
             let actual = clocks.quorum_time(&voters);
             assert_eq!(actual, quorum_time.map(Moment::from_seconds), "{local} {others:?}");
@@ -176,7 +176,7 @@ mod tests {
     fn samples_advance_and_expire() {
         let clock = ManualClock::at(1_000);
         let clocks = Clocks::new(NodeId(1), clock.clone());
-        clocks.samples(NodeId(2), Moment::from_seconds(1_000));
+        clocks.record_sample(NodeId(2), Moment::from_seconds(1_000));
         clock.advance(Duration::from_secs(5));
         let voters = [NodeId(1), NodeId(2)];
         assert_eq!(clocks.quorum_time(&voters), Some(Moment::from_seconds(1_005)));
@@ -189,17 +189,17 @@ mod tests {
         let clock = ManualClock::at(1_000);
         let clocks = Clocks::new(NodeId(1), clock.clone());
         let voters = [NodeId(1), NodeId(2), NodeId(3)];
-        clocks.samples(NodeId(2), Moment::from_seconds(1_000));
-        clocks.samples(NodeId(3), Moment::from_seconds(1_000));
+        clocks.record_sample(NodeId(2), Moment::from_seconds(1_000));
+        clocks.record_sample(NodeId(3), Moment::from_seconds(1_000));
         clock.advance(Duration::from_secs(1));
         // These samples arrive one second late.
-        clocks.samples(NodeId(2), Moment::from_seconds(1_000));
-        clocks.samples(NodeId(3), Moment::from_seconds(1_000));
+        clocks.record_sample(NodeId(2), Moment::from_seconds(1_000));
+        clocks.record_sample(NodeId(3), Moment::from_seconds(1_000));
         assert!(!clocks.is_skewed(&voters));
         assert_eq!(clocks.quorum_time(&voters), Some(Moment::from_seconds(1_001)));
         clock.advance(CLOCK_SAMPLE_WINDOW);
-        clocks.samples(NodeId(2), Moment::from_seconds(900));
-        clocks.samples(NodeId(3), Moment::from_seconds(900));
+        clocks.record_sample(NodeId(2), Moment::from_seconds(900));
+        clocks.record_sample(NodeId(3), Moment::from_seconds(900));
         assert!(clocks.is_skewed(&voters));
         assert_eq!(clocks.quorum_time(&voters), Some(Moment::from_seconds(900)));
     }

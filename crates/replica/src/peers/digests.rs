@@ -12,11 +12,11 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 /// This node's recent digests, and those reported by its peers.
 #[derive(Default)]
 pub(crate) struct Digests {
-    state: Mutex<State>,
+    state: Mutex<DigestRecords>,
 }
 
 #[derive(Default)]
-struct State {
+struct DigestRecords {
     /// Digests are recorded once per `DIGEST_INTERVAL` revisions. This is the revision of the last
     /// recorded digest, divided by `DIGEST_INTERVAL`.
     last_interval: u64,
@@ -81,7 +81,7 @@ impl Digests {
         while state.others.len() > DIGESTS_MAX {
             state.others.pop_first();
         }
-        let State { own, others, .. } = &mut *state;
+        let DigestRecords { own, others, .. } = &mut *state;
         let mut comparison = DigestComparison::Equal;
         let mut minority = None;
         others.retain(|revision, peer_digests| {
@@ -89,7 +89,7 @@ impl Digests {
                 return true;
             };
             match compare_revision(*revision, *own, peer_digests, voters) {
-                // A revision can be dropped once all voters have reported the same digest.
+                // Forget a revision's digests once all voters have reported the same one.
                 DigestComparison::Equal => return peer_digests.len() + 1 < voters.len(),
                 stop @ DigestComparison::Minority(_) => minority = Some(stop),
                 other => comparison = other,
@@ -99,7 +99,7 @@ impl Digests {
         minority.unwrap_or(comparison)
     }
 
-    fn lock(&self) -> MutexGuard<'_, State> {
+    fn lock(&self) -> MutexGuard<'_, DigestRecords> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

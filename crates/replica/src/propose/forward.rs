@@ -75,7 +75,7 @@ impl ForwardResponseMessage {
     }
 }
 
-/// The result of forwarding a group.
+/// The result of forwarding a group of commands to the leader.
 pub(crate) enum ForwardOutcome {
     /// The group was applied.
     Applied(Vec<Applied>),
@@ -129,7 +129,7 @@ async fn wait_for_new_leader(mut metrics: watch::Receiver<Metrics>, term: u64) {
     tokio::time::sleep(OLD_LEADER_GRACE).await;
 }
 
-/// A forwarded group and its result.
+/// A group of commands that was forwarded to the leader, and the result.
 pub(crate) struct ForwardResult {
     pub group: Vec<Submission>,
     pub outcome: ForwardOutcome,
@@ -176,9 +176,9 @@ impl ForwardResult {
 }
 
 /// Checks that each forwarded command can be decoded, because otherwise no node could apply its log
-/// entry. Returns `Some` with whether all commands have a request ID. Returns `None` if a command
-/// needs a higher feature level than `current_level`, which happens when the sender has seen the
-/// level raised and this node has not yet.
+/// entry. Returns `Some(true)` if all commands have a request ID, and `Some(false)` if not. Returns
+/// `None` if a command needs a higher feature level than `current_level`, which happens when the
+/// sender has seen the level raised and this node has not yet.
 ///
 /// # Errors
 /// A description of the invalid input.

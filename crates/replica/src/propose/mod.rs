@@ -162,7 +162,7 @@ impl Proposer {
         }
     }
 
-    /// Proposes or forwards as many groups as possible.
+    /// Proposes or forwards as many groups of queued commands as possible.
     async fn dispatch(&self, role: &Role, state: &mut ProposerState) {
         match role {
             Role::Leader(term, voters) if !self.core.gate.is_transferring_leadership() => {
@@ -194,8 +194,8 @@ impl Proposer {
         }
     }
 
-    /// Proposes one group, or a tick if a timer is due. Returns false if there is nothing to
-    /// propose.
+    /// Proposes one group of queued commands, or a tick (a command that only fires timers) if a
+    /// timer is due. Returns false if there is nothing to propose.
     async fn propose_group(&self, voters: &[NodeId], state: &mut ProposerState) -> bool {
         let Some((term, mut timestamper)) = state.timestamper else {
             return false;
@@ -325,8 +325,8 @@ impl ProposerState {
         }
     }
 
-    /// Ends this node's leadership. Its groups in flight are resolved when their log positions are
-    /// applied or overwritten.
+    /// Clears the proposer's leader state. Groups of commands still in flight get their result when
+    /// their log positions are applied or overwritten.
     fn stop_leading(&mut self) {
         if self.timestamper.take().is_some() {
             self.previous_groups.extend(std::mem::take(&mut self.groups_in_flight));

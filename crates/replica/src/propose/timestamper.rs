@@ -53,8 +53,8 @@ mod tests {
     fn begin(last: u64, own: u64, others: u64) -> (Arc<ManualClock>, Clocks, Timestamper) {
         let clock = ManualClock::at(own);
         let clocks = Clocks::new(NodeId(1), clock.clone());
-        clocks.samples(NodeId(2), Moment::from_seconds(others));
-        clocks.samples(NodeId(3), Moment::from_seconds(others));
+        clocks.record_sample(NodeId(2), Moment::from_seconds(others));
+        clocks.record_sample(NodeId(3), Moment::from_seconds(others));
         let timestamper = Timestamper::begin(Moment::from_seconds(last), &clocks, &VOTERS).unwrap();
         (clock, clocks, timestamper)
     }

@@ -270,7 +270,7 @@ mod tests {
         call(worker, |reply| Request::Write(ledger, position, reply)).unwrap()
     }
 
-    /// Checkpoints that newer ones replace are deleted, whichever node wrote them.
+    /// A checkpoint is deleted once newer ones replace it, whichever node wrote it.
     #[test]
     fn old_checkpoints_are_deleted() {
         let disk = MemoryDisk::new(1);

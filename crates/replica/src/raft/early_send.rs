@@ -24,9 +24,8 @@ impl EarlySend {
         streams.push(Arc::downgrade(stream));
     }
 
-    /// Sends the leader's entries to every peer that needs exactly these next. Never blocks, and
-    /// skips busy streams: openraft asks for all of these entries later, and sends whatever is
-    /// still missing then.
+    /// Sends the leader's new entries to every peer whose log ends right before them. Never blocks,
+    /// and skips busy streams, because openraft later sends any entries that a peer still lacks.
     pub fn send(&self, entries: &[Entry], committed: Option<LogId>) {
         let streams = self.0.read().unwrap_or_else(PoisonError::into_inner);
         for stream in streams.iter().filter_map(Weak::upgrade) {

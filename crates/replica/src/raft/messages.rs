@@ -19,7 +19,7 @@ pub(crate) struct LogIdMessage {
     pub index: u64,
 }
 
-/// A vote.
+/// A raft vote: a term, and the node voted for in that term.
 #[derive(Clone, Copy, PartialEq, Message)]
 pub(crate) struct VoteMessage {
     #[prost(uint64, tag = "1")]
@@ -30,7 +30,7 @@ pub(crate) struct VoteMessage {
     pub committed: bool,
 }
 
-/// A node.
+/// A cluster member's node ID and address.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct MemberMessage {
     #[prost(uint64, tag = "1")]

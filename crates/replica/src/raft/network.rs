@@ -82,7 +82,7 @@ pub(crate) struct MissingChunksMessage {
     pub hashes: Vec<Bytes>,
 }
 
-/// One chunk.
+/// One chunk of a checkpoint that the leader sends to a peer.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct ChunkMessage {
     #[prost(bytes = "bytes", tag = "1")]

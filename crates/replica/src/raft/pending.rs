@@ -12,21 +12,22 @@ use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use tokio::sync::mpsc;
 
-/// The proposed groups whose outcome is pending.
+/// The groups of commands that this node has proposed and whose outcome is not known yet.
 pub(crate) struct PendingProposals {
-    state: Mutex<State>,
+    state: Mutex<PendingGroups>,
     requeued: mpsc::UnboundedSender<Vec<Submission>>,
 }
 
 #[derive(Default)]
-struct State {
+struct PendingGroups {
     last_ticket: u64,
     groups: BTreeMap<u64, Vec<Submission>>,
     positions: BTreeMap<u64, (LogId, u64)>,
 }
 
 impl PendingProposals {
-    /// Creates an empty registry. The receiver yields the groups that may be proposed again.
+    /// Creates an empty registry, and a receiver for the groups of commands that must be proposed
+    /// again.
     pub fn new() -> (Self, mpsc::UnboundedReceiver<Vec<Submission>>) {
         let (requeued, receiver) = mpsc::unbounded_channel();
         (Self { state: Mutex::default(), requeued }, receiver)
@@ -47,7 +48,7 @@ impl PendingProposals {
         self.lock().groups.is_empty()
     }
 
-    /// Records the log position of a group.
+    /// Records the log position that openraft assigned to the group of commands with ID `ticket`.
     pub fn set_position(&self, ticket: u64, log_id: &LogId) {
         if ticket == 0 {
             return;
@@ -56,7 +57,8 @@ impl PendingProposals {
         assert!(previous.is_none(), "a log index is reused only after a truncation or a purge");
     }
 
-    /// Removes and returns the group that waits for the entry just applied, if any.
+    /// Removes and returns the group of commands whose callers wait for the entry just applied, if
+    /// any.
     pub fn take_applied(&self, log_id: &LogId) -> Option<Vec<Submission>> {
         let mut state = self.lock();
         let (placed, ticket) = state.positions.remove(&log_id.index)?;
@@ -69,7 +71,7 @@ impl PendingProposals {
         None
     }
 
-    /// Requeues a group that openraft rejected or removed from the log.
+    /// Requeues a group of commands that openraft rejected or removed from the log.
     pub fn withdraw(&self, ticket: u64) {
         let mut state = self.lock();
         let group = state.groups.remove(&ticket);
@@ -134,7 +136,7 @@ impl PendingProposals {
         drop(self.requeued.send(group));
     }
 
-    fn lock(&self) -> MutexGuard<'_, State> {
+    fn lock(&self) -> MutexGuard<'_, PendingGroups> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

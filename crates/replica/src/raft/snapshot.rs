@@ -37,7 +37,7 @@ pub(crate) struct CheckpointMetaMessage {
     /// The checkpoint's log position.
     #[prost(message, optional, tag = "1")]
     pub position: Option<LogPositionMessage>,
-    /// The ledger's encoded counters, which belong to no record.
+    /// The encoded counters of the ledger, which are not stored in any of the checkpoint's records.
     #[prost(bytes = "bytes", tag = "2")]
     pub ledger: Bytes,
     /// In a backup: the cluster ID, 16 bytes.

@@ -102,7 +102,8 @@ impl LogWriter {
         result?;
         self.log.sync()?;
         if batch.needs_reclaim {
-            // The purge mark is now durable, so the purged bytes may be deleted.
+            // The record of the purge is now durable, so the purged entries may be deleted from
+            // disk.
             self.log.reclaim()?;
         }
         Ok(())

@@ -10,7 +10,7 @@ use ledger::model::Revision;
 use ledger::{EventKind, Journal, Ledger};
 use store::journal::{Batch, JournalEnd, JournalReader, next_chain_head};
 
-/// Returns the end of a ledger's journal.
+/// Returns the revision and hash chain head at which a ledger's journal ends.
 pub(super) fn end_of(ledger: &Ledger) -> JournalEnd {
     JournalEnd { revision: ledger.revision().0, head: ledger.journal().head }
 }

@@ -12,7 +12,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use store::log::LogReader;
 
 /// The number of bytes of entries to read at a time.
-const READ_BYTES: u64 = 4 << 20;
+const READ_BATCH_BYTES: u64 = 4 << 20;
 
 /// Returns whether a raft log still has every entry from index 0 on, so that it can be replayed
 /// without a checkpoint.
@@ -55,7 +55,7 @@ impl Recovery {
         let reader = EntryReader::new(log.clone());
         let mut next = self.last_log_id.map_or(0, |last| last.index + 1);
         while next <= end.index {
-            let entries = match reader.read(next, end.index + 1, READ_BYTES) {
+            let entries = match reader.read(next, end.index + 1, READ_BATCH_BYTES) {
                 Ok(entries) if !entries.is_empty() => entries,
                 unreadable => {
                     let reason = unreadable.err().unwrap_or_default();

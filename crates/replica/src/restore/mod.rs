@@ -98,8 +98,8 @@ pub struct Recovery {
     history: Option<JournalReader>,
     /// The journal's revision and chain head at the checkpoint that recovery started from.
     journal_base: store::journal::JournalEnd,
-    /// The note (`JournalStart::note`) for a new journal that starts at the checkpoint. It is used
-    /// if no surviving journal leads up to the checkpoint.
+    /// The summary of earlier batches (`JournalStart::note`) for a new journal that starts at the
+    /// checkpoint. It is used if no surviving journal leads up to the checkpoint.
     journal_note: Vec<u8>,
     report: RecoveryReport,
 }
@@ -126,7 +126,7 @@ pub struct RecoveryReport {
     /// The number of revisions recovered only from a journal.
     pub journal_revisions: u64,
     /// The bookings in the journal that could not be recovered, because the journal does not
-    /// describe their places.
+    /// describe their beds or slots.
     pub lost_commitments: Vec<CommitmentId>,
     /// The number of journal events, other than bookings, that could not be replayed because the
     /// journal has too little detail about them: events about people, consents and referrals.

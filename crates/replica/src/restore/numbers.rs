@@ -59,7 +59,8 @@ mod tests {
     use crate::fixture::SyntheticCountry;
     use proptest::prelude::*;
 
-    /// Restores a copy of a ledger, and returns its first number and first agenda number.
+    /// Restores a copy of a ledger, and returns the first revision and the first agenda ID that it
+    /// will issue.
     fn restore(backup: &Ledger, incarnation: u64, now: Moment) -> (u64, u32) {
         let mut ledger = backup.clone();
         let first = begin_incarnation(&mut ledger, incarnation, now);

@@ -47,7 +47,7 @@ struct TaskGroupState {
 }
 
 /// The minimum length that the task list must reach before finished tasks are removed from it.
-const SWEEP_MIN: usize = 256;
+const SWEEP_THRESHOLD_MIN: usize = 256;
 
 impl TaskGroup {
     /// Creates an empty group whose RNG is seeded with `seed`.
@@ -57,7 +57,7 @@ impl TaskGroup {
         Self(Arc::new(Mutex::new(TaskGroupState {
             tasks: Vec::new(),
             rng,
-            sweep_threshold: SWEEP_MIN,
+            sweep_threshold: SWEEP_THRESHOLD_MIN,
         })))
     }
 
@@ -70,7 +70,7 @@ impl TaskGroup {
         let mut state = self.state();
         if state.tasks.len() >= state.sweep_threshold {
             state.tasks.retain(|task| !task.is_finished());
-            state.sweep_threshold = SWEEP_MIN.max(2 * state.tasks.len());
+            state.sweep_threshold = SWEEP_THRESHOLD_MIN.max(2 * state.tasks.len());
         }
         state.tasks.push(handle.abort_handle());
         handle

@@ -51,7 +51,7 @@ impl Position {
 
 /// The state that readers see.
 pub(crate) struct PublishedState {
-    state: Mutex<State>,
+    state: Mutex<LedgerWithCachedView>,
     position: watch::Sender<Position>,
     /// The buffer of recent events.
     pub recent_events: EventRing,
@@ -63,7 +63,7 @@ pub(crate) struct PublishedState {
 /// Views share records with the state, so while a view exists, the state must copy each record that
 /// it modifies. Views are therefore created on demand, and a follower without readers copies
 /// nothing.
-struct State {
+struct LedgerWithCachedView {
     ledger: Ledger,
     view: Option<Arc<View>>,
 }
@@ -84,7 +84,7 @@ impl PublishedState {
         let recent_events = EventRing::new(bounds, ledger.revision());
         Self {
             position: watch::Sender::new(Position::of(&ledger, last)),
-            state: Mutex::new(State { ledger, view: None }),
+            state: Mutex::new(LedgerWithCachedView { ledger, view: None }),
             recent_events,
             freshness: Mutex::default(),
         }
@@ -92,7 +92,7 @@ impl PublishedState {
 
     /// Returns the newest view. Blocks while an entry is being applied.
     pub fn view(&self) -> Arc<View> {
-        let State { ledger, view } = &mut *self.lock();
+        let LedgerWithCachedView { ledger, view } = &mut *self.lock();
         Arc::clone(view.get_or_insert_with(|| Arc::new(ledger.clone())))
     }
 
@@ -103,12 +103,12 @@ impl PublishedState {
 
     /// Modifies the state atomically. Only the state machine calls this.
     pub fn modify<T>(&self, change: impl FnOnce(&mut Ledger) -> T) -> T {
-        let State { ledger, view } = &mut *self.lock();
+        let LedgerWithCachedView { ledger, view } = &mut *self.lock();
         *view = None;
         change(ledger)
     }
 
-    fn lock(&self) -> MutexGuard<'_, State> {
+    fn lock(&self) -> MutexGuard<'_, LedgerWithCachedView> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
@@ -145,7 +145,8 @@ impl PublishedState {
         }
     }
 
-    /// Returns the view's maximum staleness, or `None` if no leader was ever confirmed.
+    /// Returns an upper bound on how out of date this node's state is, or `None` if a leader has
+    /// never confirmed that the state was current.
     pub fn staleness(&self, now: Instant) -> Option<Duration> {
         let freshness = self.freshness.lock().unwrap_or_else(PoisonError::into_inner);
         freshness.fresh_at.map(|fresh_at| now.saturating_duration_since(fresh_at))

@@ -20,10 +20,10 @@ pub struct EventBatch {
 /// A ring buffer of recent events, limited by count and by bytes.
 pub(crate) struct EventRing {
     limits: RingLimits,
-    state: Mutex<State>,
+    state: Mutex<RingState>,
 }
 
-struct State {
+struct RingState {
     batches: VecDeque<(EventBatch, usize)>,
     events: usize,
     bytes: usize,
@@ -46,7 +46,7 @@ pub(crate) enum RingLookup {
 impl EventRing {
     /// Creates an empty ring for a state at `revision`.
     pub fn new(limits: RingLimits, revision: Revision) -> Self {
-        let state = State {
+        let state = RingState {
             batches: VecDeque::new(),
             events: 0,
             bytes: 0,
@@ -108,7 +108,7 @@ impl EventRing {
         self.lock().newest
     }
 
-    fn lock(&self) -> MutexGuard<'_, State> {
+    fn lock(&self) -> MutexGuard<'_, RingState> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

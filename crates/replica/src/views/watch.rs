@@ -39,7 +39,8 @@ pub struct Watch {
 /// The state of one watch's catch-up from the journal.
 #[derive(Default)]
 struct CatchUp {
-    /// Entries not yet delivered.
+    /// The events of log entries that were read from the journal but not yet delivered to the
+    /// watcher.
     entries: VecDeque<EventBatch>,
     /// The position to continue reading from.
     remaining_batches: Option<Batches>,

@@ -28,7 +28,7 @@ pub struct Mesh {
     nodes: Mutex<BTreeMap<u64, (u64, Replica)>>,
     epochs: AtomicU64,
     isolated: Mutex<BTreeSet<u64>>,
-    /// Calls seen, by kind.
+    /// The number of peer calls made so far, by kind.
     pub calls: Mutex<BTreeMap<PeerCall, u64>>,
 }
 
@@ -254,7 +254,7 @@ impl World {
         panic!("no leader in 20 s");
     }
 
-    /// Returns a follower that is not cut off.
+    /// Returns the ID of a follower that is not isolated from the network.
     pub async fn follower(&self) -> u64 {
         let leader = self.leader().await;
         self.nodes().into_iter().find(|id| *id != leader && !self.mesh.is_isolated(*id)).unwrap()

@@ -77,7 +77,8 @@ impl Checkpoints {
         live
     }
 
-    /// Returns, for each pack, the total size in bytes of its chunks that must be retained.
+    /// Returns, for each pack file, the total size in bytes of the chunks in it that must be
+    /// retained.
     fn live_bytes(&self) -> BTreeMap<u64, u64> {
         let live = self.live_chunks();
         let mut bytes: BTreeMap<u64, u64> = BTreeMap::new();
@@ -96,7 +97,7 @@ impl Checkpoints {
         locations.map(|(_, location)| location.pack).collect()
     }
 
-    /// Durably copies the live chunks of these packs into a new pack.
+    /// Durably copies the chunks that are still needed from these pack files into a new one.
     fn move_live_chunks(&mut self, packs: &BTreeSet<u64>) -> Result<(), StoreError> {
         let live = self.live_chunks();
         let moving: Vec<Hash> = {

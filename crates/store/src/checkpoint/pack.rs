@@ -16,7 +16,7 @@ const FORMAT: u32 = 1;
 const HEADER_BYTES: usize = 24;
 const FRAME_HEADER_BYTES: usize = 40;
 
-/// A chunk inside a pack.
+/// The hash and location of one chunk in a pack file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Frame {
     pub(super) hash: Hash,

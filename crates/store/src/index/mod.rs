@@ -1,8 +1,9 @@
 //! An ordered key-value index that can be rebuilt from a checkpoint and the journal.
 //!
-//! The index stores a [`IndexedPosition`]: the last revision that it has indexed, and the journal's
+//! The index stores an [`IndexedPosition`]: the last revision that it has indexed and the journal's
 //! head hash at that revision. The index is unusable if it fails to open, is unexpectedly empty, or
-//! its mark does not match the journal. The caller then resets and rebuilds it, so no data is lost.
+//! that position does not match the journal. The caller then resets and rebuilds it, so no data
+//! is lost.
 
 mod memory;
 mod sled;
@@ -24,7 +25,7 @@ pub struct IndexedPosition {
 }
 
 impl IndexedPosition {
-    /// The mark of an empty index.
+    /// The position of an empty index: revision 0, before the journal's first batch.
     pub const GENESIS: Self = Self { revision: 0, head: GENESIS };
 
     pub(crate) fn encode(&self) -> [u8; 40] {
@@ -67,13 +68,13 @@ pub enum IndexError {
         /// The check that failed.
         reason: String,
     },
-    /// A batch's mark (journal position) is neither ahead of nor equal to the position that the
-    /// index has reached.
+    /// A batch's journal position does not advance or equal the position that the index has
+    /// reached.
     #[error("the index is at revision {current}, so a batch for revision {actual} comes too late")]
     OutOfOrder {
         /// The index's current revision.
         current: u64,
-        /// The revision of the batch's mark.
+        /// The revision of the rejected batch's journal position.
         actual: u64,
     },
     /// A limit was exceeded, or a file operation failed.
@@ -114,7 +115,8 @@ pub trait Index: Send + Sync {
     fn flush(&self) -> Result<(), IndexError>;
 }
 
-/// Validates a batch. Every implementation calls this before changing anything.
+/// Validates a batch of changes. Every `Index` implementation calls this before it applies the
+/// batch.
 fn check_batch(
     current: IndexedPosition,
     changes: &[Change],

@@ -11,7 +11,7 @@ use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 /// The key under which the [`IndexedPosition`] is stored. All other keys are prefixed with
-/// [`KEY_PREFIX`]. The mark and the data share one sled tree, because sled's batches are atomic
+/// [`KEY_PREFIX`]. The position and the data share one sled tree, because sled's batches are atomic
 /// only within a tree.
 const POSITION_KEY: [u8; 1] = [0];
 const KEY_PREFIX: u8 = 1;
@@ -20,14 +20,14 @@ const KEY_PREFIX: u8 = 1;
 pub struct SledIndex {
     database: sled::Db,
     path: PathBuf,
-    /// Serialises batches, so that the mark is checked and updated atomically.
+    /// Serialises batches, so that the stored journal position is checked and updated atomically.
     write_lock: Mutex<()>,
 }
 
 impl SledIndex {
     /// Opens the index in the directory `path`, or creates it at revision 0. The callback
-    /// `matches_journal` receives the index's mark, and must return whether the mark's hash is the
-    /// journal's head hash at the mark's revision.
+    /// `matches_journal` receives the index's stored position, and must return whether the journal
+    /// has the same head hash at that revision.
     ///
     /// # Errors
     /// [`IndexError::Unusable`] if the caller must call [`SledIndex::reset`] and rebuild the index.
@@ -106,7 +106,8 @@ impl Index for SledIndex {
 
     fn mark(&self) -> Result<IndexedPosition, IndexError> {
         let entry = self.database.get(POSITION_KEY).map_err(unusable)?;
-        // The mark is written when the index is created, so an index without one has lost its data.
+        // The journal position is written when the index is created, so an index without one has
+        // lost its data.
         let bytes = entry.ok_or_else(|| IndexError::Unusable {
             reason: "it is unexpectedly empty".to_owned(),
         })?;
@@ -124,7 +125,8 @@ impl Index for SledIndex {
     }
 }
 
-/// Creates an index under a temporary name, and renames it once its first mark is durable.
+/// Creates an index under a temporary name, and renames it once its initial journal position is
+/// durable.
 fn create(path: &Path) -> Result<(), IndexError> {
     let building = with_suffix(path, "new");
     let index = open_database(&building)?;

@@ -19,9 +19,9 @@ pub(super) const BATCH_RECORD_KIND: u8 = 1;
 /// The size of the prefix before a batch's payload: first revision, last revision and head.
 pub(super) const PREFIX_BYTES: usize = 8 + 8 + 32;
 
-/// Returns the head after the batch of revisions `first..=last`: the SHA-256 of the domain, `head`,
-/// both revisions as 8 little-endian bytes each, and `payload`. The function is pure, so a replica
-/// can compute a head without writing.
+/// Returns the chain head after the batch of revisions `first..=last`: the SHA-256 of the domain
+/// separator, `head`, both revisions as 8 little-endian bytes each, and `payload`. The function is
+/// pure, so a replica can compute a head without writing.
 pub fn next_chain_head(head: &Head, first: u64, last: u64, payload: &[u8]) -> Head {
     let mut hasher = Sha256::new();
     hasher.update(HASH_DOMAIN);

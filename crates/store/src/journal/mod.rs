@@ -103,7 +103,7 @@ impl Journal {
             return Err(StoreError::corrupt(&file, HEADER_BYTES as u64, reason));
         }
         start::check_first_segment(&beginning, &segments, &stream)?;
-        check_order(&segments, &stream)?;
+        check_segment_order(&segments, &stream)?;
         let end = end.unwrap_or(base_of(active));
         let shared = Arc::new(Shared::new(disk.clone(), stream.clone()));
         let segment_infos = Arc::from([]);
@@ -229,7 +229,7 @@ impl Journal {
         // The digest of the sealed segment goes into the next segment's header.
         self.segments.sync()?;
         let digest = self.segments.active_digest().expect("the journal's stream is hashed");
-        self.segments.roll(self.end.revision, tag_of(&self.end.head, &digest), &[])?;
+        self.segments.roll(self.end.revision, segment_header_tag(&self.end.head, &digest), &[])?;
         self.publish_segments();
         Ok(())
     }
@@ -262,7 +262,7 @@ const REWIND_TARGET_LABEL: &str = "the revision to rewind to";
 
 /// Checks that the segments' base revisions (the revision before each segment's first batch)
 /// increase from one segment to the next.
-fn check_order(segments: &Segments, stream: &Stream) -> Result<(), StoreError> {
+fn check_segment_order(segments: &Segments, stream: &Stream) -> Result<(), StoreError> {
     let headers: Vec<&Header> =
         segments.sealed().chain(std::iter::once(segments.active())).collect();
     for pair in headers.windows(2) {
@@ -278,7 +278,7 @@ fn check_order(segments: &Segments, stream: &Stream) -> Result<(), StoreError> {
     Ok(())
 }
 
-fn tag_of(head: &Head, previous_digest: &[u8; 32]) -> Tag {
+fn segment_header_tag(head: &Head, previous_digest: &[u8; 32]) -> Tag {
     let mut tag = [0; 64];
     tag[..32].copy_from_slice(head);
     tag[32..].copy_from_slice(previous_digest);

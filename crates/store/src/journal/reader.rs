@@ -34,7 +34,7 @@ const READ_POSITIONS_MAX: usize = 32;
 
 /// A snapshot of the journal's durable state.
 pub(super) struct View {
-    /// The start of the journal.
+    /// The point at which the journal starts. Earlier batches have been pruned.
     pub(super) beginning: Arc<JournalStart>,
     /// All segments, oldest first. The last is the active one.
     pub(super) segments: Arc<[SegmentInfo]>,

@@ -42,7 +42,7 @@ impl JournalStart {
     }
 
     pub(super) fn header(&self) -> Header {
-        let tag = super::tag_of(&self.base.head, &self.previous_digest);
+        let tag = super::segment_header_tag(&self.base.head, &self.previous_digest);
         Header { number: self.segment, base: self.base.revision, tag }
     }
 

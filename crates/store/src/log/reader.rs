@@ -21,9 +21,9 @@ pub struct Entry {
 /// committed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LogState {
-    /// Index of the first live entry.
+    /// The index of the oldest entry still in the log; `None` if there are no entries.
     pub first: Option<u64>,
-    /// Index of the last live entry.
+    /// The index of the newest entry in the log; `None` if there are no entries.
     pub last: Option<u64>,
     /// The last purged index, and the opaque bytes that the caller stored with it.
     pub purge: Option<(u64, Payload)>,
@@ -59,8 +59,8 @@ impl LogReader {
     }
 
     /// Returns consecutive entries from the start of `range`, up to about `bytes_max` payload
-    /// bytes, but at least one if the start is live. Returns nothing if the start is purged or not
-    /// yet written.
+    /// bytes. Returns nothing if the first entry of the range is purged or not yet written, and
+    /// otherwise at least that entry.
     ///
     /// # Errors
     /// [`StoreError::Corrupt`] if older data on disk fails verification.
@@ -68,8 +68,8 @@ impl LogReader {
         let (plan, stored) = loop {
             let plan = plan_read(&self.shared.read(), &range, bytes_max)?;
             match self.read_stored(range.start, &plan.stored) {
-                // A segment was deleted after planning, because its entries were purged or
-                // overwritten. Plan again.
+                // A segment was deleted after this read located its entries, because they were
+                // purged or overwritten. Locate them again.
                 Err(StoreError::FileNotFound { .. }) if self.has_moved(range.start, &plan) => {}
                 stored => break (plan, stored?),
             }

@@ -1,5 +1,6 @@
-//! A log's in-memory state: the position of each live entry, a cache of the newest entries, and the
-//! vote and marks. The writer updates it and readers read it. Nothing here blocks on disk I/O.
+//! A log's in-memory state: the disk position of each live (not purged or truncated) entry, a cache
+//! of the newest entries, the vote, and how far the log is purged and committed. The writer updates
+//! it and readers read it. Nothing here blocks on disk I/O.
 
 use super::Payload;
 use crate::disk::Disk;
@@ -63,7 +64,7 @@ impl State {
         }
     }
 
-    /// Returns the number of live entries.
+    /// Returns the number of entries that have not been purged or truncated.
     pub(super) fn count(&self) -> u64 {
         self.positions.len() as u64
     }
@@ -90,7 +91,7 @@ impl State {
         self.positions.front().copied()
     }
 
-    /// Returns the disk position of entry `index`, if it is live.
+    /// Returns the disk position of entry `index`, if the log still has it.
     pub(super) fn position(&self, index: u64) -> Option<Position> {
         let offset = index.checked_sub(self.first_index)?;
         self.positions.get(usize::try_from(offset).ok()?).copied()

@@ -8,7 +8,7 @@ pub(crate) const HEADER_BYTES: usize = 112;
 const MAGIC: [u8; 8] = *b"CUPOSEG\n";
 const FORMAT: u32 = 1;
 
-/// Stream-specific bytes that a reader needs before the first record.
+/// Bytes in a segment's header whose meaning is up to the log or journal that owns the segment.
 pub(crate) type Tag = [u8; 64];
 
 /// The decoded header of a segment file.

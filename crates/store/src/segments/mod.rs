@@ -28,7 +28,7 @@ use sha2::{Digest, Sha256};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// The configuration of a stream.
+/// The configuration of a stream: the sequence of segment files that stores one log or journal.
 #[derive(Debug, Clone)]
 pub(crate) struct Stream {
     /// The stream name stored in each segment, at most 16 bytes.
@@ -71,7 +71,7 @@ impl Position {
     }
 }
 
-/// The writer of one stream.
+/// Appends records to the segment files of one log or journal.
 pub(crate) struct Segments {
     disk: Arc<dyn Disk>,
     stream: Stream,

@@ -11,7 +11,7 @@ use sha2::{Digest, Sha256};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// How much of a stream is read and verified when it is opened.
+/// How much of a log's or journal's segment files is read and verified when they are opened.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum ReplayScope {
     /// Every record.

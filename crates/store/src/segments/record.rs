@@ -20,7 +20,7 @@ pub(crate) struct RecordHeader {
     pub(crate) synced: u32,
     /// Checksum of the payload.
     pub(crate) payload_crc: u32,
-    /// The stream-specific record kind.
+    /// The kind of record, as defined by the log or journal that owns the segment.
     pub(crate) kind: u8,
 }
 

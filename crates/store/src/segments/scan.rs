@@ -25,7 +25,7 @@ pub(crate) enum ScanOutcome<'a> {
 pub(crate) struct Record<'a> {
     /// The offset of the record's header in the segment.
     pub(crate) offset: u64,
-    /// The stream-specific record kind.
+    /// The kind of record, as defined by the log or journal that owns the segment.
     pub(crate) kind: u8,
     /// The record's payload.
     pub(crate) payload: &'a [u8],

@@ -280,7 +280,7 @@ fn later_operations_declare_a_feature_level() {
     }
 }
 
-/// Returns a proptest strategy for the values that `generate` generates.
+/// Returns a proptest strategy that produces values by calling `generate` with random input.
 fn any_of<T: Debug>(generate: fn(&mut Generator) -> T) -> impl Strategy<Value = T> {
     vec(any::<u8>(), 0..1_000).prop_map(move |bytes| generate(&mut Generator::new(bytes)))
 }

@@ -35,7 +35,7 @@ pub trait TestFields: Sized {
     fn random_fields(draw: &mut Generator) -> Self;
 }
 
-/// Returns the protobuf type of an integer, based on the range that `accept` accepts.
+/// Returns the protobuf type of an integer, based on which values `accept` can convert.
 pub fn number<T>(name: &str, accept: impl Fn(u64) -> Option<T>) -> String {
     let kind = match name {
         "bool" => "bool",

@@ -41,7 +41,7 @@ pub struct TreeHead {
     pub events: u64,
     /// The timestamp of the last event.
     pub moment: Moment,
-    /// The head of the chain.
+    /// The head of the journal's hash chain at `revision`.
     pub chain_head: Hash,
     /// The tree's root.
     pub root: Hash,
@@ -173,7 +173,7 @@ impl History {
 }
 
 impl<'a> Tree<'a> {
-    /// Returns the tree of an index, if it has one.
+    /// Returns the Merkle tree stored in an index, if there is one.
     pub(super) fn of(index: &'a dyn Index) -> Result<Option<Self>, HistoryError> {
         let state = TreeState::read(index, index.mark()?)?;
         let pruned = PrunedPrefix::read(index)?;

@@ -217,7 +217,7 @@ impl Gossip {
     /// Records a peer's status. Returns the index of the last log entry that the peer is known to
     /// have held before it last started.
     fn record_status(&self, from: NodeId, message: &GossipMessage) -> u64 {
-        self.core.clocks.samples(from, Moment::from_micros(message.clock));
+        self.core.clocks.record_sample(from, Moment::from_micros(message.clock));
         self.core.tasks.failures().set_remote(from, &message.failures);
         let (revision, unfit_to_lead) = (Revision(message.revision), message.unfit);
         let level = reported_level(message.level);
@@ -317,8 +317,8 @@ impl Gossip {
         log.map_or(0, |log| log.index)
     }
 
-    /// Returns what this node remembers about a member: when the member last started, and how much
-    /// of the log it held then and since.
+    /// Returns this node's record of a member: when the member last started, and how much of the
+    /// log the member held before and after that start.
     fn process_run(&self, id: NodeId) -> Option<ProcessRun> {
         self.peers.lock().unwrap_or_else(PoisonError::into_inner).get(&id).map(|status| status.run)
     }

@@ -233,7 +233,7 @@ impl AppendStream {
                 peers.call(&to, PeerCall::Append, &message, timeout).await;
             // Record the clock sample now, because openraft may ask for the result much later.
             let response = response.inspect(|message| {
-                clocks.samples(to.id, Moment::from_micros(message.clock));
+                clocks.record_sample(to.id, Moment::from_micros(message.clock));
             });
             // The receiver is gone if this node is no longer the leader.
             drop(sender.send(response.map(|message| (message, Instant::now()))));
@@ -262,7 +262,7 @@ impl AppendStream {
     }
 }
 
-/// Returns the peer's last entry once it has accepted this request.
+/// Returns the ID of the last log entry that the peer will have once it accepts this request.
 fn last_log_id(request: &AppendEntriesRequest<RaftTypes>) -> Option<LogId> {
     request.entries.last().map(|entry| entry.log_id).or(request.prev_log_id)
 }

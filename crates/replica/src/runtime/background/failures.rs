@@ -28,8 +28,8 @@ pub struct TaskFailure {
     /// The task's name.
     #[prost(string, tag = "2")]
     pub task: String,
-    /// The resource name of the item on which the task last failed; empty if the failure concerned
-    /// no item.
+    /// The resource name of the item, such as a referral, on which the task last failed. Empty if
+    /// the failure was not specific to an item.
     #[prost(string, tag = "3")]
     pub item: String,
     /// Failures since the node started.

@@ -34,7 +34,8 @@ const TABLES: [&str; 21] = [
     "voided",
 ];
 
-/// Adds to `missing` each condition that none of the records meets.
+/// For each condition that no record in `$records` meets, adds the condition's source text to
+/// `$missing`.
 macro_rules! require {
     ($missing:ident, $record:ident in $records:expr => $($condition:expr),+ $(,)?) => {
         $(if !$records.any(|$record| $condition) {
@@ -43,7 +44,8 @@ macro_rules! require {
     };
 }
 
-/// The tables, kinds of record and optional parts that the ledger lacks.
+/// Returns the names of the tables, kinds of record and optional fields of which the ledger has no
+/// example.
 pub fn missing(ledger: &Ledger) -> Vec<&'static str> {
     [tables, catalogue, schedules, commitments, people, referrals]
         .iter()

@@ -55,7 +55,7 @@ pub struct FaultCounters {
     pub failed_syncs: u64,
     /// Writes that failed because the disk was full.
     pub disk_full_errors: u64,
-    /// Changes that failed because the disk was read-only.
+    /// Modifications that failed because the disk was read-only.
     pub read_only_errors: u64,
 }
 
@@ -119,7 +119,7 @@ impl MemoryDisk {
         self.state().faults.capacity_bytes = bytes;
     }
 
-    /// Makes every change fail while set.
+    /// Sets whether the disk is read-only. While it is, every modification fails.
     pub fn set_read_only(&self, read_only: bool) {
         self.state().faults.read_only = read_only;
     }
