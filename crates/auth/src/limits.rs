@@ -18,7 +18,7 @@ const _: () = assert!(
         < ledger::limits::REVOCATION_RETENTION_SECONDS
 );
 
-/// The maximum characters shown of a provider's error.
+/// The maximum number of characters shown from an identity provider's error message.
 pub const PROVIDER_ERROR_CHARACTERS_MAX: usize = 500;
 
 /// The tolerated clock skew between an issuer and this node, in seconds.

@@ -48,7 +48,7 @@ pub enum LocalError {
         /// The reason.
         problem: Texts<String>,
     },
-    /// The person has no credential to sign.
+    /// The person has no credential (health card) that could be signed.
     #[error("there is no credential to sign")]
     NoCredential,
     /// A facility has not published a key for encrypting envelopes.

@@ -109,7 +109,8 @@ fn changed_resources(view: &View, event: &Event) -> Vec<String> {
         let record = view.referral(referral);
         let origin = record.and_then(|record| record.origin);
         changed.extend(origin.map(|origin| format!("{}/referrals", facility(origin))));
-        // The facilities that are asked for a place or expect the patient show the referral too.
+        // Also notify the facilities that were asked for a place or that expect the patient,
+        // because their pages show the referral too.
         let asked = record.into_iter().flat_map(|record| record.open_offers());
         let asked = asked.filter_map(|offer| Some(view.service(offer.service)?.facility));
         let receiver = record.and_then(|record| referral_message::receiving_facility(view, record));

@@ -235,28 +235,32 @@ pub const PENDING_READS_MAX: usize = 1 << 16;
 /// The queued read records proposed per batch.
 pub const READ_AUDIT_BATCH: usize = 256;
 
-/// The logins, practitioners and facilities in one request for display names: those of a page.
+/// The maximum logins, practitioners and facilities in one request for display names; enough for
+/// one web page.
 pub const DISPLAY_NAMES_PER_CALL_MAX: usize = 256;
 
-/// The display names in one response, so that it stays within a gRPC client's default limit.
+/// The maximum display names per response, so that it fits a gRPC client's default size limit.
 pub const DISPLAY_NAMES_RETURNED_MAX: usize = 16_384;
 
-/// The index pages of a citizen's access log that are searched for a login whose name they ask for.
+/// The maximum pages of a citizen's access log that are searched for a login. A citizen may read
+/// the display name only of a login that appears in that log.
 pub const ACCESS_LOG_PAGES_MAX: usize = 20;
 
-/// The events that one report of accesses scans. It bounds the report's time and memory.
+/// The maximum events scanned for one report of accesses to personal data. It bounds the report's
+/// time and memory.
 pub const ACCESSES_SCANNED_MAX: usize = 200_000;
 
-/// The days in a report of accesses that specifies no first day.
+/// The number of days that a report of accesses covers if the request specifies no first day.
 pub const ACCESS_DAYS_DEFAULT: u16 = 7;
 
-/// The logins in a summary, or the events in a page of accesses, so that an export needs one call.
+/// The maximum logins in an access summary, and the maximum events in a page of accesses. It is
+/// high so that an export needs only one call.
 pub const ACCESS_ROWS_MAX: usize = 5_000;
 
-/// The findings in one response: more than auditors can review in a day.
+/// The maximum findings of unusual access per response: more than auditors can review in a day.
 pub const FINDINGS_MAX: usize = 1_000;
 
-/// The reviews returned with each finding, so that the response stays small.
+/// The maximum reviews returned per finding of unusual access, so that the response stays small.
 pub const REVIEWS_PER_FINDING_MAX: usize = 10;
 
 /// How long bed totals are reused. Anyone may ask for them, and computing them scans every ward.
@@ -265,10 +269,12 @@ pub const OCCUPANCY_CACHE_AGE: Duration = Duration::from_secs(1);
 /// How often a node checks whether a sample of the bed totals is due.
 pub const OCCUPANCY_POLL_INTERVAL: Duration = Duration::from_secs(5);
 
-/// The oldest view that is sampled. It outlasts an election, but not a partition.
+/// The maximum staleness at which a node still samples bed occupancy. Sampling therefore continues
+/// during a leader election, but stops during a long network partition.
 pub const OCCUPANCY_STALENESS_MAX: Duration = Duration::from_secs(60);
 
-/// The hospitals returned for a position: enough for a choice, and few enough for a phone.
+/// The number of nearest hospitals returned for a position: enough to offer a choice, and few
+/// enough for a phone screen.
 pub const NEAREST_HOSPITALS: usize = 8;
 
 /// The maximum appointments in a calendar feed. It is limited because phones fetch the whole feed
@@ -278,33 +284,38 @@ pub const CALENDAR_ENTRIES_MAX: usize = 1_000;
 /// How often the leader looks for messages to send.
 pub const MESSAGE_INTERVAL: Duration = Duration::from_millis(250);
 
-/// Bookings that the message worker sweeps per interval: a million in about 15 seconds.
+/// The bookings that the message worker scans per `MESSAGE_INTERVAL`: a million in about 15
+/// seconds.
 pub const MESSAGE_SWEEP_BATCH: usize = 16_384;
 
-/// The pause between two sweeps. In a small cluster, it bounds the delay of a reminder or a retry.
+/// The pause between the message worker's scans of all bookings. In a small cluster, it bounds the
+/// delay of a reminder or a retry.
 pub const MESSAGE_SWEEP_PAUSE: Duration = Duration::from_secs(3);
 
-/// Messages queued per proposal, so that bookings do not wait behind a large log entry.
+/// The maximum patient messages queued per raft proposal, so that bookings do not wait behind a
+/// large log entry.
 pub const MESSAGE_BATCH: usize = 256;
 
-/// Messages that wait in the leader's memory for one medium. The rest wait in the ledger.
+/// The maximum patient messages queued in the leader's memory per medium (phone or e-mail). The
+/// rest wait in the ledger.
 pub const MESSAGE_QUEUE_MAX: usize = 65_536;
 
-/// Concurrent sends per medium. This also bounds how many a change of leader repeats.
+/// The maximum concurrent sends per medium (phone or e-mail). This also bounds how many messages
+/// are sent twice after a change of leader.
 pub const MESSAGES_IN_FLIGHT_MAX: usize = 16;
 
 /// How long a message is retried.
 pub const MESSAGE_RETRY_SECONDS: u64 = 24 * 60 * 60;
 
-/// How long a message may be pending before its patient is put on the call list.
+/// How long a message may stay unsent before staff are asked to telephone the patient.
 pub const UNREACHED_AFTER_SECONDS: u64 = 30 * 60;
 
-/// The age up to which a booking is confirmed by message. Without this limit, turning messages on
-/// would announce every existing booking as new.
+/// The maximum age of a booking for which a confirmation message is sent. Without this limit,
+/// turning messages on would announce every existing booking as new.
 pub const CONFIRMATION_AGE_SECONDS_MAX: u64 = 24 * 60 * 60;
 
-/// A closed slot that starts this soon is announced even in the quiet hours, because the patient
-/// may set out before they end.
+/// If a closed slot starts within this time, its patient is notified even in the quiet hours,
+/// because the patient may start travelling before those hours end.
 pub const URGENT_NOTICE_SECONDS: u64 = 15 * 60 * 60;
 
 /// How far ahead a service's calendar extends.
@@ -316,5 +327,5 @@ pub const CALENDAR_SERVICE_PAST_SECONDS: u64 = 7 * 24 * 60 * 60;
 /// How long a past visit stays in the calendar of a person.
 pub const CALENDAR_PERSON_PAST_SECONDS: u64 = 90 * 24 * 60 * 60;
 
-/// Pages that a calendar reads from the history index for one query.
+/// The maximum pages that a calendar reads from the history index for one query.
 pub const CALENDAR_HISTORY_PAGES_MAX: usize = 40;

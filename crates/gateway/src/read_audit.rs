@@ -13,10 +13,10 @@ pub(crate) const TASK_NAME: &str = "read-journal";
 
 /// One node's recent and pending read records.
 #[derive(Clone, Default)]
-pub(crate) struct ReadAudit(Arc<Mutex<State>>);
+pub(crate) struct ReadAudit(Arc<Mutex<AuditState>>);
 
 #[derive(Default)]
-struct State {
+struct AuditState {
     /// The hashes of the (reader, resource) pairs of recent reads, used to detect repeated reads.
     /// The hasher's key is random.
     recent: HashSet<u64>,
@@ -28,7 +28,7 @@ struct State {
 }
 
 impl ReadAudit {
-    fn state(&self) -> MutexGuard<'_, State> {
+    fn state(&self) -> MutexGuard<'_, AuditState> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
@@ -49,9 +49,9 @@ impl ReadAudit {
     }
 
     /// Returns the state after evicting the reads that are too old or too many.
-    fn state_at(&self, now: Instant) -> MutexGuard<'_, State> {
+    fn state_at(&self, now: Instant) -> MutexGuard<'_, AuditState> {
         let mut state = self.state();
-        let State { recent, recent_by_age, .. } = &mut *state;
+        let AuditState { recent, recent_by_age, .. } = &mut *state;
         while let Some(&(time, oldest)) = recent_by_age.front()
             && (time + READ_DEDUP_INTERVAL <= now || recent_by_age.len() >= RECENT_READS_MAX)
         {
@@ -69,8 +69,8 @@ impl ReadAudit {
         state.pending.extend(records.into_iter().take(capacity));
     }
 
-    /// Proposes read records, and returns whether they certainly committed. If not, it queues them
-    /// again, because journalling a read twice is better than losing it.
+    /// Proposes audit records of reads, and returns whether they are known to have committed. If
+    /// not, it queues them again, because journalling a read twice is better than losing it.
     pub async fn record(
         &self,
         replica: &Replica,

@@ -49,7 +49,7 @@ pub struct Settings {
     pub travel_times: Arc<MeasuredTravelTimes>,
     /// The directory of the occupancy history. Without it, the history is kept only in memory.
     pub occupancy_directory: Option<std::path::PathBuf>,
-    /// The occupancies at which a state is marked.
+    /// The bed occupancy percentages at which a Mexican state is flagged as near or at its limit.
     pub occupancy_thresholds: occupancy::outlook::Thresholds,
     /// The grace period for open calls when the node stops.
     pub stop_grace: Duration,
@@ -60,7 +60,7 @@ pub struct Settings {
     pub identity_keys: Option<Arc<identity::Keys>>,
     /// The verifier of the signed credentials (health cards) that people present at a counter.
     pub credential_verifier: Option<Arc<identity::Verifier>>,
-    /// The channels to patients. Without them, the cluster sends no messages.
+    /// The SMS and e-mail channels for messages to patients. Without them, the cluster sends none.
     pub messenger: Option<Arc<notifications::Messenger>>,
     /// The node's signing identity. Without it, nothing is signed or exported.
     pub attestation: Option<SigningIdentity>,

@@ -155,8 +155,8 @@ impl GatewayState {
         Ok(errors.into_iter().map(item).collect())
     }
 
-    /// Proposes the operations of a background task, which finds the same work again if they are
-    /// lost.
+    /// Proposes the operations of a background task. Losing them is harmless, because the task
+    /// finds the same work again.
     pub async fn propose_for_worker(
         &self,
         task: &'static str,

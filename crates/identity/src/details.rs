@@ -23,7 +23,8 @@ const PADDING_BLOCK: usize = 16;
 /// The first byte of the padding; the others are zero (ISO/IEC 7816-4).
 const PADDING_START: u8 = 0x80;
 
-/// What an encrypted value belongs to.
+/// The person's field or case summary that a value is encrypted for. Decryption fails with any
+/// other binding.
 #[derive(Clone, Copy, Debug)]
 pub enum Binding {
     /// A field of a person's details.

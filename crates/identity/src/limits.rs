@@ -7,8 +7,8 @@ pub const CURP_CHARACTERS: usize = 18;
 /// Digits of an NSS, the IMSS social security number.
 pub const NSS_DIGITS: usize = 11;
 
-/// Maximum characters of a temporary identifier for a patient without a CURP. A wristband number
-/// fits.
+/// Maximum characters of a temporary identifier for a patient without a CURP; enough for a
+/// wristband number.
 pub const TEMPORARY_CHARACTERS_MAX: usize = 32;
 
 /// Bytes of a token: HMAC-SHA-256 truncated to 128 bits. Tokens cannot be computed without the key.

@@ -3,7 +3,7 @@
 use client::ClientError;
 use errors::LocalError;
 
-/// Why a round ended early.
+/// Why a round of sending reminders ended early.
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
     /// A request to the cluster failed.

@@ -9,7 +9,7 @@ use i18n::{Language, t};
 use ledger::model::{Medium, Moment, Topic};
 use serde::Serialize;
 
-/// A cluster's means of reaching patients.
+/// The channels and settings with which a cluster sends messages to patients.
 #[derive(Debug)]
 pub struct Messenger {
     /// The origin at which patients reach the web UI, without a trailing slash.
@@ -20,7 +20,7 @@ pub struct Messenger {
     pub gateway: Option<Webhook>,
     /// The lead times of the reminders, in hours before the start.
     pub reminder_hours: Vec<u16>,
-    /// The quiet hours.
+    /// The daily hours during which non-urgent messages are held back.
     pub quiet: QuietHours,
 }
 
@@ -47,25 +47,25 @@ fn language_tag<S: serde::Serializer>(language: &Language, out: S) -> Result<S::
 /// What a message states about an appointment.
 #[derive(Clone, Copy, Debug)]
 pub struct Announcement<'a> {
-    /// What happened.
+    /// The subject of the message, such as a reminder or a cancellation.
     pub topic: Topic,
     /// The booking ID.
     pub number: u64,
-    /// The start.
+    /// The appointment's start time.
     pub start: Moment,
     /// How the patient attends.
     pub mode: Mode,
     /// The time zone of the patient's facility.
     pub zone: &'a str,
-    /// That facility's telephone number; may be empty.
+    /// The telephone number of the patient's facility; may be empty.
     pub telephone: &'a str,
-    /// When an offered slot is released.
+    /// For a waiting-list offer, the time at which the offered slot is released if not accepted.
     pub deadline: Moment,
     /// Whether the appointment was moved from another facility.
     pub is_elsewhere: bool,
     /// Whether the recipient is the patient's representative.
     pub is_for_representative: bool,
-    /// The last segment of the link.
+    /// The signed token that forms the last path segment of the link to the booking.
     pub link_token: &'a str,
 }
 

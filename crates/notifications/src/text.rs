@@ -180,9 +180,9 @@ pub(crate) struct Wording<'a> {
     pub known: &'a VisitDetails,
     /// The time zone of the patient's facility.
     pub zone: &'a str,
-    /// That facility's telephone number; may be empty.
+    /// The telephone number of the patient's facility; may be empty.
     pub telephone: &'a str,
-    /// When an offered slot is released.
+    /// For a waiting-list offer, the time at which the offered slot is released if not accepted.
     pub deadline: Option<Moment>,
     /// The cost of a missed appointment, in pesos.
     pub no_show_cost: Option<u32>,

@@ -25,7 +25,8 @@ pub const FULL_NAME_BYTES_MAX: usize = 120;
 /// Maximum bytes of an e-mail address (RFC 5321, 4.5.3.1.3).
 pub const EMAIL_BYTES_MAX: usize = 254;
 
-/// Maximum bytes of the reason in a case summary. It is a line for the ward, not a clinical note.
+/// Maximum bytes of the reason in a case summary: enough for one line for the receiving ward, but
+/// deliberately too few for a clinical note.
 pub const CASE_REASON_BYTES_MAX: usize = 200;
 
 /// The highest age in years, which is above that of any person on record.

@@ -59,17 +59,17 @@ pub enum SignInError {
     Unavailable(Texts<String>),
     /// The provider does not support the device flow.
     NoDeviceFlow {
-        /// The provider.
+        /// The provider's issuer URL.
         issuer: String,
     },
     /// The provider has no `authorization_endpoint`.
     NoSignInPage {
-        /// The provider.
+        /// The provider's issuer URL.
         issuer: String,
     },
     /// The provider rejected the request.
     Rejected {
-        /// The provider.
+        /// The provider's issuer URL.
         issuer: String,
         /// The provider's error code and description.
         error: String,
@@ -79,7 +79,8 @@ pub enum SignInError {
 }
 
 impl SignInError {
-    /// A provider's `error` and `error_description` (RFC 6749), as one line of bounded length.
+    /// Builds a rejection from a provider's `error` and `error_description` (RFC 6749), joined into
+    /// one line of bounded length.
     #[must_use]
     pub fn rejected(issuer: &str, error: &str, description: &str) -> Self {
         let separator = if description.is_empty() { "" } else { ": " };

@@ -81,7 +81,8 @@ impl LoadedCertificate {
         })
     }
 
-    /// Checks the validity period and the key usage. Which CAs to trust is the client's decision.
+    /// Checks the certificate's validity period and key usage. The issuer is not checked, because
+    /// each client decides which CAs it trusts.
     fn check_validity(&self, file: &Path) -> Result<(), FileError> {
         let (now, usage) = (UnixTime::now(), KeyUsage::server_auth());
         let verified = EndEntityCert::try_from(&self.key.cert[0]).and_then(|leaf| {

@@ -161,7 +161,7 @@ impl Verifier {
 }
 
 /// The signature verification methods common to the client and server verifiers.
-macro_rules! signatures {
+macro_rules! signature_methods {
     () => {
         fn verify_tls12_signature(
             &self,
@@ -206,7 +206,7 @@ impl ClientCertVerifier for Verifier {
             .map(|()| ClientCertVerified::assertion())
     }
 
-    signatures!();
+    signature_methods!();
 }
 
 /// The server name is not checked here, because a peer is identified by its node ID, not by its
@@ -224,5 +224,5 @@ impl ServerCertVerifier for Verifier {
             .map(|()| ServerCertVerified::assertion())
     }
 
-    signatures!();
+    signature_methods!();
 }

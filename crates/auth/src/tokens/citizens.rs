@@ -23,7 +23,7 @@ const COUNTER_TOKEN_LIFETIME: Duration = Duration::from_secs(10 * 60);
 /// (`Author::principal`).
 const AUTHOR_BITS: u32 = 52;
 
-/// `[citizens]` of the `callers` file.
+/// The `[citizens]` section of the `callers` file, which configures citizen sign-in.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Settings {

@@ -151,7 +151,7 @@ impl Keyring {
 
 struct KeyRefresher {
     source: KeySource,
-    /// The result of the last read.
+    /// The key set's text from the last read or fetch, or that attempt's error.
     last_read: Result<String, Texts<String>>,
     cache: watch::Sender<CachedKeys>,
     refresh_requests: Receiver<()>,

@@ -23,8 +23,8 @@ pub(crate) struct BedMonitor {
 }
 
 impl BedMonitor {
-    /// Returns a recent snapshot. Concurrent callers share one scan of the wards. If `is_exact`,
-    /// the snapshot is at least as new as the view.
+    /// Returns a recent snapshot of all wards' beds. Concurrent callers share one scan of the
+    /// wards. If `is_exact`, the snapshot is at least as new as `view`.
     pub async fn snapshot(&self, view: &View, now: Moment, is_exact: bool) -> Arc<Snapshot> {
         let mut latest = self.latest.lock().await;
         if let Some((taken_at, snapshot)) = &*latest
@@ -38,7 +38,7 @@ impl BedMonitor {
         snapshot
     }
 
-    /// Returns the history so far.
+    /// Returns the occupancy history sampled so far.
     pub fn history(&self) -> Arc<History> {
         Arc::clone(&self.history.lock().unwrap_or_else(PoisonError::into_inner))
     }
@@ -51,7 +51,7 @@ impl BedMonitor {
     /// is cut off leaves a gap instead of repeating old figures.
     pub async fn sample_forever(&self, replica: &Replica, clock: &dyn Clock, data: Option<&Path>) {
         if let Some(directory) = data.map(PathBuf::from) {
-            self.publish(Arc::new(blocking(move || load(&directory)).await));
+            self.publish(Arc::new(run_blocking(move || load(&directory)).await));
         }
         loop {
             tokio::time::sleep(OCCUPANCY_POLL_INTERVAL).await;
@@ -65,7 +65,7 @@ impl BedMonitor {
                 continue;
             }
             let directory = data.map(PathBuf::from);
-            let (history, saved) = blocking(move || {
+            let (history, saved) = run_blocking(move || {
                 let wards = snapshot.wards.iter();
                 let wards = wards.map(|ward| (ward.clues.as_str(), ward.area, ward.totals.beds));
                 Arc::make_mut(&mut history).record(now.seconds(), wards);
@@ -81,12 +81,13 @@ impl BedMonitor {
     }
 }
 
-/// Runs work on the blocking pool. Its panic becomes the caller's, whose supervisor reports it.
-async fn blocking<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> T {
+/// Runs `work` on the blocking thread pool. A panic is resumed in the calling task, so that the
+/// task's supervisor reports it.
+async fn run_blocking<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> T {
     match spawn_blocking(work).await.map_err(tokio::task::JoinError::try_into_panic) {
         Ok(result) => result,
         Err(Ok(panic)) => std::panic::resume_unwind(panic),
-        // The runtime is shutting down.
+        // The work was cancelled because the runtime is shutting down, so never return.
         Err(Err(_)) => std::future::pending().await,
     }
 }

@@ -14,13 +14,13 @@ use wire::v1::Freshness;
 /// The totals of a group of wards.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Totals {
-    /// The beds.
+    /// The wards' combined bed counts.
     pub beds: Beds,
     /// Free beds that have a ventilator.
     pub free_ventilators: u32,
     /// Wards whose report is late or missing.
     pub late_wards: u32,
-    /// Commitments for which their ward has no bed.
+    /// The number of holds and bookings in excess of their ward's beds.
     pub overcommitted: u32,
 }
 
@@ -53,38 +53,39 @@ impl AddAssign for Totals {
     }
 }
 
-/// One ward.
+/// The bed counts of one ward, with the attributes by which wards are grouped.
 pub(crate) struct WardRow {
-    /// Its facility.
+    /// The ward's facility.
     pub facility: FacilityId,
-    /// Its facility's code.
+    /// The facility's CLUES code (its national identifier).
     pub clues: Clues,
-    /// Its facility's institution.
+    /// The institution that the facility belongs to.
     pub institution: InstitutionCode,
-    /// The number of its bed area.
+    /// The numeric value of the ward's `BedArea` (type of ward).
     pub area: u8,
-    /// Its beds.
+    /// The ward's bed counts.
     pub totals: Totals,
 }
 
-/// The whole country at one revision.
+/// The bed counts of all open wards in the country, at one ledger revision.
 pub(crate) struct Snapshot {
     /// The revision that was read.
     pub revision: Revision,
-    /// When it was read.
+    /// When the snapshot was taken.
     pub time: Moment,
     /// The open wards of open facilities.
     pub wards: Vec<WardRow>,
-    /// The facilities that have published slots.
+    /// The number of facilities that have published appointment slots.
     pub clinics: u32,
-    /// The bed referrals that are looking for a bed, by area. Area 0 is the sum.
+    /// The number of referrals still searching for a bed, by bed area. Key 0 holds the total.
     pub searching: BTreeMap<u8, u32>,
-    /// The bed referrals whose patient has yet to arrive, by area. Area 0 is the sum.
+    /// The number of bed referrals whose patient has yet to arrive, by bed area. Key 0 holds the
+    /// total.
     pub travelling: BTreeMap<u8, u32>,
 }
 
 impl Snapshot {
-    /// Scans a view.
+    /// Builds a snapshot by scanning the ledger view.
     pub fn take(view: &View, now: Moment) -> Self {
         let (mut wards, mut clinics) = (Vec::new(), 0);
         let facilities = view.facilities_from(FacilityId(0));

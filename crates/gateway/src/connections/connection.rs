@@ -50,7 +50,7 @@ pub struct ConnectionInfo {
     pub certificate: Option<Arc<Certificate>>,
 }
 
-/// A connection and its permit.
+/// A client connection, with the permit that counts it against the connection limit.
 pub struct Connection {
     stream: Stream,
     info: ConnectionInfo,

@@ -9,7 +9,7 @@ use std::task::{Context, Poll};
 use tokio::io::{AsyncRead, ReadBuf};
 use tokio::time::{Instant, Sleep};
 
-/// A connection whose response is sent, and whose remaining input is discarded.
+/// The state of a closing connection that has sent its response and discards any further input.
 pub(super) struct Linger {
     deadline: Instant,
     idle: Pin<Box<Sleep>>,

@@ -42,13 +42,13 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         referral referral: TriageReferral AdvanceReferral ReturnReferral;
         consent consent: RevokeConsent CountersignConsent;
         consent_request request: AnswerConsentRequest;
-        owed justification: Justify;
+        pending_justification justification: Justify;
         facility facility: Heartbeat PublishEnvelopeKey ReadList AddService;
         case case: PutSummary;
         consenting_person consent: DisputeConsent;
         calendar owner: PutCalendar;
         booking commitment: RecordCall AnswerLink;
-        present person: GrantConsent RegisterPerson IssueCode EnterCode;
+        present_patient person: GrantConsent RegisterPerson IssueCode EnterCode;
     }
         Operation::AnswerOffer(op) => vec![read.offer(op.referral, op.offer)?],
         Operation::Exchange(op) => vec![read.booking(op.one)?, read.booking(op.other)?],
@@ -152,9 +152,9 @@ impl Resolver<'_> {
         Ok(Resource::Facility(id))
     }
 
-    /// The person is assumed to be present with the staff, so they need not be covered by the
-    /// staff's institution.
-    const fn present(&self, person: PersonId) -> Result<Resource, Rejection> {
+    /// Returns the resource for a patient who is assumed to be physically present, so that the
+    /// caller's institution need not cover them.
+    const fn present_patient(&self, person: PersonId) -> Result<Resource, Rejection> {
         Ok(Resource::Patient(person))
     }
 
@@ -290,7 +290,7 @@ impl Resolver<'_> {
 
     /// Returns the resource for justifying an emergency. Its parties are the patient and the author
     /// who declared the emergency.
-    fn owed(&self, id: JustificationId) -> Result<Resource, Rejection> {
+    fn pending_justification(&self, id: JustificationId) -> Result<Resource, Rejection> {
         let owed =
             self.0.justifications_from(id).next().filter(|(candidate_id, _)| *candidate_id == id);
         let (_, owed) = owed.ok_or(Rejection::UnknownJustification)?;

@@ -14,7 +14,7 @@ use wire::{FieldError, Problem, time, v1};
 const ADULT_YEARS: i32 = 18;
 
 /// The default duration of a representation, in days.
-const DEFAULT_DAYS: u16 = 365;
+const REPRESENTATION_DAYS_DEFAULT: u16 = 365;
 
 /// Adds a representative for a person.
 pub(super) async fn add(
@@ -88,7 +88,9 @@ fn representation_end(
             Err(field_error("person", t!("api-18-month")))
         }
         Some(adulthood_start) => Ok(requested_day.min(adulthood_start)),
-        None if requested.is_empty() => Ok(Day(today.0.saturating_add(DEFAULT_DAYS))),
+        None if requested.is_empty() => {
+            Ok(Day(today.0.saturating_add(REPRESENTATION_DAYS_DEFAULT)))
+        }
         None => Ok(requested_day),
     }
 }

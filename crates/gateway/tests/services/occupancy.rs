@@ -99,7 +99,7 @@ async fn corrupt_history_is_replaced_and_survives_a_restart() {
     eventually(async || occupancy::file::load(directory.path()).ok()).await;
     world.stop(0).await;
 
-    // The new node has no wards, so the figure can come only from the file.
+    // The new node has no wards, so the occupancy can come only from the saved history file.
     let world = start(directory.path()).await;
     assert_eq!(eventually(async || daily(&world, "OC").await.pop()).await, Some(80));
 }

@@ -5,7 +5,7 @@ use crate::world::{World, ward};
 use tonic::Code;
 use wire::v1::{self, ReferralStage, Triage};
 
-/// The two hospitals of [`ready`].
+/// The CLUES codes of the two hospitals that [`ready`] registers.
 const HOSPITALS: [&str; 2] = ["OCIMB000010", "OCIMB000022"];
 
 fn request(clues: &str, triage: Triage) -> v1::CreateReferralRequest {

@@ -6,7 +6,7 @@ use v1::Triage::{Blue, Green, Orange, Red, Yellow};
 use wire::v1;
 
 /// Returns findings for an adult with a heart rate of 131 and chest pain.
-fn found() -> v1::Findings {
+fn sample_findings() -> v1::Findings {
     v1::Findings {
         age_months: Some(480),
         heart_rate: Some(131),
@@ -30,14 +30,15 @@ async fn suggest(client: &mut Client, findings: v1::Findings) -> Option<v1::Sugg
 async fn suggestion_has_reasons_and_writes_nothing() {
     let (world, mut client) = ready().await;
     let before = world.nodes[0].replica.view().revision();
-    let suggestion = suggest(&mut client, found()).await.expect("the findings match a rule");
+    let suggestion =
+        suggest(&mut client, sample_findings()).await.expect("the findings match a rule");
     assert_eq!(suggestion.triage(), Orange);
     let reasons: Vec<_> = suggestion.reasons.iter().map(|rule| rule.number).collect();
     assert_eq!((reasons.len(), &reasons), (2, &suggestion.rules));
     let heart = &suggestion.reasons[0];
     assert_eq!((heart.triage(), heart.source.as_str()), (Orange, "NOM-027-SSA3-2013"));
     assert!(heart.spanish.contains("dolor torácico") && heart.english.contains("chest pain"));
-    assert_eq!(suggest(&mut client, found()).await, Some(suggestion));
+    assert_eq!(suggest(&mut client, sample_findings()).await, Some(suggestion));
     assert_eq!(suggest(&mut client, v1::Findings::default()).await, None);
     assert_eq!(world.nodes[0].replica.view().revision(), before);
 }
@@ -45,8 +46,11 @@ async fn suggestion_has_reasons_and_writes_nothing() {
 #[tokio::test]
 async fn suggestion_raises_urgency_until_new_findings_replace_it() {
     let (_world, mut client) = ready().await;
-    let request =
-        v1::CreateReferralRequest { triage: Green.into(), findings: Some(found()), ..create() };
+    let request = v1::CreateReferralRequest {
+        triage: Green.into(),
+        findings: Some(sample_findings()),
+        ..create()
+    };
     let created = client.create_referral(request).await.expect("create the referral").into_inner();
     let suggested = created.suggestion.expect("the response has a suggestion");
     assert_eq!((suggested.triage(), suggested.reasons.len()), (Orange, 2));
@@ -86,7 +90,7 @@ async fn suggestion_raises_urgency_until_new_findings_replace_it() {
 #[tokio::test]
 async fn suggestion_alone_does_not_start_the_search() {
     let (_world, mut client) = ready().await;
-    let request = v1::CreateReferralRequest { findings: Some(found()), ..create() };
+    let request = v1::CreateReferralRequest { findings: Some(sample_findings()), ..create() };
     let created = client.create_referral(request).await.expect("create the referral").into_inner();
     assert_eq!(created.stage(), v1::ReferralStage::Requested);
     let waits = get(&mut client, &created.name).await;
@@ -102,7 +106,7 @@ async fn suggestion_alone_does_not_start_the_search() {
 #[tokio::test]
 async fn invalid_findings_are_rejected_by_field() {
     let (_world, mut client) = ready().await;
-    let invalid = v1::Findings { oxygen_saturation: Some(101), ..found() };
+    let invalid = v1::Findings { oxygen_saturation: Some(101), ..sample_findings() };
     let request = v1::SuggestTriageRequest { findings: Some(invalid.clone()) };
     assert_eq!(field(client.suggest_triage(request).await), "findings.oxygen_saturation");
     assert_eq!(field(client.suggest_triage(v1::SuggestTriageRequest::default()).await), "findings");
@@ -112,7 +116,7 @@ async fn invalid_findings_are_rejected_by_field() {
     assert_eq!(field(client.triage_referral(request).await), "findings.oxygen_saturation");
     let both = v1::TriageReferralRequest {
         suggestion: Some(v1::Suggestion { triage: Red.into(), ..Default::default() }),
-        findings: Some(found()),
+        findings: Some(sample_findings()),
         ..triage("referrals/1")
     };
     assert_eq!(field(client.triage_referral(both).await), "suggestion");

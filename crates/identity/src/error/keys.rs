@@ -5,7 +5,7 @@ use crate::key_id::KeyId;
 use ledger::model::{CluesError, Fingerprint};
 use thiserror::Error;
 
-/// An error in a token key file.
+/// An error in the file of identity keys, which turn personal identifiers into pseudonymous tokens.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{}", self.texts().en)]
 pub enum KeysError {

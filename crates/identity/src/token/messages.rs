@@ -15,7 +15,8 @@ const CODE_DOMAIN: &[u8] = b"cupo one-time code\0";
 /// Domain separator for the stored hash of a one-time code.
 const CODE_HASH_DOMAIN: &[u8] = b"cupo one-time code hash\0";
 
-/// The signature of a link. 96 bits cannot be guessed online, and keep an SMS short.
+/// The signature of a link in a patient message. 96 bits are too many to guess through requests to
+/// the server, yet few enough to keep an SMS short.
 pub type LinkSignature = [u8; 12];
 
 impl Keys {
@@ -25,7 +26,8 @@ impl Keys {
         link_signature(self.current_key(), booking, person)
     }
 
-    /// Whether any of the keys made this signature, so that links survive a key rotation.
+    /// Whether `signature` is valid for this booking's link. Every key is tried, so that links
+    /// survive a key rotation.
     #[must_use]
     pub fn verify_link(&self, booking: CommitmentId, person: PersonId, signature: &[u8]) -> bool {
         self.keys
@@ -33,7 +35,8 @@ impl Keys {
             .any(|(_, key)| link_signature(key, booking, person).ct_eq(signature).into())
     }
 
-    /// Derives the six digits of the code that a request asks for.
+    /// Derives a six-digit one-time code from the person and the ID of the request that asks for
+    /// it.
     #[must_use]
     pub fn one_time_code(&self, person: PersonId, request: u128) -> String {
         let parts: [&[u8]; 2] = [&person.key().to_be_bytes(), &request.to_be_bytes()];
@@ -41,7 +44,8 @@ impl Keys {
         format!("{:06}", number % 1_000_000)
     }
 
-    /// Hashes a code with what it is bound to. Without the key, the hash does not reveal the code.
+    /// Hashes a one-time code together with the context in which it is valid (`bound_to`). Without
+    /// the key, the hash does not reveal the code.
     #[must_use]
     pub fn one_time_code_hash(&self, code: &str, bound_to: &[&[u8]]) -> [u8; 16] {
         keyed_hash(self.current_key(), CODE_HASH_DOMAIN, &[bound_to, &[code.as_bytes()]].concat())

@@ -19,12 +19,12 @@ pub enum State {
     /// The patient had an appointment cancelled and now has this new booking, but has not been told
     /// of it yet.
     Rebooked,
-    /// Booked.
+    /// An ordinary booking that will take place.
     #[default]
     Booked,
     /// Booked in a slot that is closed.
     Closed,
-    /// Cancelled.
+    /// A booking that was cancelled.
     Cancelled,
     /// Moved to a facility or a time that this outbox cannot announce.
     Gone,

@@ -33,7 +33,7 @@ impl Backoff {
         self.failures = self.failures.saturating_add(1);
     }
 
-    /// When the wait ends, if it has not ended yet.
+    /// Returns the time at which the next attempt is allowed, or `None` if it is allowed at `now`.
     pub fn until(self, now: Moment) -> Option<Moment> {
         (self.until > now.seconds()).then(|| Moment::from_seconds(self.until))
     }

@@ -18,7 +18,7 @@ use wire::v1::{
     CommitmentChange, CommitmentStatus as Status, Event, Role, TailEventsResponse, person_change,
 };
 
-/// An event of one booking.
+/// A journal event that concerns one booking.
 struct Change<'a> {
     details: &'a CommitmentChange,
     event: &'a Event,

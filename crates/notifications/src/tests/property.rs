@@ -40,7 +40,7 @@ enum VisitState {
 struct Patient {
     person: u128,
     shape: usize,
-    /// The bookings of their newest visit.
+    /// The bookings of the patient's newest visit.
     ids: Vec<u64>,
     /// The state of the visit when the patient last booked or changed it themselves.
     seen: VisitState,

@@ -1,4 +1,4 @@
-//! Validation of patient details and case summaries. No error repeats a value.
+//! Validation of patient details and case summaries. Errors never quote the invalid value.
 
 use crate::convert::need;
 use crate::limits::{AGE_YEARS_MAX, CASE_REASON_BYTES_MAX, EMAIL_BYTES_MAX, FULL_NAME_BYTES_MAX};
@@ -21,7 +21,7 @@ pub const fn field_name(field: DetailField) -> &'static str {
     }
 }
 
-/// Parses the names of fields.
+/// Parses a list of `PersonDetails` field names. `list` is the request field that errors name.
 ///
 /// # Errors
 /// Fails if a name is not that of a field that can be set.

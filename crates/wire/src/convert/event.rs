@@ -252,14 +252,14 @@ fn commitment_change(view: &View, event: &EventKind) -> v1::CommitmentChange {
         }
         EventKind::Disputed { commitment, reason } => {
             let reason = reason.as_deref().unwrap_or_default().to_owned();
-            v1::CommitmentChange { reason, ..annotation(view, Kind::Disputed, *commitment) }
+            v1::CommitmentChange { reason, ..non_status_change(view, Kind::Disputed, *commitment) }
         }
         EventKind::Schedule(ScheduleEvent::Called { commitment, reached }) => {
             let kind = if *reached { Kind::Called } else { Kind::CallUnanswered };
-            annotation(view, kind, *commitment)
+            non_status_change(view, kind, *commitment)
         }
         EventKind::Schedule(ScheduleEvent::LinkAnswered { commitment }) => {
-            annotation(view, Kind::LinkAnswered, *commitment)
+            non_status_change(view, Kind::LinkAnswered, *commitment)
         }
         EventKind::Corrected { commitment, ended, number, deadline, reason } => {
             let before =
@@ -285,7 +285,7 @@ fn commitment_change(view: &View, event: &EventKind) -> v1::CommitmentChange {
 }
 
 /// Converts an event that does not change its commitment's status.
-fn annotation(
+fn non_status_change(
     view: &View,
     kind: commitment_change::Kind,
     id: CommitmentId,

@@ -280,7 +280,8 @@ fn bits_to_numbers<T: From<u8>>(bits: u8) -> Vec<T> {
     (0..7_u8).filter(|bit| bits & 1 << bit != 0).map(|bit| T::from(bit + 1)).collect()
 }
 
-/// Returns the dates and times of an extra session.
+/// Returns the dates and times of an extra session. The `Closure` type serves here only as a span
+/// of time.
 #[must_use]
 pub const fn time_span(extra: &Shift) -> Closure {
     let Shift { first, last, from_minute, until_minute, practitioner, .. } = *extra;

@@ -1,4 +1,4 @@
-//! Conversions for display names and findings.
+//! Conversions for staff display names and for findings of unusual access to personal data.
 
 use crate::input::{FieldError, InputError, Problem};
 use crate::{free_text, names, time, v1};
@@ -64,8 +64,8 @@ pub fn display_name(
     }
 }
 
-/// Parses trimmed text without invisible characters, which could blank a name or reorder the login
-/// that is shown beside it.
+/// Parses and trims text, disallowing invisible characters. They could make a name look blank, or
+/// visually reorder the login that is displayed next to it.
 fn visible_text<const MAX: usize>(field: &str, input: &str) -> Result<Text<MAX>, FieldError> {
     let is_invisible = |letter| {
         matches!(letter,

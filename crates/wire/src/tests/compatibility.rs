@@ -43,17 +43,17 @@ fn release(mut current: FileDescriptorSet) {
 
 /// Returns one line for each released item that was removed or changed.
 fn breaking_changes(before: &FileDescriptorSet, now: &FileDescriptorSet) -> Vec<String> {
-    let now = published(now);
+    let now = api_items(now);
     let differs = |(name, was): (String, String)| match now.get(&name) {
         None => Some(format!("{name} is gone: {was}")),
         Some(is) if *is != was => Some(format!("{name} was {was}, is {is}")),
         Some(_) => None,
     };
-    published(before).into_iter().filter_map(differs).collect()
+    api_items(before).into_iter().filter_map(differs).collect()
 }
 
 /// Returns every item that clients may rely on, keyed by its stable identity.
-fn published(set: &FileDescriptorSet) -> BTreeMap<String, String> {
+fn api_items(set: &FileDescriptorSet) -> BTreeMap<String, String> {
     let mut items = BTreeMap::new();
     for file in set.file.iter().filter(|file| file.package() == PACKAGE) {
         for message in &file.message_type {

@@ -8,7 +8,8 @@ use replica::history::{Access, AccessKind, AuditTrailKey};
 use wire::convert::request;
 use wire::{FieldError, InputError, Problem, names, time, v1};
 
-/// A validated filter. The role, basis and kind are numbers of the API, and 0 selects all.
+/// A validated filter for accesses to personal data. The role, basis and kind are protobuf enum
+/// values, where 0 matches any value.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Filter {
     pub first_day: Day,
@@ -65,13 +66,15 @@ impl Filter {
         Day(self.last_day.0.saturating_add(1)).start()
     }
 
-    /// Returns the shortest trail that has all the selected accesses.
+    /// Returns the narrowest audit trail (index of access events) that contains every matching
+    /// access: the login's, else the facility's, else the whole cluster's.
     pub fn trail(&self) -> AuditTrailKey {
         let of_facility = self.facility.map(AuditTrailKey::Facility);
         self.viewer.map(AuditTrailKey::Author).or(of_facility).unwrap_or(AuditTrailKey::Accesses)
     }
 
-    /// Returns the access that an event of [`Filter::trail`] records, if it is selected.
+    /// Returns the access that `event` records, if it matches the filter. The event must come from
+    /// [`Filter::trail`].
     pub fn select(&self, event: &Event) -> Option<Access> {
         let access = Access::of(event)?;
         let matches = |wanted: i32, actual: i32| wanted == 0 || wanted == actual;
@@ -85,7 +88,7 @@ impl Filter {
     }
 }
 
-/// Returns the `AccessBasis` of an access.
+/// Returns an access's legal basis as a value of the protobuf enum `AccessBasis`.
 pub(super) const fn basis_number(access: &Access) -> i32 {
     match (access.basis, access.kind) {
         (Some(basis), _) => basis as i32,

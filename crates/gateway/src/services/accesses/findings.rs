@@ -1,8 +1,8 @@
-//! The worklist of unusual access, and its reviews.
+//! Lists findings (instances of unusual access to personal data), and records their reviews.
 
 use super::filter::Filter;
 use super::rules::{self, Counts, Finding, THRESHOLDS};
-use super::scan::{self, Collector, Range, Scanned};
+use super::scan::{self, Collector, Range, ScanProgress};
 use super::{count, viewer_message};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
@@ -52,19 +52,19 @@ async fn find(
     gateway: &GatewayState,
     filter: Filter,
     range: Range,
-) -> Result<(Vec<Finding>, Scanned), ApiError> {
+) -> Result<(Vec<Finding>, ScanProgress), ApiError> {
     let counter = Counter { view: gateway.replica.view(), filter, counts: Counts::default() };
     let (counter, scanned) = scan::scan(gateway, filter.trail(), range, counter).await?;
     Ok((counter.counts.findings(), scanned))
 }
 
-/// Answers `GetFindings`.
+/// Handles `GetFindings`: returns the instances of unusual access that match the filter.
 pub(crate) async fn get(
     gateway: &GatewayState,
     call: &CallContext,
     input: &v1::GetFindingsRequest,
 ) -> Result<v1::GetFindingsResponse, ApiError> {
-    // A colleague may just have reviewed a finding through another node.
+    // Read linearizably, because a colleague may just have reviewed a finding on another node.
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
     let filter = Filter::parse(&view, gateway.now(&view), input.filter.as_ref())?;
     if filter.basis != 0 || filter.kind != 0 || filter.viewer.is_some() {
@@ -122,7 +122,7 @@ fn finding_message(view: &View, finding: &Finding, events: &[Event]) -> v1::Find
     }
 }
 
-/// Answers `ReviewFinding`.
+/// Handles `ReviewFinding`: records a review of an instance of unusual access, or reopens it.
 pub(crate) async fn review(
     gateway: &GatewayState,
     call: &CallContext,
@@ -137,7 +137,8 @@ pub(crate) async fn review(
     if call.caller.resolve_author(input.author.as_ref())? == Some(finding.login) {
         return invalid(t!("staff-own-finding").into());
     }
-    // Without peers, every rule has its lowest threshold, so this finds whatever any filter does.
+    // Check that the finding exists by scanning only this login's accesses. With no other logins to
+    // compare with, every threshold is at its lowest, so no finding that a listing shows is missed.
     let FindingId { day, login, .. } = finding;
     let filter = Filter { first_day: day, last_day: day, viewer: Some(login), ..Filter::default() };
     let range = scan::range_of(gateway, &filter).await?;

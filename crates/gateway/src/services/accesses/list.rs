@@ -1,4 +1,4 @@
-//! The list of accesses.
+//! Lists individual accesses to personal data, for auditing.
 
 use super::filter::Filter;
 use super::scan::{self, Collector};
@@ -28,7 +28,7 @@ impl Collector for Page {
     }
 }
 
-/// Answers `ListAccesses`.
+/// Handles `ListAccesses`: returns one page of the accesses that match the filter.
 pub(crate) async fn list(
     gateway: &GatewayState,
     call: &CallContext,

@@ -22,7 +22,7 @@ fn viewer_message(view: &View, login: Author, facility: Option<FacilityId>) -> v
     }
 }
 
-/// Converts a count, which the scan's limit keeps small.
+/// Converts a count to `u32`. It always fits, because a scan reads a limited number of events.
 fn count(items: usize) -> u32 {
     u32::try_from(items).unwrap_or(u32::MAX)
 }

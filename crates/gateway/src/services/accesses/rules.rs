@@ -9,7 +9,8 @@ use replica::history::{Access, AccessKind};
 use std::collections::BTreeMap;
 use wire::v1;
 
-/// The thresholds. They are starting points that no real journal has calibrated.
+/// The counts at which each rule reports a finding. They are initial estimates that have not been
+/// calibrated against real data.
 pub(super) const THRESHOLDS: v1::FindingThresholds = v1::FindingThresholds {
     people: 50,
     peer_factor: 5,
@@ -20,7 +21,7 @@ pub(super) const THRESHOLDS: v1::FindingThresholds = v1::FindingThresholds {
     night_end_hour: 5,
 };
 
-/// A login's count under one rule on one day, which has reached the threshold.
+/// An instance of unusual access: one login's count for one rule and day reached the threshold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Finding {
     pub id: FindingId,
@@ -32,19 +33,19 @@ pub(super) struct Finding {
     pub rose_at: Revision,
 }
 
-/// The counts of all rules.
+/// The access counts for each combination of day, login and rule.
 #[derive(Default)]
 pub(super) struct Counts(BTreeMap<FindingId, Count>);
 
 #[derive(Default)]
 struct Count {
     facility: Option<FacilityId>,
-    /// The first revision of each counted person or request.
+    /// Each counted person or rejected request, with the earliest revision at which it appeared.
     items: BTreeMap<u128, Revision>,
 }
 
 impl Counts {
-    /// Counts an access. Events must be added newest first.
+    /// Counts an access under each rule that applies to it. Events must be added newest first.
     pub fn add(&mut self, event: &Event, access: &Access, is_at_night: impl FnOnce() -> bool) {
         let Some(person) = access.person else { return };
         let mut count = |rule, item| {

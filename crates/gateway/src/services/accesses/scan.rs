@@ -1,4 +1,5 @@
-//! Bounded scans of an audit trail, newest first.
+//! Bounded scans of an audit trail (the indexed access events of a login, a facility or the whole
+//! cluster), newest event first.
 
 use super::filter::Filter;
 use crate::admission::CallContext;
@@ -40,7 +41,7 @@ pub(super) struct Range {
 
 /// How far a scan got.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Scanned {
+pub(super) struct ScanProgress {
     /// The revision up to which the index was complete.
     pub revision: Revision,
     /// The revision and time of the first event that was not read, if the scan stopped early.
@@ -48,7 +49,8 @@ pub(super) struct Scanned {
 }
 
 impl Range {
-    /// Describes what a report covers, given the time at which its scan was cut short.
+    /// Returns the days that a report covers, and the time up to which it may lack events. `cut_at`
+    /// is the time of the first unread event, if the scan stopped early.
     pub fn coverage(&self, filter: &Filter, cut_at: Option<Moment>) -> v1::AccessCoverage {
         v1::AccessCoverage {
             first_day: time::day_text(filter.first_day),
@@ -58,14 +60,15 @@ impl Range {
     }
 }
 
-impl Scanned {
-    /// Returns the time up to which events were not read.
+impl ScanProgress {
+    /// Returns the time of the newest unread event, or `None` if the scan did not stop early.
     pub fn cut_at(&self) -> Option<Moment> {
         self.stopped_at.map(|(_, moment)| moment)
     }
 }
 
-/// Returns the range of a filter's period, after waiting briefly for the index to catch up.
+/// Returns the part of the journal to read for a filter's period, after waiting briefly for the
+/// history index to catch up.
 pub(super) async fn range_of(gateway: &GatewayState, filter: &Filter) -> Result<Range, ApiError> {
     let (newest, now) = gateway.replica.with_latest_view(|view| (view.revision(), view.moment()));
     history::wait_for_index(gateway, newest).await;
@@ -98,7 +101,7 @@ fn find_range(
     Ok(Range { start, last, missing_until })
 }
 
-/// Journals that the caller receives a report, or saves it as a file.
+/// Records in the journal that the caller viewed or exported a report.
 pub(super) async fn record_report(
     gateway: &GatewayState,
     call: &CallContext,
@@ -119,7 +122,7 @@ pub(super) async fn scan<C: Collector>(
     trail: AuditTrailKey,
     range: Range,
     mut collector: C,
-) -> Result<(C, Scanned), ApiError> {
+) -> Result<(C, ScanProgress), ApiError> {
     let replica = gateway.replica.clone();
     let run = move || {
         let mut page = |after: Option<&HistoryToken>| {
@@ -131,29 +134,33 @@ pub(super) async fn scan<C: Collector>(
     Ok(tokio::task::spawn_blocking(run).await.map_err(|_| ErrorReason::Stopping)??)
 }
 
-/// Reads events back to `start`. It stops early only between revisions, so that a later scan can
-/// resume at one.
+/// Passes events to `collector`, newest first, back to the time `start`. Stops early if the
+/// collector is full or `budget` events were read, but only between revisions, so that a later scan
+/// can resume there.
 fn read_pages(
     read_page: &mut dyn FnMut(Option<&HistoryToken>) -> Result<EventPage, HistoryError>,
     start: Moment,
     mut budget: usize,
     collector: &mut dyn Collector,
-) -> Result<Scanned, HistoryError> {
+) -> Result<ScanProgress, HistoryError> {
     let (mut after, mut previous) = (None, None);
     loop {
         let EventPage { events, next, revision, .. } = read_page(after.as_ref())?;
         for event in &events {
             if event.moment < start {
-                return Ok(Scanned { revision, stopped_at: None });
+                return Ok(ScanProgress { revision, stopped_at: None });
             }
             if previous != Some(event.revision) && (budget == 0 || collector.is_full()) {
-                return Ok(Scanned { revision, stopped_at: Some((event.revision, event.moment)) });
+                return Ok(ScanProgress {
+                    revision,
+                    stopped_at: Some((event.revision, event.moment)),
+                });
             }
             collector.add(event);
             (previous, budget) = (Some(event.revision), budget.saturating_sub(1));
         }
         if next.is_none() {
-            return Ok(Scanned { revision, stopped_at: None });
+            return Ok(ScanProgress { revision, stopped_at: None });
         }
         after = next;
     }

@@ -1,4 +1,4 @@
-//! The summary of accesses by viewer.
+//! Summarises accesses to personal data by the login that made them.
 
 use super::filter::{Filter, basis_number};
 use super::scan::{self, Collector};
@@ -19,7 +19,7 @@ struct Summary {
     viewers: BTreeMap<Author, Totals>,
 }
 
-/// One login's accesses.
+/// The totals of one login's accesses to personal data.
 #[derive(Default)]
 struct Totals {
     facility: Option<FacilityId>,
@@ -62,7 +62,7 @@ impl Totals {
     }
 }
 
-/// Answers `GetAccessSummary`.
+/// Handles `GetAccessSummary`: returns each login's totals, those who accessed most people first.
 pub(crate) async fn get(
     gateway: &GatewayState,
     call: &CallContext,

@@ -236,7 +236,7 @@ impl Rescheduling<'_> {
             && caller.counter == Some(agenda.facility)
             && agenda.quota(own.index) == Some(Quota::FollowUp);
         let booker = Booker { counter: None, is_follow_up, ..caller };
-        let free = self.free_days(service).into_iter().flat_map(|(earliest, latest)| {
+        let free = self.allowed_periods(service).into_iter().flat_map(|(earliest, latest)| {
             let window =
                 SlotFilter { hours, earliest, latest, start_key: [0; 2], show_full, booker, now };
             window.slots(view, service, ALTERNATIVE_SLOTS_MAX + suggested.len())
@@ -254,7 +254,7 @@ impl Rescheduling<'_> {
     ///
     /// A visit in a series must also stay apart from the series' other visits: at least the series'
     /// usual gap after the previous visit, and two thirds of that gap before the next.
-    fn free_days(&self, service: ServiceId) -> Vec<(Moment, Moment)> {
+    fn allowed_periods(&self, service: ServiceId) -> Vec<(Moment, Moment)> {
         let Self { view, id, booking_record, now, suggested, .. } = *self;
         let Some(target) = view.service(service) else { return Vec::new() };
         let zone = zone_of(view, target).unwrap_or(Zone::MEXICO_CITY);

@@ -146,7 +146,7 @@ impl CalendarHistory {
         Ok(Self { view, replica, bookings: BTreeMap::new(), trails: BTreeMap::new() })
     }
 
-    /// The results of a query, without events that are newer than the view.
+    /// Queries the history index, leaving out events that are newer than the view.
     pub fn query(&self, mut subject: HistorySubject) -> Result<Vec<HistoryEntry>, HistoryError> {
         let mut merged_person_ids = Vec::new();
         if let HistorySubject::Person(person) = &mut subject {

@@ -19,17 +19,17 @@ use wire::v1::ErrorReason;
 use wire::v1::send_code_request::Use;
 use wire::{FieldError, MutatingRequest, Problem, names, v1};
 
-/// What a request offers as proof that the person decides themselves.
+/// The evidence in a request that the patient personally made the consent decision.
 pub(super) struct Proof<'a> {
-    /// The text of their signed credential; may be empty.
+    /// The scanned text of the patient's signed credential (health card); may be empty.
     pub credential_code: &'a str,
-    /// The code that was sent to their phone; may be empty.
+    /// The one-time code that was sent to the patient's phone; may be empty.
     pub one_time_code: &'a str,
 }
 
 impl Proof<'_> {
-    /// Verifies the proof, if there is one, and returns the call with the person as present.
-    /// `person` finds whom the request is about.
+    /// Verifies the health card or one-time code, if the request has one, and returns the call with
+    /// the patient marked as present. `person` looks up the patient that the request is about.
     pub async fn verify(
         &self,
         gateway: &GatewayState,
@@ -58,7 +58,8 @@ impl Proof<'_> {
                 binding.redeem(gateway, call, self.one_time_code, input.request_id()).await?;
                 Some(view.person(person)?.0)
             }
-            // The first attempt closed the consent request. The ledger only repeats its response.
+            // This is a retry, and the lookup failed because the first attempt closed the consent
+            // request. Let it pass, since the ledger will only return its cached response.
             Err(_) if view.cached_outcome(&request).is_some() => call.caller.person,
             Err(error) => return Err(error),
         };

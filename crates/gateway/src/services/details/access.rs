@@ -21,13 +21,15 @@ use ledger::{HoldTarget, Rejection, Requester, View};
 use wire::v1::ErrorReason;
 use wire::{FieldError, Problem, v1};
 
-/// The fields that messages are sent to. A code sent to them counts as the person's own consent.
+/// The fields that hold a patient's message addresses. They need extra protection, because a
+/// one-time code sent to such an address counts as the person's own consent.
 pub(super) const CONTACT_FIELDS: [DetailField; 2] = [DetailField::Phone, DetailField::Email];
 
-/// A legal basis; `None` if the institution covers the person, or the caller is not staff.
-type Grounds = Option<Basis>;
+/// The legal basis for an access; `None` if no basis is needed, because the caller's institution
+/// covers the person or the caller is not staff.
+type AccessGrounds = Option<Basis>;
 
-/// A caller, evaluated against one view.
+/// A caller who asks for personal details, with the ledger view and time that decide their access.
 #[derive(Clone, Copy)]
 pub(super) struct Viewer<'a> {
     pub view: &'a View,
@@ -38,12 +40,12 @@ pub(super) struct Viewer<'a> {
     caller: CallerIdentity,
 }
 
-/// What a caller may see of a case.
+/// What a caller may see of a case (a referral, hold or booking).
 #[derive(Clone, Copy)]
 pub(super) struct CaseAccess {
     /// The patient's current ID, if the case names one.
     pub person: Option<PersonId>,
-    pub basis: Grounds,
+    pub basis: AccessGrounds,
     pub scope: Scope,
 }
 
@@ -58,7 +60,7 @@ pub(super) enum Scope {
     Details,
 }
 
-/// A booking, a referral, or both if they belong together.
+/// The ledger's records of one case: a hold or booking, a referral, or both if they are linked.
 #[derive(Clone, Copy)]
 struct CaseRecords<'a> {
     commitment: Option<&'a Commitment>,
@@ -66,7 +68,7 @@ struct CaseRecords<'a> {
 }
 
 impl<'a> Viewer<'a> {
-    /// Identifies the caller, who must have an author.
+    /// Creates the viewer for a call. Fails if the call has no author.
     pub fn new(
         call: &CallContext,
         author: Option<&v1::Author>,
@@ -80,8 +82,9 @@ impl<'a> Viewer<'a> {
         Ok(Self { view, now, author, institution, caller })
     }
 
-    /// Returns the basis on which the caller reads the details of a person whom they name.
-    pub fn read_basis(&self, person: PersonId) -> Result<Grounds, ApiError> {
+    /// Returns the legal basis on which the caller may read this person's details, or an error if
+    /// the caller may not read them.
+    pub fn read_basis(&self, person: PersonId) -> Result<AccessGrounds, ApiError> {
         if self.author.role == Role::Citizen {
             return self.representation(person).map(|_| None);
         }
@@ -103,9 +106,9 @@ impl<'a> Viewer<'a> {
             Role::Citizen => self.representation(person)? != Some(RepresentationKind::Helper),
             _ => match self.read_basis(person) {
                 Ok(basis) => basis.is_none(),
-                // The caller attends the person on their own word, and must not overwrite what they
-                // may not read.
-                Err(_) if self.attends(person) => return Ok(DetailField::ALL.to_vec()),
+                // The caller treats the person on a basis that does not allow reading their
+                // details, so the caller may add values but not overwrite any.
+                Err(_) if self.treats_patient(person) => return Ok(DetailField::ALL.to_vec()),
                 Err(denied) => return Err(denied),
             },
         };
@@ -118,7 +121,7 @@ impl<'a> Viewer<'a> {
         let patient = records.commitment.and_then(|booking| booking.person);
         let patient = patient.or(records.referral.and_then(|referral| referral.person));
         let person = patient.map(|id| self.view.person(id)).transpose().ok()?.map(|(id, _)| id);
-        let is_maker = self.made(records);
+        let is_maker = self.created_case(records);
         let is_treating = is_maker || self.has_booking(records);
         if !is_treating && !self.has_offer(records) {
             let person = person.filter(|person| self.is_at_own_counter(*person))?;
@@ -128,8 +131,10 @@ impl<'a> Viewer<'a> {
         let opens_details = is_treating && grounds.is_some();
         let grounds = grounds.or_else(|| self.pending_emergency(person?, records).map(Some));
         let scope = match grounds {
-            Some(basis) if opens_details && !self.asserted(basis, records) => Scope::Details,
-            Some(basis) if !self.asserted(basis, records) => Scope::Summary,
+            Some(basis) if opens_details && !self.is_self_declared(basis, records) => {
+                Scope::Details
+            }
+            Some(basis) if !self.is_self_declared(basis, records) => Scope::Summary,
             None if !is_maker => return None,
             _ => Scope::StoredSummary,
         };
@@ -148,9 +153,9 @@ impl<'a> Viewer<'a> {
         Ok(Some(record.kind))
     }
 
-    /// Returns the basis for staff who have a person at the counter. Anyone can claim that, so one
-    /// staff member's statement of consent does not count.
-    fn counter_basis(&self, person: PersonId) -> Result<Grounds, Rejection> {
+    /// Returns the legal basis for staff who say that a person is at their counter. Any staff
+    /// member can say so, so a consent backed only by one staff member's statement does not count.
+    fn counter_basis(&self, person: PersonId) -> Result<AccessGrounds, Rejection> {
         let institution = self.institution.ok_or(Rejection::RoleMissing)?;
         let basis_for = |purpose| {
             let basis = self.disclosure_basis(person, purpose)?;
@@ -162,22 +167,26 @@ impl<'a> Viewer<'a> {
         basis_for(Purpose::Booking).or_else(|_| basis_for(Purpose::Availability))
     }
 
-    fn disclosure_basis(&self, person: PersonId, purpose: Purpose) -> Result<Grounds, Rejection> {
+    fn disclosure_basis(
+        &self,
+        person: PersonId,
+        purpose: Purpose,
+    ) -> Result<AccessGrounds, Rejection> {
         let institution = self.institution.ok_or(Rejection::RoleMissing)?;
         self.view.legal_basis(person, institution, Action::Disclose, purpose, self.now)
     }
 
-    /// Whether the call names this person as being at the counter of an institution that covers
-    /// them.
+    /// Whether the call names this person as present, and the caller's institution covers them.
     fn is_at_own_counter(&self, person: PersonId) -> bool {
         let named = self.caller.person.and_then(|id| self.view.person(id).ok());
         named.is_some_and(|(id, _)| id == person) && self.counter_basis(person) == Ok(None)
     }
 
-    /// Whether staff may book for a person, or have a case of theirs, on any legal basis.
-    fn attends(&self, person: PersonId) -> bool {
+    /// Whether the caller may book for this person, or created or has the booking of one of their
+    /// cases. Any legal basis counts, even one that does not allow reading details.
+    fn treats_patient(&self, person: PersonId) -> bool {
         let has_case = |records: CaseRecords<'_>| {
-            (self.made(records) || self.has_booking(records))
+            (self.created_case(records) || self.has_booking(records))
                 && (self.case_basis(person, records).is_some()
                     || self.pending_emergency(person, records).is_some())
         };
@@ -208,8 +217,9 @@ impl<'a> Viewer<'a> {
         })
     }
 
-    /// Whether the caller or their facility made the case.
-    fn made(&self, case: CaseRecords<'_>) -> bool {
+    /// Whether the caller created the hold, booking or referral, or works at the referring
+    /// facility.
+    fn created_case(&self, case: CaseRecords<'_>) -> bool {
         let referred = |referral: &Referral| {
             referral.author == self.author
                 || referral.origin.is_some_and(|origin| self.caller.works_at(self.view, origin))
@@ -245,9 +255,9 @@ impl<'a> Viewer<'a> {
         service.is_some_and(|(_, service)| self.caller.works_at(self.view, service.facility))
     }
 
-    /// Returns the basis of the caller's institution for a case. A booking that was kept after its
-    /// consent was withdrawn has none.
-    fn case_basis(&self, person: PersonId, case: CaseRecords<'_>) -> Option<Grounds> {
+    /// Returns the legal basis on which the caller's institution handles a case; `None` if there is
+    /// none, as for a booking that was kept after its consent was withdrawn.
+    fn case_basis(&self, person: PersonId, case: CaseRecords<'_>) -> Option<AccessGrounds> {
         let disclosure = [Purpose::Booking, Purpose::Teleconsultation]
             .into_iter()
             .find_map(|purpose| self.disclosure_basis(person, purpose).ok());
@@ -256,7 +266,7 @@ impl<'a> Viewer<'a> {
     }
 
     /// Returns the emergency basis on which an open referral could get a place at the caller's
-    /// institution. Nobody owes a justification for it yet, so it never opens details.
+    /// institution. Nobody has to justify that emergency yet, so it never gives access to details.
     fn pending_emergency(&self, person: PersonId, case: CaseRecords<'_>) -> Option<Basis> {
         let triage = case.referral.filter(|referral| referral.stage.is_open())?.urgency();
         let requester = Requester { person: Some(person), triage, request_consent: false };
@@ -265,8 +275,9 @@ impl<'a> Viewer<'a> {
         self.view.basis_for_hold(&requester, &target).ok()?.filter(is_emergency)
     }
 
-    /// Whether a basis rests only on the caller's own word.
-    fn asserted(&self, basis: Grounds, case: CaseRecords<'_>) -> bool {
+    /// Whether the caller alone created this legal basis, by declaring the emergency or by
+    /// recording a consent with no other evidence.
+    fn is_self_declared(&self, basis: AccessGrounds, case: CaseRecords<'_>) -> bool {
         // A ward that accepts an offer may be the booking's author, but did not set the triage.
         let was_offered = case.referral.is_some_and(|referral| !referral.offers.is_empty());
         let booker = case.commitment.and_then(|booking| booking.author).filter(|_| !was_offered);
@@ -277,7 +288,7 @@ impl<'a> Viewer<'a> {
     }
 
     /// Returns the staff member whose statement is the only evidence of a consent.
-    fn lone_witness(&self, basis: Grounds) -> Option<Author> {
+    fn lone_witness(&self, basis: AccessGrounds) -> Option<Author> {
         let basis = basis.filter(|basis| basis.kind == BasisKind::Consent)?;
         let consent = self.view.consent(ConsentId(basis.reference))?;
         let attestation = consent.attestation.0.filter(|_| consent.is_lone_staff_statement());

@@ -25,7 +25,8 @@ impl Values {
         values.map(Self).map_err(|error| error.within("details"))
     }
 
-    /// Returns the valid fields of a message, for a source that cannot be asked to correct it.
+    /// Keeps the valid fields of a message and drops the others. Used for sources that cannot be
+    /// asked to correct their data.
     pub(super) fn valid_fields(input: &v1::PersonDetails, now: Moment) -> Self {
         let valid = |field| parse_field(input, field, now).ok().flatten();
         Self(DetailField::ALL.into_iter().filter_map(valid).collect())
@@ -69,10 +70,12 @@ fn parse_field(
     Ok(Some((field, text)))
 }
 
-/// Returns the age in whole years, or `None` if the date is malformed, in the future or too early.
+/// Returns the age in whole years, or `None` if the date is malformed or in the future, or the age
+/// exceeds `AGE_YEARS_MAX`.
 pub(super) fn age_years(birth_date: &str, now: Moment) -> Option<u32> {
     let (year, month, day) = Day::parse(birth_date)?.year_month_day();
-    // The ledger's day is that of Mexico City. Quintana Roo's starts an hour earlier.
+    // Add an hour, because the ledger uses Mexico City's date, and the date changes an hour earlier
+    // in the state of Quintana Roo.
     let today = Day::from(model::Day::of(now.plus_seconds(3_600)));
     let (this_year, this_month, this_day) = today.year_month_day();
     let years = this_year - year - i32::from((this_month, this_day) < (month, day));
@@ -86,7 +89,8 @@ impl GatewayState {
     }
 }
 
-/// Decrypts one field. A value that came from a merged record is bound to that record's ID.
+/// Decrypts one field of a person's details. A value inherited from a merged duplicate record was
+/// encrypted for that record's person ID.
 pub(super) fn decrypt_field(
     keys: &Keys,
     view: &View,

@@ -17,8 +17,8 @@ use wire::v1::ErrorReason;
 use wire::{time, v1};
 
 impl GatewayState {
-    /// Returns the view on which access is decided. It is linearizable unless the caller asks for
-    /// less, so that a consent withdrawn on another node is seen.
+    /// Returns the ledger view used to decide access. It is linearizable unless the caller requests
+    /// another consistency, so that a consent withdrawn on another node is seen.
     pub(super) async fn access_view(
         &self,
         call: &CallContext,
@@ -30,8 +30,9 @@ impl GatewayState {
         Ok(self.replica.read(Consistency::Linearizable, call.deadline).await?)
     }
 
-    /// Journals the reads that this node has not journalled within `READ_DEDUP_INTERVAL`, in one
-    /// command. If there were any, returns a newer view on which access must be checked again.
+    /// Journals, in one command, the reads that this node has not journalled within
+    /// `READ_DEDUP_INTERVAL`. If it journalled any, returns a newer view, against which the caller
+    /// must check access again.
     pub(super) async fn record_details_reads(
         &self,
         call: &CallContext,
@@ -75,7 +76,8 @@ impl GatewayState {
         if let institution @ Some(_) = viewer.institution {
             let attempt = Disclose { person, institution, purpose: Purpose::Availability };
             let operations = vec![Operation::Disclose(attempt)];
-            // The ledger journals the attempt by rejecting it.
+            // Ignore the result: the ledger rejects the read, and that rejection journals the
+            // attempt.
             drop(self.record_reads(call, Some(viewer.author), operations).await);
         }
     }
@@ -152,7 +154,8 @@ pub(super) async fn patients(
     }
 }
 
-/// Returns what a caller may see of a case's patient, or `None` if nothing of that is stored.
+/// Returns the patient's details and the case summary, as far as `access` allows; `None` if none of
+/// the allowed data is stored.
 fn patient(
     gateway: &GatewayState,
     viewer: &Viewer<'_>,
@@ -177,7 +180,7 @@ fn patient(
     (patient != v1::Patient::default()).then_some(patient)
 }
 
-/// Returns a case's own summary, or else that of its referral or booking.
+/// Returns the summary stored for a case, or else the summary of the linked referral or booking.
 fn stored_summary(view: &View, case: Case) -> Option<&model::CaseSummary> {
     view.case_summary(case).or_else(|| {
         view.case_summary(match case {

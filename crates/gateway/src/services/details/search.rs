@@ -65,7 +65,7 @@ pub(super) async fn search(
     }
 }
 
-/// Returns the facility's patients whose name matches and whom the viewer may see, by name.
+/// Returns the facility's patients who match `query` and whom the viewer may see, sorted by name.
 fn find(keys: &Keys, viewer: &Viewer<'_>, facility: FacilityId, query: &[String]) -> Vec<Match> {
     let mut by_person = BTreeMap::<PersonId, Option<Match>>::new();
     for (case, name) in active_cases(viewer.view, facility) {
@@ -92,7 +92,8 @@ fn find(keys: &Keys, viewer: &Viewer<'_>, facility: FacilityId, query: &[String]
     found
 }
 
-/// Returns the open referrals from a facility and the live commitments at it, with their names.
+/// Returns a facility's outgoing open referrals and its live holds and bookings, each with its
+/// resource name.
 fn active_cases(view: &View, facility: FacilityId) -> impl Iterator<Item = (Case, String)> {
     let referrals = view.referrals_from(ReferralId(0)).filter(move |(_, referral)| {
         referral.stage.is_open()

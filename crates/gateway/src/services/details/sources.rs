@@ -53,8 +53,9 @@ pub(in crate::services) async fn store_from_account(
     }
 }
 
-/// Stores the details in the lines of a feed that `view` includes, for the people who need them.
-/// Returns the numbers of lines whose details were stored and skipped.
+/// Stores the personal details from an affiliation feed (an institution's list of the people it
+/// covers) that `view` already reflects. A line is skipped unless the institution covers the person
+/// and the ledger has or needs their details. Returns the counts of stored and skipped lines.
 pub(in crate::services) async fn store_from_feed(
     gateway: &GatewayState,
     call: &CallContext,
@@ -84,7 +85,8 @@ pub(in crate::services) async fn store_from_feed(
             DetailField::HomeFacility => names::facility(view, "home_facility", text).is_ok(),
             _ => true,
         });
-        // A write restarts the retention period, so a daily feed must not repeat unchanged values.
+        // Write only the values that changed, because a write restarts the retention period and a
+        // daily feed would otherwise keep the details forever.
         let mut set = values.encrypt(gateway.details_keys()?, view, person);
         set.retain(|detail| !current.fields.contains(detail));
         if !set.is_empty() {

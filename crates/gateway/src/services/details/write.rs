@@ -46,7 +46,8 @@ pub(super) async fn put_details(
     Ok(v1::PersonResponse { number: request::person_bytes(Some(person)), revision })
 }
 
-/// Marks a person's phone as verified, if it is still `phone` and the caller could also replace it.
+/// Marks a person's phone number as verified. Fails if the stored number is no longer `phone`, or
+/// if the caller would not be allowed to replace it.
 pub(crate) async fn mark_phone_verified(
     gateway: &GatewayState,
     call: &CallContext,
@@ -85,7 +86,8 @@ pub(super) async fn put_summary(
     Ok(v1::ChangeResponse { revision, ..Default::default() })
 }
 
-/// Rejects a change as the ledger would, before the caller's access is examined.
+/// Fails with the ledger's own rejection if storing patient details is unsupported or disabled. It
+/// runs before the caller's access is checked.
 fn check_enabled(view: &View) -> Result<(), Rejection> {
     if !view.level().supports(Feature::PatientDetails) {
         return Err(Rejection::UpgradeUnfinished { level: Feature::PatientDetails.level() });

@@ -21,7 +21,7 @@ use wire::v1::ErrorReason;
 use wire::v1::send_code_request::Use;
 use wire::{FieldError, Problem, time, v1};
 
-/// Everything that a code is bound to.
+/// The data that a one-time code is hashed with, so that the code is valid only in this context.
 pub(in crate::services) struct Binding<'a> {
     keys: &'a Keys,
     person: PersonId,
@@ -31,8 +31,9 @@ pub(in crate::services) struct Binding<'a> {
 }
 
 impl<'a> Binding<'a> {
-    /// Checks that the caller may use a code of this person in this way. Only the person and their
-    /// own institution can verify a phone, so that no outsider can pass one off as theirs.
+    /// Checks that the caller may use one-time codes of this person for `code_use`. Only the person
+    /// and their own institution can verify a phone, so that other staff cannot pass off a phone as
+    /// the person's.
     pub fn new(
         gateway: &'a GatewayState,
         call: &CallContext,
@@ -133,7 +134,8 @@ pub(super) async fn send(
     let code = binding.keys.one_time_code(person, request::uuid("request_id", &input.request_id)?);
     let operation = Operation::IssueCode(IssueCode { person, hash: binding.hash(&code) });
     let revision = gateway.change(call, input, |_, _| Ok(operation.clone())).await?.revision;
-    // A repeated request does not count against the person's limit, so it must send nothing.
+    // Send the code only if the request is new. A retry does not count against the person's limit
+    // on codes, so sending again would bypass that limit.
     if revision > view.revision() {
         gateway.record_disclosure_async(call, [person], None, Purpose::Booking);
         let message = binding.message(&view, &code, format!("code-{}", revision.0));

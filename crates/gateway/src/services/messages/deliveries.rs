@@ -1,4 +1,5 @@
-//! A facility's deliveries, its call list, and the calls of its staff.
+//! The delivery status of messages to a facility's patients, the list of unreached patients whom
+//! staff should telephone, and the record of those calls.
 
 use super::plan;
 use super::recipient::Recipient;
@@ -17,7 +18,7 @@ use ledger::{Operation, View};
 use wire::v1::{DeliveryStatus, MessageKind};
 use wire::{names, time, v1};
 
-/// Lists the deliveries of a facility's appointments and offered slots, by booking ID.
+/// Lists the message delivery status of a facility's appointments and offered slots, by booking ID.
 pub(super) async fn list(
     gateway: &GatewayState,
     call: &CallContext,
@@ -36,7 +37,7 @@ pub(super) async fn list(
     ids.retain(|id| id.0 >= from);
     ids.sort_unstable();
     let mut listed = ids.into_iter().filter_map(|id| {
-        let (delivery, needs_call) = describe(gateway, &view, id)?;
+        let (delivery, needs_call) = delivery_status(gateway, &view, id)?;
         (needs_call || !unreached_only).then_some((id, delivery))
     });
     let deliveries = listed.by_ref().take(size).map(|(_, delivery)| delivery).collect();
@@ -45,9 +46,13 @@ pub(super) async fn list(
     Ok(v1::ListDeliveriesResponse { deliveries, next_page_token, revision: view.revision().0 })
 }
 
-/// Returns a booking's delivery, and whether staff should call its patient. Returns `None` if the
-/// patient can be reached and no message has been due yet.
-fn describe(gateway: &GatewayState, view: &View, id: CommitmentId) -> Option<(v1::Delivery, bool)> {
+/// Returns a booking's message delivery status, and whether staff should telephone its patient.
+/// Returns `None` if the patient can be reached and no message has been due yet.
+fn delivery_status(
+    gateway: &GatewayState,
+    view: &View,
+    id: CommitmentId,
+) -> Option<(v1::Delivery, bool)> {
     let (booking, visit, now) = (view.commitment(id)?, Visit::of(view, id)?, gateway.now(view));
     if booking.status == Status::Held && !visit.is_offer(view) {
         return None;
@@ -61,7 +66,7 @@ fn describe(gateway: &GatewayState, view: &View, id: CommitmentId) -> Option<(v1
             let status = match delivery {
                 _ if delivery.accepted => DeliveryStatus::Delivered,
                 _ if delivery.message.media == 0 => DeliveryStatus::NoContact,
-                _ if plan::is_retried(&delivery, now) => DeliveryStatus::Pending,
+                _ if plan::awaits_sending(&delivery, now) => DeliveryStatus::Pending,
                 _ => DeliveryStatus::Failed,
             };
             (status, Some(delivery.message.topic), delivery.updated)

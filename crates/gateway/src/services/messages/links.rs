@@ -1,4 +1,5 @@
-//! The signed links in messages. A link is `{booking}-{signature}`, and works until its visit.
+//! The signed links in messages to patients. A link ends in `{booking}-{signature}`, and is valid
+//! until the visit starts.
 
 use super::visit::Visit;
 use crate::admission::{CallContext, CallerIdentity};
@@ -14,16 +15,16 @@ use wire::v1::ErrorReason;
 use wire::v1::answer_link_request::Answer;
 use wire::{FieldError, Problem, names, time, v1};
 
-/// The author of what a patient does through a link, without signing in.
+/// The author recorded for actions that a patient takes through a link, without signing in.
 const LINK_AUTHOR: Author = Author { principal: 0, role: Role::Citizen };
 
-/// Returns the last segment of a visit's link.
+/// Returns the token `{booking}-{signature}`, which is the last path segment of a visit's link.
 pub(super) fn token(keys: &Keys, visit: &Visit<'_>) -> String {
     format!("{}-{}", visit.id.0, audit::to_hex(&keys.sign_link(visit.id, visit.person)))
 }
 
-/// Returns the visit of a link. Every failure gives the same error, so that a guess reveals nothing
-/// about a booking.
+/// Verifies a link's token and returns its visit. Every failure gives the same error, so that a
+/// guessed token reveals nothing about a booking.
 fn resolve<'a>(gateway: &GatewayState, view: &'a View, token: &str) -> Result<Visit<'a>, ApiError> {
     let verified = || {
         let (number, signature) = token.split_once('-')?;

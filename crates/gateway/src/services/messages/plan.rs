@@ -9,7 +9,8 @@ use notifications::Messenger;
 use notifications::timing::parse_zone_or_default;
 use wire::v1::MessageKind;
 
-/// Returns the message that is due about a visit, without its media.
+/// Returns the message that is due about a visit, if any. The caller fills in its `media` (phone,
+/// e-mail or both).
 pub(super) fn due_message(
     view: &View,
     visit: &Visit<'_>,
@@ -45,7 +46,8 @@ pub(super) fn due_message(
             (is_due && !can_wait).then_some(Topic::Closed)?
         }
         _ if is_new && visit.moved_from().is_some() => Topic::Moved,
-        // Only the first visit of a series is confirmed. The others get reminders.
+        // For a series, send a booking confirmation only for the first visit. The later visits get
+        // only reminders.
         _ if is_new && booking.series().is_none_or(|first| first == visit.id) => Topic::Booked,
         (_, Some(Topic::Offer)) => Topic::Booked,
         _ if last.is_some_and(|last| last.facts_hash != facts_hash) => Topic::Moved,
@@ -57,14 +59,14 @@ pub(super) fn due_message(
     Some(PatientMessage { sequence, topic, facts_hash, lead_hours, media: 0 })
 }
 
-/// Returns a visit's queued message if it is still true and may be sent now.
+/// Returns a visit's queued message if its content is still accurate and it may be sent now.
 pub(super) fn sendable(
     view: &View,
     visit: &Visit<'_>,
     messenger: &Messenger,
     now: Moment,
 ) -> Option<Delivery> {
-    let delivery = visit.booking.delivery().filter(|delivery| is_retried(delivery, now))?;
+    let delivery = visit.booking.delivery().filter(|delivery| awaits_sending(delivery, now))?;
     let (topic, status) = (delivery.message.topic, visit.booking.status);
     let is_true = match topic {
         Topic::Offer => status == Status::Held,
@@ -76,12 +78,12 @@ pub(super) fn sendable(
     (is_true && is_current && !(topic == Topic::Reminder && is_quiet())).then_some(delivery)
 }
 
-/// Whether a message is unsent by some medium, and its retries have not run out.
-pub(super) const fn is_retried(delivery: &Delivery, now: Moment) -> bool {
+/// Whether a message still has to be sent by phone or e-mail, and its retry period has not ended.
+pub(super) const fn awaits_sending(delivery: &Delivery, now: Moment) -> bool {
     delivery.pending != 0 && now.seconds_since(delivery.queued) < MESSAGE_RETRY_SECONDS
 }
 
-/// Returns a topic's kind in the API, and its name for the SMS gateway.
+/// Returns the API's `MessageKind` for a message topic, and the name sent to the SMS gateway.
 pub(super) const fn kind_of(topic: Topic) -> (MessageKind, &'static str) {
     match topic {
         Topic::Booked => (MessageKind::Confirmation, "confirmation"),

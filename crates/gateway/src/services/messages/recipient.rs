@@ -10,9 +10,10 @@ use wire::v1;
 /// A person whom the cluster can send messages to.
 pub(super) struct Recipient {
     details: v1::PersonDetails,
-    /// The set of configured media for which they have an address; never empty.
+    /// The bit set of configured media (phone, e-mail) for which the recipient has an address;
+    /// never empty.
     pub media: u8,
-    /// Whether they represent the patient.
+    /// Whether the recipient is the patient's representative rather than the patient.
     pub is_representative: bool,
 }
 
@@ -37,12 +38,13 @@ impl Recipient {
         })
     }
 
-    /// Returns their address for a medium, if they have one.
+    /// Returns the recipient's phone number or e-mail address, depending on `medium`, if it is
+    /// known.
     pub fn address(&self, medium: Medium) -> Option<&str> {
         (self.media & medium as u8 != 0).then(|| address(&self.details, medium))
     }
 
-    /// Returns their preferred language.
+    /// Returns the recipient's preferred language.
     pub fn language(&self) -> Language {
         preferred_language(&self.details)
     }

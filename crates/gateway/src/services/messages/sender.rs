@@ -1,5 +1,5 @@
-//! Sends queued messages by one medium. Each medium has its own queue and backoff, so one that is
-//! down does not delay the other.
+//! Sends queued messages by one medium (phone or e-mail). Each medium has its own queue and
+//! backoff, so an outage of one does not delay the other.
 
 use super::recipient::Recipient;
 use super::visit::Visit;
@@ -28,9 +28,9 @@ pub(super) struct Sender<'a> {
 struct Queue {
     /// The visits to send a message about, oldest first.
     order: VecDeque<CommitmentId>,
-    /// The same visits, for deduplication.
+    /// The IDs in `order`, as a set, so that no visit is queued twice.
     members: BTreeSet<CommitmentId>,
-    /// The backoff of the whole medium.
+    /// The backoff after an outage, which pauses all messages of this medium.
     backoff: Backoff,
     /// The backoff of single messages, by visit and sequence number.
     deferred: BTreeMap<(CommitmentId, u32), Backoff>,
@@ -53,8 +53,8 @@ impl<'a> Sender<'a> {
         self.queue.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Queues a visit if `media` includes this medium. A later sweep offers again what does not fit
-    /// or fails.
+    /// Queues a visit if the bit set `media` includes this sender's medium. If the queue is full or
+    /// the send fails, the worker's next scan of all bookings offers the visit again.
     pub fn offer(&self, id: CommitmentId, media: u8) {
         let mut queue = self.queue();
         let is_wanted = media & self.medium as u8 != 0 && queue.order.len() < MESSAGE_QUEUE_MAX;
@@ -63,7 +63,7 @@ impl<'a> Sender<'a> {
         }
     }
 
-    /// Forgets everything, because this node is not the leader.
+    /// Discards the queue and the backoff state. Called when this node is not the leader.
     pub fn clear(&self) {
         *self.queue() = Queue::default();
     }
@@ -76,7 +76,7 @@ impl<'a> Sender<'a> {
                 tokio::time::sleep(MESSAGE_INTERVAL).await;
                 continue;
             }
-            // A leader that was cut off must not send from its outdated state.
+            // Read linearizably, so that a partitioned leader cannot send from outdated state.
             let deadline = Instant::now() + self.gateway.settings.deadline_default;
             if let Ok(view) = self.gateway.replica.read(Consistency::Linearizable, deadline).await {
                 let attempts: Vec<_> =
@@ -154,7 +154,8 @@ impl<'a> Sender<'a> {
         (RecordDelivery { commitment, sequence, medium, accepted: result.is_ok() }, result)
     }
 
-    /// Commits the final results, and backs off after the others.
+    /// Commits the result of each message that was delivered or permanently rejected, and starts a
+    /// backoff after temporary failures.
     async fn record(&self, results: Vec<(RecordDelivery, Result<(), DeliveryError>)>) {
         let (now, mut operations, mut outage) = (self.gateway.clock.now(), Vec::new(), None);
         for (record, result) in results {

@@ -11,9 +11,9 @@ use wire::convert::commitment::modality_and_contact;
 
 /// One appointment of a known patient.
 pub(super) struct Visit<'a> {
-    /// The ID of its first booking, which holds the delivery state.
+    /// The ID of the visit's first booking, which stores the delivery state of its messages.
     pub id: CommitmentId,
-    /// That booking.
+    /// The visit's first booking.
     pub booking: &'a Commitment,
     /// The patient, by the ID that they had when they booked.
     pub person: PersonId,
@@ -21,7 +21,7 @@ pub(super) struct Visit<'a> {
     pub start: Moment,
     /// The facility that the patient goes to or calls.
     pub facility: FacilityId,
-    /// That facility's catalogue data.
+    /// The catalogue data of `facility`.
     pub profile: &'a FacilityProfile,
     /// How the patient attends.
     pub mode: Mode,
@@ -63,13 +63,13 @@ impl<'a> Visit<'a> {
         self.booking.status == Status::Held && entries.any(|entry| entry.hold == Some(self.id))
     }
 
-    /// The booking that this one replaced when it was moved.
+    /// Returns the booking that this visit replaced, if the appointment was moved.
     pub fn moved_from(&self) -> Option<CommitmentId> {
         self.booking.extras.as_ref().and_then(|extras| extras.transferred_from)
     }
 }
 
-/// Returns the first booking of the visit that a member of a group belongs to.
+/// Returns the first booking of the visit that booking `id` belongs to.
 fn first_booking(view: &View, id: CommitmentId) -> CommitmentId {
     let mut first = id;
     while let Some(earlier) = preceding_slot(view, first) {
@@ -78,8 +78,8 @@ fn first_booking(view: &View, id: CommitmentId) -> CommitmentId {
     view.participants(first).map(|(participant, _)| participant).min().unwrap_or(first)
 }
 
-/// Returns the member of the same group and service whose slot ends as this one starts. A gap that
-/// is shorter than a slot is the buffer between slots.
+/// Returns the booking that was granted together with `id`, for the same service, in the slot just
+/// before it. A gap shorter than one slot is ignored, since it is only a buffer between slots.
 fn preceding_slot(view: &View, id: CommitmentId) -> Option<CommitmentId> {
     let span = |id: CommitmentId| {
         let Place::Slot(slot) = view.commitment(id)?.place else { return None };

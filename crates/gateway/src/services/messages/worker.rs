@@ -1,5 +1,6 @@
-//! The leader's worker that queues messages. It looks at each booking that an event names, and also
-//! sweeps all bookings, which finds reminders, closed slots and whatever an earlier leader left.
+//! The leader's worker that queues messages to patients. It checks each booking that a new event
+//! mentions. It also sweeps (scans) all bookings periodically, to find due reminders, closed slots
+//! and work that an earlier leader left unfinished.
 
 use super::recipient::Recipient;
 use super::sender::Sender;
@@ -47,7 +48,7 @@ async fn queue_messages(
         }
         let (state, messenger) = (Arc::clone(gateway), Arc::clone(messenger));
         let scan = move || scan(&state, &messenger, changed, sweeps_from);
-        let Findings { due, unsent, sweep_end } = Executor::BlockingPool.run(scan).await;
+        let ScanResult { due, unsent, sweep_end } = Executor::BlockingPool.run(scan).await;
         if sweeps_from.is_some() {
             candidates.advance_sweep(sweep_end);
         }
@@ -62,7 +63,7 @@ async fn queue_messages(
     }
 }
 
-/// The sources of the bookings to look at.
+/// The two sources of bookings that may need a message: new events, and a sweep of all bookings.
 #[derive(Default)]
 struct Candidates {
     watch: Option<Watch>,
@@ -73,8 +74,8 @@ struct Candidates {
 }
 
 impl Candidates {
-    /// Collects the commitments that events name during one interval. The sweep makes up for any
-    /// that are missed.
+    /// Collects the holds and bookings that new events mention during one `MESSAGE_INTERVAL`. Any
+    /// that are missed are found later by the sweep of all bookings.
     async fn changed(&mut self, gateway: &GatewayState) -> BTreeSet<CommitmentId> {
         let (mut changed, until) = (BTreeSet::new(), Instant::now() + MESSAGE_INTERVAL);
         let revision = || gateway.replica.with_latest_view(View::revision);
@@ -105,13 +106,14 @@ impl Candidates {
     }
 }
 
-/// The result of a scan.
-struct Findings {
+/// The work found by checking a batch of bookings for messages to send.
+struct ScanResult {
     /// The messages to queue.
     due: Vec<QueueMessage>,
-    /// The visits whose queued message can be sent, with the media that it is pending for.
+    /// The visits whose queued message can be sent, each with the bit set of media (phone, e-mail)
+    /// by which it has not been sent yet.
     unsent: Vec<(CommitmentId, u8)>,
-    /// Where the sweep continues; `None` if it reached the end.
+    /// The booking at which the sweep of all bookings continues; `None` if it reached the end.
     sweep_end: Option<CommitmentId>,
 }
 
@@ -120,7 +122,7 @@ fn scan(
     messenger: &Messenger,
     mut ids: BTreeSet<CommitmentId>,
     sweeps_from: Option<CommitmentId>,
-) -> Findings {
+) -> ScanResult {
     let view = gateway.replica.view();
     let now = gateway.now(&view);
     let mut swept = sweeps_from.into_iter().flat_map(|from| view.commitments_from(from));
@@ -137,11 +139,11 @@ fn scan(
             unsent.push((visit.id, delivery.pending));
         }
     }
-    Findings { due, unsent, sweep_end }
+    ScanResult { due, unsent, sweep_end }
 }
 
-/// Returns the due message with its media. A patient without an address costs no record, unless a
-/// change must put them back on the call list.
+/// Returns the message that is due, with the media (phone, e-mail) that can reach the patient. If
+/// none can, only a closure or a later message is queued, so that staff are again asked to call.
 fn message_to_queue(
     gateway: &GatewayState,
     view: &View,

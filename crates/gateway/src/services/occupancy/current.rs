@@ -82,7 +82,8 @@ impl Report<'_> {
     fn state(&self, code: &str, totals: Totals) -> v1::RegionOccupancy {
         let outlook = totals.beds.percent().map(|percent| {
             let range = self.spread.map(|spread| spread.range(percent).map(rounded));
-            // The marks follow the rounded figure, so that "90 %" is never shown as below 90.
+            // Compare the rounded percentage with the thresholds, so that a state displayed as "90
+            // %" is never treated as below 90.
             v1::OccupancyOutlook {
                 low_percent: range.map(|[low, _]| low),
                 high_percent: range.map(|[_, high]| high),

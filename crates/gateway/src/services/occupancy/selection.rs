@@ -1,4 +1,4 @@
-//! The wards that a request is about: those of one region and area.
+//! Selects the wards that an occupancy request covers, by region and bed area (type of ward).
 
 use crate::admission::CallContext;
 use crate::bed_monitor::snapshot::{Snapshot, Totals, WardRow};
@@ -14,21 +14,21 @@ use wire::convert::service;
 use wire::v1::consistency::Want;
 use wire::{FieldError, Problem, names, v1};
 
-/// A region and an area, with the state to read them from.
+/// The requested region and bed area (type of ward), with the data to compute their occupancy from.
 pub(super) struct Selection {
-    /// The view, for the catalogue.
+    /// The ledger view, used to look up catalogue data.
     pub view: Arc<View>,
-    /// The wards.
+    /// The bed counts of all open wards in the country.
     pub snapshot: Arc<Snapshot>,
-    /// The region.
+    /// The requested region.
     pub region: Region,
-    /// The region's facility, if it is a hospital.
+    /// The facility, if the requested region is a single hospital.
     pub facility: Option<FacilityId>,
-    /// The area's number; 0 for all.
+    /// The numeric value of the requested bed area; 0 for all areas.
     pub area: u8,
 }
 
-/// Returns the number of the requested area; 0 for all.
+/// Returns the numeric value of the requested bed area (type of ward); 0 for all areas.
 pub(super) fn parse_area(area: i32, all_areas: bool) -> Result<u8, FieldError> {
     match (area, all_areas) {
         (0, true) => Ok(0),
@@ -41,7 +41,7 @@ pub(super) fn parse_area(area: i32, all_areas: bool) -> Result<u8, FieldError> {
 }
 
 impl Selection {
-    /// Reads the state, and resolves the region's name.
+    /// Reads the current bed counts, and resolves the requested region's name.
     pub async fn read(
         gateway: &GatewayState,
         call: &CallContext,

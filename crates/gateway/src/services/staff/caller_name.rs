@@ -11,7 +11,7 @@ use wire::convert::staff;
 use wire::v1;
 
 /// Returns the caller's display name. A staff login without one gets the `name` claim of the token
-/// in `authorization`. It is stored in the background, so that signing in needs no quorum.
+/// in `authorization`. That name is stored in the background, so that signing in needs no quorum.
 pub(crate) fn caller_name(
     gateway: &GatewayState,
     call: &CallContext,

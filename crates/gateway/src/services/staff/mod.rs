@@ -63,10 +63,10 @@ async fn get(
             return Err(too_many(input.names.len(), index).into());
         }
     }
-    let logins = members.iter().filter_map(|(_, member)| login_of(*member)).collect();
+    let logins = members.iter().filter_map(|(_, member)| author_if_login(*member)).collect();
     let hidden = hidden_logins(gateway, call, &view, logins).await?;
     let entry = |(name, member): (String, StaffMember)| {
-        let is_hidden = login_of(member).is_some_and(|login| hidden.contains(&login));
+        let is_hidden = author_if_login(member).is_some_and(|login| hidden.contains(&login));
         let shown = view.display_name(member).filter(|_| !is_hidden)?;
         Some((name, staff::display_name_message(shown)))
     };
@@ -74,8 +74,9 @@ async fn get(
     Ok(v1::GetDisplayNamesResponse { display_names, revision: view.revision().0 })
 }
 
-/// Returns the members with a display name that `name` stands for, each with its key in the
-/// response. The keys repeat the requested CLUES, which may be a former one.
+/// Returns the staff members that the resource `name` selects and that have a display name: one
+/// login or practitioner, or all practitioners of a facility. Each is paired with its key in the
+/// response, which repeats the requested facility code (CLUES) even if that code has since changed.
 fn resolve(view: &View, field: &str, name: &str) -> Result<Vec<(String, StaffMember)>, InputError> {
     if name.starts_with("staff/") || name.contains("/practitioners/") {
         let member = staff::member(view, field, name)?;
@@ -90,7 +91,7 @@ fn resolve(view: &View, field: &str, name: &str) -> Result<Vec<(String, StaffMem
     Ok(view.practitioner_names(names::facility(view, field, name)?).filter_map(keyed).collect())
 }
 
-const fn login_of(member: StaffMember) -> Option<Author> {
+const fn author_if_login(member: StaffMember) -> Option<Author> {
     match member {
         StaffMember::Login { author } => Some(author),
         StaffMember::Practitioner { .. } => None,

@@ -96,7 +96,8 @@ impl Scenario {
         scenario
     }
 
-    /// Ana consents to care at the outsiders' institution. Returns the consent's ID.
+    /// Records the consent of the test patient Ana to care at the institution that does not cover
+    /// her. Returns the consent's ID.
     async fn consent(&self) -> u64 {
         let in_app = Some(v1::Utterance { channel: v1::Channel::App.into(), witness: None });
         let granted = Consents::new(self.own.clone()).grant_consent(grant("IMB", in_app)).await;

@@ -14,7 +14,7 @@ const fn auditor(principal: u64) -> Option<v1::Author> {
 }
 
 /// Tries to book for a person of another institution, without a legal basis.
-async fn be_rejected(scenario: &Scenario, times: usize) {
+async fn make_rejected_bookings(scenario: &Scenario, times: usize) {
     for _ in 0..times {
         let (person, author) = (scenario.number.clone(), Some(DESK));
         let request = v1::BookRequest { person, author, ..book(&ward(HOSPITAL)) };
@@ -37,7 +37,7 @@ async fn summary(
 async fn summary_counts_what_each_filter_selects() {
     let scenario = scenario().await;
     scenario.world.newest_level().await;
-    be_rejected(&scenario, 3).await;
+    make_rejected_bookings(&scenario, 3).await;
     let (person, institution_code) = (scenario.by_number(), "IMS".to_owned());
     let read = v1::GetPersonRequest { person, institution_code, author: Some(FACILITY) };
     for _ in 0..2 {
@@ -77,7 +77,7 @@ async fn summary_counts_what_each_filter_selects() {
 async fn pages_list_each_access_once_and_exports_are_journalled() {
     let scenario = scenario().await;
     scenario.world.newest_level().await;
-    be_rejected(&scenario, 5).await;
+    make_rejected_bookings(&scenario, 5).await;
     let mut client = Client::new(scenario.world.channel(0).await);
     let of = |viewer| Some(AccessFilter { viewer, ..Default::default() });
     let mut request = v1::ListAccessesRequest {
@@ -130,10 +130,11 @@ async fn colleague_sees_a_review_until_it_is_reopened_or_outgrown() {
     let scenario = scenario().await;
     scenario.world.newest_level().await;
     let client = &mut Client::new(scenario.world.channel(0).await);
-    be_rejected(&scenario, 9).await;
+    make_rejected_bookings(&scenario, 9).await;
     assert_eq!(finding(client).await, None);
-    // One day has ten of these, even if midnight passes.
-    be_rejected(&scenario, 10).await;
+    // Add ten more, for 19 in total, so that one day reaches the threshold of ten even if the test
+    // runs across midnight.
+    make_rejected_bookings(&scenario, 10).await;
     let found = finding(client).await.expect("the rejections are unusual");
     assert!(found.open && found.name.ends_with("/desk:5/rejections"), "{found:?}");
 
@@ -150,6 +151,6 @@ async fn colleague_sees_a_review_until_it_is_reopened_or_outgrown() {
         assert_eq!((found.open, &*found.reviews[0].note), (reopen, note));
         assert_eq!(found.reviews[0].auditor.as_ref().and_then(|it| it.login), auditor(1));
     }
-    be_rejected(&scenario, 19).await;
+    make_rejected_bookings(&scenario, 19).await;
     assert!(finding(client).await.expect("the finding stays").open);
 }

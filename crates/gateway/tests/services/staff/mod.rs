@@ -9,7 +9,8 @@ use crate::tokens::token_claims;
 use auth::TokenClaims;
 use ledger::model::{Clues, Role};
 
-/// Returns a connection of a staff login that works at `clues`, or nowhere if that is empty.
+/// Returns a connection for a staff login at the facility `clues`, or with no facility if `clues`
+/// is empty.
 fn staff(node: &AuthenticatedNode, role: Role, principal: u64, clues: &str) -> Connection {
     let facility = Clues::parse(clues).ok();
     node.signed_in(&TokenClaims { facility, ..token_claims(principal, role) })

@@ -92,7 +92,7 @@ async fn each_role_names_only_its_own() {
 #[tokio::test]
 async fn citizen_reads_practitioners_and_the_staff_in_their_log() {
     let node = AuthenticatedNode::new().await;
-    // Operator 1 registers the citizen, and so is in her log.
+    // Operator 1 registers the citizen, and therefore appears in her access log.
     let (number, ana) = citizen(&node, 8, "XEXA400413MOCXXXA").await;
     let operator = staff(&node, Role::Operator, 1, "");
     let names = [DOCTOR, "staff/operator:1", "staff/desk:1"];
