@@ -277,7 +277,7 @@ async function seeWhoLooked({ patient }) {
   assert.match(await entriesOf(STAFF.desk), new RegExp(`Mesa de referencia, ${CLINIC}`));
   const consented = new RegExp(`${HOSPITAL}.*Fundamento: consentimiento`, "s");
   assert.match(await entriesOf(STAFF.ward), consented);
-  await patient.expectText(HOSPITAL, "citizen-whole-day");
+  await patient.expectText(/Elena Muestra.*Se le negó el acceso/, "citizen-whole-day");
 }
 
 /**
