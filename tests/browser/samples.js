@@ -35,7 +35,10 @@ export async function visitSamples(context, browser) {
   await user.open("/");
   await user.activate("Sala de situación");
   await reloadUntil(user, /En traslado[1-9]\d*En espera: [1-9]/, "samples-wall");
-  await user.expectText(/Últimas 24 horas.*Entre \d+ y \d+ %/);
+  await user.page
+    .locator("#curve")
+    .getByLabel(/Entre \d+ y \d+\s%/)
+    .waitFor();
   await user.expectText(/Ver todos \([1-9]\d* cerca del límite\)/);
   await user.activate("Ver todos");
   await user.expectText(/Cerca de \d+\s%/);
