@@ -248,7 +248,7 @@ async function stayHiddenFromOthers({ outsider }, id) {
   await outsider.submit("Ramiro Prueba");
   await outsider.expectText("Ningún paciente con un caso activo");
   await outsider.open(`/web/desk/referral?id=${id}`);
-  await expectNone(outsider, NAME, AGE, REASON);
+  await expectNone(outsider, NAME, AGE, REASON, HOSPITAL);
 }
 
 /** @param {Day} day @param {string} bed */
